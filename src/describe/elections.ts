@@ -28,8 +28,8 @@ export function electionSentence(event: ElectionEvent): Sentence {
     }
     case 'BecameCandidate': {
       const { term, lastLog, needed, rule } = event;
-      const log = lastLog.index === 0 ? 'Its log is empty' : `Its log ends with ${endText(lastLog)}`;
-      const text = write`${node} starts an election in ${{ strong: `term ${term}` }} and votes for itself. It needs ${{ strong: count(needed, 'vote') }} to win${needsOld(event)}. ${log}.`;
+      const log = lastLog && (lastLog.index === 0 ? ' Its log is empty.' : ` Its log ends with ${endText(lastLog)}.`);
+      const text = write`${node} starts an election in ${{ strong: `term ${term}` }} and votes for itself. It needs ${{ strong: count(needed, 'vote') }} to win${needsOld(event)}.${log ?? ''}`;
       return decision(text, rule, WHY[rule]);
     }
     case 'VoteGranted':

@@ -101,7 +101,8 @@ export type Happening =
       readonly node: NodeId;
       readonly rule: RuleId;
       readonly term: Term;
-      readonly lastLog: LogEnd;
+      /** Null: a recording doesn't tell. */
+      readonly lastLog: LogEnd | null;
       readonly needed: number;
       readonly old?: OldVoters;
     }

@@ -9,11 +9,20 @@ import type { RuleId } from './rule.ts';
 export type RecordingFormat = 'trace' | 'etcd' | 'lab-page' | 'raft-viz' | 'notes';
 
 /**
- * What a recording doesn't tell, and the page therefore leaves out. state: terms, votes, roles and logs. entries: what is in the
- * logs; their lengths are known. applied: which entries were applied. times: when things happened; only their order is known.
- * No recording tells a server's timers, or what is on its disk.
+ * What a recording doesn't tell, and the page therefore leaves out. state: terms, votes, roles and logs. votes, logs: only those.
+ * terms: they are known only from the messages that a server sends. entries: the commands in the logs. applied: which entries were
+ * applied. times: when things happened; only their order is known. No recording tells a server's timers, or what is on its disk.
  */
-export type Untold = 'state' | 'entries' | 'applied' | 'times';
+export type Untold = 'state' | PersistentPart | 'entries' | 'applied' | 'times';
+
+/** Figure 2's persistent state. It takes all of it to check every decision, or to continue the run. */
+const PERSISTENT = ['terms', 'votes', 'logs'] as const;
+type PersistentPart = (typeof PERSISTENT)[number];
+
+/** The parts of the servers' persistent state that a recording lacks. */
+export function missingState(untold: readonly Untold[]): PersistentPart[] {
+  return PERSISTENT.filter((part) => untold.includes(part) || untold.includes('state'));
+}
 
 /** What the lab's tester said at the end. `said`: its last lines. */
 export interface LabVerdict {

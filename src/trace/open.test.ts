@@ -102,7 +102,8 @@ describe('a field that is called like one of Figure 2', () => {
     expect(told.fields.find(({ key }) => key === 'server.currentTerm')).toMatchObject({ field: 'term', by: 'user' });
     expect(told.steps.findLast(isState)).toMatchObject({ is: { currentTerm: 43 } });
     const without = odd().open({ 'server.currentTerm': null });
-    expect(without.steps.some((step) => step.kind === 'state' && step.is.currentTerm !== undefined)).toBe(false);
+    expect(without.untold).toContain('terms');
+    expect(without.steps.some((step) => step.kind === 'state' && step.isSeen && 'currentTerm' in step.is)).toBe(false);
   });
 
   it('is left out when none of them fits', () => {

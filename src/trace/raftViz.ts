@@ -50,7 +50,7 @@ export function createRaftVizImporter(): Importer {
         steps: tape.steps,
         verdict: null,
         fields: [],
-        untold: ['entries', 'applied'],
+        untold: ['votes', 'logs', 'entries', 'applied'],
         behind: tape.behind(),
         skipped: skipped.count,
         firstSkipped: skipped.first,

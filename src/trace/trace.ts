@@ -4,7 +4,7 @@ import type { LogIndex, NodeId, Term } from '../model/ids.ts';
 import type { Op } from '../model/kv.ts';
 import { opBytes } from '../model/kv.ts';
 import type { Entry } from '../model/raft.ts';
-import type { LabVerdict } from '../model/recording.ts';
+import type { LabVerdict, Untold } from '../model/recording.ts';
 import { firstIn, type Weighed, weigh } from './evidence.ts';
 import { argsOf, type Chosen, chosenIn, ENTRY, methodKinds, replyOf, SERVER, understand } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD, withoutFirst } from './heldLog.ts';
@@ -30,6 +30,8 @@ interface Server {
   told: StateTold;
   /** Its commit index by the messages, for servers whose own can't be read. */
   committed: LogIndex | undefined;
+  /** The same for its term: the highest that it has sent. */
+  term: Term | undefined;
 }
 
 const newServer = (): Server => ({
@@ -37,6 +39,7 @@ const newServer = (): Server => ({
   log: NOTHING_HELD,
   told: {},
   committed: undefined,
+  term: undefined,
 });
 
 export function createTraceImporter(): Importer {
@@ -104,6 +107,7 @@ export function createTraceImporter(): Importer {
       const weighed = yield* portion(weigh(lines, entries, shapes, byName), 0, 0.5);
       const fields = understand(shapes, corrections, weighed.tallies);
       const chosen = chosenIn(fields);
+      const untold = untoldBy(chosen, weighed, lines);
       const tape = createTape();
       const told = yield* portion(tell(lines, entries, methodKinds(shapes), chosen, weighed, tape), 0.5, 1);
       if (told.servers.length === 0) {
@@ -118,7 +122,7 @@ export function createTraceImporter(): Importer {
         steps: tape.steps,
         verdict,
         fields,
-        untold: [],
+        untold,
         behind: tape.behind(),
         skipped: skipped.count,
         firstSkipped: skipped.first,
@@ -127,6 +131,17 @@ export function createTraceImporter(): Importer {
       } satisfies Omit<Recording, 'isCut'>;
     },
   };
+}
+
+function untoldBy(chosen: (name: string) => Chosen, { numbering }: Weighed, lines: readonly TraceLine[]): Untold[] {
+  const { currentTerm, votedFor, log } = chosen(SERVER);
+  const untold: Untold[] = [];
+  if (!currentTerm) untold.push('terms');
+  if (!votedFor) untold.push('votes');
+  // Null: there are entries, and none of their fields is the term.
+  if (!log || !numbering || chosen(ENTRY).term === null) untold.push('logs');
+  if (!lines.some(({ e }) => e === 'apply')) untold.push('applied');
+  return untold;
 }
 
 const KNOWN = /^(boot|crash|net|link|state|call|recv|reply|back|save|says|start|apply|snapshot|restore|print)$/;
@@ -148,7 +163,8 @@ function* tell(
   });
   const servers = new Map<number, Server>();
   const calls = new Map<number, RecordedMessage>();
-  const roles = createRoles(own.role ?? null, weighed.roles);
+  // A role belongs to a term. If only the messages tell the term, they have to tell the role, too.
+  const roles = createRoles((own.currentTerm && own.role) || null, weighed.roles);
   let most = 0;
 
   const serverOf = (n: number): Server => {
@@ -163,7 +179,7 @@ function* tell(
   function logOf({ fields }: Server): HeldLog | null {
     const runs = entriesAt(fields, own.log);
     const { numbering, hasDummy } = weighed;
-    if (!runs || !numbering) return null;
+    if (!runs || !numbering || chosen(ENTRY).term === null) return null;
     const [head] = runs[0] ?? [];
     const first = numbering.by === 'base' ? firstIn(fields, numbering) : intAt(entries[head ?? -1], numbering.field);
     if (first === undefined) return runs.length === 0 ? { ...NOTHING_HELD, base: baseOf(fields) } : null;
@@ -180,7 +196,7 @@ function* tell(
   function news(n: number, server: Server): StateTold | null {
     const { fields, told } = server;
     const is: StateTold = {};
-    const term = intAt(fields, own.currentTerm);
+    const term = own.currentTerm ? intAt(fields, own.currentTerm) : server.term;
     if (term !== undefined && term !== told.currentTerm) is.currentTerm = term;
     const vote = own.votedFor ? voteOf(valueAt(fields, own.votedFor)) : undefined;
     if (vote !== undefined && vote !== told.votedFor) is.votedFor = vote;
@@ -207,6 +223,14 @@ function* tell(
     if (is) tape.add(us, { kind: 'state', node: serverId(n), is, isSeen });
   }
 
+  /** A server without a field for its term sends a message. A PreVote is about a term that hasn't begun. */
+  function sendsTerm(us: number, n: number, kind: MessageKind, { term }: Told): void {
+    if (own.currentTerm || term === undefined || kind.startsWith('PreVote')) return;
+    const server = serverOf(n);
+    server.term = Math.max(server.term ?? 0, term);
+    look(us, n, false);
+  }
+
   function call({ t, id, from, to, m, args }: TraceLine & { e: 'call' }): void {
     const fields = chosen(argsOf(m));
     const isTrial = boolAt(args, fields.preVote) === true;
@@ -214,6 +238,7 @@ function* tell(
     const told = requestTold(args, fields, entryOf);
     const isNews = roles.spoke(from, kind, told.term);
     if (kind === 'AppendEntries') serverOf(from).committed = told.leaderCommit;
+    sendsTerm(t, from, kind, told);
     if (isNews || !own.commitIndex) look(t, from, false);
     calls.set(id, tape.send(t, { from: serverId(from), to: serverId(to), kind, name: m, told }));
   }
@@ -226,6 +251,7 @@ function* tell(
     if (request.kind === 'AppendEntries') roles.followed(numberOf(to), request.told.term);
     const kind = replyKind(request.kind);
     const told = replyTold(is, chosen(replyOf(name)), request);
+    sendsTerm(t, numberOf(to), kind, told);
     const { leaderCommit } = request.told;
     if (!own.commitIndex && leaderCommit !== undefined && told.matchIndex !== undefined) {
       const server = serverOf(numberOf(to));

@@ -2,7 +2,7 @@
 import { type ComponentType, lazy, Suspense } from 'react';
 import { Boundary } from './lib/Boundary.tsx';
 import { Tabs } from './lib/Tabs.tsx';
-import { selectContinuedFrom, selectIsStateless, selectScenario, selectTab } from './store/selectors.ts';
+import { selectContinuedFrom, selectScenario, selectTab, selectUntold } from './store/selectors.ts';
 import { usePage } from './store/store.ts';
 import { type TabId, tabsOn } from './store/tabs.ts';
 import { openTab } from './store/view.ts';
@@ -42,8 +42,8 @@ const VIEWS: Readonly<Record<TabId, View>> = {
 export function BottomTabs({ phone = false }: { readonly phone?: boolean }) {
   const { setup } = usePage(selectScenario);
   const isContinued = usePage(selectContinuedFrom) !== null;
-  const isStateless = usePage(selectIsStateless);
-  const tabs = tabsOn(phone, { ...setup, isContinued, isStateless });
+  const untold = usePage(selectUntold);
+  const tabs = tabsOn(phone, { ...setup, isContinued, untold });
   const wanted = usePage(selectTab);
   const open = tabs.find((tab) => tab.id === wanted) ?? tabs[0];
   if (!open) return null;

@@ -27,6 +27,7 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
   const saves = new Set<NodeId>();
   const knowsVotes = trusts('votedFor') && trusts('currentTerm');
   const knowsLog = trusts('log');
+  const canCountVotes = recording.steps.every((step) => step.kind !== 'sent' || !isUnclearVote(step.message));
 
   const lifeOf = ({ before }: Moment, id: NodeId) => serverIn(before, id).incarnation;
 
@@ -53,7 +54,7 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
     const key = `${id}@${term}`;
     const voters = new Set([id, ...(won.get(key) ?? []), ...(maybe.get(key) ?? [])]);
     // Other formats don't say who the members are.
-    if (format !== 'trace') return;
+    if (format !== 'trace' || !canCountVotes) return;
     const claim: Claim = {
       rule: 'electionQuorum',
       title: 'Leader without a majority',
@@ -217,5 +218,9 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
     }
   };
 }
+
+/** An answer to a candidate that doesn't say whether it's a vote, or for which term. */
+const isUnclearVote = ({ kind, told, answers }: RecordedMessage) =>
+  kind === 'RequestVoteReply' && (told.voteGranted === undefined || answers?.told.term === undefined);
 
 const endOf = (term: Term, index: number) => `ends with term ${term}, index ${index}`;

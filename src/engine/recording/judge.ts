@@ -92,7 +92,8 @@ function firstOfEach(findings: readonly Finding[]): Finding[] {
   );
 }
 
-function isTrusted({ format, fields }: Recording, meaning: string): boolean {
+function isTrusted({ format, fields, untold }: Recording, meaning: string): boolean {
+  if (meaning === 'log' && untold.includes('logs')) return false;
   if (format === 'etcd') return true;
   const row = fields.find(({ key }) => key === `server.${meaning}`);
   return row !== undefined && row.field !== null && (row.agreed > 0 || row.by === 'user');

@@ -29,6 +29,7 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
   const tells: Tells = {
     saves: steps.some(({ kind }) => kind === 'saved'),
     progress: steps.some((step) => step.kind === 'state' && step.is.matchIndex !== undefined),
+    logs: !recording.untold.includes('logs'),
   };
   return {
     start: startOf(recording),
@@ -82,7 +83,11 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
       const lost = lastIndex(node.raft.log) - lastIndex(node.disk.durable.log);
       node.raft = startRaft(node.disk.durable, node.raft.members.voters);
       node.health = 'down';
-      note(draft, { type: 'NodeCrashed', node: node.id, lostEntries: tells.saves ? Math.max(0, lost) : null });
+      note(draft, {
+        type: 'NodeCrashed',
+        node: node.id,
+        lostEntries: tells.saves && tells.logs ? Math.max(0, lost) : null,
+      });
       return;
     }
     case 'link': {
@@ -193,11 +198,12 @@ function lossOf(world: Draft['world'], from: NodeId, to: NodeId): LossReason {
 
 /** An answer tells what the server has decided. It's explained by our own rules, if they decide likewise. */
 function noteDecision(
-  { draft, findings, memory }: Scene,
+  { draft, findings, memory, tells }: Scene,
   { id: node, raft }: ServerNode,
   { told }: RecordedMessage,
   asked: RecordedMessage,
 ): void {
+  if (!tells.logs) return; // our rules would compare with an empty one
   const term = told.term ?? raft.currentTerm;
   const [vote, entries] = [requestVote(asked), appendEntries(asked)];
   if (vote && told.voteGranted !== undefined) {

@@ -54,6 +54,7 @@ export interface Scene {
 export interface Tells {
   readonly saves: boolean;
   readonly progress: boolean;
+  readonly logs: boolean;
 }
 
 export function openServer(draft: Draft, id: NodeId): ServerNode {

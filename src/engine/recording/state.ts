@@ -110,7 +110,7 @@ function noteRole(scene: Scene, { id: node, raft }: ServerNode, was: RaftState):
   const heard = memory[node]?.heard;
   const needed = majority(raft.members.voters.length);
   if (role.kind === 'candidate' && role !== was.role) {
-    const lastLog = { index: lastIndex(log), term: lastTerm(log) };
+    const lastLog = scene.tells.logs ? { index: lastIndex(log), term: lastTerm(log) } : null;
     note(draft, { type: 'BecameCandidate', node, rule: 'startElection', term, lastLog, needed });
     remember(scene, node, { role: latest(draft) });
     return;
@@ -212,12 +212,13 @@ export function snapshot(scene: Scene, told: StepTold & { kind: 'restored' | 'co
     raft.lastApplied = Math.max(index, raft.log.base);
     raft.commitIndex = Math.max(raft.commitIndex, raft.lastApplied);
     const leader = memory[id]?.leader;
-    if (!leader) return; // from its own disk
+    if (!leader || !scene.tells.logs) return; // without a leader, it's from its own disk
     const kept = Math.max(0, lastIndex(raft.log) - index);
     draft.cause = memory[id]?.heard?.event ?? null;
     note(draft, { type: 'SnapshotInstalled', rule: 'installSnapshot', ...place, leader: leader.id, kept });
     return;
   }
+  if (!scene.tells.logs) return;
   const before = raft.log.bytes;
   const after = index > raft.log.base && index <= lastIndex(raft.log) ? compactTo(raft.log, index, 0).bytes : before;
   note(draft, { type: 'SnapshotTaken', rule: 'takeSnapshot', ...place, before, after });

@@ -5,7 +5,7 @@ import { notify } from '../session/notices.ts';
 import { loadPreset } from '../session/openPage.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { selectIsStateless } from '../store/selectors.ts';
+import { selectUntold } from '../store/selectors.ts';
 import { type PageState, pageStore, type Theme } from '../store/store.ts';
 import { TABS, type Tab, type TabId } from '../store/tabs.ts';
 import { openDialog, openTab, present, select } from '../store/view.ts';
@@ -23,7 +23,7 @@ const TAB_ACTIONS = TABS.filter((tab: Tab) => !tab.isPanel).map(
       hasContent({
         ...state.scenario.setup,
         isContinued: state.continuedFrom !== null,
-        isStateless: selectIsStateless(state),
+        untold: selectUntold(state),
       })
         ? null
         : 'this run has nothing to show there',

@@ -3,6 +3,7 @@
 
 import { countStops, isGoalOpen } from '../../model/director.ts';
 import { actingLeaders, clusterMembers } from '../../model/group.ts';
+import type { Untold } from '../../model/recording.ts';
 import type { HandCommand, Scenario } from '../../model/scenario.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type Node, nodeOf, type ServerNode } from '../../model/world.ts';
@@ -53,9 +54,13 @@ export const selectContinuedFrom = (state: PageState) => state.continuedFrom;
 export const selectIsRecording = ({ recording, continuedFrom }: PageState) =>
   recording !== null && continuedFrom === null;
 
+const ALL_TOLD: readonly Untold[] = [];
+
+/** What isn't known of the run shown. Of a simulated run, everything is. */
+export const selectUntold = (state: PageState) => (selectIsRecording(state) && state.recording?.untold) || ALL_TOLD;
+
 /** A recording is shown that says nothing of the servers' terms, roles and logs: only what was printed, or what a test did. */
-export const selectIsStateless = (state: PageState) =>
-  selectIsRecording(state) && state.recording?.untold.includes('state') === true;
+export const selectIsStateless = (state: PageState) => selectUntold(state).includes('state');
 
 /** Whether the run is a lesson that is still as it was written. */
 export const selectIsLesson = ({ scenario, world }: PageState) =>

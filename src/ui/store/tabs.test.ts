@@ -10,8 +10,13 @@ it('shows what is wrong in a recording only with the recording, not with what ou
 });
 
 it('shows nothing of the servers’ state where a recording has none', () => {
-  const run = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'], isStateless: true };
+  const run = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'], untold: ['state'] as const };
   expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime']);
+});
+
+it('shows no empty logs for a recording that doesn’t have them', () => {
+  const run = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'], untold: ['logs'] as const };
+  expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime', 'checks', 'figure2']);
 });
 
 describe('the tab with which a run begins', () => {

@@ -1,11 +1,11 @@
 // The table of tabs. The tab bar, the palette, links and new runs use it.
+import type { Untold } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
 type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'serverNames'> & {
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
-  /** A recording says nothing of the servers' terms, roles and logs. */
-  readonly isStateless?: boolean;
+  readonly untold?: readonly Untold[];
 };
 
 export interface Tab {
@@ -20,7 +20,8 @@ export interface Tab {
 
 const always = () => true;
 const withServers = ({ servers }: Run) => servers > 0;
-const withState = (run: Run) => withServers(run) && !run.isStateless;
+const tells = ({ untold }: Run, what: Untold) => !untold?.includes(what);
+const withState = (run: Run) => withServers(run) && tells(run, 'state');
 /** The run of a recording has neither clients nor a scenario. */
 const isRecorded = ({ serverNames }: Run) => serverNames !== undefined;
 const withClients = (run: Run) => withServers(run) && !isRecorded(run);
@@ -29,7 +30,7 @@ const withClients = (run: Run) => withServers(run) && !isRecorded(run);
 export const TABS = [
   // They are about the recording, so they go while something else is shown.
   { id: 'findings', label: 'Findings', hasContent: (run) => isRecorded(run) && !run.isContinued },
-  { id: 'logs', label: 'Logs', hasContent: withState },
+  { id: 'logs', label: 'Logs', hasContent: (run) => withState(run) && tells(run, 'logs') },
   { id: 'inspector', label: 'Inspector', isPanel: true, hasContent: always },
   { id: 'events', label: 'Events', isPanel: true, hasContent: always },
   { id: 'spacetime', label: 'Space-time', keywords: 'diagram', hasContent: always },
@@ -37,7 +38,7 @@ export const TABS = [
   { id: 'shards', label: 'Shards', hasContent: ({ shards }) => shards > 0 },
   { id: 'mapreduce', label: 'MapReduce', hasContent: ({ job }) => job !== null },
   { id: 'history', label: 'History', hasContent: withClients },
-  { id: 'checks', label: 'Rules', keywords: 'bug invariant check', hasContent: (run) => !run.isStateless },
+  { id: 'checks', label: 'Rules', keywords: 'bug invariant check', hasContent: (run) => tells(run, 'state') },
   { id: 'figure2', label: 'Figure 2', keywords: 'paper rules raft', hasContent: withState },
   { id: 'scenario', label: 'Scenario', hasContent: (run) => !isRecorded(run) },
 ] as const satisfies readonly Tab[];

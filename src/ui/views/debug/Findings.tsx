@@ -1,7 +1,7 @@
 // What is wrong in a recording: broken rules first, then hints, what the test said, and how the recording was understood.
 import { useState } from 'react';
 import { listed } from '../../../describe/richText.ts';
-import type { FieldMeaning, Finding, RecordingInfo } from '../../../model/recording.ts';
+import { type FieldMeaning, type Finding, missingState, type RecordingInfo } from '../../../model/recording.ts';
 import { count } from '../../lib/amounts.ts';
 import { CopyButton } from '../../lib/CopyButton.tsx';
 import { countText, secondsText } from '../../lib/timeText.ts';
@@ -65,17 +65,14 @@ const findingsText = ({ title, findings }: RecordingInfo): string =>
     }),
   ].join('\n');
 
-/** What a rule about a single decision needs. The rest can be told from the messages. */
-const NEEDED: readonly string[] = ['currentTerm', 'votedFor', 'log'];
-
 /** Why not all rules can be checked; '': they can. */
-function unchecked({ untold, fields }: RecordingInfo): string {
+function unchecked({ untold }: RecordingInfo): string {
   if (untold.includes('state')) return 'It contains only printed lines, or what a test did.';
-  const missing = fields.filter(
-    ({ place, meaning, field }) => place === 'server' && field === null && NEEDED.includes(meaning),
-  );
-  if (missing.length > 0)
-    return `Not every rule can be checked, because ${listed(missing.map(({ meaning }) => meaning))} ${missing.length === 1 ? 'isn’t' : 'aren’t'} in the recording.`;
+  const missing = missingState(untold);
+  if (missing.length > 0) {
+    const terms = missing.includes('terms') ? ' The term shown for a server is the last one that it sent.' : '';
+    return `Not every rule can be checked, because the servers’ ${listed(missing)} can’t be read from this recording.${terms}`;
+  }
   return untold.includes('entries')
     ? 'Not every rule can be checked, because the recording doesn’t tell what’s in the logs.'
     : '';

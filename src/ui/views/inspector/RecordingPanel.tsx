@@ -1,19 +1,23 @@
 // For a recording, in the place of what to try: our own servers can go on from the moment shown.
+
 import { ArrowRight, RotateCcw } from 'lucide-react';
+import { listed } from '../../../describe/richText.ts';
+import { missingState } from '../../../model/recording.ts';
 import { secondsText } from '../../lib/timeText.ts';
 import { showStart } from '../../session/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectContinuedFrom, selectIsStateless } from '../../store/selectors.ts';
+import { selectContinuedFrom, selectUntold } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 
 export function RecordingPanel() {
   const from = usePage(selectContinuedFrom);
-  if (usePage(selectIsStateless))
+  const missing = missingState(usePage(selectUntold));
+  if (missing.length > 0)
     return (
       <div className="recording-panel">
         <h2>See inside your servers</h2>
         <p className="muted">
-          Record their messages and fields. Then the page shows their terms, roles and logs, and checks the rules.
+          Their {listed(missing)} can’t be read from this file. Record them, and the page can check every decision.
         </p>
         <button type="button" className="button" onClick={() => showStart(true)}>
           Show me how <ArrowRight aria-hidden />

@@ -3,7 +3,7 @@ import { listed } from '../../../describe/richText.ts';
 import type { Event } from '../../../model/event.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { countText, secondsText } from '../../lib/timeText.ts';
-import { selectEvents, selectPlaying } from '../../store/selectors.ts';
+import { selectEvents, selectIsRecording, selectPlaying } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { EntryPanel } from './EntryPanel.tsx';
@@ -26,13 +26,15 @@ interface Props {
 export default function Selected({ selection, world, before }: Props) {
   const events = useThrottled('inspector', selectEvents);
   const playing = useThrottled('inspector', selectPlaying);
+  // No recording tells what its service has made of the log.
+  const hasMachine = !useThrottled('inspector', selectIsRecording);
   const explained = decisionAbout(events, selection, world);
   const node = selection.kind === 'node' ? nodeOf(world, selection.id) : undefined;
   return (
     <>
       <SelectedHead selection={selection} world={world} before={before} />
       {explained ? <Why event={explained} playing={playing} /> : null}
-      {node?.kind === 'server' ? <MachinePart server={node} before={before} /> : null}
+      {node?.kind === 'server' && hasMachine ? <MachinePart server={node} before={before} /> : null}
       <WhatChanged />
     </>
   );

@@ -1,4 +1,5 @@
 // A server: every field of Figure 2, its timers, disk and state machine.
+
 import { BUG_TEXTS } from '../../../describe/bugs.ts';
 import { span } from '../../../describe/command.ts';
 import { meaningOf } from '../../../describe/glossary.ts';
@@ -16,12 +17,14 @@ import {
   type Snapshot,
 } from '../../../model/raft.ts';
 import { leaseOf, type ReadWait } from '../../../model/reads.ts';
+import type { Untold } from '../../../model/recording.ts';
 import { memberIds, type Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
 import { bytes, count } from '../../lib/amounts.ts';
 import { TermBadge } from '../../lib/TermBadge.tsx';
-import { selectMilestones, selectStep } from '../../store/selectors.ts';
+import { selectMilestones, selectStep, selectUntold } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { Countdowns } from './Countdowns.tsx';
@@ -37,6 +40,9 @@ export function ServerPanel(props: {
   const { server, world, before } = props;
   const milestones = useThrottled('inspector', selectMilestones);
   const step = useThrottled('inspector', selectStep);
+  const untold = usePage(selectUntold);
+  const factsOf = (one: ServerNode) =>
+    asRecorded([...serverFacts(one, world.setup), ...processFacts(one, world.setup)], untold);
   const target = { kind: 'node', id: server.id } as const;
   const down = server.health === 'down';
   const old = serverBefore(server, before);
@@ -55,13 +61,22 @@ export function ServerPanel(props: {
         ids={[down ? 'restart' : 'crash', server.health === 'paused' ? 'resume' : 'pause', 'timeout', 'snapshot']}
       />
       {down ? <p className="secondary">Its memory is lost. This is what’s on its disk:</p> : null}
-      <FactList
-        facts={[...serverFacts(server, world.setup), ...processFacts(server, world.setup)]}
-        before={old && [...serverFacts(old, world.setup), ...processFacts(old, world.setup)]}
-      />
+      <FactList facts={factsOf(server)} before={old && factsOf(old)} />
       <Countdowns node={server} lease={down ? null : leaseOf(server, world.setup)} />
       {server.bugs.length > 0 ? <ReplacedRules server={server} /> : null}
     </>
+  );
+}
+
+/** What a recording has to tell for a field to be known. */
+const FIELD_NEEDS: Readonly<Record<string, Untold>> = { votedFor: 'votes', log: 'logs', lastApplied: 'applied' };
+
+/** A field that isn't recorded still has its first value, which would look real. */
+function asRecorded(facts: readonly Fact[], untold: readonly Untold[]): Fact[] {
+  return facts.map((one) =>
+    untold.some((what) => what === FIELD_NEEDS[one.label])
+      ? fact(one.label, 'unknown', 'It isn’t in the recording')
+      : one,
   );
 }
 

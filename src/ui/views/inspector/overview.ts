@@ -1,5 +1,5 @@
 // Facts about the cluster, shown while nothing is selected.
-import { names } from '../../../describe/clusterSummary.ts';
+import { committed, names } from '../../../describe/clusterSummary.ts';
 import { lostText } from '../../../describe/lostEntries.ts';
 import { nextStatement, waitingLine } from '../../../model/director.ts';
 import { actingLeaders, clusterMembers, groupMembers, leadersOf } from '../../../model/group.ts';
@@ -96,7 +96,7 @@ function groupFacts(world: World): Fact[] {
 
 /** How many entries leaders have committed: the highest index. */
 function committedText(world: World): string {
-  const last = Math.max(0, ...Object.values(world.ghost.groups).map(({ committed }) => committed.size));
+  const last = committed(world).index;
   const lost = lostText(world, CLUSTER);
   return last === 0 ? 'nothing yet' : `${count(last, 'entry', 'entries')}${lost && `, ${lost}`}`;
 }

@@ -8,7 +8,7 @@ import { clerksOf, isCut, messageId, nodeOf, serversOf, type World } from '../..
 import { Paints } from '../../figures/Gradients.tsx';
 import { messageLook } from '../../figures/messageLook.ts';
 import { cubicPath } from '../../lib/geometry.ts';
-import { selectAbout, selectArea, selectIsStateless, selectSelection } from '../../store/selectors.ts';
+import { selectAbout, selectArea, selectSelection, selectUntold } from '../../store/selectors.ts';
 import { type Selection, usePage } from '../../store/store.ts';
 import { groupLine } from '../../theme/groupColor.ts';
 import { Words } from './Caption.tsx';
@@ -54,7 +54,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   const selection = usePage(selectSelection);
   const isSilent = usePage(selectArea) === 'learn';
   const about = usePage(selectAbout);
-  const isStateless = usePage(selectIsStateless);
+  const untold = usePage(selectUntold);
   // `nodeIndex` names the processes in order and stays the same object for the whole run.
   const ids = useMemo(() => idsOf(nodeIndex, setup), [nodeIndex, setup]);
   const near = groupOf(selection, world);
@@ -168,7 +168,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
                     layout={layout}
                     setup={world.setup}
                     stale={stale.has(server.id)}
-                    isStateless={isStateless}
+                    untold={untold}
                     alarmed={alarmed.has(server.id)}
                     selected={picked === server.id}
                     marked={marked.includes(server.id)}

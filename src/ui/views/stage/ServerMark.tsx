@@ -1,6 +1,8 @@
 // One server on the ring: its term as number and colour, its role as shape, its votes. Its name stands above all that flies (Names.tsx).
+
 import { type CSSProperties, memo } from 'react';
 import type { Part } from '../../../model/members.ts';
+import type { Untold } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { Body, PauseBars, type Shape, shapeOf, VoteBead } from '../../figures/ServerFigure.tsx';
@@ -25,7 +27,7 @@ interface Props {
   /** It leads a term that others have left behind. */
   readonly stale: boolean;
   /** The run is a recording that doesn't tell terms and roles. */
-  readonly isStateless: boolean;
+  readonly untold: readonly Untold[];
   /** It had a part in a broken invariant. */
   readonly alarmed: boolean;
   readonly selected: boolean;
@@ -37,7 +39,8 @@ interface Props {
 
 /** A server. Painted anew only when the server itself, its place or its marks have changed. */
 export const ServerMark = memo(function ServerMark(props: Props) {
-  const { server, place, layout, setup, stale, isStateless, alarmed, selected, marked, part, tabIndex } = props;
+  const { server, place, layout, setup, stale, untold, alarmed, selected, marked, part, tabIndex } = props;
+  const isStateless = untold.includes('state');
   const { radius, centre } = place;
   const shape = shapeOf(server);
   const term = server.raft.currentTerm;
@@ -56,7 +59,7 @@ export const ServerMark = memo(function ServerMark(props: Props) {
       <g
         role="button"
         tabIndex={tabIndex}
-        aria-label={isStateless ? server.id : serverName(server, stale, part)}
+        aria-label={isStateless ? server.id : serverName(server, stale, part, !untold.includes('logs'))}
         aria-pressed={selected}
         data-node={server.id}
         data-role={shape}

@@ -41,9 +41,9 @@ export function remark(server: ServerNode): string | null {
 }
 
 /** `n4, leader of term 3, log to index 6, commit 6`. */
-export function serverName(server: ServerNode, stale: boolean, part: Part = 'voter'): string {
+export function serverName(server: ServerNode, stale: boolean, part: Part = 'voter', isLogKnown = true): string {
   const { currentTerm, commitIndex, log } = server.raft;
-  const lastIndex = log.base + log.entries.size;
+  const end = isLogKnown ? `, log to index ${log.base + log.entries.size}` : '';
   const role =
     server.health === 'down'
       ? `crashed, term ${currentTerm} on disk`
@@ -53,7 +53,7 @@ export function serverName(server: ServerNode, stale: boolean, part: Part = 'vot
   const paused = server.health === 'paused' ? ', paused' : '';
   const more = remark(server);
   const member = PART_WORDS[part] ? `, ${PART_WORDS[part]}` : '';
-  return `${server.id}, ${role}${member}${paused}, log to index ${lastIndex}, commit ${commitIndex}${more ? `, ${more}` : ''}`;
+  return `${server.id}, ${role}${member}${paused}${end}, commit ${commitIndex}${more ? `, ${more}` : ''}`;
 }
 
 /** The rules that are replaced, each with where: nothing when it is everywhere, else ` on n3`. */
