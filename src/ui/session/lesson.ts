@@ -4,7 +4,7 @@ import type { StepIndex } from '../../model/ids.ts';
 import type { Statement } from '../../model/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
-import { KEY_EVENTS } from './player.ts';
+import { KEY_EVENTS } from './halts.ts';
 
 /** The places of a run at which its lesson says something. */
 export const LESSON_STOPS: readonly MilestoneKind[] = ['stop', 'question', 'goal'];

@@ -54,7 +54,10 @@ function goOn(places: readonly MilestoneKind[]): Promise<void> | void {
 
 /** The places to show of a run that has no stops. */
 function eventsToShow(forward: boolean): readonly MilestoneKind[] {
-  const { world, scenario } = getState();
+  const { world, scenario, milestones, step } = getState();
+  // When the user's own run is played again, the captions end at their first command.
+  const next = milestones.find((one) => one.step > step && (one.by === 'hand' || one.kind === 'note'));
+  if (forward && next?.by === 'hand') return [next.kind];
   return world ? captionsOrEvents(scenario.script, world.director, forward) : [];
 }
 

@@ -1,7 +1,6 @@
-// Playback: turns wall time into virtual time, at a speed. Also says where playback stops.
+// Playback: turns wall time into virtual time, at a speed.
 import type { Tick } from '../../model/ids.ts';
 import type { Setup } from '../../model/setup.ts';
-import type { MilestoneKind } from '../../model/timeline.ts';
 import type { FrameReply } from '../../wire/protocol.ts';
 
 /** Longest wall time, in ms, that one animation frame may stand for, so a tab that was in the background doesn't leap ahead. */
@@ -84,43 +83,6 @@ export function createPlayer(page: {
       handle = 0;
     },
   };
-}
-
-// ---- where it stops
-
-/** The key events of a run: where jumps stop. */
-export const KEY_EVENTS: readonly MilestoneKind[] = [
-  'candidate',
-  'leader',
-  'stepdown',
-  'commit',
-  'result',
-  'return',
-  'crash',
-  'restart',
-  'fault',
-  'late',
-  'snapshot',
-  'note',
-  'stop',
-  'question',
-  'answer',
-  'goal',
-  'reached',
-  'violation',
-  'failure',
-  'end',
-];
-
-const FAULTS: readonly MilestoneKind[] = ['violation', 'failure'];
-const LESSON: readonly MilestoneKind[] = ['failure', 'stop', 'question', 'answer', 'goal', 'reached'];
-
-/**
- * Where playback stops: at faults, and at `others`. In a lesson, a broken rule is part of it, and its own texts say when to look.
- * Once the reader has gone their own way, those no longer matter.
- */
-export function playbackStops(others: readonly MilestoneKind[], isLesson: boolean): readonly MilestoneKind[] {
-  return [...(isLesson ? LESSON : FAULTS), ...others];
 }
 
 // ---- speed, in virtual ms per wall ms

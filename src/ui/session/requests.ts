@@ -11,6 +11,8 @@ import type { Remote, RemoteReply } from './remote.ts';
 
 /** Wall ms that a slice may take: a long seek is shown at some 30 frames a second. */
 export const SLICE = 30;
+/** Wall ms that one request may take during playback, so that it isn't late for the next frame. */
+export const PLAY_BUDGET = 8;
 /** After this time, in ms of wall time, the user is told that the engine is working. */
 const PATIENCE = 400;
 

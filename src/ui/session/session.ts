@@ -8,22 +8,21 @@ import { NEVER, type Tick } from '../../model/ids.ts';
 import type { JobData } from '../../model/mapreduce.ts';
 import type { Corrections } from '../../model/recording.ts';
 import type { Condition, Cursor, Scenario } from '../../model/scenario.ts';
-import { hasLeftFuture, type MilestoneKind, milestoneBetween } from '../../model/timeline.ts';
+import { hasLeftFuture, type MilestoneKind } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
 import { selectHands, selectHeadTick, selectIsLesson, selectIsRecording, withHands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabFor } from '../store/tabs.ts';
 import { applyFrame } from './applyFrame.ts';
+import { haltBetween, playbackStops } from './halts.ts';
 import * as notices from './notices.ts';
-import { clampSpeed, createPlayer, lessonSpeed, playbackStops, reachedInstant, speedOnLoad } from './player.ts';
+import { clampSpeed, createPlayer, lessonSpeed, reachedInstant, speedOnLoad } from './player.ts';
 import type { OpenOptions, RecordingFile, Recordings } from './recordings.ts';
 import type { Remote, RemoteReply } from './remote.ts';
-import { createRequests, momentShown, SLICE } from './requests.ts';
+import { createRequests, momentShown, PLAY_BUDGET, SLICE } from './requests.ts';
 import { type Futures, restoreRun } from './restore.ts';
 
-/** Wall ms that one request may take during playback, so that it isn't late for the next frame. */
-const PLAY_BUDGET = 8;
 /** How far a search runs on, in virtual ms. */
 const HORIZON = 60_000;
 /** After so many lost workers in a row, the page stops trying. */
@@ -320,7 +319,7 @@ export function createSession({
         const { playing, step: from } = getState();
         requests.show(reply, reachedInstant(instant, reply));
         if (!playing) return;
-        const stop = milestoneBetween(getState().milestones, stops, from, reply.step);
+        const stop = haltBetween(getState().milestones, stops, from, reply.step);
         if (stop || reply.nextAt === NEVER) pause();
         if (stop?.kind === 'end' && getState().area !== 'learn') notify(notices.scenarioFinished(play));
       },
