@@ -322,7 +322,7 @@ test('the button that repairs the network covers no server', { tag: '@phone-only
     for (const id of ['n1', 'n5']) {
       const node = await playground.node(id).boundingBox();
       if (!node) throw new Error(`no ${id}`);
-      const apart = node.x >= button.x + button.width || node.y >= button.y + button.height;
+      const apart = node.x >= button.x + button.width || node.y + node.height <= button.y;
       expect(apart, `${id} at ${size.width} px`).toBe(true);
     }
   }

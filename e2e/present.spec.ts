@@ -74,7 +74,7 @@ test('the menu of a presented server stands beside it, with every action in sigh
   const { page } = playground;
   await playground.open('#v=1&p=after-a-crash&stop=1');
   await page.keyboard.press('Shift+F');
-  await expect(page.getByRole('button', { name: 'Esc to leave' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Leave the presentation' })).toBeVisible();
   await playground.frames(5);
   for (const id of ['n1', 'n3', 'n5']) {
     await playground.node(id).click();
@@ -96,9 +96,9 @@ test('a presentation outlasts a reload, and Escape leads back to where it began'
   const { page } = playground;
   await playground.open('#v=1&p=first-election');
   await page.keyboard.press('Shift+F');
-  await expect(page.getByRole('button', { name: 'Esc to leave' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Leave the presentation' })).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('button', { name: 'Esc to leave' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Leave the presentation' })).toBeVisible();
   await expect(page.getByRole('banner')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
@@ -142,7 +142,7 @@ test('a presented scenario can be paused, goes from caption to caption, and says
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('menuitemradio', { name: 'The leader in the minority' }).click();
   await expect(text).toContainText('First, n1 is elected');
-  await expect(button('Esc to leave')).toBeVisible();
+  await expect(button('Leave the presentation')).toBeVisible();
 });
 
 test('menus and notes have the page’s letters in full screen', async ({ playground }) => {

@@ -1,4 +1,5 @@
 // The Learn area: one sentence at a time beside the cluster, at the reader's pace.
+
 import { ArrowLeft, ArrowRight, Check, ChevronDown, Pause, X } from 'lucide-react';
 import { type CSSProperties, lazy, useEffect, useLayoutEffect } from 'react';
 import { scriptCaption, situation } from '../../../describe/caption.ts';
@@ -6,6 +7,7 @@ import { countStops, isGoalOpen, type Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
 import { hasCuts, serversOf, type World } from '../../../model/world.ts';
 import { Figure2, Inspector, Logs, loadScenarioMenu, ScenarioMenu, Slot, Stage } from '../../LazyViews.tsx';
+import { unitsKept } from '../../lib/amounts.ts';
 import { Explained } from '../../lib/Explained.tsx';
 import { LazyMenu } from '../../lib/LazyMenu.tsx';
 import { Sentences, sentencesOf, showWhole } from '../../lib/Sentences.tsx';
@@ -27,7 +29,7 @@ import {
   selectWorld,
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
-import { openTab } from '../../store/view.ts';
+import { openTab, present } from '../../store/view.ts';
 import './learn.css';
 
 export default function Learn() {
@@ -49,7 +51,6 @@ export default function Learn() {
           )}
         </section>
         <Slot name="The cluster" view={Stage} />
-        {world && <Repair world={world} />}
         {hasFigure2 ? (
           <div className="learn-rules">
             <h3>
@@ -83,7 +84,8 @@ const Chapters = lazy(loadChapters);
 /** The title of the lesson, or of the scenario that's presented, and the way to all others. */
 function Header() {
   const { title, script } = usePage(selectScenario);
-  const isScenario = usePage(selectIsPresenting) && countStops(script) === 0;
+  const isPresenting = usePage(selectIsPresenting);
+  const isScenario = isPresenting && countStops(script) === 0;
   const look = (
     <>
       <span>{isScenario ? 'Scenarios' : 'Lessons'}</span> <ChevronDown aria-hidden />
@@ -94,6 +96,17 @@ function Header() {
     <header className="lesson-header">
       <h2 className="lesson-title">{title}</h2>
       <LazyMenu key={`${isScenario}`} menu={menu} load={load} className="button bare lesson-list" look={look} />
+      {isPresenting && (
+        <button
+          type="button"
+          className="button bare icon"
+          aria-label="Leave the presentation"
+          title="Leave the presentation  Esc"
+          onClick={() => present(false)}
+        >
+          <X aria-hidden />
+        </button>
+      )}
     </header>
   );
 }
@@ -151,7 +164,7 @@ function Lesson({ world }: { readonly world: World }) {
           <p className="lesson-note">This is your own run now. The lesson waits where you left it.</p>
         )}
       </div>
-      <Controls state={state} />
+      <Controls state={state} world={world} />
     </>
   );
 }
@@ -161,10 +174,8 @@ function Repair({ world }: { readonly world: World }) {
   const mayAct = isGoalOpen(world.director) || world.director.handStep !== null;
   if (!mayAct || !hasCuts(world)) return null;
   return (
-    <button type="button" className="button lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>
-      <span>
-        Repair<span> the network</span>
-      </span>
+    <button type="button" className="button small lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>
+      Repair the network
     </button>
   );
 }
@@ -196,7 +207,7 @@ function Detail({ text }: { readonly text: string }) {
   }, [room, text, width, height]);
   return (
     <p className="lesson-note lesson-detail" ref={room}>
-      <Sentences text={text} />
+      <Sentences text={unitsKept(text)} />
     </p>
   );
 }
@@ -260,7 +271,7 @@ function Hints({ hints }: { readonly hints: readonly string[] }) {
 }
 
 /** Always in the same place, whatever the text says. */
-function Controls({ state }: { readonly state: LessonState }) {
+function Controls({ state, world }: { readonly state: LessonState; readonly world: World }) {
   const { hints } = usePage(selectHelp);
   const playing = usePage(selectPlaying);
   const { phase, stop, total } = state;
@@ -286,6 +297,7 @@ function Controls({ state }: { readonly state: LessonState }) {
           );
         })}
       </ol>
+      <Repair world={world} />
       <div className="lesson-buttons">
         <button
           type="button"

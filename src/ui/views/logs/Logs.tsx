@@ -70,7 +70,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const [scroller, inner] = useSize<HTMLDivElement>();
   const width = inner.width || room;
   const unit = pageUnit();
-  const look = lookOf(width / unit, usePage(selectIsPresenting));
+  const look = lookOf(width / unit, usePage(selectIsPresenting), setup.job !== null || setup.shards > 0);
   const most = Math.max(1, width - look.header * unit);
   const columnWidth = columnWidthOf(most, look.column * unit);
   const viewWidth = columnWidth * Math.floor(most / columnWidth);

@@ -142,9 +142,13 @@ const NARROW_BELOW = 560;
 /** Four entries of a presented log can be seen: it has no ticks, narrow gaps and smaller letters (present.css). */
 const PRESENTED: TableLook = { header: 50, column: 60, beside: 13, smallLetter: 7, ahead: 0 };
 
+/** The entries of a job or a sharded store are words: `w1 asks`, `config 2`. */
+const PRESENTED_WORDS: TableLook = { ...PRESENTED, column: 84 };
+
 /** The look of a table that is `width` units of the page wide. */
-export function lookOf(width: number, isPresented: boolean): TableLook {
-  return isPresented ? PRESENTED : width < NARROW_BELOW ? NARROW : WIDE;
+export function lookOf(width: number, isPresented: boolean, hasWords = false): TableLook {
+  if (isPresented) return hasWords ? PRESENTED_WORDS : PRESENTED;
+  return width < NARROW_BELOW ? NARROW : WIDE;
 }
 
 /** The wished width or a little more, so that the view holds a whole number of columns. */

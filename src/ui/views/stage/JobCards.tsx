@@ -245,7 +245,7 @@ const StoreCard = memo(function StoreCard(props: CardProps & { readonly store: S
         title="between"
         count={
           // Where two large figures have no room, as a share; 100 only when nothing is missing.
-          room < 125 && splits * reduces > 99
+          room < 80 + 15 * `${splits * reduces}`.length
             ? percent(10 * Math.floor((100 * files.partsThere) / (splits * reduces)))
             : `${files.partsThere}/${splits * reduces}`
         }
