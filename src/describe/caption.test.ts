@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { call, named, order, runTo, runUntil, type Sample, sample } from '../engine/world/sample.ts';
 import type { NodeId } from '../model/ids.ts';
 import { serversOf, type World } from '../model/world.ts';
-import { counts, situation } from './caption.ts';
+import { situation } from './caption.ts';
 
 /** Title and detail of a run as it stands. */
 function seen({ world }: Sample, at = world.now): string {
@@ -26,7 +26,7 @@ describe('the caption says', () => {
   it('that everybody waits, and for how long', () => {
     const run = sample({ servers: 3, election: [150, 150] });
     expect(seen(run)).toBe(
-      'No leader: every server is waiting for its election timeout. n1 will time out first, in 150 ms. Nothing committed, no messages in flight.',
+      'No leader: every server is waiting for its election timeout. n1 will time out first, in 150 ms. Nothing committed.',
     );
     expect(situation(run.world, 42.5).detail).toContain('in 108 ms');
   });
@@ -35,7 +35,7 @@ describe('the caption says', () => {
     const run = sample({ latency: [10, 10] });
     order(run, { type: 'timeout', nodes: named('n2') });
     expect(seen(run)).toBe(
-      'Election: n2 asks for votes in term 1. It has 1 of the 3 votes it needs. Nothing committed, 4 messages in flight.',
+      'Election: n2 asks for votes in term 1. It has 1 of the 3 votes it needs. Nothing committed.',
     );
     order(run, { type: 'timeout', nodes: named('n4') });
     expect(seen(run)).toContain('Election: n2 and n4 ask for votes in term 1. Each has 1 of the 3 votes it needs.');
@@ -52,7 +52,7 @@ describe('the caption says', () => {
 
   it('who leads, who follows, and what is committed', () => {
     const run = led();
-    expect(seen(run)).toBe('n1 leads term 1. All 4 other servers follow it. 1 entry committed, no messages in flight.');
+    expect(seen(run)).toBe('n1 leads term 1. All 4 other servers follow it. 1 entry committed.');
     order(run, { type: 'crash', nodes: named('n5') });
     order(run, { type: 'pause', nodes: named('n4') });
     expect(seen(run)).toContain('n2 and n3 follow it. n5 has crashed. n4 is paused.');
@@ -69,7 +69,7 @@ describe('the caption says', () => {
     const run = led();
     call(run, 'c1', 'put', 'x', '1');
     runUntil(run, ({ nodes }) => serversOf({ nodes }).some((s) => s.raft.log.entries.size === 2));
-    expect(seen(run)).toContain('Entry 2 (put x 1) is confirmed by 1 of 5 servers and needs 3. 1 entry committed,');
+    expect(seen(run)).toContain('Entry 2 (put x 1) is confirmed by 1 of 5 servers and needs 3. 1 entry committed.');
   });
 
   it('that a leader is cut off', () => {
@@ -238,7 +238,7 @@ describe('the caption says', () => {
     order(run, { type: 'restart', nodes: named('n2', 'n3') });
     order(run, { type: 'crash', nodes: named('n1') });
     order(run, { type: 'timeout', nodes: named('n4') });
-    expect(seen(run)).toContain('It has 1 of the 2 votes it needs, and 0 of the 2 from the old voters.');
+    expect(seen(run)).toContain('It has 1 of the 2 votes it needs from the new voters, and 0 of 2 from the old ones.');
   });
 
   it('who has been removed and doesn’t know it', () => {
@@ -307,19 +307,10 @@ describe('the caption says', () => {
       violations: [violation, { ...violation, key: 'again' }, { ...violation, invariant: 'I7' }],
     };
     expect(seen({ ...run, world: { ...run.world, ghost } })).toBe(
-      'Broken rule: Commit Agreement. Their logs differ at index 1. It happened at 0.077 s on n2 and n3. 1 more rule is broken.',
+      'Broken rule: Commit Agreement. Their logs differ at index 1. It happened at 0.077 s on n2 and n3. Another rule is broken, too.',
     );
     // The script has told something newer since.
     const director = { ...run.world.director, captionStep: 10 };
     expect(seen({ ...run, world: { ...run.world, ghost, director } })).toMatch(/^n1 leads term 1\./);
-  });
-});
-
-describe('the counts', () => {
-  it('are the highest committed index and the messages under way', () => {
-    const run = led();
-    expect(counts(run.world)).toEqual({ committed: 1, inFlight: 0 });
-    runTo(run, 175);
-    expect(counts(run.world)).toEqual({ committed: 1, inFlight: 4 }); // heartbeats
   });
 });

@@ -1,7 +1,7 @@
 // The situation in words, derived from the world alone. The page shows it above the ring while the scenario has no caption.
 import { blockOf, type Director } from '../model/director.ts';
 import type { Violation } from '../model/ghost.ts';
-import { actingLeaders, clusterMembers, isEnough, leadersOf } from '../model/group.ts';
+import { actingLeaders, clusterMembers, isEnough, leadersOf, partsOf } from '../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
 import { brokenRules, bySeverity } from '../model/invariants.ts';
 import { partOf, votingLists, whyNotStand } from '../model/members.ts';
@@ -29,7 +29,7 @@ import { invariantOf } from './invariants.ts';
 import { jobSituation } from './jobCaption.ts';
 import { lostText } from './lostEntries.ts';
 import { progressWarnings } from './progress.ts';
-import { capital, count, listed, secondsText, stopped } from './richText.ts';
+import { count, listed, secondsText, stopped } from './richText.ts';
 import { shardSituation } from './shardCaption.ts';
 import { commitWait, ownEntryWait, stuckRequest, voteWait } from './waiting.ts';
 
@@ -73,7 +73,7 @@ export function situation(world: World, at: Tick): Situation {
   if (world.setup.shards > 0) return said; // its clients look for the right group all the time, and an index says nothing without one
   return {
     title: said.title,
-    detail: [said.detail, ...progressWarnings(world), stuckRequest(world, at), figures(world)]
+    detail: [said.detail, ...progressWarnings(world), stuckRequest(world, at), committedText(world)]
       .filter(Boolean)
       .join(' '),
   };
@@ -90,20 +90,13 @@ function clusterSituation(world: World, at: Tick): Situation {
   );
 }
 
-/** The committed index and the number of messages in flight, for captions and badges. */
-export function counts(world: World): { readonly committed: number; readonly inFlight: number } {
-  return { committed: committed(world).index, inFlight: world.bus.length };
-}
-
-function figures(world: World): string {
-  const inFlight = world.bus.length;
+function committedText(world: World): string {
   const { index, known } = committed(world);
   const entries = index === 0 ? 'Nothing' : count(index, 'entry', 'entries');
   const unknown = known === 0 ? 'no running server knows it yet' : `running servers only know of ${known}`;
   const isRunning = serversOf(world).some(({ health }) => health === 'up');
   const remark = lostText(world, CLUSTER) || (known < index && isRunning ? unknown : '');
-  const said = `${entries} committed${remark && ` (${remark})`}`;
-  return `${said}, ${inFlight === 0 ? 'no messages' : count(inFlight, 'message')} in flight.`;
+  return `${entries} committed${remark && ` (${remark})`}.`;
 }
 
 /** After so many ms, what happens now is of more interest than a broken rule, which the alarm goes on naming. */
@@ -119,7 +112,7 @@ function broken(world: World): Situation | null {
   if (!last || last.step < world.director.captionStep || world.now > last.at + OLD) return null;
   const [worst] = bySeverity(violations);
   if (!worst) return null;
-  // Playback halts where it's broken again, too.
+  // Jumps lead to where it's broken again, too.
   const isAgain = last.step === world.step && last.step > worst.step && last.invariant === worst.invariant;
   const first = isAgain ? last : worst;
   const again = isAgain ? ` It was first broken at ${secondsText(worst.at)} s.` : '';
@@ -130,9 +123,9 @@ function broken(world: World): Situation | null {
   const more =
     fresh.length > 0
       ? ` Now ${listed(fresh.map((rule) => `“${ruleName(rule)}”`))} ${fresh.length === 1 ? 'is' : 'are'} broken, too.`
-      : others.length > 0
-        ? ` ${capital(count(others.length, 'more rule is', 'more rules are'))} broken.`
-        : '';
+      : last.step === world.step && before.includes(last.invariant) && others.includes(last.invariant)
+        ? ` Now “${ruleName(last.invariant)}” is broken again.`
+        : othersText(others.length);
   return {
     title: `Broken rule: ${ruleName(first.invariant)}.`,
     detail: `${stopped(first.detail)} It happened at ${secondsText(first.at)} s${where}.${again}${more}`,
@@ -140,9 +133,14 @@ function broken(world: World): Situation | null {
   };
 }
 
+function othersText(rules: number): string {
+  if (rules === 0) return '';
+  return rules === 1 ? ' Another rule is broken, too.' : ` Another ${rules} rules are broken, too.`;
+}
+
 const ruleName = (id: string) => invariantOf(id)?.name ?? id;
 
-function noMajority({ world, servers, lists }: ClusterSummary): Situation | null {
+function noMajority({ world, servers, lists, leader }: ClusterSummary): Situation | null {
   const up = servers.filter((s) => s.health === 'up');
   if (isEnough(lists, up)) return null;
   const [only, ...others] = servers;
@@ -159,10 +157,12 @@ function noMajority({ world, servers, lists }: ClusterSummary): Situation | null
       detail: `The members are changing. For now, it takes ${majorityText(lists)} to elect a leader or commit an entry.`,
     };
   }
-  const voteless = serversOf(world).filter((server) => server.health === 'up' && !servers.includes(server));
+  const outside = serversOf(world).filter((server) => server.health === 'up' && !servers.includes(server));
+  // Without a leader, a removal that only one server knows of may never be committed.
+  const voteless = outside.filter(({ id }) => leader !== null || partsOf(world, CLUSTER).get(id) !== 'voter');
   const note = voteless.length === 0 ? '' : ` ${names(voteless)} ${voteless.length === 1 ? 'has' : 'have'} no vote.`;
   return {
-    title: `No majority: ${runningText(up.length, servers.length, note === '' ? 'servers' : 'voters')}.`,
+    title: `No majority: ${runningText(up.length, servers.length, outside.length > 0 ? 'voters' : 'servers')}.`,
     detail: `It takes ${majority(servers.length)} to elect a leader or commit an entry.${note}`,
   };
 }

@@ -149,7 +149,8 @@ export function runningText(running: number, all: number, who: 'servers' | 'vote
 export function votesText({ raft: { role, members } }: ServerNode): string {
   if (role.kind !== 'candidate') return '';
   const [votes = 0, ofOld = 0] = votingLists(members).map((voters) => countOf(voters, (id) => role.votes[id]));
-  const old = role.neededOfOld === undefined ? '' : `, and ${ofOld} of the ${role.neededOfOld} from the old voters`;
+  const old =
+    role.neededOfOld === undefined ? '' : ` from the new voters, and ${ofOld} of ${role.neededOfOld} from the old ones`;
   return `${votes} of the ${count(role.needed, 'vote')} it needs${old}`;
 }
 

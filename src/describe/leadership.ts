@@ -92,5 +92,5 @@ export function needsOld({ old }: Pick<Tally, 'old'>): string {
 
 /** What it has of them. */
 export function hasOld({ old }: Pick<Tally, 'old'>): string {
-  return old ? `, and ${old.have} of the ${old.needed} from the old voters` : '';
+  return old ? ` from the new voters, and ${old.have} of ${old.needed} from the old ones` : '';
 }

@@ -1,9 +1,11 @@
 // Committed entries that are gone, which Raft never allows: a bug has deleted them, or disks have lost what they had confirmed.
+
 import type { Committed } from '../model/ghost.ts';
 import { actingLeaders, groupMembers } from '../model/group.ts';
 import type { GroupId } from '../model/ids.ts';
 import { at, toArray } from '../model/list.ts';
 import type { Entry, Log } from '../model/raft.ts';
+import { sameEntry } from '../model/sameEntry.ts';
 import type { ServerNode, World } from '../model/world.ts';
 
 type Known = Pick<Committed, 'entry' | 'commitTerm'>;
@@ -37,7 +39,9 @@ export function lostText(world: Pick<World, 'nodes' | 'ghost'>, group: GroupId):
   ].join(', ');
 }
 
-/** Whether a log has an entry, as far as it isn't compacted. Entries of the same term at an index are the same (§5.3). */
-export function hasEntry({ base, entries }: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean {
-  return index <= base || at(entries, index - base - 1)?.term === term;
+/** Whether a log has an entry, as far as it isn't compacted. With two leaders in one term, index and term don't identify it. */
+export function hasEntry({ base, entries }: Log, entry: Entry): boolean {
+  if (entry.index <= base) return true;
+  const own = at(entries, entry.index - base - 1);
+  return own !== undefined && sameEntry(own, entry);
 }

@@ -25,7 +25,7 @@ export function milestoneText({ kind, node, term, text, command }: Milestone): s
     case 'failure':
       return `expectation failed: ${text}`;
     case 'end':
-      return text === 'early' ? 'the scenario ends early' : 'the scenario is finished';
+      return text === 'early' ? 'the scenario ends early' : 'the scenario ends';
     default:
       return text;
   }

@@ -189,7 +189,7 @@ export function opCell(op: Op): string {
     case 'put':
       return `${wordText(op.key)} = ${writtenText(op.value)}`;
     case 'append':
-      return `${wordText(op.key)} += ${wordText(op.value)}`;
+      return `${wordText(op.key)} += ${/^-?[\d.]+$/.test(op.value) ? `"${op.value}"` : wordText(op.value)}`; // not a sum
     case 'cas':
       return `${wordText(op.key)} = ${wordText(op.value)} if ${op.expected === null ? 'none' : wordText(op.expected)}`;
     case 'vput': {
@@ -216,14 +216,16 @@ export function opCell(op: Op): string {
 }
 
 /**
- * The op of a cell in at most `most` characters. It leaves out the spaces first, then the condition, then the last semicolon, and then the
+ * The op of a cell in at most `most` characters. It leaves out the spaces first, then the condition, then the last semicolon or a number's quotes, and then the
  * middle: ops mostly differ at their ends.
  */
 export function opWithin(op: Op, most: number): string {
   const whole = opCell(op);
   const close = whole.replace(/ (\+?=) /, '$1');
   const bare = op.type === 'cas' || op.type === 'vput' ? close.replace(/ if \S+$/, '') : close;
-  const found = [whole, close, bare, bare.replace(/;$/, '')].find((text) => text.length <= most);
+  const found = [whole, close, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find(
+    (text) => text.length <= most,
+  );
   return found ?? cutWithin(bare, most);
 }
 
@@ -231,7 +233,10 @@ export function opWithin(op: Op, most: number): string {
 export function callWithin(op: Op | ConfigChange | ConfigQuery, most: number): string {
   const whole = opText(op);
   if (whole.length <= most) return whole;
-  if (op.type === 'join') return cutWithin(`join ${count(joining(op).length, 'group')}`, most);
+  if (op.type === 'join') {
+    const counted = `join ${count(joining(op).length, 'group')}`;
+    return counted.length <= most ? counted : 'join';
+  }
   return 'clientId' in op ? opWithin(op, most) : cutWithin(whole, most);
 }
 

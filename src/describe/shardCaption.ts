@@ -17,6 +17,7 @@ import {
   groupsBehind,
   hasLostAll,
   heldBack,
+  holderOf,
   holdingsOf,
   isGone,
   keptShards,
@@ -89,7 +90,7 @@ function withoutController(world: World, config: ShardConfig): string {
 function whatIsLost(world: World, config: ShardConfig, moves: readonly Move[], gid: GroupId): string | null {
   if (gid === CONTROLLER_GROUP) return withoutController(world, config);
   const { num, shards } = config;
-  const stuck = moves.filter(({ from, arrived }) => from === gid && !arrived);
+  const stuck = moves.filter((move) => !move.arrived && [move.from, holderOf(world, move)].includes(gid));
   const owned = ownedBy(shards, gid);
   if (stuck.length === 0 && owned.length === 0 && heldBack(world, gid).length === 0) return null;
   const kept = keptShards(world);
@@ -103,7 +104,7 @@ function whatIsLost(world: World, config: ShardConfig, moves: readonly Move[], g
     const waiting = kept.some((shard) => shards[shard] === gid) ? [] : waitingFor(gid, num, moves);
     return [available, keptText, ...waiting].filter(Boolean).join(' ');
   }
-  const waiting = [...new Set(stuck.map(({ to }) => to))];
+  const waiting = [...new Set(stuck.map(({ to }) => to))].sort((a, b) => a - b);
   const stay = `${capital(shardsText(stuck.map(({ shard }) => shard)))} can’t move to ${groupsText(waiting)}.`;
   return [stay, available, keptText].filter(Boolean).join(' ');
 }
@@ -148,7 +149,8 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
   if (under.length === 0) return arrived(world, moves);
   const targets = [...new Set(under.map(({ to }) => to))];
   const shards = shardsText(under.map(({ shard }) => shard));
-  const verb = under.length === 1 ? 'is' : 'are';
+  const isStuck = under.every((move) => cutOfMove(world, move, moves) !== null);
+  const verb = `${under.length === 1 ? 'is' : 'are'} ${isStuck ? 'waiting to move' : 'moving'}`;
   const served = under.filter(({ isServed, from }) => isServed && whyIdle(world, from) === null);
   const frozen = under.filter((move) => !served.includes(move));
   const usable = usableShards(world);
@@ -163,7 +165,7 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
       : others.every((shard) => usable.has(shard))
         ? 'All other shards still work.'
         : unusableText(lost);
-  const where = targets.length === 1 ? `${verb} moving to group ${targets[0]}` : `${verb} moving to other groups`;
+  const where = targets.length === 1 ? `${verb} to group ${targets[0]}` : `${verb} to other groups`;
   const gone = goneText(frozen.filter((move) => isGone(world, move)));
   const sentences = [
     waysText(under),
@@ -196,8 +198,10 @@ function cutText<T>(all: readonly T[], cutOf: (one: T) => Cut | null, who: (wait
   const cuts = all.map(cutOf);
   const first = cuts.find((cut) => cut !== null);
   if (!first) return '';
-  const waiting = all.filter((_, i) => cuts[i]?.join() === first.join());
+  const waiting = all.filter((_, i) => cuts[i] !== null);
   const subject = waiting.length === all.length ? 'That has' : capital(who(waiting));
+  if (cuts.some((cut) => cut?.some((id) => !first.includes(id))))
+    return `${subject} to wait, because links between the groups’ leaders are cut.`;
   return `${subject} to wait, because the link between the leaders ${listed(first)} is cut.`;
 }
 

@@ -89,6 +89,13 @@ export function movesIn(world: Seen): Move[] {
   return [...moves.values()].sort((a, b) => a.shard - b.shard);
 }
 
+/** The group that has to act for a move: its source, or the group from which the source still awaits the shard itself. */
+export function holderOf(world: Seen, { from, shard }: Move): GroupId {
+  const machine = groupMachine(world, from);
+  if (machine?.kind !== 'shardKv' || machine.shards[shard]?.phase !== 'arriving') return from;
+  return configsOf(world)[groupConfig(world, machine).num - 1]?.shards[shard] ?? from;
+}
+
 /** Whether a shard can't arrive any more, because no group has it and no message brings it. Only a bug does that: I35 is broken. */
 export function isGone(world: Seen & Pick<World, 'bus'>, { shard }: Pick<Move, 'shard'>): boolean {
   if (!world.ghost.violations.some(({ invariant }) => invariant === 'I35')) return false;

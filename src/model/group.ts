@@ -52,13 +52,17 @@ export function actingLeaders(world: Pick<World, 'nodes'>, group: GroupId): Serv
  * only a crashed server has may never be committed.
  */
 export function membersInUse(world: Pick<World, 'nodes'>, group: GroupId): Members {
+  return serverAhead(world, group)?.raft.members ?? { voters: [], index: -1 };
+}
+
+/** The server whose configuration is in use. */
+function serverAhead(world: Pick<World, 'nodes'>, group: GroupId): ServerNode | undefined {
   const [leader] = actingLeaders(world, group);
-  if (leader) return leader.raft.members;
+  if (leader) return leader;
   const all = groupMembers(world, group);
   const running = all.filter(({ health }) => health !== 'down');
   const known = running.length > 0 ? running : all;
-  const newest = known.find(({ raft }) => !known.some((other) => isNewer(other.raft.log, raft.log)));
-  return newest?.raft.members ?? { voters: [], index: -1 };
+  return known.find(({ raft }) => !known.some((other) => isNewer(other.raft.log, raft.log)));
 }
 
 /** The voters of a group: one list, or two during joint consensus. A recording may not say who they are: then all servers are. */
@@ -80,11 +84,11 @@ export function hasRunningMajority(world: Pick<World, 'nodes'>, group: GroupId):
   );
 }
 
-/** What the others take for the configuration while the leader's last change hasn't reached any of them; otherwise none. */
-function membersOfOthers(all: readonly ServerNode[], leader: ServerNode): Members[] {
-  const { members, commitIndex } = leader.raft;
+/** What the others take for the configuration while one server's last change hasn't reached any of them; otherwise none. */
+function membersOfOthers(all: readonly ServerNode[], ahead: ServerNode): Members[] {
+  const { members, commitIndex } = ahead.raft;
   if (members.index <= commitIndex) return [];
-  const others = all.flatMap((one) => (one === leader || one.health === 'down' ? [] : [one.raft.members]));
+  const others = all.flatMap((one) => (one === ahead || one.health === 'down' ? [] : [one.raft.members]));
   const [newest] = others.toSorted((a, b) => b.index - a.index);
   return newest && newest.index < members.index ? [newest] : [];
 }
@@ -92,8 +96,8 @@ function membersOfOthers(all: readonly ServerNode[], leader: ServerNode): Member
 /** What each server of a group is in it. Where servers disagree about the members, one belongs to the group if a leader or all others say so. */
 export function partsOf(world: Pick<World, 'nodes'>, group: GroupId): ReadonlyMap<NodeId, Part> {
   const all = groupMembers(world, group);
-  const [leader, ...rivals] = actingLeaders(world, group);
-  const others = leader && rivals.length === 0 ? membersOfOthers(all, leader) : rivals.map(({ raft }) => raft.members);
+  const [ahead = serverAhead(world, group), ...rivals] = actingLeaders(world, group);
+  const others = ahead && rivals.length === 0 ? membersOfOthers(all, ahead) : rivals.map(({ raft }) => raft.members);
   const configurations = [membersInUse(world, group), ...others];
   return new Map(
     all.map(({ id }) => {

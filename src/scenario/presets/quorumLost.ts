@@ -41,7 +41,7 @@ note n3 has restarted. Three of five servers are up, and that’s a majority aga
 await answered
 await value x=2 on n1, n2, n3
 
-note The write that had to wait is committed, and it ran only once.
+note The write is committed. It’s in the log several times, because the client kept sending it, but it ran only once.
 wait 200
 restart down
 

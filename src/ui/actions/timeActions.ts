@@ -1,7 +1,8 @@
 // Actions for moving in time: play, step, jump, undo.
 import { NEVER } from '../../model/ids.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
-import { KEY_EVENTS, nextSpeed } from '../session/player.ts';
+import { KEY_EVENTS } from '../session/halts.ts';
+import { nextSpeed } from '../session/player.ts';
 import { selectIsRecording } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';

@@ -16,7 +16,10 @@ const ANOTHER: Suggestion = {
 
 /** The most useful first. */
 export function jobSuggestions(world: World): Suggestion[] {
-  const effect = isMissed(world) ? 'Waiting requests get their answers.' : null;
+  const effect =
+    isMissed(world) && canContinue({ ...world, links: {}, unplugged: [] })
+      ? 'Waiting requests get their answers.'
+      : null;
   const offers = [healing(world, effect), ...(world.tally.doneAt === null ? runningJob(world) : [ANOTHER])];
   return offers.filter((offer) => offer !== null);
 }

@@ -56,16 +56,17 @@ export function healing(
   effect = willBeEqual(world) ? 'Watch the logs become the same again.' : null,
 ): Suggestion | null {
   return hasCuts(world)
-    ? command('Repair the network', effect ?? 'Nothing is cut off any more.', { type: 'heal' })
+    ? command('Repair the network', effect ?? 'Messages will get through again.', { type: 'heal' })
     : null;
 }
 
 /**
  * Whether logs are different now, but not for long: a leader brings them into line with its own as soon as it has a new entry. A paused
- * server takes no part in that.
+ * server takes no part in that, nor does one that is being removed.
  */
 function willBeEqual(world: World): boolean {
-  if (clusterMembers(world).some(({ health }) => health === 'paused')) return false;
+  const inUse = membersInUse(world, CLUSTER);
+  if (clusterMembers(world).some(({ id, health }) => health === 'paused' || partOf(inUse, id) === 'none')) return false;
   const up = clusterMembers(world).filter(({ health }) => health === 'up');
   const [leader] = actingLeaders(world, CLUSTER);
   // A leader that reaches them all needs no repair for that.
@@ -209,7 +210,10 @@ function afterRestart(world: World): string {
   const [leader] = leadersOf(world);
   const isOld = leader !== undefined && actingLeaders(world, CLUSTER).length === 0;
   const isCutOff = ({ id }: ServerNode) => leader !== undefined && isCut(world, leader.id, id);
-  if (behind.length > 0 && !isOld)
+  // A leader without a majority may be replaced by one that does reach them.
+  const mayBeReplaced =
+    leader !== undefined && behind.every(isCutOff) && !isEnough(listsOf(world), reached(world, leader));
+  if (behind.length > 0 && !isOld && !mayBeReplaced)
     return behind.every(isCutOff)
       ? 'The network keeps them from catching up.'
       : 'Watch the log catch up with the others.';

@@ -51,7 +51,7 @@ export function verdictText(judgement: Judgement | null, operations: List<Operat
       const answers = toArray(operations).filter(isAnswered).length;
       if (answers === 0) return 'No answers yet.';
       return answers === 1
-        ? 'Linearizable: the answer is correct.'
+        ? 'Linearizable: the only answer so far could have come from a single store.'
         : `Linearizable: ${answers === 2 ? 'both answers' : `all ${answers} answers`} could have come from a single store.`;
     }
     case 'illegal': {

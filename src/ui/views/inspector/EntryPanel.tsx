@@ -103,7 +103,8 @@ function Safety(props: { readonly world: World; readonly server: ServerNode; rea
       Committed by the leader of term {committed.term}.{' '}
       <button type="button" className="mention" onClick={() => void session.seek({ step: committed.step })}>
         Go to this moment
-      </button>{' '}
+      </button>
+      .{' '}
       {without
         ? `It has been lost since then: ${without.id} leads term ${without.raft.currentTerm} without it.`
         : 'Every later leader must have it.'}

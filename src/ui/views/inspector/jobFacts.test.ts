@@ -74,7 +74,7 @@ describe('the job at a glance', () => {
     const facts = shown(jobOverviewFacts(world));
     expect(facts).toContain('job: Word count of moby-dick');
     expect(facts).toContain('busy: w1');
-    expect(facts).toContain('down: w2');
+    expect(facts).toContain('workers down: w2');
     expect(facts).toContain('lost: map 1');
   });
 

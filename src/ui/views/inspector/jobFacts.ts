@@ -129,7 +129,7 @@ export function jobOverviewFacts(world: World): Fact[] {
     ...(table ? [fact('maps', tasksText(table, 'map')), fact('reduces', tasksText(table, 'reduce'))] : []),
     ...(job?.missing ? [fact('missing', job.missing)] : []),
     fact('busy', busy.length === 0 ? 'no worker' : namedOf(idsOf(busy), workers.length)),
-    ...(down.length > 0 && tally.doneAt === null ? [fact('down', namedOf(idsOf(down), workers.length))] : []),
+    ...(down.length > 0 && tally.doneAt === null ? [fact('workers down', namedOf(idsOf(down), workers.length))] : []),
     ...(lost.length > 0
       ? [
           fact(

@@ -4,12 +4,11 @@ import { lostText } from '../../../describe/lostEntries.ts';
 import { nextStatement, waitingLine } from '../../../model/director.ts';
 import { actingLeaders, clusterMembers, groupMembers, leadersOf } from '../../../model/group.ts';
 import { NEVER, type Term } from '../../../model/ids.ts';
-import { isJobNode } from '../../../model/jobNodes.ts';
 import { CLUSTER, groupIds } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { clerksOf, cutWays, type World } from '../../../model/world.ts';
 import { printCondition } from '../../../scenario/printCondition.ts';
-import { count } from '../../lib/amounts.ts';
+import { count, unitsKept } from '../../lib/amounts.ts';
 import { secondsText } from '../../lib/timeText.ts';
 import { type Fact, fact } from './Facts.tsx';
 import { jobOverviewFacts } from './jobFacts.ts';
@@ -33,8 +32,10 @@ function highestText(world: World, term: Term): string {
 export function overviewFacts(world: World): Fact[] {
   const [leader] = leadersOf(world);
   const term = Math.max(0, ...clusterMembers(world).map((s) => s.raft.currentTerm));
-  // The facts of the job contain the workers and the store.
-  const notUp = world.nodes.filter((node) => node.health !== 'up' && !isJobNode(node));
+  // The facts of the job contain the crashed workers.
+  const notUp = world.nodes.filter(
+    (node) => node.health === 'paused' || (node.health === 'down' && node.kind !== 'worker'),
+  );
   const waiting = clerksOf(world).filter((clerk) => clerk.pending);
   return [
     ...(world.setup.job ? jobOverviewFacts(world) : []),
@@ -68,7 +69,7 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   const what = action?.do === 'await' ? `waits for “${printCondition(action.condition)}”` : `waits at line ${line}`;
   const until = awaitUntil === NEVER ? '' : ` until ${secondsText(awaitUntil)} s`;
   const end = until && 'If that doesn’t happen, the scenario ends then. ';
-  return [fact('scenario', what + until, `${end}It’s line ${line} in the tab Scenario`)];
+  return [fact('scenario', unitsKept(what + until), `${end}It’s line ${line} in the tab Scenario`)];
 }
 
 function linkFacts({ links, unplugged }: World): Fact[] {

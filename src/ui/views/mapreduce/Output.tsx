@@ -42,7 +42,7 @@ export function Output({ files }: { readonly files: JobFiles }) {
             type="search"
             className="field"
             aria-label="Search the output"
-            placeholder="Search the output"
+            placeholder="Search"
             value={text}
             spellCheck={false}
             autoCapitalize="off"

@@ -281,7 +281,7 @@ function Change({ diff, carriers }: { readonly diff: ConfigDiff; readonly carrie
         )}
         {here.length > 0 && (
           <span className="shards-here">
-            <span className="muted">reached by</span>
+            <span className="muted">· reached by</span>
             {here.map((gid) => (
               <span
                 key={gid}

@@ -1,5 +1,6 @@
 // The lands of the groups of a sharded store, each in its group's own tint, with the group's shards on a shelf. What they show
 // is said in words by the names upon them (GroupNames.tsx).
+
 import { type CSSProperties, type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import { groupName } from '../../../describe/groupWords.ts';
 import { holdingsOf } from '../../../describe/shardSummary.ts';
@@ -13,13 +14,14 @@ import {
 } from '../../../model/group.ts';
 import type { GroupId } from '../../../model/ids.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP, NOBODY, type ShardConfig, type ShardId } from '../../../model/shard.ts';
-import type { World } from '../../../model/world.ts';
+import { serversOf, type World } from '../../../model/world.ts';
 import { type Point, round } from '../../lib/geometry.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { GROUP_COLOURS, groupColor, groupLine, groupSoft } from '../../theme/groupColor.ts';
 import { fitting } from './fitting.ts';
 import type { Box, Land } from './layoutGroups.ts';
 import type { StageLayout } from './layoutStage.ts';
+import { isApart, type Wiring } from './sides.ts';
 import './lands.css';
 
 /** All lands, beneath the servers. */
@@ -139,7 +141,7 @@ interface LandFacts {
 }
 
 /** What the land of a group shows; of the shard controller the newest configuration. */
-export function landFacts(world: Pick<World, 'nodes' | 'ghost' | 'setup'>, group: GroupId): LandFacts {
+export function landFacts(world: Pick<World, 'nodes' | 'ghost'> & Wiring, group: GroupId): LandFacts {
   const newest = configsOf(world).at(-1) as ShardConfig;
   const members = groupMembers(world, group);
   const isLost = !hasRunningMajority(world, group);
@@ -147,11 +149,15 @@ export function landFacts(world: Pick<World, 'nodes' | 'ghost' | 'setup'>, group
   const state = isLost
     ? [members.some(({ health }) => health === 'up') ? 'no majority' : 'down']
     : [leader ? `term ${leader.raft.currentTerm}` : 'no leader'];
+  const isCutOff = serversOf(world).every(
+    (other) => other.group === group || members.every(({ id }) => isApart(world, id, other.id)),
+  );
+  const cut = isCutOff ? ['cut off'] : [];
   if (group === CONTROLLER_GROUP) {
     const look = isLost ? 'lost' : 'in';
     const next = announcedConfig(world);
     const config = next ? `config ${newest.num} → ${next.num}` : `config ${newest.num}`;
-    return { group, look, remarks: [config, ...state], squares: squaresOf(newest) };
+    return { group, look, remarks: [...cut, config, ...state], squares: squaresOf(newest) };
   }
   const machine = groupMachine(world, group);
   const isTold = machine?.kind === 'shardKv' && machine.nums === undefined;
@@ -162,7 +168,7 @@ export function landFacts(world: Pick<World, 'nodes' | 'ghost' | 'setup'>, group
   const config = !isTold ? [] : [num < newest.num ? `config ${num} of ${newest.num}` : `config ${num}`];
   const owned = squares.filter(({ look }) => look === 'serving' || look === 'arriving').length;
   const shards = owned === 1 ? '1 shard' : `${owned} shards`;
-  const remarks = isLost ? [...state, ...config] : [...config, ...state, shards];
+  const remarks = isLost ? [...state, ...cut, ...config] : [...cut, ...config, ...state, shards];
   return { group, look: isLost ? 'lost' : isIn ? 'in' : 'out', remarks, squares };
 }
 
@@ -170,11 +176,11 @@ function squaresOf({ shards }: ShardConfig): Square[] {
   return shards.map((owner, shard) => ({ shard, look: owner === NOBODY ? 'free' : 'serving', owner }));
 }
 
-/** As many of the remarks as a line of so many stage units holds. Of `config 1 of 2` at least `1 of 2`: that it is behind. */
+/** As many of the remarks as a line of so many stage units holds. Of `config 1 of 2` at least `behind`. */
 export function remarkLine(remarks: readonly string[], width: number): string {
   const fits = (text: string) => text.length * LETTER <= width;
   const [first = ''] = remarks;
-  if (!fits(first)) return first.includes(' of ') ? first.replace('config ', '') : '';
+  if (!fits(first)) return first.includes(' of ') ? 'behind' : '';
   return fitting(remarks, width / LETTER);
 }
 

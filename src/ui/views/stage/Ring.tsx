@@ -26,7 +26,7 @@ import { Messages } from './Messages.tsx';
 import { ServerMark } from './ServerMark.tsx';
 import { Names } from './ServerNames.tsx';
 import { oldLeaders, partsIn } from './serverFacts.ts';
-import { sidesOf, tintsOf } from './sides.ts';
+import { isRestOfStore, sidesOf, tintsOf } from './sides.ts';
 import { targetOf, useGestures } from './useGestures.ts';
 import { Links, RequestLine, SideArea } from './Wires.tsx';
 import { waysOf } from './ways.ts';
@@ -106,17 +106,14 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
         }}
       >
         <Paints />
-        {layout.rings.length > 1 && (
-          <>
-            <Lands layout={layout} world={world} />
-            <GroupNames layout={layout} world={world} />
-          </>
-        )}
+        {layout.rings.length > 1 && <Lands layout={layout} world={world} />}
         {sides.length > 1 && (
           <g className="sides">
-            {sides.map((side, i) => (
-              <SideArea key={side.join()} layout={layout} side={side} term={tints[i] ?? null} />
-            ))}
+            {sides.map((side, i) =>
+              isRestOfStore(layout, side) ? null : (
+                <SideArea key={side.join()} layout={layout} side={side} term={tints[i] ?? null} />
+              ),
+            )}
           </g>
         )}
         {sides.length <= 1 && about === null && outgoing && (
@@ -144,6 +141,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
         {openRequests(world).map(({ from, to }) => (
           <RequestLine key={from} layout={layout} clerk={from} server={to} cut={isCut(wiring, from, to)} />
         ))}
+        {layout.rings.length > 1 && <GroupNames layout={layout} world={world} />}
         {/* biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture */}
         {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself */}
         <g role="group" aria-label={job ? 'Coordinator, workers and store' : 'Servers and clients'}>

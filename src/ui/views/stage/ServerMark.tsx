@@ -1,7 +1,7 @@
 // One server on the ring: its term as number and colour, its role as shape, its votes. Its name stands above all that flies (Names.tsx).
 
 import { type CSSProperties, memo } from 'react';
-import type { Part } from '../../../model/members.ts';
+import { everyVoter, type Part } from '../../../model/members.ts';
 import type { Untold } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
@@ -105,19 +105,20 @@ const O: Point = { x: 0, y: 0 };
 export function Votes({ server, place, layout }: { server: ServerNode; place: ServerPlace; layout: StageLayout }) {
   const { role, members } = server.raft;
   if (role.kind !== 'candidate') return null;
-  const granted = members.voters.filter((id) => role.votes[id]).length;
+  const voters = everyVoter(members);
+  const granted = voters.filter((id) => role.votes[id]).length;
   const land = layout.rings[place.ring]?.land;
   if (land?.bare) return null;
   if (layout.dense && !land) {
     const at = moved(O, direction(place.centre, middleOf(layout, place)), place.radius + 12);
     return (
       <text className="tally" x={round(at.x)} y={round(at.y)}>
-        {granted}/{members.voters.length}
+        {granted}/{voters.length}
       </text>
     );
   }
   const bead = Math.max(Math.min(3.4, place.radius * 0.22), place.radius * 0.125);
-  return members.voters.map((id) => {
+  return voters.map((id) => {
     const voter = serverPlace(layout, id);
     const at = voter && beadAt(place, id === server.id ? null : voter.centre, middleOf(layout, place));
     if (!at) return null;

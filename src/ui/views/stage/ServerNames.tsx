@@ -152,20 +152,22 @@ interface LogStripProps {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
-/** The last few entries, the newest on the right. */
+/** The last few entries, the newest on the right. Three dots stand for earlier ones. */
 const LogStrip = memo(function LogStrip({ raft, x, y, anchor }: LogStripProps) {
-  const { entries } = raft.log;
-  const tail = slice(entries, Math.max(0, entries.size - MOST), entries.size);
-  const width = tail.length * STEP - (STEP - SIDE);
+  const { base, entries } = raft.log;
+  const dots = base > 0 || entries.size > MOST ? 1 : 0;
+  const tail = slice(entries, Math.max(0, entries.size - MOST + dots), entries.size);
+  const width = (dots + tail.length) * STEP - (STEP - SIDE);
   const left = anchor === 'middle' ? x - width / 2 : anchor === 'end' ? x - width : x;
   return (
     <g className="strip">
+      {dots > 0 && <path d={`M${left} ${y + SIDE / 2}h${SIDE}`} />}
       {tail.map((entry, i) => (
         <rect
           key={entry.index}
           className={entry.index <= raft.commitIndex ? 'committed' : 'uncommitted'}
           style={{ color: termColor(entry.term) }}
-          x={left + i * STEP + 0.5}
+          x={left + (dots + i) * STEP + 0.5}
           y={y + 0.5}
           width={SIDE - 1}
           height={SIDE - 1}

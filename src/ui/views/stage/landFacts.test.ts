@@ -94,7 +94,7 @@ describe('the line beside a name', () => {
   it('has as much as fits, and at least that a group is behind', () => {
     expect(remarkLine(['config 1 of 2', 'term 3'], 200)).toBe('config 1 of 2 · term 3');
     expect(remarkLine(['config 1 of 2', 'term 3'], 80)).toBe('config 1 of 2');
-    expect(remarkLine(['config 1 of 2', 'term 3'], 30)).toBe('1 of 2');
+    expect(remarkLine(['config 1 of 2', 'term 3'], 30)).toBe('behind');
     expect(remarkLine(['config 2', 'term 3'], 30)).toBe('');
   });
 });

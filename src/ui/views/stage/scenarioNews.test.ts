@@ -2,8 +2,10 @@ import { expect, it } from 'vitest';
 import { pageOf, read } from '../../session/page.fixture.ts';
 import { scenarioNews } from './scenarioNews.ts';
 
-it('tells for a while whom the scenario crashes after the user has changed the run', () => {
-  const { ask, perform, state } = pageOf(read('raft 1\nwait 50\ncrash n3, n4\nwait 900\nrestart n3\n'));
+it('tells what the scenario does after the user has changed the run', () => {
+  const { ask, perform, state } = pageOf(
+    read('raft 1\nwait 50\ncrash n3, n4\nwait 900\nrestart n3, n4\npartition n2 | rest\n'),
+  );
   const newsAt = (tick: number) => {
     ask({ type: 'seek', cursor: { tick }, budgetMs: 1000 });
     const { world, milestones, shownAt } = state();
@@ -13,10 +15,11 @@ it('tells for a while whom the scenario crashes after the user has changed the r
   expect(newsAt(60)).toBe('');
   newsAt(20);
   perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n1' }] });
-  expect([newsAt(49), newsAt(60), newsAt(500), newsAt(960)]).toEqual([
+  expect([newsAt(49), newsAt(60), newsAt(500), newsAt(960), newsAt(1400)]).toEqual([
     '',
     'The scenario has crashed n3 and n4.',
-    '',
+    'The scenario has crashed n3 and n4.',
+    'The scenario has restarted n3 and n4. It has also split the network.',
     '',
   ]);
 });

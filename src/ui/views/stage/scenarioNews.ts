@@ -1,24 +1,38 @@
-// Who the scenario has just crashed in a run that the user has changed: otherwise servers would seem to crash by themselves.
+// What the scenario does to a run that the user has changed. Its captions are gone then, so things would seem to happen by themselves.
 import { listed } from '../../../describe/richText.ts';
+import type { Command } from '../../../model/command.ts';
 import type { Tick } from '../../../model/ids.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { World } from '../../../model/world.ts';
 
-/** So long it's news, in virtual ms. */
+/** So long a restart or a change of the network is news, in virtual ms. A crash is news until the restart. */
 const FRESH: Tick = 400;
+
+const NETWORK: Partial<Record<Command['type'], string>> = {
+  heal: 'repaired the network',
+  partition: 'split the network',
+  cut: 'cut links',
+  disconnect: 'cut links',
+  mend: 'repaired links',
+  connect: 'repaired links',
+};
 
 /** `The scenario has crashed n3.` or ''. */
 export function scenarioNews(world: World, milestones: readonly Milestone[], at: Tick): string {
   const changedAt = world.director.handStep;
   if (changedAt === null) return '';
-  const crashed = milestones.filter(
-    (one) =>
-      one.kind === 'crash' &&
-      one.by === 'script' &&
-      one.step > changedAt &&
-      one.step <= world.step &&
-      at <= one.at + FRESH &&
-      world.nodes.some(({ id, health }) => id === one.node && health === 'down'),
+  const since = milestones.filter(({ step, by }) => by !== 'world' && step > changedAt && step <= world.step);
+  const isNews = (one?: Milestone) => one?.by === 'script' && (one.kind === 'crash' || at <= one.at + FRESH);
+  const latest = world.nodes.map(({ id }) =>
+    since.findLast(({ node, kind }) => node === id && (kind === 'crash' || kind === 'restart')),
   );
-  return crashed.length === 0 ? '' : `The scenario has crashed ${listed(crashed.map(({ node }) => `${node}`))}.`;
+  const did = (kind: 'crash' | 'restart') => {
+    const ids = latest.flatMap((one) => (one?.kind === kind && isNews(one) ? `${one.node}` : []));
+    return ids.length > 0 && `${kind}ed ${listed(ids)}`;
+  };
+  const network = since.findLast(({ command }) => command && NETWORK[command.type]);
+  return [did('crash'), did('restart'), isNews(network) && network?.command && NETWORK[network.command.type]]
+    .filter(Boolean)
+    .map((what, i) => `${i === 0 ? 'The scenario has' : 'It has also'} ${what}.`)
+    .join(' ');
 }

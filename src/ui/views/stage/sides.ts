@@ -56,6 +56,11 @@ export function tintsOf(sides: readonly Side[], nodes: readonly Node[]): readonl
   });
 }
 
+/** Whether a side is the rest of a sharded store: most of its servers. A shape around them would only hide who is cut off. */
+export function isRestOfStore({ rings, servers }: StageLayout, side: Side): boolean {
+  return rings.length > 1 && side.length * 2 > servers.length;
+}
+
 /** How a side is drawn. */
 export interface SideShape {
   /** To be filled and stroked broadly, which makes soft areas: one for each stretch of neighbours. */
