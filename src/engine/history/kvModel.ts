@@ -18,16 +18,17 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
   const answers = calls.map((call) => (call.returned === OPEN ? null : call.operation.result));
   const values = createValues();
   const { UNKNOWN, UNSEEN } = values;
-  const seen = Int32Array.from(ops, (op, i) => {
+  const seen = ops.map((op, i) => {
     const answer = answers[i] ?? null;
     return answer === null || op.type === 'put' ? -1 : values.place(answer.value);
   });
+  // Looked up once, though the search tries a call many times.
+  const written = ops.map(({ type, value }) => (type === 'get' || type === 'append' ? -1 : values.place(value)));
   const isNoticed = noticed(ops, seen, values);
   const appended = new Map<number, number>();
 
   /** The state of a new value: all that nobody can tell of are one. */
-  function become(value: string): number {
-    const state = values.place(value);
+  function become(state: number): number {
     return isNoticed(state) ? state : UNSEEN;
   }
 
@@ -36,7 +37,7 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
     const way = state * calls.length + call;
     let next = appended.get(way);
     if (next === undefined) {
-      next = become((values.at(state) ?? '') + text);
+      next = become(values.place((values.at(state) ?? '') + text));
       appended.set(way, next);
     }
     return next;
@@ -49,13 +50,13 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
   }
 
   function answered(state: number, call: number, op: KvOp, result: OpResult): number {
-    if (op.type === 'put') return become(op.value);
+    if (op.type === 'put') return become(written[call] as number);
     const from = told(state, call);
     if (from < 0) return REFUSED;
     if (op.type === 'append') return append(from, call, op.value);
     if (op.type === 'get') return result.ok === (result.value !== null) ? from : REFUSED;
     if (result.ok !== (result.value === op.expected)) return REFUSED;
-    return result.ok ? become(op.value) : from;
+    return result.ok ? become(written[call] as number) : from;
   }
 
   /** While any value may be there, that of an unanswered call may be as well, and the call can wait. */
@@ -63,7 +64,7 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
     if (state === UNKNOWN) return REFUSED;
     if (op.type === 'append') return append(state, call, op.value);
     if (op.type === 'cas' && (state === UNSEEN || values.at(state) !== op.expected)) return REFUSED;
-    return become(op.value);
+    return become(written[call] as number);
   }
 
   function step(state: number, call: number): number {
@@ -75,11 +76,11 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
   }
 
   function hints(): Hints {
-    const once = start === undefined ? null : standingOnce(ops, seen, values);
+    const once = start === undefined ? null : standingOnce(ops, written, values);
     const open = ops.map((_, call) => call).filter((call) => answers[call] === null && ops[call]?.type !== 'put');
     return {
       seen: (call) => seen[call] as number,
-      isOnce: (state) => once?.has(state) ?? false,
+      isOnce: (state) => once?.(state) ?? false,
       isRead: (call) => ops[call]?.type === 'get' || (ops[call]?.type === 'cas' && answers[call]?.ok === false),
       isUnseen: (call) => ops[call]?.type === 'put' && answers[call] !== null && step(UNSEEN, call) === UNSEEN,
       isSpent: (state) => state !== UNKNOWN && open.every((call) => step(state, call) < 0),
@@ -89,38 +90,32 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
   return { init: start === undefined ? UNKNOWN : values.place(start), step, hints: withHints ? hints() : null };
 }
 
-/** Those of the values that answers tell of to which at most one call can lead, so that once gone they do not come back. */
-function standingOnce(ops: readonly KvOp[], seen: Int32Array, values: Values): ReadonlySet<number> {
-  const written = new Map<number, number>();
+/** Tells whether at most one call can lead to a value, so that once gone it does not come back. `written`: each call's value, or -1. */
+function standingOnce(ops: readonly KvOp[], written: readonly number[], values: Values): (state: number) => boolean {
+  const writes = new Map<number, number>();
+  for (const state of written) writes.set(state, (writes.get(state) ?? 0) + 1);
   const appended = new Map<string, number>();
   const lengths = new Set<number>();
   for (const { type, value } of ops) {
-    if (type === 'append') {
-      appended.set(value, (appended.get(value) ?? 0) + 1);
-      lengths.add(value.length);
-    } else if (type !== 'get') {
-      const place = values.place(value);
-      written.set(place, (written.get(place) ?? 0) + 1);
-    }
+    if (type !== 'append') continue;
+    appended.set(value, (appended.get(value) ?? 0) + 1);
+    lengths.add(value.length);
   }
-  const once = new Set<number>();
-  for (const place of new Set(seen)) {
-    if (place < 0) continue;
-    const value = values.at(place) ?? null;
-    let sources = written.get(place) ?? 0;
+  return (state) => {
+    const value = values.at(state) ?? null;
+    let sources = writes.get(state) ?? 0;
     if (value !== null) for (const length of lengths) sources += appended.get(value.slice(-length)) ?? 0;
-    if (sources <= 1) once.add(place);
-  }
-  return once;
+    return sources <= 1;
+  };
 }
 
 /** Tells whether an answer (or a cas that compares) speaks of a value, or of one that appends can have made of it. */
-function noticed(ops: readonly KvOp[], seen: Int32Array, values: Values): (state: number) => boolean {
+function noticed(ops: readonly KvOp[], seen: readonly number[], values: Values): (state: number) => boolean {
   const known = new Map<number, boolean>();
   for (const place of seen) if (place >= 0) known.set(place, true);
   for (const op of ops) if (op.type === 'cas') known.set(values.place(op.expected), true);
   if (!ops.some((op) => op.type === 'append')) return (state) => known.has(state);
-  const texts = [...known.keys()].map((state) => values.at(state) ?? '').sort(byCodeUnits);
+  const texts = [...known.keys()].map((state) => values.at(state) ?? '').sort();
   return (state) => {
     let answer = known.get(state);
     if (answer === undefined) {
@@ -130,10 +125,6 @@ function noticed(ops: readonly KvOp[], seen: Int32Array, values: Values): (state
     }
     return answer;
   };
-}
-
-function byCodeUnits(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** The first of sorted texts that is not before a text: where those that begin with it would be. */

@@ -55,10 +55,11 @@ export type Linearization =
  */
 export function linearize(calls: readonly Call[], { init, step, hints }: Model, budget: Budget): Linearization {
   const end = calls.length;
-  const ends = calls.map((_, i) => i).sort((a, b) => returnedOf(calls, a) - returnedOf(calls, b) || a - b);
-  const left = { calls: chain(calls.map((_, i) => i)), returns: chain(ends) };
-  const called = Int32Array.from(calls, (c) => c.called);
-  const returned = Int32Array.from(calls, (c) => c.returned);
+  const called = new Int32Array(calls.map((c) => c.called));
+  const returned = new Int32Array(calls.map((c) => c.returned));
+  const starts = calls.map((_, i) => i);
+  const ends = starts.toSorted((a, b) => (returned[a] as number) - (returned[b] as number));
+  const left = { calls: chain(starts), returns: chain(ends) };
   const rank = new Int32Array(end);
   ends.forEach((call, place) => {
     rank[call] = place;
@@ -182,10 +183,6 @@ function countSights(calls: number, hints: Hints | null) {
       return others > 0 && hints.isOnce(state);
     },
   };
-}
-
-function returnedOf(calls: readonly Call[], offset: number): number {
-  return (calls[offset] as Call).returned;
 }
 
 /** A list from which elements are taken and put back in the reverse order. Its end is the number of elements. */

@@ -98,6 +98,7 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
   const ghosts = catalogue<Ghost>(names);
   const nets = messageSets(names.length * 2, (message) => (messages.parts[message] as Part<Envelope>).hashes);
   const answerOf = answersFrom(start, servers, messages);
+  const allowedAfter = allowedBy(limits);
   const laterGhosts: Map<number, number>[] = [];
 
   // A row: the servers, the messages on their way, the ghost, the counters; then the state before and what happened in it.
@@ -117,7 +118,10 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
         a = (a + (hashes[i] as number)) | 0;
         b = (b + (hashes[i + 1] as number)) | 0;
       }
-      if (i === 0 || a < least || (a === least && b < other)) [least, other] = [a, b];
+      if (i === 0 || a < least || (a === least && b < other)) {
+        least = a;
+        other = b;
+      }
     }
     const used = Math.imul((row[USED] as number) + 1, 0x9e3779b1);
     return store.add(least ^ used, (Math.imul(other, 5) + used) | 0 || 1, row);
@@ -200,23 +204,39 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
         toFinding(start, path(), (message) => messages.parts[message]?.value as Envelope),
       );
 
+    const { duplicated, toServer } = allowedAfter(used);
     for (let i = 0; i < nets.sizeOf(net); i++) {
       const message = nets.at(net, i);
       if (i > 0 && message === nets.at(net, i - 1)) continue;
       const place = ids.indexOf((messages.parts[message] as Part<Envelope>).value.to);
       if (before.nodes[place]?.health !== 'up') continue;
       if (next(place, 'deliver', message, used, i)) return found();
-      const then = countUp(used, 'duplicate', limits);
-      if (then >= 0 && next(place, 'duplicate', message, then, -1)) return found();
+      if (duplicated >= 0 && next(place, 'duplicate', message, duplicated, -1)) return found();
     }
     for (let place = 0; place < count; place++) {
-      for (const kind of TO_SERVER) {
-        const then = kind === 'restart' || kind === 'sync' ? used : countUp(used, kind, limits);
-        if (then >= 0 && isPossible(before, kind, place) && next(place, kind, -1, then, -1)) return found();
+      for (const { kind, counted } of toServer) {
+        if (isPossible(before, kind, place) && next(place, kind, -1, counted, -1)) return found();
       }
     }
   }
   return report(true, null);
+}
+
+/** Returns what the limits still allow with these counters, and the counters after it. Computed once: there are few of them. */
+function allowedBy(limits: Limits) {
+  const allowed = (used: number) => ({
+    duplicated: countUp(used, 'duplicate', limits),
+    toServer: TO_SERVER.map((kind) => ({
+      kind,
+      counted: kind === 'restart' || kind === 'sync' ? used : countUp(used, kind, limits),
+    })).filter(({ counted }) => counted >= 0),
+  });
+  const known = new Map<number, ReturnType<typeof allowed>>();
+  return (used: number) => {
+    const found = known.get(used) ?? allowed(used);
+    known.set(used, found);
+    return found;
+  };
 }
 
 /** The counters after one more of a kind; -1 if there may be no more. */

@@ -38,7 +38,7 @@ export function along(a: Point, b: Point, fraction: number): Point {
 
 /** The distance between two places, in px. */
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(b.x - a.x, b.y - a.y);
+  return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2); // Math.hypot is several times slower
 }
 
 /** From a point to the nearest one of the line between two others. */

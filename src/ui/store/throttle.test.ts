@@ -21,15 +21,15 @@ describe('a throttled part of the page', () => {
     pageStore.setState({ ...playing, step: 10 });
     const steps = () => Object.values(PARTS).map((part) => part.getState().step);
     expect(new Set(steps())).toEqual(new Set([10]));
-    const seen = [11, 12, 13, 14, 15, 16].map((step) => {
+    const seen = [11, 12, 13, 14, 15, 16, 17].map((step) => {
       clock.mockReturnValue(1000 + (step - 10) * 100);
       pageStore.setState({ step });
       return steps();
     });
-    expect(seen[0]).toEqual([11, 10, 10, 10, 10]);
-    expect(seen[2]).toEqual([11, 11, 11, 10, 10]);
-    expect(seen[4]).toEqual([11, 11, 11, 11, 11]);
-    expect(seen[5]).toEqual([16, 11, 11, 11, 11]);
+    expect(seen[0]).toEqual([11, 10, 10, 10, 10, 10]);
+    expect(seen[2]).toEqual([11, 11, 11, 10, 10, 10]);
+    expect(seen[5]).toEqual([11, 11, 11, 11, 11, 11]);
+    expect(seen[6]).toEqual([17, 11, 11, 11, 11, 11]);
     clock.mockRestore();
   });
 });

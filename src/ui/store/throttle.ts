@@ -7,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { type PageState, pageStore } from './store.ts';
 
 /** A part of the page that is updated as a whole. `tab` is whichever bottom tab is open. */
-export type Part = 'words' | 'tab' | 'inspector' | 'events' | 'timeline';
+export type Part = 'words' | 'tab' | 'inspector' | 'events' | 'timeline' | 'clock';
 
 /** Wall ms between two updates while time runs. */
 const PAUSE = 200;
@@ -32,7 +32,7 @@ const KEYS = Object.keys(pageStore.getState()) as (keyof PageState)[];
 const OTHERS = KEYS.filter((key) => !PLAYED.has(key));
 
 const part = () => createStore<PageState>(() => pageStore.getState());
-export const PARTS = { words: part(), inspector: part(), tab: part(), events: part(), timeline: part() };
+export const PARTS = { words: part(), inspector: part(), tab: part(), events: part(), timeline: part(), clock: part() };
 
 /** What the parts are being updated to, and those that still wait for it. */
 let shown = pageStore.getState();

@@ -15,11 +15,9 @@ import './clerk.css';
 
 interface Props {
   readonly place: CardPlace;
-  readonly state: ClerkFacts['state'];
-  readonly op: ClerkFacts['op'];
-  readonly status: ClerkFacts['status'];
-  /** Runs while it waits for an answer. */
-  readonly retry: Timer | null;
+  readonly clerk: ClerkNode;
+  /** The last operation that it called. */
+  readonly last: Operation | undefined;
   readonly selected: boolean;
   readonly marked: boolean;
   readonly tabIndex: 0 | -1;
@@ -50,7 +48,9 @@ export function roomOf(place: Pick<CardPlace, 'width' | 'height'>, id: NodeId, i
 
 /** A clerk's card. */
 export const ClerkCard = memo(function ClerkCard(props: Props) {
-  const { place, state, op, status, retry, selected, marked, tabIndex } = props;
+  const { place, clerk, last, selected, marked, tabIndex } = props;
+  const { state, op, status } = clerkFacts(clerk, last);
+  const retry = clerk.retryTimer;
   const { id, x, y, width, height } = place;
   const small = isSmall(place);
   const line = small ? 16 : op ? 18 : 26.5;
@@ -90,7 +90,7 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
 });
 
 /** What the card of a clerk says that hasn't asked for anything. */
-function unaskedText(state: Props['state'], small: boolean): string {
+function unaskedText(state: ClerkFacts['state'], small: boolean): string {
   if (state === 'crashed' || state === 'paused') return state;
   return small ? '' : 'idle';
 }

@@ -12,7 +12,7 @@ import { selectAbout, selectArea, selectSelection, selectUntold } from '../../st
 import { type Selection, usePage } from '../../store/store.ts';
 import { groupLine } from '../../theme/groupColor.ts';
 import { Words } from './Caption.tsx';
-import { ClerkCard, clerkFacts, lastOperations } from './ClerkCard.tsx';
+import { ClerkCard, lastOperations } from './ClerkCard.tsx';
 import { Crowd } from './Crowd.tsx';
 import { Effects } from './Effects.tsx';
 import { GestureLines, PartitionQuestion } from './Gestures.tsx';
@@ -184,8 +184,8 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
                 <Faded key={clerk.id} when={isFaded(clerk.id)}>
                   <ClerkCard
                     place={place}
-                    {...clerkFacts(clerk, lasts[clerk.id])}
-                    retry={clerk.retryTimer}
+                    clerk={clerk}
+                    last={lasts[clerk.id]}
                     selected={picked === clerk.id}
                     marked={marked.includes(clerk.id)}
                     tabIndex={focused === clerk.id ? 0 : -1}

@@ -1,4 +1,5 @@
 // What lies beneath the servers: the sides of a partition, the lines between servers, the clerks' open requests.
+
 import { memo, useMemo } from 'react';
 import type { NodeId, Term } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
@@ -16,8 +17,9 @@ import {
 import { CUT_AT } from '../../lib/motion.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { jobWires } from './layoutJob.ts';
-import { channel, type ServerPlace, type StageLayout } from './layoutStage.ts';
+import type { ServerPlace, StageLayout } from './layoutStage.ts';
 import { areaReach, isApart, type Side, sideShape, type Wiring } from './sides.ts';
+import { waysOf } from './ways.ts';
 import './wires.css';
 
 interface SideAreaProps {
@@ -101,7 +103,7 @@ interface RequestLineProps {
 
 /** The curve from a clerk to the server that it waits for. */
 export const RequestLine = memo(function RequestLine({ layout, clerk, server, cut }: RequestLineProps) {
-  const way = useMemo(() => channel(layout, clerk, server), [layout, clerk, server]);
+  const way = waysOf(layout)({ from: clerk, to: server })?.curve;
   if (!way) return null;
   const mark = onCubic(way, CUT_AT);
   return (

@@ -29,8 +29,11 @@ export function waysOf(layout: StageLayout): Ways {
   if (found) return found;
   const known = new Map<NodeId, Map<NodeId, Way | null>>();
   const ways: Ways = ({ from, to }) => {
-    const starting = known.get(from) ?? new Map<NodeId, Way | null>();
-    known.set(from, starting);
+    let starting = known.get(from);
+    if (!starting) {
+      starting = new Map();
+      known.set(from, starting);
+    }
     let way = starting.get(to);
     if (way === undefined) {
       const curve = channel(layout, from, to);

@@ -20,8 +20,8 @@ import { awayText, nextEvent } from './next.ts';
 /** `2.164 s · step 1 318`, and under it what is next; on a phone what to try, which is behind a tab there. */
 export function Readout() {
   const phone = useMedia(ONE_PANEL);
-  const world = useThrottled('timeline', selectWorld);
-  const searching = useThrottled('timeline', selectSearching);
+  const world = useThrottled('clock', selectWorld);
+  const searching = useThrottled('clock', selectSearching);
   // A recording can't be changed, so there's nothing to try.
   const isRecording = usePage(selectIsRecording);
   const isFree = phone && world !== null && searching === null && !isRecording;
@@ -51,21 +51,21 @@ function Numbers({ children }: { readonly children: ReactNode }) {
 }
 
 function Instant() {
-  const shownAt = useThrottled('timeline', selectShownAt);
+  const shownAt = useThrottled('clock', selectShownAt);
   return <span className="readout-instant">{secondsText(shownAt)}</span>;
 }
 
 function Step() {
-  return <span className="number">{countText(useThrottled('timeline', selectStep))}</span>;
+  return <span className="number">{countText(useThrottled('clock', selectStep))}</span>;
 }
 
 function Next() {
-  const world = useThrottled('timeline', selectWorld);
-  const nextAt = useThrottled('timeline', selectNextAt);
-  const busy = useThrottled('timeline', selectBusy);
+  const world = useThrottled('clock', selectWorld);
+  const nextAt = useThrottled('clock', selectNextAt);
+  const busy = useThrottled('clock', selectBusy);
   const isRecording = usePage(selectIsRecording);
-  const searching = useThrottled('timeline', selectSearching);
-  const hands = useThrottled('timeline', selectHands);
+  const searching = useThrottled('clock', selectSearching);
+  const hands = useThrottled('clock', selectHands);
   if (searching !== null) {
     return (
       <p className="readout-next">
@@ -93,6 +93,6 @@ function Next() {
 }
 
 function Away({ at }: { readonly at: number }) {
-  const shownAt = useThrottled('timeline', selectShownAt);
+  const shownAt = useThrottled('clock', selectShownAt);
   return <span className="number readout-away">{awayText(at - shownAt)}</span>;
 }
