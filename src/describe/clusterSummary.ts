@@ -315,6 +315,8 @@ function silentVoters(world: World, candidate: ServerNode): NodeId[] {
     );
     const server = nodeOf(world, voter);
     if (answers || server?.kind !== 'server' || server.health !== 'up') return answers;
+    // A recorded program, which has no timer here, sends and answers in steps of their own, and may ask again.
+    if (candidate.electionTimer === null) return isOpen(id, voter);
     const asked = world.bus.some(
       ({ from, to, message }) =>
         from === id && to === voter && message.type === request && 'term' in message && message.term === wanted,

@@ -126,7 +126,13 @@ export function* weigh(
     }
     if (line.e === 'call') hear(line, kinds.get(line.m));
   }
-  return { tallies, roles, numbering: bestNumbering(numberings, hasDummy === true), hasDummy: hasDummy === true };
+  const hasSnapshots = lines.some(({ e }) => e === 'snapshot' || e === 'restore');
+  return {
+    tallies,
+    roles,
+    numbering: bestNumbering(numberings, hasDummy === true, hasSnapshots),
+    hasDummy: hasDummy === true,
+  };
 }
 
 interface Guess {
@@ -150,11 +156,12 @@ export function firstIn(server: Fields, { field, plus }: Numbering & { by: 'base
 }
 
 /** The numbering that nearly always fits. Of several that do the first: where no log was ever cut, many do. */
-function bestNumbering(guesses: readonly Guess[], hasDummy: boolean): Numbering | null {
+function bestNumbering(guesses: readonly Guess[], hasDummy: boolean, hasSnapshots: boolean): Numbering | null {
   const share = ({ counts }: Guess) => counts.agreed / (counts.agreed + counts.differed);
   const tried = guesses.filter(({ counts }) => counts.agreed > 0);
   const best = tried.reduce<Guess | null>((a, b) => (a === null || share(b) > share(a) + 0.01 ? b : a), null);
   if (best) return share(best) >= 0.9 ? best.numbering : null;
   const isUntried = guesses.every(({ counts }) => counts.agreed + counts.differed === 0);
-  return isUntried ? { by: 'base', field: null, plus: hasDummy ? 0 : 1 } : null;
+  // After a snapshot, an entry's place in the log no longer tells its index.
+  return isUntried && !hasSnapshots ? { by: 'base', field: null, plus: hasDummy ? 0 : 1 } : null;
 }

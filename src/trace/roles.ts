@@ -56,6 +56,8 @@ export function createRoles(
       const role = ROLE_OF_SENDER[kind];
       const last = spoken.get(server);
       if (!role || (last?.role === role && last.term === term)) return false;
+      // A request can leave late: when the election is over, or in the next term.
+      if (last && (term < last.term || (term === last.term && role === 'candidate'))) return false;
       spoken.set(server, { role, term });
       return true;
     },

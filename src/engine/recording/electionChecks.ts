@@ -15,6 +15,8 @@ interface Said {
 export function electionChecks({ recording, trusts, broken, brokenByState, hint, missed }: Case): Check {
   const { servers, format } = recording;
   const leaders = new Map<Term, { readonly id: NodeId; readonly at: Tick }>();
+  /** Second leaders of a term, as `n1@3`. Each counts once, however many messages it sends. */
+  const rivals = new Set<string>();
   const votes = new Map<string, Said & { readonly to: NodeId }>();
   const terms = new Map<NodeId, Said & { readonly term: Term }>();
   /** Who voted for a candidate, as far as it has heard: by `n1@3`. */
@@ -38,11 +40,12 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
     if (!other) {
       leaders.set(term, { id, at });
       countVotes(moment, id, term);
-    } else if (other.id !== id) {
+    } else if (other.id !== id && !rivals.has(`${id}@${term}`)) {
+      rivals.add(`${id}@${term}`);
       broken(moment, {
         invariant: 'I1',
         title: 'Two leaders in one term',
-        detail: `${other.id} has led term ${term} since ${seconds(other.at)}, and now ${id} leads it too. A term has at most one leader (§5.2).`,
+        detail: `${other.id} became the leader of term ${term} at ${seconds(other.at)}, and now ${id} leads the same term. A term has at most one leader (§5.2).`,
         nodes: [id, other.id],
       });
     }

@@ -21,7 +21,6 @@ export function noteLinks(scene: Scene, { from, to, up }: StepTold & { kind: 'li
   const { world } = scene.draft;
   const ids = serversOf(world).map(({ id }) => id);
   const isCut = (a: NodeId, b: NodeId) => a !== b && linkRule(world, a, b).cut;
-  const select = (some: readonly NodeId[]): Selection => some.map((id) => ({ kind: 'id', id }));
   const sides = sidesOf(ids, isCut);
   const alone = sides.filter((side) => side.length === 1);
   let command: Command = { type: 'heal' };
@@ -31,11 +30,29 @@ export function noteLinks(scene: Scene, { from, to, up }: StepTold & { kind: 'li
   else if (ids.some((a) => ids.some((b) => isCut(a, b)))) {
     command = { type: up ? 'mend' : 'cut', from: select([from]), to: select([to]), both: false };
   }
-  const now = JSON.stringify(command);
-  if (now === (scene.cuts ?? JSON.stringify({ type: 'heal' }))) return;
-  scene.cuts = now;
-  const nodes = command.type === 'disconnect' ? alone.flat() : [];
-  note(scene.draft, { type: 'CommandPerformed', command, nodes, line: BY_TEST });
+  const before = scene.cuts ?? { type: 'heal' };
+  if (JSON.stringify(command) === JSON.stringify(before)) return;
+  scene.cuts = command;
+  for (const change of changes(before, command))
+    note(scene.draft, { type: 'CommandPerformed', command: change, nodes: namedIn(change), line: BY_TEST });
+}
+
+const select = (some: readonly NodeId[]): Selection => some.map((id) => ({ kind: 'id', id }));
+
+const namedIn = (command: Command): NodeId[] =>
+  command.type === 'connect' || command.type === 'disconnect'
+    ? command.nodes.flatMap((one) => (one.kind === 'id' ? one.id : []))
+    : [];
+
+/** What the test has done: servers that stay disconnected aren't named again. */
+function changes(before: Command, now: Command): Command[] {
+  if (before.type !== 'disconnect' || now.type !== 'disconnect') return [now];
+  const only = (one: Command, other: Command) => select(namedIn(one).filter((id) => !namedIn(other).includes(id)));
+  const both = [
+    { type: 'connect', nodes: only(before, now) },
+    { type: 'disconnect', nodes: only(now, before) },
+  ] as const;
+  return both.filter(({ nodes }) => nodes.length > 0);
 }
 
 /** Servers that reach each other, directly or through others. */

@@ -48,7 +48,7 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
   const applied = new Map<LogIndex, Applied>();
   const leaders = new Map<Term, { readonly id: NodeId; readonly at: Tick }>();
   const looked = new Map<NodeId, Term>();
-  /** The commit index that a leader was seen with in its term. */
+  /** The commit index that a server was last seen with, and the term that it led then; 0: none. */
   const commits = new Map<NodeId, { readonly term: Term; readonly index: LogIndex }>();
   /** How far followers have confirmed a leader's log: by `n1@3`, then by follower. */
   const confirmed = new Map<string, Map<NodeId, LogIndex>>();
@@ -236,7 +236,8 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
   function followed(moment: Moment, id: NodeId, index: LogIndex, term: Term | undefined, currentTerm: Term): void {
     const leader = leaders.get(currentTerm);
     if (!leader || leader.id === id || !term) return;
-    if (index <= (commits.get(id)?.index ?? 0)) return; // it committed that while it led
+    if (index <= (commits.get(id)?.index ?? 0)) return; // it committed that earlier, perhaps with another leader
+    commits.set(id, { term: 0, index });
     const its = termAt(serverIn(moment.after, leader.id).raft.log, index);
     if (!its || its === term || serverIn(moment.after, leader.id).raft.currentTerm !== currentTerm) return;
     const claim: Claim = {

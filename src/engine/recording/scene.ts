@@ -1,4 +1,5 @@
 // A step of a recorded run while it is told: the world in the making, and what is remembered of each server.
+import type { Command } from '../../model/command.ts';
 import type { EventRef } from '../../model/event.ts';
 import type { Ghost } from '../../model/ghost.ts';
 import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
@@ -37,14 +38,14 @@ export const NOTHING: Memory = {
 export interface RecordedWorld extends World {
   readonly memory: Readonly<Record<NodeId, Memory>>;
   /** How the servers were cut off from one another when it was told last; null: it hasn't been. */
-  readonly cuts: string | null;
+  readonly cuts: Command | null;
 }
 
 /** A step under way. */
 export interface Scene {
   readonly draft: Draft;
   readonly memory: Record<NodeId, Memory>;
-  cuts: string | null;
+  cuts: Command | null;
   ghost: Ghost;
   /** What the recording tells at all. */
   readonly tells: Tells;

@@ -1,22 +1,27 @@
 // A recording that lacks a field: nothing is made up in its place, and a correct Raft isn't accused of anything.
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { situation } from '../../describe/caption.ts';
 import type { Event } from '../../model/event.ts';
 import { type Corrections, missingState } from '../../model/recording.ts';
+import { hasCuts } from '../../model/world.ts';
 import type { Recording } from '../../trace/recording.ts';
-import { linesOf, openBytes, openText, smallRun } from '../../trace/trace.fixture.ts';
+import { linesOf, openBytes, openText, smallRun, TraceWriter } from '../../trace/trace.fixture.ts';
 import { judge } from './judge.ts';
 import { recordedRun } from './recordedRun.ts';
 
-function eventsOf(recording: Recording): Event[] {
+function transitionsOf(recording: Recording) {
   const run = recordedRun(recording);
   let world = run.start;
-  return recording.steps.flatMap(() => {
+  return recording.steps.map(() => {
     const next = run.step(world);
     world = next.world;
-    return next.events;
+    return next;
   });
 }
+
+const eventsOf = (recording: Recording) => transitionsOf(recording).flatMap(({ events }) => events);
 
 const leadersIn = (recording: Recording) =>
   eventsOf(recording).flatMap((event) => (event.type === 'BecameLeader' ? [`${event.node}@${event.term}`] : []));
@@ -33,8 +38,12 @@ describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%
   const open = (corrections: Corrections = {}) => openBytes(bytes, corrections);
 
   it('breaks no rule, whichever field is missing', () => {
+    // What the user has chosen is trusted without evidence.
+    const confirmed = Object.fromEntries(open().fields.map(({ key, field }) => [key, field]));
     const accused = open().fields.flatMap(({ key }) =>
-      brokenRules(open({ [key]: null })).map((rule) => `${key}: ${rule}`),
+      [{}, confirmed]
+        .flatMap((others) => brokenRules(open({ ...others, [key]: null })))
+        .map((rule) => `${key}: ${rule}`),
     );
     expect(accused).toEqual([]);
   });
@@ -49,6 +58,16 @@ describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%
     expect(leadersIn(open({ 'server.currentTerm': null }))).toEqual(leadersIn(open()));
   });
 
+  it('never says that a candidate can’t win an election that it wins', () => {
+    const recording = open();
+    const hopeless = transitionsOf(recording).flatMap(({ world }) => {
+      const [, ids = '', term] =
+        /^(.*) can’t win the election in term (\d+)/.exec(situation(world, world.now).title) ?? [];
+      return hasCuts(world) ? [] : (ids.match(/n\d/g) ?? []).map((id) => `${id}@${term}`);
+    });
+    expect(leadersIn(recording).filter((leader) => hopeless.includes(leader))).toEqual([]);
+  });
+
   it('explains no decision by a log that it doesn’t have', () => {
     const isAboutLog = (event: Event) =>
       'ownLog' in event || 'ownTerm' in event || ('lastLog' in event && event.lastLog);
@@ -58,7 +77,23 @@ describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%
 });
 
 it('knows who leads which term from messages alone', () => {
-  const recording = openText(linesOf(smallRun().lines.filter(({ e }) => e !== 'state')));
+  const trace = smallRun();
+  // A request for a vote that leaves after the election starts no new one.
+  trace.add({ e: 'call', id: 99, from: 0, to: 2, m: 'RequestVote', args: { Term: 1 } }).append(0, 1, { term: 1 });
+  const recording = openText(linesOf(trace.lines.filter(({ e }) => e !== 'state')));
   expect(leadersIn(recording)).toEqual(['n0@1']);
   expect(missingState(recording.untold)).toEqual(['terms', 'votes', 'logs']);
+});
+
+it('names the servers whose links the test has changed, not those that stay disconnected', () => {
+  const trace = new TraceWriter(4);
+  for (const [i, away] of [[0], [0, 1], [0]].entries()) {
+    for (const from of [0, 1, 2, 3])
+      for (const to of [0, 1, 2, 3])
+        trace.add({ t: 100_000 * (i + 1), e: 'link', from, to, up: !away.includes(from) && !away.includes(to) });
+  }
+  const done = eventsOf(trace.open()).flatMap((e) =>
+    e.type === 'CommandPerformed' ? `${e.command.type} ${e.nodes}` : [],
+  );
+  expect(done).toEqual(['disconnect n0', 'disconnect n1', 'connect n1']);
 });

@@ -28,7 +28,7 @@ export default function Checks() {
     <section className="checks" aria-label="Rules" tabIndex={0}>
       <p className={ghost.violations.length > 0 ? 'checks-summary broken' : 'checks-summary'}>
         {isRecording
-          ? 'A rule is marked if it was broken up to the moment shown. A recording doesn’t show enough to be sure that the others hold. The Findings tab also has the decisions of single servers.'
+          ? 'The marked rules were broken before or at this moment. Others may be broken too, because not all are checked in a recording. The Findings tab also has the decisions of single servers.'
           : summary(world)}
       </p>
       {isRecording ? null : <Warnings texts={progressWarnings(world)} />}

@@ -8,7 +8,7 @@ import { countText, secondsText } from '../../lib/timeText.ts';
 import { showStart } from '../../session/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectRecording, selectStep } from '../../store/selectors.ts';
-import { usePage } from '../../store/store.ts';
+import { pageStore, usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
 import './debug.css';
 
@@ -35,6 +35,7 @@ export default function Findings() {
         )}
       </section>
       <section className="findings-more" aria-label="More about the recording">
+        <p className="muted findings-title">Recording: {recording.title}</p>
         <div className="findings-open">
           <button type="button" className="button" onClick={() => showStart(true)}>
             Open another file…
@@ -65,14 +66,21 @@ const findingsText = ({ title, findings }: RecordingInfo): string =>
     }),
   ].join('\n');
 
+/** What the checks read beside the servers' persistent state. */
+const CHECKED = /^(commitIndex|(last|prev)Log(Index|Term)|entries|leaderCommit|voteGranted|success)$/;
+const isChecked = ({ key, meaning }: FieldMeaning) =>
+  CHECKED.test(meaning) || (meaning === 'term' && key.startsWith('args'));
+
 /** Why not all rules can be checked; '': they can. */
-function unchecked({ untold }: RecordingInfo): string {
+function unchecked({ untold, fields }: RecordingInfo): string {
   if (untold.includes('state')) return 'It contains only printed lines, or what a test did.';
   const missing = missingState(untold);
   if (missing.length > 0) {
-    const terms = missing.includes('terms') ? ' The term shown for a server is the last one that it sent.' : '';
+    const terms = missing.includes('terms') ? ' The page works out what it can from their messages.' : '';
     return `Not every rule can be checked, because the servers’ ${listed(missing)} can’t be read from this recording.${terms}`;
   }
+  const absent = [...new Set(fields.filter((row) => row.field === null && isChecked(row)).map((row) => row.meaning))];
+  if (absent.length > 0) return `Not every rule can be checked, because no field is chosen for ${listed(absent)}.`;
   return untold.includes('entries')
     ? 'Not every rule can be checked, because the recording doesn’t tell what’s in the logs.'
     : '';
@@ -146,6 +154,14 @@ function FindingButton({ first }: { readonly first: Finding }) {
   );
 }
 
+/** With other fields, a recording can have more or fewer steps. The time shown stays the same. */
+async function correct(key: string, field: string | null): Promise<void> {
+  const tick = Math.floor(pageStore.getState().shownAt);
+  await session.correctFields({ [key]: field });
+  const { shownAt, opening } = pageStore.getState();
+  if (opening === null && shownAt !== tick) await session.seek({ tick });
+}
+
 /** Which of the author's fields was taken for which of Figure 2's. Open if the messages say something else. */
 function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
   const isDoubtful = ({ differed, by }: FieldMeaning) => differed > 0 && by !== 'user';
@@ -178,7 +194,7 @@ function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
                     className="field"
                     aria-label={`${row.meaning} of ${row.place}`}
                     value={row.field ?? ''}
-                    onChange={({ target }) => void session.correctFields({ [row.key]: target.value || null })}
+                    onChange={({ target }) => void correct(row.key, target.value || null)}
                   >
                     <option value="">not in the recording</option>
                     {row.choices.map((choice) => (
