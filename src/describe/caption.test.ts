@@ -307,7 +307,12 @@ describe('the caption says', () => {
       violations: [violation, { ...violation, key: 'again' }, { ...violation, invariant: 'I7' }],
     };
     expect(seen({ ...run, world: { ...run.world, ghost } })).toBe(
-      'Broken rule: Commit Agreement. Their logs differ at index 1. It happened at 0.077 s on n2 and n3. Another rule is broken, too.',
+      'Broken rule: Commit Agreement. Their logs differ at index 1. It happened at 0.077 s on n2 and n3. “Log Matching” is broken, too.',
+    );
+    const news = { ...violation, invariant: 'I22', detail: 'It voted too early', step: run.world.step };
+    const later = { ...ghost, violations: [...ghost.violations, news] };
+    expect(seen({ ...run, world: { ...run.world, ghost: later } })).toBe(
+      'Broken rule: Commit Agreement. That was at 0.077 s. Now “Persist Before Reply” is broken, too. It voted too early.',
     );
     // The script has told something newer since.
     const director = { ...run.world.director, captionStep: 10 };

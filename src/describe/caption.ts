@@ -119,23 +119,27 @@ function broken(world: World): Situation | null {
   const where = first.nodes.length === 0 ? '' : ` on ${listed([...new Set(first.nodes)])}`;
   const others = brokenRules(violations).filter((rule) => rule !== first.invariant);
   const before = brokenRules(violations.filter(({ step }) => step < world.step));
-  const fresh = before.length === 0 ? [] : others.filter((rule) => !before.includes(rule)); // playback halts here
-  const more =
-    fresh.length > 0
-      ? ` Now ${listed(fresh.map((rule) => `“${ruleName(rule)}”`))} ${fresh.length === 1 ? 'is' : 'are'} broken, too.`
-      : last.step === world.step && before.includes(last.invariant) && others.includes(last.invariant)
-        ? ` Now “${ruleName(last.invariant)}” is broken again.`
-        : othersText(others.length);
-  return {
-    title: `Broken rule: ${ruleName(first.invariant)}.`,
-    detail: `${stopped(first.detail)} It happened at ${secondsText(first.at)} s${where}.${again}${more}`,
-    violation: first,
-  };
+  const told = { title: `Broken rule: ${ruleName(first.invariant)}.`, violation: first };
+  // Playback has halted for a less serious rule, so that is the news.
+  const fresh = bySeverity(violations.filter(({ step }) => step === world.step && step > first.step));
+  const news = fresh.find(({ invariant }) => !before.includes(invariant)) ?? fresh[0];
+  if (news) {
+    const added = others.filter((rule) => !before.includes(rule)).map((rule) => `“${ruleName(rule)}”`);
+    const now =
+      added.length === 0
+        ? `Now “${ruleName(news.invariant)}” is broken again.`
+        : `Now ${listed(added)} ${added.length === 1 ? 'is' : 'are'} broken, too.`;
+    return { ...told, detail: `That was at ${secondsText(first.at)} s. ${now} ${stopped(news.detail)}` };
+  }
+  const when = `It happened at ${secondsText(first.at)} s${where}.`;
+  return { ...told, detail: `${stopped(first.detail)} ${when}${again}${othersText(others)}` };
 }
 
-function othersText(rules: number): string {
-  if (rules === 0) return '';
-  return rules === 1 ? ' Another rule is broken, too.' : ` Another ${rules} rules are broken, too.`;
+function othersText([first, ...more]: readonly string[]): string {
+  if (first === undefined) return '';
+  return more.length === 0
+    ? ` “${ruleName(first)}” is broken, too.`
+    : ` Another ${more.length + 1} rules are broken, too.`;
 }
 
 const ruleName = (id: string) => invariantOf(id)?.name ?? id;

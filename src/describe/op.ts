@@ -233,6 +233,7 @@ export function opWithin(op: Op, most: number): string {
 export function callWithin(op: Op | ConfigChange | ConfigQuery, most: number): string {
   const whole = opText(op);
   if (whole.length <= most) return whole;
+  if (op.type === 'move') return cutWithin(`${op.shard} to ${op.gid}`, most);
   if (op.type === 'join') {
     const counted = `join ${count(joining(op).length, 'group')}`;
     return counted.length <= most ? counted : 'join';

@@ -131,7 +131,7 @@ function availableText(
   if (lost.length === 0) return 'All shards still work.';
   return works.length === 0
     ? 'At the moment, clients can’t use any shard.'
-    : `${unusableText(lost)} The other shards still work.`;
+    : `${unusableText(lost)} ${works.length === 1 ? worksText(works) : 'The other shards still work.'}`;
 }
 
 function worksText(shards: readonly ShardId[]): string {
@@ -150,7 +150,7 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
   const targets = [...new Set(under.map(({ to }) => to))];
   const shards = shardsText(under.map(({ shard }) => shard));
   const isStuck = under.every((move) => cutOfMove(world, move, moves) !== null);
-  const verb = `${under.length === 1 ? 'is' : 'are'} ${isStuck ? 'waiting to move' : 'moving'}`;
+  const verb = `${under.length === 1 ? 'is' : 'are'} ${isStuck ? 'due to move' : 'moving'}`;
   const served = under.filter(({ isServed, from }) => isServed && whyIdle(world, from) === null);
   const frozen = under.filter((move) => !served.includes(move));
   const usable = usableShards(world);
@@ -168,8 +168,10 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
   const where = targets.length === 1 ? `${verb} to group ${targets[0]}` : `${verb} to other groups`;
   const gone = goneText(frozen.filter((move) => isGone(world, move)));
   const sentences = [
+    // The reason for a wait comes first, because the last sentences may have no room.
+    gone ? '' : movesCutText(world, under),
     waysText(under),
-    ...(gone ? [gone] : [movesCutText(world, under), frozenText(frozen, under)]),
+    gone || frozenText(frozen, under),
     servedText(served),
     rest,
   ];

@@ -127,7 +127,7 @@ wait 200
 `;
     const stuck = runUntil((world) => configsOf(world).length === 4 && world.director.ended, `${script}end`);
     expect(said(stuck)).toBe(
-      'Group 101 has no majority: none of the 3 servers is running. Shards 0, 2 and 3 can’t be read or written. The other shards still work. Group 100 can’t switch to configuration 3 until group 101 has shard 0.',
+      'Group 101 has no majority: none of the 3 servers is running. Shards 0, 2 and 3 can’t be read or written. Shard 1 still works. Group 100 can’t switch to configuration 3 until group 101 has shard 0.',
     );
   });
 
@@ -139,7 +139,7 @@ wait 200
       'cut s1, s2, s3 > group 100\n',
     );
     expect(said(deaf)).toBe(
-      'Shards 2 and 3 are moving to group 101. Configuration 2 takes them from group 100. That has to wait, because the link between the leaders s3 and n3 is cut. Group 100 hasn’t switched to it yet and still serves them. All other shards still work.',
+      'Shards 2 and 3 are due to move to group 101. That has to wait, because the link between the leaders s3 and n3 is cut. Configuration 2 takes them from group 100. Group 100 hasn’t switched to it yet and still serves them. All other shards still work.',
     );
   });
 

@@ -141,7 +141,7 @@ stop The request is in the log twice, in entries 3 and 4. But every server carri
 about link n1 <> c1
 goal The client is still waiting. Repair its connection. {
   reach answered
-  hint Press Repair the network, in the corner of the picture.
+  hint Press the button Repair the network.
   solve heal
 }
 
@@ -216,7 +216,7 @@ stop The simplest way: it puts the read into its log like a write, and answers w
 about n1, c1 | rest
 goal Help the client: repair the network, and wait for its answer. {
   reach answered
-  hint Press Repair the network, in the corner of the picture.
+  hint Press the button Repair the network.
   solve heal
 }
 

@@ -222,7 +222,7 @@ stop Only one side can have a majority. So only one of the two leaders can chang
 about n1, n2 | rest
 goal Repair the network. {
   reach n1.role = follower
-  hint Press Repair the network, in the corner of the picture.
+  hint Press the button Repair the network.
   solve heal
 }
 link c1 <> servers latency 120

@@ -173,7 +173,7 @@ stop The lease has run out, and the others have a new leader, which has set x to
 about n1, c1 | rest
 goal c1 has asked n1 again. Repair the network, so that c1 gets the new value. {
   reach answer c1 = 2
-  hint Press Repair the network, in the corner of the picture.
+  hint Press the button Repair the network.
   solve heal
 }
 await value x=2 on servers

@@ -65,7 +65,7 @@ const SERVERS = [
     label: 'Disconnect the group',
     offer: (group) => ({
       label: `Disconnect ${groupName(group)}`,
-      about: 'Its servers can only reach each other, not the clients or other groups.',
+      about: 'Cuts its links to all other servers. Clients can still reach it.',
       command: { type: 'partition', sides: [[{ kind: 'of', group, of: { kind: 'servers' } }], [{ kind: 'rest' }]] },
       unavailable: null,
     }),

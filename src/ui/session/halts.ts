@@ -48,12 +48,15 @@ export function haltBetween(
   to: StepIndex,
 ): Milestone | null {
   if (!milestoneBetween(milestones, stops, from, to)) return null; // nearly always, and this looks only at the last few
-  const isRepeat = (one: Milestone) =>
-    one.kind === 'violation' && one !== milestones.find(({ kind, text }) => kind === one.kind && text === one.text);
   return milestoneBetween(
-    milestones.filter((one) => one.step > from && !isRepeat(one)),
+    milestones.filter((one) => one.step > from && !isRepeat(one, milestones)),
     stops,
     from,
     to,
   );
+}
+
+/** Whether it's a broken rule that had been broken before. */
+export function isRepeat(one: Milestone, all: readonly Milestone[]): boolean {
+  return one.kind === 'violation' && one !== all.find(({ kind, text }) => kind === one.kind && text === one.text);
 }

@@ -1,10 +1,12 @@
 // What the reader of a lesson can do: go on, go back, answer, ask for help, and return after trying something else.
+
 import { countStops } from '../../model/director.ts';
 import type { StepIndex } from '../../model/ids.ts';
 import type { Cursor } from '../../model/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { type LessonHelp, NO_HELP, type PageState, pageStore } from '../store/store.ts';
 import { select } from '../store/view.ts';
+import { isRepeat } from './halts.ts';
 import { captionsOrEvents, LESSON_STOPS, type LessonState, lessonState, placeBefore } from './lesson.ts';
 import { goalReachedOwnWay, takeSolution } from './ownWay.ts';
 import { session } from './pageSession.ts';
@@ -73,8 +75,9 @@ export async function goBack(): Promise<void> {
   if (state.phase === 'left') return returnToLesson();
   const { step, milestones } = getState();
   if (state.phase !== 'free') return session.seek({ step: placeBefore(LESSON_STOPS, step, milestones) });
-  const places = eventsToShow(false);
-  await (placeBefore(places, step, milestones) > 0 ? session.jump(places, false) : session.seek(START));
+  const halts = milestones.filter((one) => !isRepeat(one, milestones));
+  const before = placeBefore(eventsToShow(false), step, halts);
+  await session.seek(before > 0 ? { step: before } : START);
 }
 
 /** To a stop by its number, from 1. The run goes on as far as needed. */

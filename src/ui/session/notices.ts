@@ -84,7 +84,7 @@ export const PART_MISSING: NewNotice = {
 export const RECORDING_ENDS: NewNotice = {
   tone: 'info',
   title: 'The recording ends here',
-  detail: 'To see what could happen next, continue with correct Raft.',
+  detail: 'Go back in time to look at any moment of it.',
   action: null,
 };
 
@@ -102,7 +102,7 @@ export const conditionFound = (
 /** `reason` is a sentence about the condition. `bug`: the one that was expected to break a rule. */
 export const conditionNotFound = (label: string, reason: string, bug: BugId | undefined): NewNotice => ({
   tone: 'info',
-  title: label,
+  title: `Not found: ${label}`,
   detail: `${reason} ${bug ? 'The bug may need a special situation.' : 'You’re back where you started.'}`,
   action: bug ? { label: 'Show me one', run: () => void import('./showBug.ts').then((it) => it.showBug(bug)) } : null,
 });

@@ -215,7 +215,7 @@ describe('seeking', () => {
     requests.length = 0;
     await session.runUntil(condition('n2.role = down'), 'n2.role = down');
     expect(requests.length).toBeGreaterThan(2);
-    expect(state()).toMatchObject({ step: 10, searching: null, notices: [{ title: 'n2.role = down' }] });
+    expect(state()).toMatchObject({ step: 10, searching: null, notices: [{ title: 'Not found: n2.role = down' }] });
     await session.runUntil(condition('now >= 1000'), '1 s');
     expect(state().notices.at(-1)).toMatchObject({ title: '1 s' });
     expect(state().world?.now).toBeGreaterThanOrEqual(1000);
@@ -225,7 +225,7 @@ describe('seeking', () => {
     const { session, state } = testSession();
     await session.load(read('raft 1\nnodes 3\nbug longer-log-wins\n'));
     await session.runUntil(condition('violation'), 'violation');
-    expect(state().notices).toMatchObject([{ title: 'violation', action: { label: 'Show me one' } }]);
+    expect(state().notices).toMatchObject([{ title: 'Not found: violation', action: { label: 'Show me one' } }]);
   });
 });
 

@@ -43,7 +43,7 @@ export default function Logs() {
   const [ground, size] = useSize<HTMLDivElement>();
   const groups = world && size.width > 0 ? logGroups(world) : [];
   return (
-    <div className={groups.length > 1 ? 'logs several' : 'logs'} ref={ground}>
+    <div className={groups.length > 1 ? 'logs several more-below' : 'logs'} ref={ground}>
       {world && groups.map((group) => <Table key={group.group} {...group} setup={world.setup} room={size.width} />)}
       {groups.length > 1 && <Legend {...marksOf(groups.flatMap(({ servers }) => servers))} />}
     </div>
@@ -340,7 +340,10 @@ function Legend({ slow, led, torn }: LegendProps) {
       )}
       {slow && (
         <span>
-          <i className="durable" /> on disk up to here
+          <i className="durable" />{' '}
+          <span>
+            on disk<span className="log-legend-more"> up to here</span>
+          </span>
         </span>
       )}
     </div>
