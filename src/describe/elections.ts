@@ -23,7 +23,7 @@ export function electionSentence(event: ElectionEvent): Sentence {
   switch (event.type) {
     case 'TermAdopted': {
       const { from, to, by, rule } = event;
-      const text = write`${node} learns about ${{ strong: `term ${to}` }} from ${{ node: by }} and leaves term ${from}. It hasn’t voted in the new term yet.`;
+      const text = write`${node} learns about ${{ strong: `term ${to}` }} from ${{ node: by }} and leaves term ${from}. In each term, it can vote once.`;
       return decision(text, rule, WHY.adoptTerm);
     }
     case 'BecameCandidate': {

@@ -78,7 +78,7 @@ const TABLE = `
 @500 n3 write failed term 3 last 6 stop
   n3’s disk fails to write term 3 and its log up to entry 6. n3 can’t know what’s on the disk now, so it stops.
 @500 n1 term 2 -> 3 by n4
-  n1 learns about term 3 from n4 and leaves term 2. It hasn’t voted in the new term yet.
+  n1 learns about term 3 from n4 and leaves term 2. In each term, it can vote once.
 @500 n2 candidate term 2
   n2 starts an election in term 2 and votes for itself. It needs 3 votes to win. Its log ends with entry 4, term 1.
 @500 n3 vote n2 term 3

@@ -1,4 +1,5 @@
 // What the checks of a recording look at, and how they say what they find.
+import { secondsText } from '../../describe/richText.ts';
 import type { NodeId, StepIndex, Tick } from '../../model/ids.ts';
 import type { Finding } from '../../model/recording.ts';
 import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
@@ -46,7 +47,7 @@ export function serverIn(world: World, id: NodeId): ServerNode {
   return nodeOf(world, id) as ServerNode;
 }
 
-/** `3.9 s`. */
+/** `3.912 s`: as exact as the list of events, so that their order is the same. */
 export function seconds(at: Tick): string {
-  return `${(at / 1000).toFixed(1)} s`;
+  return `${secondsText(at)} s`;
 }

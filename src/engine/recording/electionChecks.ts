@@ -79,14 +79,16 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
       const isForgotten = vote.life !== life;
       const first = vote.to === id ? 'itself' : vote.to;
       const second = to === id ? 'itself' : to;
+      const isShown = !knowsVotes || serverIn(moment.after, id).raft.votedFor === to;
+      const late = isShown ? '' : ' Its recorded fields don’t show the new vote at this step.';
       const why = isForgotten
-        ? `It restarted in between and had forgotten its vote, which has to be saved before the answer (§5.1, Figure 2).`
+        ? `It restarted in between and had forgotten its vote, which has to be saved before it ${vote.to === id ? 'asks for votes' : 'answers'} (§5.1, Figure 2).`
         : 'A server has one vote per term (§5.2).';
       broken(moment, {
         invariant: 'I2',
         rule: isForgotten ? 'persistBeforeReply' : 'grantVote',
         title: 'Voted twice in one term',
-        detail: `${id} voted for ${first} in term ${term} at ${seconds(vote.at)}, and now votes for ${second} in the same term. ${why}`,
+        detail: `${id} voted for ${first} in term ${term} at ${seconds(vote.at)}, and now votes for ${second} in the same term. ${why}${late}`,
         nodes: [id],
       });
     }

@@ -9,10 +9,11 @@ import type { Scene } from './scene.ts';
 /** The author of what the recorded test did, see CommandPerformed. */
 export const BY_TEST = -2;
 
-/** A tester changes many links at once. */
+/** A tester changes many links at once. A crash in the same millisecond is its next action. */
 export function isLastOfBurst(steps: readonly RecordedStep[], step: number): boolean {
   const at = steps[step - 1]?.at;
-  for (let next = step; steps[next]?.at === at; next++) if (steps[next]?.kind === 'link') return false;
+  for (let next = step; steps[next]?.at === at && steps[next]?.kind !== 'crash'; next++)
+    if (steps[next]?.kind === 'link') return false;
   return true;
 }
 

@@ -118,6 +118,7 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'saved': {
       const node = openServer(draft, told.node);
       save(node);
+      if (!tells.logs) return; // the event would say that it has saved an empty log
       const { currentTerm: term, log } = node.raft;
       draft.cause = scene.memory[node.id]?.heard?.event ?? null;
       note(draft, { type: 'WriteDone', node: node.id, lastIndex: lastIndex(log), term });
