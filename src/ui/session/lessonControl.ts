@@ -6,7 +6,7 @@ import type { Cursor } from '../../model/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { type LessonHelp, NO_HELP, type PageState, pageStore } from '../store/store.ts';
 import { select } from '../store/view.ts';
-import { isRepeat } from './halts.ts';
+import { haltBetween, isRepeat } from './halts.ts';
 import { captionsOrEvents, LESSON_STOPS, type LessonState, lessonState, placeBefore } from './lesson.ts';
 import { goalReachedOwnWay, takeSolution } from './ownWay.ts';
 import { session } from './pageSession.ts';
@@ -38,7 +38,7 @@ export async function goForward(): Promise<void> {
   const state = here();
   if (state === null) return;
   const { phase, stop, isOver } = state;
-  if (phase !== 'act') select(null); // what was selected would cover the next text
+  select(null); // what was selected would cover the next text or hint
   if (phase === 'left') return returnToLesson();
   if (phase === 'free') return isOver ? session.seek(START) : goOn(eventsToShow(true));
   if (phase === 'act' && stop?.action.do === 'goal') return showHelp(stop.action.hints.length, stop.step);
@@ -50,8 +50,13 @@ export async function goForward(): Promise<void> {
 }
 
 /** Plays to the next of these places. If the run is playing already, it's shown there at once. */
-function goOn(places: readonly MilestoneKind[]): Promise<void> | void {
-  return getState().playing ? session.jump(places, true) : session.playUntil(places);
+async function goOn(places: readonly MilestoneKind[]): Promise<void> {
+  if (!getState().playing) return session.playUntil(places);
+  const from = getState().step;
+  await session.jump(places, true);
+  // Playback wouldn't have halted where a rule is only broken again.
+  const { milestones, step } = getState();
+  if (step > from && !haltBetween(milestones, places, from, step)) session.playUntil(places);
 }
 
 /** The places to show of a run that has no stops. */
