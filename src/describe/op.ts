@@ -216,8 +216,8 @@ export function opCell(op: Op): string {
 }
 
 /**
- * The op of a cell in at most `most` characters. It leaves out the spaces first, then the condition, then the last semicolon or a number's quotes, and then the
- * middle: ops mostly differ at their ends.
+ * The op of a cell in at most `most` characters. It leaves out the spaces first, then the condition, then the last semicolon or a
+ * number's quotes, and then the middle: ops mostly differ at their ends.
  */
 export function opWithin(op: Op, most: number): string {
   const whole = opCell(op);

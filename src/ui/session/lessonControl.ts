@@ -56,7 +56,8 @@ async function goOn(places: readonly MilestoneKind[]): Promise<void> {
   await session.jump(places, true);
   // Playback wouldn't have halted where a rule is only broken again.
   const { milestones, step } = getState();
-  if (step > from && !haltBetween(milestones, places, from, step)) session.playUntil(places);
+  const isAtRepeat = step > from && milestones.some((one) => one.step === step && isRepeat(one, milestones));
+  if (isAtRepeat && !haltBetween(milestones, places, from, step)) session.playUntil(places);
 }
 
 /** The places to show of a run that has no stops. */
