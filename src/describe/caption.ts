@@ -163,7 +163,8 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): Situatio
   }
   const outside = serversOf(world).filter((server) => server.health === 'up' && !servers.includes(server));
   // Without a leader, a removal that only one server knows of may never be committed.
-  const voteless = outside.filter(({ id }) => leader !== null || partsOf(world, CLUSTER).get(id) !== 'voter');
+  const parts = partsOf(world, CLUSTER);
+  const voteless = outside.filter(({ id }) => leader !== null || parts.get(id) !== 'voter');
   const note = voteless.length === 0 ? '' : ` ${names(voteless)} ${voteless.length === 1 ? 'has' : 'have'} no vote.`;
   return {
     title: `No majority: ${runningText(up.length, servers.length, outside.length > 0 ? 'voters' : 'servers')}.`,

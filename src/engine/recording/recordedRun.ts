@@ -204,7 +204,7 @@ function noteDecision(
   { told }: RecordedMessage,
   asked: RecordedMessage,
 ): void {
-  if (!tells.logs) return; // our rules would compare with an empty one
+  if (!tells.logs) return; // our rules would compare with an empty log
   const term = told.term ?? raft.currentTerm;
   const [vote, entries] = [requestVote(asked), appendEntries(asked)];
   if (vote && told.voteGranted !== undefined) {

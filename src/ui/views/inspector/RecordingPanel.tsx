@@ -17,7 +17,7 @@ export function RecordingPanel() {
       <div className="recording-panel">
         <h2>See inside your servers</h2>
         <p className="muted">
-          Their {listed(missing)} can’t be read from this file. Record them, and the page can check every decision.
+          Their {listed(missing)} can’t be read from this file. Record them, and the page can check more rules.
         </p>
         <button type="button" className="button" onClick={() => showStart(true)}>
           Show me how <ArrowRight aria-hidden />

@@ -1,4 +1,4 @@
-// What only the presentation mode has: its styles, and that it ends with the full screen.
+// Loads the styles of the presentation mode, and ends that mode when the user leaves full screen.
 import { useEffect } from 'react';
 import { present } from '../../store/view.ts';
 import './present.css';

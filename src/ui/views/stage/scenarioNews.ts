@@ -5,7 +5,7 @@ import type { Tick } from '../../../model/ids.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { World } from '../../../model/world.ts';
 
-/** So long a restart or a change of the network is news, in virtual ms. A crash is news until the restart. */
+/** How long a restart or a change of the network is mentioned, in virtual ms. A crash is mentioned until the restart. */
 const FRESH: Tick = 400;
 
 const NETWORK: Partial<Record<Command['type'], string>> = {
