@@ -33,9 +33,15 @@ export function voteResult(
   for (let i = 0; i < lists.length; i++) {
     const voters = lists[i] as readonly NodeId[];
     const enough = needed[i] ?? 0;
-    const refused = countOf(voters, (id) => votes[id] === false);
-    if (voters.length - refused < enough) return 'lost';
-    if (countOf(voters, (id) => votes[id]) < enough) result = 'pending';
+    let granted = 0;
+    let open = 0;
+    for (const id of voters) {
+      const vote = votes[id];
+      if (vote === undefined) open++;
+      else if (vote) granted++;
+    }
+    if (granted + open < enough) return 'lost';
+    if (granted < enough) result = 'pending';
   }
   return result;
 }

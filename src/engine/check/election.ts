@@ -42,46 +42,42 @@ export function hasLostDisk({ was, is, reborn }: Change): boolean {
   return was.health === 'down' ? is.health === 'down' : reborn && was.disk.fault?.kind === 'lying';
 }
 
-const NEXT_ROLES: Readonly<Record<RoleKind, readonly RoleKind[]>> = {
-  follower: ['follower', 'candidate'],
-  candidate: ['follower', 'candidate', 'leader'],
-  leader: ['follower', 'leader'],
-};
-
 /** I37. A step can lead through several roles (a lone server stands and wins at once); its events say which. */
 function checkRoles(change: Change): void {
   const { events, was, is } = change;
   let role = was.raft.role.kind;
   let isElected = false;
-  const enter = (next: RoleKind) => {
-    if (!NEXT_ROLES[role].includes(next)) {
-      const from = role;
-      alarm(change, 'I37', `${is.id}@${is.raft.currentTerm}`, [is.id], null, () => {
-        return `${is.id} went from ${from} to ${next} in term ${is.raft.currentTerm}.`;
-      });
-    }
-    role = next;
-  };
   for (const event of events) {
     switch (event.type) {
       case 'BecameCandidate':
-        if (event.node === is.id) enter('candidate');
+        if (event.node === is.id) role = enterRole(change, role, 'candidate');
         break;
       case 'BecameLeader':
         if (event.node !== is.id) break;
-        enter('leader');
+        role = enterRole(change, role, 'leader');
         isElected = true;
         break;
       case 'BecameFollower':
       case 'NodeCrashed':
-        if (event.node === is.id) enter('follower');
+        if (event.node === is.id) role = 'follower';
     }
   }
-  enter(is.raft.role.kind);
+  role = enterRole(change, role, is.raft.role.kind);
   if (role !== 'leader' || isElected || was.raft.currentTerm === is.raft.currentTerm) return;
   alarm(change, 'I37', `${is.id}@${is.raft.currentTerm}`, [is.id], null, () => {
     return `${is.id} led term ${is.raft.currentTerm} without having been elected in it.`;
   });
+}
+
+/** A follower can't lead without being a candidate first, and a leader steps down before it's one again. Returns the new role. */
+function enterRole(change: Change, from: RoleKind, to: RoleKind): RoleKind {
+  const { id, raft } = change.is;
+  if ((from === 'follower' && to === 'leader') || (from === 'leader' && to === 'candidate')) {
+    alarm(change, 'I37', `${id}@${raft.currentTerm}`, [id], null, () => {
+      return `${id} went from ${from} to ${to} in term ${raft.currentTerm}.`;
+    });
+  }
+  return to;
 }
 
 /** I1. */

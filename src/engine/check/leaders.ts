@@ -3,7 +3,7 @@ import type { NodeId, Term } from '../../model/ids.ts';
 import { at } from '../../model/list.ts';
 import { votingLists } from '../../model/members.ts';
 import { hasMajority } from '../../model/quorum.ts';
-import { nodeOf, type ServerNode, serversOf } from '../../model/world.ts';
+import { nodeOf, type ServerNode } from '../../model/world.ts';
 import { lastIndex, lastOfTerm, lastTerm } from '../raft/log.ts';
 import { alarm, type Change } from './scene.ts';
 
@@ -12,8 +12,9 @@ export function checkStanding(change: Change): void {
   const { is, world } = change;
   const { role, currentTerm } = is.raft;
   if (role.kind === 'follower') return;
-  for (const other of serversOf(world)) {
-    if (other === is || other.group !== is.group || lastTerm(other.raft.log) < currentTerm) continue;
+  for (const other of world.nodes) {
+    if (other.kind !== 'server' || other === is || other.group !== is.group) continue;
+    if (lastTerm(other.raft.log) < currentTerm) continue;
     if (role.kind === 'leader') checkNewest(change, is, other);
     else checkNoEntryYet(change, is, other);
   }

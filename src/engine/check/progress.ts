@@ -17,7 +17,7 @@ export function checkProgress(change: Change): void {
   for (let i = 0; i < role.peers.length; i++) {
     const now = role.peers[i] as Progress;
     if (now === earlier[i]) continue; // as most are
-    const then = earlier.find(({ id }) => id === now.id);
+    const then = earlier[i]?.id === now.id ? earlier[i] : earlier.find(({ id }) => id === now.id);
     checkNext(change, now);
     const matched = then?.matchIndex ?? 0;
     if (now.matchIndex > matched) checkMatch(change, is, now.id, now.matchIndex);

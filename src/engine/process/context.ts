@@ -36,9 +36,11 @@ export interface ProcessContext extends Recorder {
 /** Counts an election, a commit or a snapshot. */
 export function count(ctx: ProcessContext, what: keyof Counters): void {
   const { elections, commits, snapshots } = ctx.world.counters;
-  const counters = { elections, commits, snapshots };
-  counters[what] += 1;
-  ctx.world.counters = counters;
+  ctx.world.counters = {
+    elections: what === 'elections' ? elections + 1 : elections,
+    commits: what === 'commits' ? commits + 1 : commits,
+    snapshots: what === 'snapshots' ? snapshots + 1 : snapshots,
+  };
 }
 
 /** The servers of a group, in order; none of one that the world does not have. */

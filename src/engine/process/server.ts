@@ -328,10 +328,7 @@ function speak(node: ServerNode, ctx: ProcessContext, out: RaftOutput): boolean 
     sendAll(ctx, out.sends);
     return false;
   }
-  const mustWait = (out.persist || busy) && !instant && out.rules.persistBeforeReply();
-  const goesAhead = out.rules.sendWhileWriting() ? isLeadersCall : isNothing;
-  const held = mustWait ? out.sends.filter((wish) => !goesAhead(wish)) : NO_SENDS;
-  sendAll(ctx, mustWait ? out.sends.filter(goesAhead) : out.sends);
+  const held = sendOrHold(ctx, out, !instant && out.rules.persistBeforeReply());
   if (out.persist && !instant) {
     const doneAt = ctx.now + draw(ctx, 'disk', node.id, node.disk.delay);
     const state = persistedOf(node.raft);
@@ -353,12 +350,21 @@ function speak(node: ServerNode, ctx: ProcessContext, out: RaftOutput): boolean 
   return instant;
 }
 
+/** Sends what doesn't have to wait for the disk, and returns the rest. */
+function sendOrHold(ctx: ProcessContext, { sends, rules }: RaftOutput, mustWait: boolean): readonly Send[] {
+  if (!mustWait) {
+    sendAll(ctx, sends);
+    return NO_SENDS;
+  }
+  if (!rules.sendWhileWriting() || !sends.some(isLeadersCall)) return sends;
+  sendAll(ctx, sends.filter(isLeadersCall));
+  return sends.filter((wish) => !isLeadersCall(wish));
+}
+
 /** A leader's AppendEntries, heartbeats, snapshots and read indexes do not wait for its own disk. */
 function isLeadersCall({ message: { type } }: Send): boolean {
   return type === 'AppendEntries' || type === 'InstallSnapshot' || type === 'ReadIndexReply' || type === 'Heartbeat';
 }
-
-const isNothing = () => false;
 
 /** Applies what is committed, in order, and answers the clerks that wait for it. */
 function apply(node: ServerNode, ctx: ProcessContext, out: RaftOutput): void {
@@ -404,7 +410,8 @@ export function setTimers(node: ServerNode, ctx: ProcessContext, resetElection: 
   const { setup } = ctx;
   const isTimed =
     role.kind !== 'leader' || hasCheckQuorum(setup) || setup.priorities !== false || role.transferTo !== undefined;
-  const neverStands = isOutside(node) || partOf(node.raft.members, node.id) === 'learner';
+  const part = partOf(node.raft.members, node.id);
+  const neverStands = part === 'learner' || (part === 'none' && isOutside(node));
   if (!isTimed || neverStands) node.electionTimer = null;
   else if (resetElection || node.electionTimer === null) {
     node.electionTimer = arm(ctx, node.rate, draw(ctx, 'election', node.id, ctx.setup.election));

@@ -23,13 +23,14 @@ export function crashServer(node: ServerNode, ctx: ProcessContext): void {
   startFrom(node, ctx, node.disk.durable);
   node.health = 'down';
   node.waiters = [];
-  delete node.reads;
+  if (node.reads !== undefined) delete node.reads;
   node.mover = node.mover && IDLE_MOVER;
   node.taskTimers = node.taskTimers && NO_TASK_TIMERS;
   node.inbox = [];
   node.electionTimer = null;
   node.heartbeatTimer = null;
-  const crash = { type: 'NodeCrashed', node: node.id, lostEntries, ...(undeleted > 0 && { undeleted }) } as const;
+  const plain = { type: 'NodeCrashed', node: node.id, lostEntries } as const;
+  const crash = undeleted > 0 ? { ...plain, undeleted } : plain;
   if (!hasLied) note(ctx, crash);
   else note(ctx, { ...crash, unkept: Math.max(0, lastIndex(durable.log) - lastIndex(fault.kept.log)) });
 }

@@ -122,7 +122,7 @@ export function handleRequestVote(raft: RaftState, out: RaftOutput, request: Req
       raft.votedFor = candidateId;
       out.persist = true;
     }
-    noteEvent(out, {
+    const event = {
       at: out.recorder.now,
       step: out.recorder.step,
       n: out.recorder.events.length,
@@ -134,8 +134,8 @@ export function handleRequestVote(raft: RaftState, out: RaftOutput, request: Req
       term,
       ownLog,
       candidateLog,
-      ...(votedFor !== null && votedFor !== candidateId ? { votedFor } : null),
-    });
+    } as const;
+    noteEvent(out, votedFor === null || votedFor === candidateId ? event : { ...event, votedFor });
   } else {
     noteEvent(out, {
       at: out.recorder.now,
@@ -168,7 +168,9 @@ export function handleRequestVoteReply(raft: RaftState, out: RaftOutput, from: N
   const asksFirst = role.kind === 'candidate' && role.asksFirst === true; // it has given up the election that this is about
   if (asksFirst || !out.rules.countVote(raft, reply)) {
     const reason = role.kind === 'candidate' ? 'old-term' : 'not-waiting';
-    note(out, { type: 'ReplyIgnored', node: out.self, rule: 'countVote', from, reason });
+    const { now: at, step, events, cause } = out.recorder;
+    const n = events.length;
+    noteEvent(out, { at, step, n, cause, type: 'ReplyIgnored', node: out.self, rule: 'countVote', from, reason });
     return;
   }
   countVote(raft, out, from, reply.voteGranted);

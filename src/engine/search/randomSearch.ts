@@ -8,7 +8,7 @@ import { between, drawsOf, rand } from '../prim/rand.ts';
 import { brokenHistory, brokenInvariant, type Failure, isReached } from './failure.ts';
 import { happen, isOffered, isOfMessage, isPossible, KINDS, type Kind, nameOf, type Occurrence } from './occurrence.ts';
 import { type Next, recover, settle } from './recover.ts';
-import { look, sightsIn } from './sights.ts';
+import { look, lookAtEnd } from './sights.ts';
 import { STANDSTILL } from './stillWorld.ts';
 
 /** How often each kind of occurrence is chosen, relative to the others: the least and the most. Each run draws its own figures. */
@@ -48,20 +48,21 @@ export interface RandomRun {
   readonly steps: number;
   /** What went wrong in the last step; null: nothing. */
   readonly failure: Failure | null;
-  readonly sights: readonly Sight[];
+  readonly sights: ReadonlySet<Sight>;
 }
 
-const draw = (seed: number, purpose: string, run: number, [low, high]: readonly [number, number], place = 0) =>
-  between(rand(seed, purpose, run, place), low, high);
+const draw = (seed: number, purpose: string, run: number, [low, high]: readonly [number, number]) =>
+  between(rand(seed, purpose, run), low, high);
 
 /** The kinds in proportion to this run's figures: the number of the kind in each slot. */
 function slotsOf(setup: Setup, seed: number, run: number): Uint8Array {
   // Some kinds don't happen at all in a run: a fault shows best where there are few others.
+  const without = drawsOf(seed, 'without', run);
+  const weight = drawsOf(seed, 'weight', run);
   const weights = KINDS.map((kind, i) => {
-    if (!isOffered(setup, kind)) return 0;
-    const [low] = WEIGHTS[kind];
-    const isOff = low === 0 && rand(seed, 'without', run, i) % 3 === 0;
-    return isOff ? 0 : draw(seed, 'weight', run, WEIGHTS[kind], i);
+    const [low, high] = WEIGHTS[kind];
+    const isOff = !isOffered(setup, kind) || (low === 0 && without(i) % 3 === 0);
+    return isOff ? 0 : between(weight(i), low, high);
   });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const slots = new Uint8Array(SLOTS);
@@ -120,7 +121,10 @@ export function randomRun(
     }
     next(kind, place);
   }
-  const result = () => ({ start, end: world, steps, failure, sights: [...sights, ...sightsIn(world)] });
+  const result = (): RandomRun => {
+    lookAtEnd(sights, world);
+    return { start, end: world, steps, failure, sights };
+  };
   if (failure !== null || goal !== null) return result();
   if (run % READS_EVERY === 0) readAtLast(() => world, next);
   if (run % RECOVERS_EVERY === 1 && start.setup.heartbeat === STANDSTILL) {

@@ -1,7 +1,8 @@
 // What happens in a run, for the report of a search.
-import { toArray } from '../../model/list.ts';
+import type { GroupHistory } from '../../model/ghost.ts';
+import { at } from '../../model/list.ts';
 import type { Sight } from '../../model/sight.ts';
-import type { Node, ServerNode, World } from '../../model/world.ts';
+import { type Node, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import type { Kind } from './occurrence.ts';
 
 const baseOf = (node: Node | undefined) => (node as ServerNode).raft.log.base;
@@ -14,21 +15,22 @@ export function look(sights: Set<Sight>, before: World, world: World, kind: Kind
   if (kind === 'restart') sights.add('restarted');
   if (kind !== 'deliver' && kind !== 'duplicate') return;
   const { message, to } = before.bus[place] as World['bus'][number];
-  const target = before.nodeIndex[to] as number;
-  if (message.type === 'InstallSnapshot' && baseOf(world.nodes[target]) > baseOf(before.nodes[target]))
-    sights.add('installed');
-  if (leads(world.nodes[target]) && !leads(before.nodes[target]) && before.nodes.some(leads)) sights.add('rivals');
+  const { type } = message;
+  if (type === 'InstallSnapshot' && baseOf(nodeOf(world, to)) > baseOf(nodeOf(before, to))) sights.add('installed');
+  // An election that is won changes the ghost. Most votes don't win one.
+  if (type !== 'RequestVoteReply' || world.ghost === before.ghost) return;
+  if (leads(nodeOf(world, to)) && !leads(nodeOf(before, to)) && before.nodes.some(leads)) sights.add('rivals');
 }
 
-/** What the end of a run still shows. */
-export function sightsIn({ ghost }: World): Sight[] {
-  const sights: Sight[] = [];
-  for (const { terms, committed, configs } of Object.values(ghost.groups)) {
-    const leaders = toArray(terms).filter(({ leader }) => leader !== null).length;
-    if (leaders > 0) sights.push('elected');
-    if (leaders > 1) sights.push('replaced');
-    if (committed.size > 0) sights.push('committed');
-    if (configs.size > 0) sights.push('changed');
+/** Remembers what the end of a run still shows. */
+export function lookAtEnd(sights: Set<Sight>, { ghost: { groups } }: World): void {
+  for (const group in groups) {
+    const { terms, committed, configs } = groups[group] as GroupHistory;
+    let leaders = 0;
+    for (let term = 0; term < terms.size; term++) if (at(terms, term)?.leader) leaders++;
+    if (leaders > 0) sights.add('elected');
+    if (leaders > 1) sights.add('replaced');
+    if (committed.size > 0) sights.add('committed');
+    if (configs.size > 0) sights.add('changed');
   }
-  return sights;
 }
