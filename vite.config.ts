@@ -40,8 +40,6 @@ export default defineConfig({
           groups: [
             { name: 'page', tags: ['$initial'], priority: 2 },
             { name: 'screen', test: (id) => FIRST_VIEWS.some((view) => id.endsWith(view)), priority: 1 },
-            // The panel of the Play area needs it, and so does what reads the first scenario.
-            { name: 'condition', test: (id) => id.endsWith('scenario/printCondition.ts'), priority: 1 },
             { name: 'play', test: (id) => PLAY_VIEWS.some((view) => id.endsWith(view)) },
           ],
         },

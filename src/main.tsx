@@ -7,6 +7,7 @@ import './ui/theme/frame.css';
 import { App } from './ui/App.tsx';
 import { collectKeys } from './ui/actions/pendingKeys.ts';
 import { watchFocus } from './ui/lib/focusMover.ts';
+import { watchMoreBelow } from './ui/lib/moreBelow.ts';
 import { notify, PART_MISSING } from './ui/session/notices.ts';
 import { openPage } from './ui/session/openPage.ts';
 import { PREFERENCES, recall } from './ui/store/storage.ts';
@@ -17,6 +18,7 @@ if (!root) throw new Error('index.html has no element #root to draw into');
 
 collectKeys('page');
 watchFocus();
+watchMoreBelow();
 createRoot(root).render(<App />);
 
 // Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.

@@ -14,6 +14,8 @@ function leads(id: NodeId): (world: World) => boolean {
   return (world) => serversOf(world).some((s) => s.id === id && s.raft.role.kind === 'leader');
 }
 
+const PUT = { type: 'put', key: 'x', value: '1', expected: null } as const;
+
 /** A cluster of five in which n1 has been elected in term 1 and its no-op is committed everywhere. */
 function led(): Sample {
   const run = sample({ latency: [10, 10], election: [1000, 2000] });
@@ -41,12 +43,37 @@ describe('the caption says', () => {
     expect(seen(run)).toContain('Election: n2 and n4 ask for votes in term 1. Each has 1 of the 3 votes it needs.');
   });
 
+  it('that a vote is split, and doesn’t blame the crashed servers for it', () => {
+    const run = led();
+    order(run, { type: 'crash', nodes: named('n1', 'n2') });
+    order(run, { type: 'timeout', nodes: named('n3', 'n4') });
+    expect(situation(run.world, run.world.now).title).toBe('The vote in term 2 is split between n3 and n4.');
+  });
+
+  it('why the other side of a partition gets no leader either', () => {
+    const run = led();
+    order(run, { type: 'partition', sides: [named('n1', 'n2'), named('n3', 'n4', 'n5')] });
+    expect(seen(run)).not.toContain('either');
+    order(run, { type: 'crash', nodes: named('n4') });
+    expect(seen(run)).toContain('n3 and n5 can’t reach a majority either, so nobody can win an election.');
+  });
+
+  it('why a request is in the log several times', () => {
+    const run = led();
+    order(run, { type: 'crash', nodes: named('n3', 'n4', 'n5') });
+    order(run, { type: 'call', clerk: { kind: 'id', id: 'c1' }, call: PUT, via: { kind: 'id', id: 'n1' } });
+    runTo(run, 200);
+    expect(seen(run)).not.toContain('again');
+    runUntil(run, (world) => serversOf(world)[0]?.raft.log.entries.size === 3);
+    expect(seen(run)).toContain('c1 has sent its request again, so n1 has it in its log 2 times.');
+  });
+
   it('who counts for a majority, while the leader is being removed', () => {
     const run = led();
     order(run, { type: 'crash', nodes: named('n2', 'n3') });
     order(run, { type: 'remove', nodes: named('n1') });
     expect(seen(run)).toContain(
-      'No majority: only 2 of 4 voters are running. It takes 3 to elect a leader or commit an entry. n1 has no vote.',
+      'No majority: only 2 of 4 voters are running. It takes 3 to elect a leader or commit an entry. n1 is being removed, so it doesn’t count.',
     );
   });
 
@@ -171,7 +198,7 @@ describe('the caption says', () => {
     order(run, { type: 'cut', from: named('n2'), to: named('n3'), both: true });
     order(run, { type: 'timeout', nodes: named('n1', 'n2') });
     runTo(run, 40);
-    expect(seen(run)).toContain('n1 and n2 can’t win the election in term 1. Each has 2 of the 3 votes it needs. n');
+    expect(seen(run)).toContain('The vote in term 1 is split between n1 and n2. Each has 2 of the 3 votes it needs. n');
   });
 
   it('who doesn’t know the new leader yet, and which of its links are cut', () => {

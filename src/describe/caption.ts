@@ -8,11 +8,12 @@ import { partOf, votingLists, whyNotStand } from '../model/members.ts';
 import { majority } from '../model/quorum.ts';
 import type { Action, Statement } from '../model/scenario.ts';
 import { CLUSTER } from '../model/setup.ts';
-import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { clerksOf, type Envelope, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
 import {
   asksFirst,
   type ClusterSummary,
   committed,
+  isByTheBook,
   majorityText,
   missingWhile,
   names,
@@ -31,7 +32,7 @@ import { lostText } from './lostEntries.ts';
 import { progressWarnings } from './progress.ts';
 import { count, listed, secondsText, stopped } from './richText.ts';
 import { shardSituation } from './shardCaption.ts';
-import { commitWait, ownEntryWait, stuckRequest, voteWait } from './waiting.ts';
+import { commitWait, ownEntryWait, repeatedRequest, stuckRequest, voteWait } from './waiting.ts';
 
 /** A heading of one sentence, and one to three sentences of detail. */
 export interface Situation {
@@ -73,7 +74,13 @@ export function situation(world: World, at: Tick): Situation {
   if (world.setup.shards > 0) return said; // its clients look for the right group all the time, and an index says nothing without one
   return {
     title: said.title,
-    detail: [said.detail, ...progressWarnings(world), stuckRequest(world, at), committedText(world)]
+    detail: [
+      said.detail,
+      ...progressWarnings(world),
+      stuckRequest(world, at),
+      repeatedRequest(world),
+      committedText(world),
+    ]
       .filter(Boolean)
       .join(' '),
   };
@@ -164,11 +171,12 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): Situatio
   const outside = serversOf(world).filter((server) => server.health === 'up' && !servers.includes(server));
   // Without a leader, a removal that only one server knows of may never be committed.
   const parts = partsOf(world, CLUSTER);
-  const voteless = outside.filter(({ id }) => leader !== null || parts.get(id) !== 'voter');
+  const voteless = outside.filter((one) => one !== leader && (leader !== null || parts.get(one.id) !== 'voter'));
+  const leaving = leader && outside.includes(leader) ? ` ${leader.id} is being removed, so it doesn’t count.` : '';
   const note = voteless.length === 0 ? '' : ` ${names(voteless)} ${voteless.length === 1 ? 'has' : 'have'} no vote.`;
   return {
     title: `No majority: ${runningText(up.length, servers.length, outside.length > 0 ? 'voters' : 'servers')}.`,
-    detail: `It takes ${majority(servers.length)} to elect a leader or commit an entry.${note}`,
+    detail: `It takes ${majority(servers.length)} to elect a leader or commit an entry.${leaving}${note}`,
   };
 }
 
@@ -236,8 +244,9 @@ function election(summary: ClusterSummary, at: Tick): Situation | null {
         ? `Each has ${votesText(first)}.`
         : `${candidates.map((s) => `${s.id} has ${votesText(s)}`).join('. ')}.`;
   if (!promising) {
-    const areApart = candidates.every((one) => !isEnough(summary.lists, reached(summary.world, one)));
-    const more = areApart ? 'None of them can reach a majority.' : '';
+    const apart = candidates.filter((one) => !isEnough(summary.lists, reached(summary.world, one)));
+    const more = apart.length === candidates.length ? 'None of them can reach a majority.' : '';
+    const isSplit = candidates.length > 1 && apart.length === 0;
     const why = `${tally} ${candidates.length > 1 ? more : whyNoVotes(summary.world, first)}`.trim();
     const whileAway = (['paused', 'down'] as const)
       .map((away) => {
@@ -248,7 +257,9 @@ function election(summary: ClusterSummary, at: Tick): Situation | null {
     return {
       title: asksFirst(first)
         ? `${names(candidates)} got no majority for an election in ${of}.`
-        : `${names(candidates)} can’t win the election in ${of}${whileAway ?? ''}.`,
+        : isSplit
+          ? `The vote in ${of} is split between ${names(candidates)}.`
+          : `${names(candidates)} can’t win the election in ${of}${whileAway ?? ''}.`,
       detail: `${why} ${nextTimer(summary.world, at)}`.trim(),
     };
   }
@@ -304,7 +315,7 @@ function leading(summary: ClusterSummary, leader: ServerNode, at: Tick): Situati
         : `can only reach ${names(others)}`;
     return {
       title: `${lead}, but ${why}.`,
-      detail: `It can’t commit new entries until ${majorityText(lists)} can ${isHeard ? 'confirm' : 'store'} them.`,
+      detail: `It can’t commit new entries until ${majorityText(lists)} can ${isHeard ? 'confirm' : 'store'} them.${noWayOut(summary, reach)}`,
     };
   }
   const { role } = leader.raft;
@@ -321,6 +332,14 @@ function leading(summary: ClusterSummary, leader: ServerNode, at: Tick): Situati
       .filter((s) => s !== '')
       .join(' '),
   };
+}
+
+/** Says that those whom a leader doesn't reach can't replace it; '': they can, or none of them is running. */
+function noWayOut({ world, servers, lists }: ClusterSummary, reach: readonly ServerNode[]): string {
+  const others = servers.filter((s) => s.health === 'up' && !reach.includes(s));
+  const hasMajority = (s: ServerNode) => s.health === 'up' && isEnough(lists, reached(world, s));
+  if (others.length === 0 || servers.some((s) => hasMajority(s) || !isByTheBook(world, s))) return '';
+  return ` ${names(others)} can’t reach a majority either, so nobody can win an election.`;
 }
 
 /** During joint consensus: whose majorities decide. */
@@ -405,17 +424,10 @@ function waiting(summary: ClusterSummary, at: Tick): Situation {
   return { title: `No leader: ${wait}.`, detail: `${removed} ${next}`.trim() };
 }
 
-/** Messages that may restart an election timer, or lead to one that does. */
-const OF_ELECTIONS: readonly string[] = [
-  'AppendEntries',
-  'Heartbeat',
-  'InstallSnapshot',
-  'RequestVote',
-  'RequestVoteReply',
-  'PreVote',
-  'PreVoteReply',
-  'TimeoutNow',
-];
+/** Messages that may restart their receiver's election timer. */
+const OF_LEADERS: readonly string[] = ['AppendEntries', 'Heartbeat', 'InstallSnapshot'];
+/** Messages that may lead to a restart of any server's election timer. */
+const OF_ELECTIONS: readonly string[] = ['RequestVote', 'RequestVoteReply', 'PreVote', 'PreVoteReply', 'TimeoutNow'];
 
 /** In ms. A timeout that is further off never comes: the run has switched elections off. */
 const SOON = 60_000;
@@ -436,8 +448,10 @@ function nextTimer(world: World, at: Tick): string {
   const firesAt = (s: ServerNode) => (s.health === 'up' && !isKept(s) ? (s.electionTimer?.firesAt ?? NEVER) : NEVER);
   const first = servers.reduce<ServerNode | null>((a, s) => (a === null || firesAt(s) < firesAt(a) ? s : a), null);
   if (!first || firesAt(first) > at + SOON) return '';
-  if (world.bus.some(({ from, to, message }) => OF_ELECTIONS.includes(message.type) && !linkRule(world, from, to).cut))
-    return 'The first server to time out will start an election.';
+  const mayRestartTimer = ({ from, to, message: { type } }: Envelope) =>
+    !linkRule(world, from, to).cut &&
+    (OF_ELECTIONS.includes(type) || (OF_LEADERS.includes(type) && !servers.some((s) => s.id === to && isKept(s))));
+  if (world.bus.some(mayRestartTimer)) return 'The first server to time out will start an election.';
   const mayChange =
     world.director.awaitUntil !== null ||
     Math.min(world.director.wakeAt, world.nemesis?.nextAt ?? NEVER) < firesAt(first);

@@ -99,13 +99,13 @@ function whatIsLost(world: World, config: ShardConfig, moves: readonly Move[], g
   const keptText =
     kept.length === 0
       ? ''
-      : `${capital(shardsText(kept))} ${are} still with ${their} old group. Clients can use ${them} only until they know configuration ${num}.`;
+      : `${capital(shardsText(kept))} ${are} still with ${their} old group. Clients that haven’t heard of configuration ${num} can still use ${them}.`;
   if (stuck.length === 0) {
     const waiting = kept.some((shard) => shards[shard] === gid) ? [] : waitingFor(gid, num, moves);
     return [available, keptText, ...waiting].filter(Boolean).join(' ');
   }
   const waiting = [...new Set(stuck.map(({ to }) => to))].sort((a, b) => a - b);
-  const stay = `${capital(shardsText(stuck.map(({ shard }) => shard)))} can’t move to ${groupsText(waiting)}.`;
+  const stay = `${capital(groupsText(waiting))} can’t get ${shardsText(stuck.map(({ shard }) => shard))}.`;
   return [stay, available, keptText].filter(Boolean).join(' ');
 }
 

@@ -251,7 +251,7 @@ end`;
 
   it('says what is lost with a group that dies while its shards are leaving', () => {
     expect(said(storeUntil(isDead, DYING))).toBe(
-      'Group 100 has no majority: none of the 3 servers is running. Shards 2 and 3 can’t move to group 101. At the moment, clients can’t use any shard.',
+      'Group 100 has no majority: none of the 3 servers is running. Group 101 can’t get shards 2 and 3. At the moment, clients can’t use any shard.',
     );
   });
 
@@ -266,7 +266,7 @@ end`;
     const served = runUntil((world) => phases(world, 100).length === 2 && phases(world, 101).length === 2, both);
     expect(crash(served, 101)).toBe('Shards 2 and 3 can’t be read or written. The other shards still work.');
     expect(crash(storeUntil(isNew(2)), 101)).toBe(
-      'Shards 0 and 1 still work. Shards 2 and 3 are still with their old group. Clients can use them only until they know configuration 2.',
+      'Shards 0 and 1 still work. Shards 2 and 3 are still with their old group. Clients that haven’t heard of configuration 2 can still use them.',
     );
   });
 });

@@ -144,7 +144,9 @@ describe('a standstill explains itself:', () => {
     order(run, { type: 'crash', nodes: named('n2') });
     const call = { type: 'put', key: 'x', value: '2', expected: null } as const;
     order(run, { type: 'call', clerk: { kind: 'id', id: 'c1' }, call, via: { kind: 'id', id: 'n2' } });
-    expect(wait(run)).toMatch(/^n2 has crashed\. The request is only for n2\. c1 tries again in \d+ ms\.$/);
+    expect(wait(run)).toMatch(
+      /^The request went to n2, which has crashed\. The request is only for n2\. c1 tries again in \d+ ms\.$/,
+    );
   });
 
   it('a client asks a server that is down, paused, cut off, or does not lead, and tries again', () => {
@@ -159,9 +161,11 @@ describe('a standstill explains itself:', () => {
       return wait(run);
     };
     expect(asking((run) => order(run, { type: 'crash', nodes: named('n1') }))).toMatch(
-      /^n1 has crashed\. c1 tries again in \d+ ms\.$/,
+      /^The request went to n1, which has crashed\. c1 tries again in \d+ ms\.$/,
     );
-    expect(asking((run) => order(run, { type: 'pause', nodes: named('n1') }))).toMatch(/^n1 is paused\. c1 tries/);
+    expect(asking((run) => order(run, { type: 'pause', nodes: named('n1') }))).toMatch(
+      /^The request went to n1, which is paused\. c1 tries/,
+    );
     expect(asking((run) => order(run, { type: 'disconnect', nodes: named('n1') }))).toMatch(
       /^c1 can’t reach n1, because the link is cut\. c1 tries/,
     );

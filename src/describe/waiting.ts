@@ -1,4 +1,5 @@
 // What a standstill is waiting for: a disk, a server that is away, a cut link, a retry. Judged from the world alone.
+import { leadersOf } from '../model/group.ts';
 import type { NodeId, Tick } from '../model/ids.ts';
 import { last, slice } from '../model/list.ts';
 import { everyVoter, votingLists } from '../model/members.ts';
@@ -120,7 +121,7 @@ function obstacle(world: World, { id, pending, health }: ClerkNode): string | nu
   if (backingOff === 'wrong-group') return `${asked} doesn’t serve this key.`;
   if (backingOff === 'no-owner') return 'no group owned its shard when it asked.';
   const server = nodeOf(world, asked);
-  if (server && server.health !== 'up') return `${asked} ${AWAY[server.health]}.`;
+  if (server && server.health !== 'up') return `the request went to ${asked}, which ${AWAY[server.health]}.`;
   return isCut(world, id, asked) ? `${id} can’t reach ${asked}, because the link is cut.` : null;
 }
 
@@ -186,6 +187,20 @@ export function stuckRequest(world: World, at: Tick): string {
   for (const clerk of clerksOf(world)) {
     const stuck = obstacle(world, clerk);
     if (stuck) return `${clerk.id} has no answer yet: ${stuck}${retry(clerk, at)}`;
+  }
+  return '';
+}
+
+/** Why a leader's log has the same request several times, while a client still waits for it; '': no log has. */
+export function repeatedRequest(world: World): string {
+  for (const { id, pending } of clerksOf(world)) {
+    if (!pending || pending.attempts < 2) continue;
+    const isIt = ({ op }: Entry) => 'clientId' in op && op.clientId === id && op.requestId === pending.op.requestId;
+    for (const { id: leader, raft } of leadersOf(world)) {
+      const { entries, base } = raft.log;
+      const copies = slice(entries, raft.commitIndex - base, entries.size).filter(isIt).length;
+      if (copies > 1) return `${id} has sent its request again, so ${leader} has it in its log ${copies} times.`;
+    }
   }
   return '';
 }

@@ -29,7 +29,8 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
   const saves = new Set<NodeId>();
   const knowsVotes = trusts('votedFor') && trusts('currentTerm');
   const knowsLog = trusts('log');
-  const canCountVotes = recording.steps.every((step) => step.kind !== 'sent' || !isUnclearVote(step.message));
+  /** Elections with an answer that can't be counted, as `n1@3`; `n1@?` if its term isn't known. */
+  const unclear = new Set<string>();
 
   const lifeOf = ({ before }: Moment, id: NodeId) => serverIn(before, id).incarnation;
 
@@ -57,7 +58,7 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
     const key = `${id}@${term}`;
     const voters = new Set([id, ...(won.get(key) ?? []), ...(maybe.get(key) ?? [])]);
     // Other formats don't say who the members are.
-    if (format !== 'trace' || !canCountVotes) return;
+    if (format !== 'trace' || unclear.has(key) || unclear.has(`${id}@?`)) return;
     const claim: Claim = {
       rule: 'electionQuorum',
       title: 'Leader without a majority',
@@ -171,6 +172,7 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
   function sent(moment: Moment, message: RecordedMessage): void {
     const { kind, from, told, answers } = message;
     const { term } = told;
+    if (isUnclearVote(message)) unclear.add(`${message.to}@${answers?.told.term ?? '?'}`);
     if (serverIn(moment.before, from).health === 'down') return; // the rest of a process that has been stopped
     if (answers) {
       // An answer from before a restart, or one that doesn't tell the server's own term.

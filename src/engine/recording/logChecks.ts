@@ -168,11 +168,10 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
     const first = firstLost(old.log, now.log, term, kept);
     if (first === null) return;
     const isLeader = leaders.get(term)?.id === id;
-    const by = heard.get(id);
     const gone = entryRange(first, lastIndex(old.log));
     const what = isLeader
       ? `${id}, the leader of term ${term}, changed ${gone} of its own log. A leader only adds entries (§5.3).`
-      : `${id} deleted ${gone} of the current term ${term}${by ? ` when a message from ${by.from} arrived` : ''}, although nothing in the leader’s log contradicts ${first === lastIndex(old.log) ? 'it' : 'them'}. Only entries that conflict may go (§5.3).`;
+      : `${id} deleted ${gone} of the current term ${term}${arrivalText(heard.get(id), first)}. Nothing in the leader’s log contradicts ${first === lastIndex(old.log) ? 'it' : 'them'}, and only entries that conflict may go (§5.3).`;
     suspect(id, {
       since: moment,
       untilAnswer: true,
@@ -343,6 +342,14 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
       }
     }
   };
+}
+
+/** The AppendEntries that a server had just got when it lost its entries from an index on, as the end of a sentence. */
+function arrivalText(message: RecordedMessage | undefined, lost: LogIndex): string {
+  if (!message) return '';
+  const { prevLogIndex, entries } = message.told;
+  const end = prevLogIndex === undefined || !entries ? lost : prevLogIndex + entries.length;
+  return ` when it got an AppendEntries from ${message.from}${end < lost ? ` that only went up to entry ${end}` : ''}`;
 }
 
 /** The first entry of this term that is gone and isn't covered by a snapshot; null: none. The logs are the same up to `kept`. */

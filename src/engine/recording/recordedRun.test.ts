@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../model/ids.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
-import { smallRun, type TraceWriter } from '../../trace/trace.fixture.ts';
+import { smallRun, TraceWriter } from '../../trace/trace.fixture.ts';
 import { performByHand } from '../timeline/hands.ts';
 import { jumpBack, jumpForward } from '../timeline/jump.ts';
 import { createTimeline, seek } from '../timeline/timeline.ts';
@@ -68,6 +68,36 @@ describe('a recorded run', () => {
       'MessageDelivered',
       'MessageSent',
       'EntryProposed',
+    ]);
+  });
+
+  const eventsOf = (trace: TraceWriter) => {
+    const timeline = timelineOf(trace);
+    seek(timeline, { tick: 100_000 });
+    return timeline.window.events;
+  };
+
+  it('gives no commit or proposal of other entries as the reason', () => {
+    const trace = smallRun();
+    const y = trace.entry(1, 'y');
+    trace.state(0, { log: { '@': `1-${y}` } }).append(0, 1, { term: 1, prev: 1, prevTerm: 1, log: `${y}` });
+    const events = eventsOf(trace.add({ e: 'apply', n: 0, index: 2, command: 'y' }));
+    const causeOfLast = (type: string) => {
+      const { cause } = events.findLast((event) => event.type === type) ?? {};
+      return events.find(({ step, n }) => step === cause?.step && n === cause.n)?.type;
+    };
+    expect([causeOfLast('EntryApplied'), causeOfLast('MessageSent')]).toEqual([undefined, 'BecameLeader']);
+  });
+
+  it('numbers entries as the log does, also if the service doesn’t count the program’s own entries', () => {
+    const trace = new TraceWriter().elect(0, 1, [1]);
+    trace.entry(1, null);
+    const x = trace.entry(1, 'x');
+    trace.add({ e: 'start', n: 0, index: 1, term: 1, command: 'x' }).state(0, { log: { '@': `1-${x}` } });
+    const events = eventsOf(trace.add({ e: 'apply', n: 0, index: 1, command: 'x' }));
+    expect(events.flatMap((event) => ('entry' in event ? [[event.type, event.entry.index]] : []))).toEqual([
+      ['EntryProposed', 2],
+      ['EntryApplied', 2],
     ]);
   });
 

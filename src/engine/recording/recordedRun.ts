@@ -15,8 +15,19 @@ import { createWorld } from '../world/create.ts';
 import { beginDraft, closeDraft, type Draft, post } from '../world/draft.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
-import { NOTHING, openServer, type RecordedWorld, remember, type Scene, type Tells } from './scene.ts';
-import { boot, changed, entryApplied, follow, followLeader, rememberCommitted, save, snapshot } from './state.ts';
+import { causeFor, NOTHING, openServer, type RecordedWorld, remember, type Scene, type Tells } from './scene.ts';
+import {
+  boot,
+  changed,
+  entryApplied,
+  follow,
+  followLeader,
+  indexProposed,
+  placesOf,
+  rememberCommitted,
+  save,
+  snapshot,
+} from './state.ts';
 
 export const CANT_CHANGE = 'this is a recording. Continue from here with our own Raft to try something';
 
@@ -30,6 +41,7 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
     saves: steps.some(({ kind }) => kind === 'saved'),
     progress: steps.some((step) => step.kind === 'state' && step.is.matchIndex !== undefined),
     logs: !recording.untold.includes('logs'),
+    places: placesOf(steps),
   };
   return {
     start: startOf(recording),
@@ -133,7 +145,7 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
       raft.lastApplied = entry.index;
       raft.commitIndex = Math.max(raft.commitIndex, entry.index);
       rememberCommitted(scene, raft, node.machine);
-      draft.cause = scene.memory[node.id]?.committed ?? null;
+      draft.cause = causeFor(scene.memory[node.id]?.committed, entry.index);
       note(draft, { type: 'EntryApplied', node: node.id, entry, result: null, repeated: false });
       return;
     }
@@ -141,10 +153,11 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'compacted':
       return snapshot(scene, told);
     case 'proposed': {
-      const { node, index, term, value } = told;
+      const { node, term, value } = told;
+      const index = indexProposed(tells, told);
       const entry: Entry = { index, term, op: { type: 'value', value }, bytes: 0 };
       note(draft, { type: 'EntryProposed', node, entry });
-      remember(scene, node, { proposed: latest(draft) });
+      remember(scene, node, { proposed: { event: latest(draft), first: index, last: index } });
       return;
     }
     case 'printed':
@@ -163,9 +176,9 @@ function sent(scene: Scene, recorded: RecordedMessage): void {
   const sender = openServer(draft, from);
   const message = messageOf(recorded);
   const own = memory[from] ?? NOTHING;
-  draft.cause = answers?.arrivedStep
-    ? { step: answers.arrivedStep, n: 0 }
-    : (message.type === 'AppendEntries' && message.entries.length > 0 && own.proposed) || own.role;
+  const entries = message.type === 'AppendEntries' && message.term === sender.raft.currentTerm ? message.entries : [];
+  const proposed = entries[0] && causeFor(own.proposed, entries[0].index, entries.at(-1)?.index);
+  draft.cause = answers?.arrivedStep ? { step: answers.arrivedStep, n: 0 } : (proposed ?? own.role);
   if (answers) noteDecision(scene, sender, recorded, answers);
   const envelope: Envelope = {
     from,
@@ -280,13 +293,15 @@ function arrived(scene: Scene, recorded: RecordedMessage): void {
 // ---- findings
 
 /** Broken invariants are violations, as in a simulated run. */
-function noteFindings({ draft, findings, ghost }: Scene): World['ghost'] {
+function noteFindings({ draft, findings, ghost, memory }: Scene): World['ghost'] {
   const violations = [...ghost.violations];
   for (const finding of findings) {
     const { invariant, title, detail, nodes, index, step, at } = finding;
     const decided = draft.events.findLastIndex((event) => 'node' in event && nodes.includes(event.node ?? ''));
     const n = decided >= 0 ? decided : draft.events.length - 1;
-    draft.cause = n < 0 ? null : { step: draft.step, n };
+    // Entries that vanish make no event. It was the last message that made them go.
+    const heard = finding.rule === 'findConflict' ? memory[nodes[0] ?? '']?.heard?.event : null;
+    draft.cause = n < 0 ? (heard ?? null) : { step: draft.step, n };
     if (invariant === null || finding.kind === 'hint') note(draft, { type: 'MistakeFound', finding });
     else {
       const violation = { invariant, key: title, detail, nodes, index, step, at };

@@ -7,6 +7,18 @@ import type { Finding } from '../../model/recording.ts';
 import type { ServerNode, World } from '../../model/world.ts';
 import { type Draft, openProcess } from '../world/draft.ts';
 
+/** An event that is about the entries from one index to another. It's no reason for what happens to others. */
+interface Deed {
+  readonly event: EventRef;
+  readonly first: LogIndex;
+  readonly last: LogIndex;
+}
+
+/** The event, if it was about one of the entries from `first` to `last`. */
+export function causeFor(deed: Deed | null | undefined, first: LogIndex, last = first): EventRef | null {
+  return deed && deed.first <= last && first <= deed.last ? deed.event : null;
+}
+
 /** What a recorded world remembers of a server, to tell the causes of what comes next. */
 export interface Memory {
   /** The last message that reached it, with its sender and its term. */
@@ -15,10 +27,11 @@ export interface Memory {
   readonly leader: { readonly id: NodeId; readonly term: Term } | null;
   /** How many entries of the last AppendEntries that reached it were new to it. `step`: of its arrival. */
   readonly added: { readonly step: number; readonly count: number } | null;
-  /** How it came to be a candidate or leader, what it proposed last, and its last commit. */
+  /** How it came to be a candidate or leader. */
   readonly role: EventRef | null;
-  readonly proposed: EventRef | null;
-  readonly committed: EventRef | null;
+  /** What it proposed last, and its last commit, with the entries that each was about. */
+  readonly proposed: Deed | null;
+  readonly committed: Deed | null;
   /** What it knows of its followers, as it was told; of those that weren't, as the messages say. */
   readonly nextIndex: Readonly<Record<NodeId, LogIndex>>;
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;
@@ -56,6 +69,8 @@ export interface Tells {
   readonly saves: boolean;
   readonly progress: boolean;
   readonly logs: boolean;
+  /** The indexes at which logs have a command, by its term and its text: `3 x`. */
+  readonly places: ReadonlyMap<string, ReadonlySet<LogIndex>>;
 }
 
 export function openServer(draft: Draft, id: NodeId): ServerNode {

@@ -1,7 +1,8 @@
 // What the service gets from a recorded Raft: the same commands everywhere, in order. And signs that something doesn't move on.
 import type { LogIndex, NodeId, Tick } from '../../model/ids.ts';
 import type { RecordedMessage, Told } from '../../trace/recording.ts';
-import { type Case, type Check, type Claim, type Moment, seconds } from './case.ts';
+import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
+import { entryApplied } from './state.ts';
 
 /** Refusals of one and the same request in a row that look like a loop. */
 const MOST_REFUSALS = 50;
@@ -30,15 +31,17 @@ export function serviceChecks({ recording, broken, hint }: Case): Check {
     counts.set(id, (counts.get(id) ?? 0) + 1);
     const expected = next.get(id);
     next.set(id, index + 1);
+    const place = entryApplied(serverIn(moment.before, id).raft, index, value)?.index ?? index;
+    const numbers = place === index ? '' : ` The service’s index ${index} is entry ${place} in the log.`;
     const known = applied.get(index);
     if (!known) applied.set(index, { value, by: id, at: moment.told.at });
     else if (known.value !== value) {
       broken(moment, {
         invariant: 'I6',
         title: 'Two commands applied at one index',
-        detail: `${id} applied ${value} at index ${index}, where ${known.by} had applied ${known.value} at ${seconds(known.at)}. All servers must apply the same commands (§5.4.3).`,
+        detail: `${id} applied ${value} at index ${index}, where ${known.by} had applied ${known.value} at ${seconds(known.at)}. All servers must apply the same commands (§5.4.3).${numbers}`,
         nodes: [id, known.by],
-        index,
+        index: place,
       });
     }
     // A restart that wasn't recorded looks like a new beginning.
@@ -51,9 +54,9 @@ export function serviceChecks({ recording, broken, hint }: Case): Check {
       invariant: 'I38',
       rule: isCovered ? 'installSnapshot' : null,
       title: 'Applied out of order',
-      detail: `${id} applied index ${index}, but ${expected} was next.${why}`,
+      detail: `${id} applied index ${index}, but ${expected} was next.${numbers}${why}`,
       nodes: [id],
-      index,
+      index: place,
     };
     // A tester stops at once when this happens. If the server goes on, a line may just be missing.
     const count = counts.get(id) ?? 0;

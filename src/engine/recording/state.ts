@@ -11,7 +11,7 @@ import type { LogChange, StateTold, StepTold } from '../../trace/recording.ts';
 import { latest, note } from '../prim/recorder.ts';
 import { append, compactTo, EMPTY_LOG, entryAt, lastIndex, lastTerm, termAt, truncateFrom } from '../raft/log.ts';
 import { BLANK, persistedOf, startRaft } from '../raft/raft.ts';
-import { NOTHING, openServer, remember, type Scene } from './scene.ts';
+import { NOTHING, openServer, remember, type Scene, type Tells } from './scene.ts';
 /** What the server's disk holds from now on. */
 export function save(node: ServerNode): void {
   node.disk = { ...node.disk, durable: persistedOf(node.raft) };
@@ -112,7 +112,7 @@ function noteRole(scene: Scene, { id: node, raft }: ServerNode, was: RaftState):
   if (role.kind === 'candidate' && role !== was.role) {
     const lastLog = scene.tells.logs ? { index: lastIndex(log), term: lastTerm(log) } : null;
     note(draft, { type: 'BecameCandidate', node, rule: 'startElection', term, lastLog, needed });
-    remember(scene, node, { role: latest(draft) });
+    remember(scene, node, { role: latest(draft), proposed: null });
     return;
   }
   draft.cause = heard?.event ?? null;
@@ -197,7 +197,7 @@ function noteCommit(scene: Scene, { id: node, raft, machine }: ServerNode, was: 
     note(draft, { type: 'CommitAdvanced', rule: 'advanceCommit', ...both, ...held });
     draft.world.counters = { ...draft.world.counters, commits: draft.world.counters.commits + to - was.commitIndex };
   }
-  remember(scene, node, { committed: latest(draft) });
+  remember(scene, node, { committed: { event: latest(draft), first: was.commitIndex + 1, last: to } });
 }
 
 export function snapshot(scene: Scene, told: StepTold & { kind: 'restored' | 'compacted' }): void {
@@ -238,4 +238,22 @@ export function entryApplied({ log, lastApplied }: RaftState, index: LogIndex, v
     if (entry?.op.type === 'value' && entry.op.value === value) return entry;
   }
   return undefined;
+}
+
+/** For `Tells`. */
+export function placesOf(steps: readonly StepTold[]): Tells['places'] {
+  const places = new Map<string, Set<LogIndex>>();
+  for (const step of steps) {
+    for (const { index, term, op } of (step.kind === 'state' && step.is.log?.added) || []) {
+      const key = op.type === 'value' ? `${term} ${op.value}` : null;
+      if (key) places.set(key, (places.get(key) ?? new Set<LogIndex>()).add(index));
+    }
+  }
+  return places;
+}
+
+/** Where a proposed command stands in the log. As in `entryApplied`, that can be further on than the service was told. */
+export function indexProposed({ places }: Tells, { index, term, value }: StepTold & { kind: 'proposed' }): LogIndex {
+  const later = [...(places.get(`${term} ${value}`) ?? [])].filter((place) => place >= index);
+  return later.length === 0 ? index : later.reduce((a, b) => Math.min(a, b));
 }

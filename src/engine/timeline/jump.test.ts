@@ -198,10 +198,10 @@ it('a place that there is none of is told in the words of the page, each once', 
 });
 
 it('that there is none of in a job is told in the words of a job', () => {
-  expect(nothingFound(['leader', 'commit', 'result', 'crash', 'fault', 'end'], true, 60_000, { servers: 0 })).toBe(
-    'No completed task, fault or end of the script in the next 60 s.',
-  );
-  expect(nothingFound(['candidate'], true, 60_000, { servers: 0 })).toBe('No election in the next 60 s.');
+  expect(
+    nothingFound(['leader', 'commit', 'result', 'crash', 'fault', 'end'], true, 60_000, { servers: 0, shards: 0 }),
+  ).toBe('No completed task, fault or end of the script in the next 60 s.');
+  expect(nothingFound(['candidate'], true, 60_000, { servers: 0, shards: 0 })).toBe('No election in the next 60 s.');
 });
 
 it('of many kinds the first ones stand for all', () => {

@@ -102,6 +102,9 @@ const JOB_WORDS: Partial<Record<MilestoneKind, string>> = {
   end: WORDS.end,
 };
 
+/** The shard controller commits questions all the time. Those are no milestones. */
+const SHARD_WORDS = { ...WORDS, commit: 'entry committed by a group' };
+
 /** A longer list isn't read, so only its first words are shown. */
 const MOST = 4;
 
@@ -110,10 +113,10 @@ export function nothingFound(
   kinds: readonly MilestoneKind[],
   forward: boolean,
   horizon: Tick | null,
-  { servers }: Pick<Setup, 'servers'>,
+  { servers, shards }: Pick<Setup, 'servers' | 'shards'>,
 ): string {
   const isKnown = servers === 0 && kinds.some((kind) => kind in JOB_WORDS);
-  const words = isKnown ? JOB_WORDS : WORDS;
+  const words = isKnown ? JOB_WORDS : shards > 0 ? SHARD_WORDS : WORDS;
   const wanted = new Set(kinds.map((kind) => words[kind]));
   const told = [...new Set(Object.values(words))].filter((word) => wanted.has(word)).slice(0, MOST);
   const last = told.pop();

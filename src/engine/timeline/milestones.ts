@@ -156,7 +156,7 @@ function describe(event: Event): Described | null {
       return { kind: 'violation', text: event.violation.invariant };
     case 'MistakeFound': {
       const { kind, title, nodes } = event.finding;
-      return kind === 'rule' ? { kind: 'violation', text: title, node: nodes[0] ?? null } : null;
+      return { kind: kind === 'rule' ? 'violation' : 'note', text: title, node: nodes[0] ?? null };
     }
     case 'RuleFailed':
       return { kind: 'failure', node: event.node, text: `your ${event.ownRule}: ${event.message}` };

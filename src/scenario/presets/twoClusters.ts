@@ -33,7 +33,7 @@ timeout n1
 await n1.role = leader
 wait 150
 
-note n1 and n2 are two of these three, so they’ve elected a leader. Now there are two clusters that don’t know of each other.
+note n1 and n2 are a majority of that old list, so they’ve elected a leader. Now two clusters run, and neither knows the other.
 call c2 put x 2 via n1
 await answered c2
 call c1 get x via n3

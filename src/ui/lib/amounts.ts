@@ -34,7 +34,7 @@ export function percent(thousandths: number): string {
 
 /** The text with each number and its unit on one line. */
 export function unitsKept(text: string): string {
-  return text.replace(/(\d) (?=(?:ms|s|B|kB|MB|bytes)\b)/g, '$1\u00a0');
+  return text.replace(/(\d) (?=(?:ms|s|B|kB|MB|bytes|entry|entries)\b)/g, '$1\u00a0');
 }
 
 /** A range of ms: `10 to 30 ms`, or `50 ms` when both ends are the same. */

@@ -4,5 +4,6 @@ import type { Part } from '../../model/members.ts';
 export const PART_WORDS: Readonly<Partial<Record<Part, string>>> = {
   learner: 'learner',
   witness: 'witness',
+  outgoing: 'old voter',
   none: 'not a member',
 };

@@ -24,7 +24,7 @@ const TWO_JOINS = ['@634.1 crash group 100', '@634.2 call c2 join 101'];
 
 it('names a shard that is stuck two groups away from its owner', async () => {
   const world = await worldAt('join-and-leave', 1237, ...TWO_JOINS);
-  expect(situation(world, world.now).detail).toContain('Shards 3 to 7 can’t move to groups 101 and 102.');
+  expect(situation(world, world.now).detail).toContain('Groups 101 and 102 can’t get shards 3 to 7.');
 });
 
 it('says that a group is cut off, and that all of its shards have to wait', async () => {

@@ -247,6 +247,17 @@ const CLAIMS: readonly { readonly says: RegExp; readonly holds: (facts: Facts, .
     'can’t win the election in term (\\d+)',
     (server, facts, term) => server.raft.currentTerm === term && !wins(server, facts),
   ),
+  {
+    says: new RegExp(`The vote in term (\\d+) is split between ${IDS}`, 'g'),
+    holds: (facts, term, ids = '') =>
+      facts.servers
+        .filter(({ id }) => ids.split(/, | and /).includes(id))
+        .every((one) => one.raft.currentTerm === Number(term) && one.raft.votedFor === one.id && !wins(one, facts)),
+  },
+  {
+    says: /nobody can win an election/g,
+    holds: (facts) => facts.servers.every((one) => one.raft.role.kind === 'leader' || !wins(one, facts)),
+  },
   ofEach(
     'asks? who would vote for (?:it|them) in term (\\d+)',
     (server, facts, term) => server.raft.currentTerm === term - 1 && server.health === 'up' && mayWin(server, facts),

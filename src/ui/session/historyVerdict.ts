@@ -3,7 +3,7 @@
 import { at, toArray } from '../../model/list.ts';
 import type { World } from '../../model/world.ts';
 import type { Judgement } from '../../wire/protocol.ts';
-import type { JudgedHistory, PageStore } from '../store/store.ts';
+import type { JudgedHistory, PageState, PageStore } from '../store/store.ts';
 import type { createBackground } from './background.ts';
 
 /** Shortest pause between two judgements, in ms of wall time. A long history takes time to copy, so its pause is longer. */
@@ -61,3 +61,6 @@ export function standingVerdict(history: JudgedHistory | null, operations: World
   });
   return stands ? judgement : null;
 }
+
+/** The verdict about the clients' history, as far as it holds at the moment shown. */
+export const selectVerdict = ({ history, world }: PageState) => world && standingVerdict(history, world.operations);

@@ -56,9 +56,12 @@ function phaseOf(stop: Stop | null, isOpen: boolean): Phase {
   return isOpen ? 'act' : 'reached';
 }
 
-/** Whether the run has left the stop whose text was read last, so that the text no longer describes it. The last text of a lesson sums it up, and stays. */
+/**
+ * Whether the run is on its way to the first stop, or has left the one whose text was read last. Then no text describes it. The last
+ * text of a lesson sums it up, and stays.
+ */
 export function isBetweenStops({ phase, stop, isOver }: LessonState, { now }: Pick<World, 'now'>): boolean {
-  return phase === 'read' && !isOver && now > (stop?.at ?? now);
+  return (phase === 'intro' || (phase === 'read' && !isOver)) && now > (stop?.at ?? 0);
 }
 
 /** What the button for going on says. `hints`: how many hints the reader has seen. */

@@ -3,7 +3,7 @@
 
 import { countStops, isGoalOpen } from '../../model/director.ts';
 import { actingLeaders, clusterMembers } from '../../model/group.ts';
-import type { Untold } from '../../model/recording.ts';
+import type { Finding, Untold } from '../../model/recording.ts';
 import type { HandCommand, Scenario } from '../../model/scenario.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type Node, nodeOf, type ServerNode } from '../../model/world.ts';
@@ -67,8 +67,11 @@ export const selectIsLesson = ({ scenario, world }: PageState) =>
   countStops(scenario.script) > 0 && world !== null && world.director.handStep === null;
 
 /** What is wrong at the moment shown of a recording; null: nothing. */
-export const selectFinding = ({ recording, continuedFrom, step }: PageState) =>
-  (continuedFrom === null && recording?.findings.find((finding) => finding.step === step)) || null;
+export const selectFinding = ({ recording, continuedFrom, step }: PageState) => {
+  const findings = (continuedFrom === null && recording?.findings) || [];
+  const isHere = (finding: Finding) => finding.step === step;
+  return findings.find(isHere) ?? findings.flatMap(({ later }) => later.filter(isHere))[0] ?? null;
+};
 export const selectOpening = (state: PageState) => state.opening;
 export const selectDialog = (state: PageState) => state.dialog;
 export const selectContextMenu = (state: PageState) => state.contextMenu;

@@ -5,8 +5,10 @@ import { invariantsFor } from '../../../describe/invariants.ts';
 import { failuresAsWritten } from '../../../model/director.ts';
 import { brokenRules } from '../../../model/invariants.ts';
 import { count } from '../../lib/amounts.ts';
+import { selectVerdict } from '../../session/historyVerdict.ts';
 import { selectIsRecording, selectIsStateless, selectTab } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
+import type { TabId } from '../../store/tabs.ts';
 import { openTab } from '../../store/view.ts';
 import './rulesState.css';
 
@@ -18,13 +20,25 @@ const selectBroken = ({ world, recording, continuedFrom }: PageState) => {
 /** Expectations of the scenario that didn't come true. */
 const selectFailed = ({ world }: PageState) => (world ? failuresAsWritten(world.director).length : 0);
 
+/** What is wrong although no rule is broken, and the tab that tells more; null: nothing. */
+function useTrouble(): { readonly text: string; readonly tab: TabId } | null {
+  const failed = usePage(selectFailed);
+  const isIllegal = usePage((state) => selectVerdict(state)?.verdict === 'illegal');
+  const isOdd = usePage((state) => selectIsRecording(state) && state.recording?.findings.length !== 0);
+  if (failed > 0) return { text: `${count(failed, 'expectation')} failed`, tab: 'checks' };
+  if (isIllegal) return { text: 'Not linearizable', tab: 'history' };
+  return isOdd ? { text: 'Something looks odd', tab: 'findings' } : null;
+}
+
 /** The state of the rules, explained to who points at it. */
 export default function RulesState() {
   const rules = usePage(selectRules);
   const broken = usePage(selectBroken);
-  const failed = usePage(selectFailed);
   const isRecording = usePage(selectIsRecording);
-  const tab = isRecording ? 'findings' : 'checks';
+  const ofRules = isRecording ? 'findings' : 'checks';
+  const trouble = useTrouble();
+  const wrong = broken ? ({ text: `${count(broken, 'rule')} broken`, tab: ofRules } as const) : trouble;
+  const tab = wrong?.tab ?? ofRules;
   const isOpen = usePage(selectTab) === tab;
   const isStateless = usePage(selectIsStateless);
   if (broken === null || isStateless) return null;
@@ -35,18 +49,12 @@ export default function RulesState() {
       aria-describedby="rules-explained"
       onClick={() => openTab(tab)}
     >
-      {broken + failed > 0 ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
-      {broken > 0
-        ? `${count(broken, 'rule')} broken`
-        : failed > 0
-          ? `${count(failed, 'expectation')} failed`
-          : isRecording
-            ? 'No broken rule found'
-            : 'All rules hold'}
+      {wrong ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
+      {wrong?.text ?? (isRecording ? 'No broken rule found' : 'All rules hold')}
       <span className="tooltip" id="rules-explained">
         A correct cluster never breaks certain rules, such as “at most one leader per term”. The page checks{' '}
         {rules === 1 ? 'one' : `all ${rules}`} after every step
-        {isRecording ? ' of the recording' : ''}. Click to see {isRecording ? 'what it has found' : 'them'}.
+        {isRecording ? ' of the recording' : ''}. Click to see {tab === 'checks' ? 'them' : 'what it has found'}.
       </span>
     </button>
   );

@@ -164,7 +164,8 @@ async function correct(key: string, field: string | null): Promise<void> {
 
 /** Which of the author's fields was taken for which of Figure 2's. Open if the messages say something else. */
 function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
-  const isDoubtful = ({ differed, by }: FieldMeaning) => differed > 0 && by !== 'user';
+  // Now and then, a server changes between making a message and sending it.
+  const isDoubtful = ({ agreed, differed, by }: FieldMeaning) => differed * 20 > agreed && by !== 'user';
   // A row that is corrected stays where it is.
   const [first] = useState(() => fields.filter(isDoubtful).map(({ key }) => key));
   const doubtful = fields.filter(isDoubtful).length;
@@ -177,7 +178,7 @@ function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
       </summary>
       {doubtful > 0 && (
         <p className="muted">
-          In bold: the messages don’t always say the same as this field. Choose another one if it’s wrong.
+          In bold: the messages often say something other than this field. Choose another one if it’s wrong.
         </p>
       )}
       <table>
@@ -188,6 +189,11 @@ function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
               <tr key={row.key} className={isDoubtful(row) ? 'doubtful' : undefined}>
                 <th scope="row">
                   {row.meaning} <span className="faint">{row.place}</span>
+                  {isDoubtful(row) && (
+                    <p className="muted">
+                      differs in {row.differed} of {count(row.agreed + row.differed, 'message')}
+                    </p>
+                  )}
                 </th>
                 <td>
                   <select

@@ -93,8 +93,8 @@ function Safety(props: { readonly world: World; readonly server: ServerNode; rea
       <p className="secondary">
         A different entry was committed at this index.{' '}
         {server.raft.lastApplied >= entry.index
-          ? 'This server has applied this one all the same.'
-          : 'This one will be deleted.'}
+          ? 'This server has already applied an entry at this index.'
+          : 'So this one has to be replaced.'}
       </p>
     );
   const without = leaderWithout(world, server.group, { entry, commitTerm: committed.term });

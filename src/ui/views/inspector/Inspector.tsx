@@ -57,6 +57,7 @@ export default function Inspector() {
 
 /** The facts are below the suggestions, because their number changes during playback. */
 function OverviewPanel({ world, before }: { readonly world: World; readonly before: World | null }) {
+  const isPlaying = usePage(selectPlaying);
   const hasRecording = usePage(selectRecording) !== null;
   const isRecorded = usePage(selectContinuedFrom) === null && hasRecording;
   if (usePage(selectIsStateless)) return <RecordingPanel />;
@@ -72,7 +73,10 @@ function OverviewPanel({ world, before }: { readonly world: World; readonly befo
         </>
       )}
       <Section title={overviewTitle(world)}>
-        <FactList facts={overviewFacts(world)} before={before && before !== world ? overviewFacts(before) : null} />
+        <FactList
+          facts={overviewFacts(world, isPlaying)}
+          before={before && before !== world ? overviewFacts(before) : null}
+        />
       </Section>
       <p className="secondary">Or click anything to see its details.</p>
     </>

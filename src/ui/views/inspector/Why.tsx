@@ -173,6 +173,8 @@ export function question(event: Event): string {
       return `Why was this ${kindText(event.envelope.message)} sent?`;
     case 'InvariantViolated':
       return `Why is the rule ${invariantOf(event.violation.invariant)?.name ?? event.violation.invariant} broken?`;
+    case 'MistakeFound':
+      return event.finding.kind === 'rule' ? 'What went wrong?' : 'What looks odd?';
     case 'NodeCrashed':
       return `Why did ${event.node} crash?`;
     case 'NodeRestarted':

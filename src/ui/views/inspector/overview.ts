@@ -1,5 +1,6 @@
 // Facts about the cluster, shown while nothing is selected.
 import { committed, names } from '../../../describe/clusterSummary.ts';
+import { conditionText } from '../../../describe/condition.ts';
 import { lostText } from '../../../describe/lostEntries.ts';
 import { nextStatement, waitingLine } from '../../../model/director.ts';
 import { actingLeaders, clusterMembers, groupMembers, leadersOf } from '../../../model/group.ts';
@@ -7,7 +8,6 @@ import { NEVER, type Term } from '../../../model/ids.ts';
 import { CLUSTER, groupIds } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { clerksOf, cutWays, type World } from '../../../model/world.ts';
-import { printCondition } from '../../../scenario/printCondition.ts';
 import { count, unitsKept } from '../../lib/amounts.ts';
 import { secondsText } from '../../lib/timeText.ts';
 import { type Fact, fact } from './Facts.tsx';
@@ -29,7 +29,7 @@ function highestText(world: World, term: Term): string {
 }
 
 /** Who leads, then what's different from a healthy cluster, then the most important numbers: a low panel hides the last ones. */
-export function overviewFacts(world: World): Fact[] {
+export function overviewFacts(world: World, isPlaying = false): Fact[] {
   const [leader] = leadersOf(world);
   const term = Math.max(0, ...clusterMembers(world).map((s) => s.raft.currentTerm));
   // The facts of the job contain the crashed workers.
@@ -53,10 +53,11 @@ export function overviewFacts(world: World): Fact[] {
     ...(world.setup.servers > 0 && world.setup.shards === 0
       ? [fact('committed', committedText(world), 'The most that any leader has committed')]
       : []),
-    fact('in flight', world.bus.length === 0 ? 'nothing' : count(world.bus.length, 'message')),
     ...(waiting.length > 0
       ? [fact('waiting', waiting.map(({ id }) => id).join(', '), 'Clients that are waiting for an answer')]
       : []),
+    // While time runs, this number would never be the one in the picture.
+    ...(isPlaying ? [] : [fact('in flight', world.bus.length === 0 ? 'nothing' : count(world.bus.length, 'message'))]),
   ];
 }
 
@@ -66,10 +67,10 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   const line = waitingLine(director, script, now);
   if (handStep === null || awaitUntil === null || line === null) return [];
   const action = nextStatement(director, script)?.action;
-  const what = action?.do === 'await' ? `waits for “${printCondition(action.condition)}”` : `waits at line ${line}`;
-  const until = awaitUntil === NEVER ? '' : ` until ${secondsText(awaitUntil)} s`;
-  const end = until && 'If that doesn’t happen, the scenario ends then. ';
-  return [fact('scenario', unitsKept(what + until), `${end}It’s line ${line} in the tab Scenario`)];
+  const awaited = action?.do === 'await' ? conditionText(action.condition, director.names) : null;
+  const what = awaited === null ? `waits at line ${line}` : `waits until ${awaited}`;
+  const end = awaitUntil === NEVER ? '' : `. It gives up at ${secondsText(awaitUntil)} s`;
+  return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the Scenario tab`)];
 }
 
 function linkFacts({ links, unplugged }: World): Fact[] {

@@ -115,6 +115,10 @@ function isBetween(envelope: Ends, { from, to }: Ends): boolean {
 
 function entryWeight(event: Event, index: number): number {
   switch (event.type) {
+    case 'InvariantViolated':
+      return event.violation.index === index ? 4 : 0;
+    case 'MistakeFound':
+      return event.finding.index === index ? 4 : 0;
     case 'CommitAdvanced':
       return event.from < index && index <= event.to ? 3 : 0;
     case 'CommitWithheld':

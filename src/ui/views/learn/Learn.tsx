@@ -3,6 +3,7 @@
 import { ArrowLeft, ArrowRight, Check, ChevronDown, Pause, X } from 'lucide-react';
 import { type CSSProperties, lazy, useEffect, useLayoutEffect } from 'react';
 import { scriptCaption, situation } from '../../../describe/caption.ts';
+import { scenarioNews } from '../../../describe/scenarioNews.ts';
 import { countStops, isGoalOpen, type Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
 import { hasCuts, serversOf, type World } from '../../../model/world.ts';
@@ -21,6 +22,7 @@ import { noteProgress } from '../../store/progress.ts';
 import {
   selectIsPresenting,
   selectLastTry,
+  selectMilestones,
   selectPlaying,
   selectPreset,
   selectScenario,
@@ -133,6 +135,7 @@ function Lesson({ world }: { readonly world: World }) {
   const isBetween = !playing && isBetweenStops(state, world);
   const isOfPage = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
   const seen = isOfPage ? situation(world, world.now) : null;
+  const news = scenarioNews(world, usePage(selectMilestones), world.now);
   return (
     <>
       <div className="lesson-body more-below">
@@ -159,7 +162,7 @@ function Lesson({ world }: { readonly world: World }) {
         {isOwnWay && (
           <p className="lesson-note">When you continue, the lesson uses its own solution, so the picture may change.</p>
         )}
-        {seen && <Detail text={playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail} />}
+        {seen && <Detail text={`${playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail} ${news}`.trim()} />}
         {phase === 'left' && (
           <p className="lesson-note">This is your own run now. The lesson waits where you left it.</p>
         )}

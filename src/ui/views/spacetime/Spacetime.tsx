@@ -110,7 +110,7 @@ function DiagramView({ width, height }: { readonly width: number; readonly heigh
   const thinned = diagram && thinnedText(diagram);
   return (
     <>
-      <div className={isUpright ? 'spacetime-body upright' : 'spacetime-body'}>
+      <div className={isUpright ? 'spacetime-body upright' : 'spacetime-body more-below'}>
         <ol className="spacetime-names" aria-hidden="true">
           {(traffic?.lanes ?? []).map((id, lane) => (
             <li key={id} style={isUpright ? { left: laneAt(lane, spacing) } : { top: laneAt(lane, spacing) }}>

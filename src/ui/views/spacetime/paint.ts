@@ -8,6 +8,7 @@ import {
   type Colours,
   FATE,
   figureShare,
+  MARK_TEXT,
   NUMBERS,
   type PaintedMark,
   type Painting,
@@ -282,6 +283,7 @@ function paintOnLane(ground: Ground, mark: PaintedMark): void {
   context.lineJoin = 'round';
   const text = inks.color('var(--text)');
   const surface = inks.color('var(--surface)');
+  const { after, above } = MARK_TEXT;
   switch (mark.sign) {
     case 'leader':
       figure(ground, box(7.5, 3), inks.color(termColor(mark.term)), null);
@@ -295,7 +297,8 @@ function paintOnLane(ground: Ground, mark: PaintedMark): void {
       figure(ground, DISC, surface, null);
       figure(ground, TICK, null, text);
       // Above the line, but not above the picture.
-      if (mark.text) write(ground, mark.text, 7, -Math.min(8, mark.v - 6.5), inks.color('var(--text-muted)'), false);
+      if (mark.text)
+        write(ground, mark.text, after, -Math.min(above, mark.v - 6.5), inks.color('var(--text-muted)'), false);
       break;
     case 'snapshot':
       figure(ground, SNAPSHOT, surface, text);
@@ -313,7 +316,7 @@ function paintOnLane(ground: Ground, mark: PaintedMark): void {
       break;
     case 'call':
       figure(ground, DOT, surface, text);
-      if (mark.text) write(ground, mark.text, 7, -8, inks.color('var(--text-muted)'), false);
+      if (mark.text) write(ground, mark.text, after, -above, inks.color('var(--text-muted)'), false);
       break;
     case 'answer':
       figure(ground, DOT, text, null);
@@ -357,7 +360,7 @@ function write(
   ink: string,
   isInside: boolean,
 ) {
-  context.font = isInside ? `700 12px ${textFont}` : `12px ${codeFont}`;
+  context.font = isInside ? `700 12px ${textFont}` : `${MARK_TEXT.size}px ${codeFont}`;
   context.textAlign = isInside ? 'center' : 'left';
   context.textBaseline = 'middle';
   if (!isInside) {

@@ -109,18 +109,20 @@ const COMMON: readonly Sign[] = ['commit', 'call', 'answer'];
 /** What to paint. `numbers`: those of the looks that the canvas has had. */
 export function paintingOf(diagram: Diagram, emphasis: Emphasis, sheet: Sheet, numbers: LookNumbers): Painting {
   const { lines, bands } = diagram;
+  const marks = marksOf(diagram, emphasis, sheet);
   return {
     sheet,
-    ...arrowsOf(diagram, emphasis, sheet, numbers),
+    ...arrowsOf(diagram.arrows, marks.marks, emphasis, sheet, numbers),
     looks: numbers.fresh(),
     lines,
     bands,
-    ...marksOf(diagram, emphasis, sheet),
+    ...marks,
   };
 }
 
 function arrowsOf(
-  { arrows, marks }: Diagram,
+  arrows: readonly Arrow[],
+  marks: readonly PaintedMark[],
   { pointed, picked }: Emphasis,
   sheet: Sheet,
   numbers: LookNumbers,
@@ -136,7 +138,7 @@ function arrowsOf(
     if (isRaised) raised.push(i);
     if ((isRaised || arrows.length <= WORDED) && hasWords(arrow)) worded.push(i);
   });
-  return { arrows: told, words: wordsWithRoom(worded, raised, { arrows, marks }, sheet), raised };
+  return { arrows: told, words: wordsWithRoom(worded, raised, arrows, marks, sheet), raised };
 }
 
 /** A place on the canvas, and how far it reaches to each side. */
@@ -151,7 +153,8 @@ interface Box {
 function wordsWithRoom(
   worded: readonly number[],
   raised: readonly number[],
-  { arrows, marks }: Pick<Diagram, 'arrows' | 'marks'>,
+  arrows: readonly Arrow[],
+  marks: readonly PaintedMark[],
   { isUpright, length, breadth, spacing, unit, figure }: Sheet,
 ): ReadonlyMap<number, string> {
   const words = new Map<number, string>();
@@ -165,7 +168,11 @@ function wordsWithRoom(
     const share = figureShare(fateOf(arrow), v2 - v1, { spacing });
     return boxAt(u1 + (u2 - u1) * share, v1 + (v2 - v1) * share, (WORDS_BESIDE - 3) * figure);
   });
-  const taken = [...figures, ...marks.flatMap(({ u, v }) => (v === null ? [] : [boxAt(u, v, 7 * unit)]))];
+  const taken = [
+    ...figures,
+    ...marks.map(({ u, v }) => boxAt(u, v, 7 * unit)),
+    ...marks.filter(hasTextBeside).map((mark) => textBox(mark, unit)),
+  ];
   const isRaised = (i: number) => raised.includes(i);
   for (const i of [...worded.filter(isRaised), ...worded.filter((one) => !isRaised(one))]) {
     const arrow = arrows[i] as Arrow;
@@ -181,6 +188,18 @@ function wordsWithRoom(
     words.set(i, text);
   }
   return words;
+}
+
+/** The text beside a mark, in the page's units: its size, where it begins along the lane, and how far above it its middle is. */
+export const MARK_TEXT = { size: 12, after: 7, above: 8 };
+
+const hasTextBeside = ({ sign, text }: PaintedMark) => text !== '' && (sign === 'commit' || sign === 'call');
+
+/** Only where time runs to the right do marks have such a text. */
+function textBox({ u, v, text }: PaintedMark, unit: number): Box {
+  const { size, after, above } = MARK_TEXT;
+  const wide = (text.length * LETTER * size * unit) / 2;
+  return { x: u + after * unit + wide, y: v - above * unit, wide, high: (size * unit) / 2 };
 }
 
 /** The width of a letter of the code's type, against its size. */
@@ -238,17 +257,15 @@ function roomsAfter(marks: readonly Mark[], length: number): Float64Array {
   return rooms;
 }
 
-function textWithin(mark: Mark, room: number, { isUpright }: Sheet): string {
+function textWithin(mark: Mark, room: number, { isUpright, unit }: Sheet): string {
   switch (mark.sign) {
     case 'leader':
     case 'candidate':
       return markText(mark);
     case 'commit':
-      return room > 26 && !isUpright ? markText(mark) : '';
     case 'call': {
-      // The shortest call is wider than a commit's number.
       const text = room > 26 && !isUpright ? markText(mark) : '';
-      return room > text.length * 7.2 + 12 ? text : '';
+      return room > (text.length * LETTER * MARK_TEXT.size + MARK_TEXT.after + 5) * unit ? text : '';
     }
     default:
       return '';

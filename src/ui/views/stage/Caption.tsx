@@ -3,6 +3,7 @@ import { TriangleAlert } from 'lucide-react';
 import { type CSSProperties, lazy, memo, type Ref, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { type Situation, scriptCaption, situation } from '../../../describe/caption.ts';
 import { invariantOf } from '../../../describe/invariants.ts';
+import { scenarioNews } from '../../../describe/scenarioNews.ts';
 import type { Event } from '../../../model/event.ts';
 import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules, bySeverity } from '../../../model/invariants.ts';
@@ -12,7 +13,7 @@ import { unitsKept } from '../../lib/amounts.ts';
 import { inspect } from '../../lib/inspect.ts';
 import { Sentences, showWhole } from '../../lib/Sentences.tsx';
 import { pageUnit, useSize } from '../../lib/useSize.ts';
-import { standingVerdict } from '../../session/historyVerdict.ts';
+import { selectVerdict } from '../../session/historyVerdict.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectFinding, selectIsStateless, selectMilestones, selectWorld } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
@@ -20,7 +21,6 @@ import { useThrottled } from '../../store/throttle.ts';
 import { openTab } from '../../store/view.ts';
 import type { Box } from './layoutGroups.ts';
 import type { StageLayout } from './layoutStage.ts';
-import { scenarioNews } from './scenarioNews.ts';
 import { replacedRules } from './serverFacts.ts';
 import './caption.css';
 
@@ -129,9 +129,6 @@ export function headline(text: string): Situation {
 // What is wrong: a broken rule, a history that is not linearizable, bugs that are switched on. Nothing while all is well.
 
 const ReplacedRules = lazy(() => import('./ReplacedRules.tsx'));
-
-/** The verdict about the clients' history, as far as it holds at this moment. */
-const selectVerdict = ({ history, world }: PageState) => world && standingVerdict(history, world.operations);
 
 interface VerdictProps {
   readonly ref: Ref<HTMLDivElement>;

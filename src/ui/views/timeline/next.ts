@@ -19,6 +19,7 @@ import {
   nodeOf,
   type World,
 } from '../../../model/world.ts';
+import { countText } from '../../lib/timeText.ts';
 
 export interface Next {
   /** A clause without its full stop. */
@@ -79,8 +80,9 @@ export function nextEvent(
     return planned.command
       ? commandNext(world, planned.command, planned.at)
       : asIs('the scenario continues', planned.at);
-  // At one instant, nobody knows whether a message comes first or something that a server does.
-  if (isRecording) return asIs('the recording goes on', nextAt);
+  // A recorded message has the step of its arrival for its `seq`. What a server does next isn't known.
+  const arriving = bus[0]?.seq === world.step + 1 ? bus[0] : undefined;
+  if (isRecording) return asIs(arriving ? reachText(arriving, false) : `step ${countText(world.step + 1)}`, nextAt);
   return at === NEVER ? asIs('the scenario continues', nextAt) : asIs(clusterText(world, at), at);
 }
 
@@ -209,12 +211,16 @@ function arrivalText(world: World, envelope: Envelope): string {
   if (endsAtCut(world, envelope)) return fateText(envelope, 'lost');
   const { from, to, message } = envelope;
   const [what, many] = burden(message);
-  const [reach, wait] = many ? ['reach', 'wait'] : ['reaches', 'waits'];
   const receiver = nodeOf(world, to);
   // Short, for this is a narrow line.
   if (receiver?.health === 'down') return `${to} misses ${from}’s ${what}`;
-  if (receiver?.health === 'paused') return `${from}’s ${what} ${wait} for ${to}`;
-  return `${from}’s ${what} ${mayBeLost(world, envelope) ? 'may reach' : reach} ${to}`;
+  if (receiver?.health === 'paused') return `${from}’s ${what} ${many ? 'wait' : 'waits'} for ${to}`;
+  return reachText(envelope, mayBeLost(world, envelope));
+}
+
+function reachText({ from, to, message }: Envelope, isUnsure: boolean): string {
+  const [what, many] = burden(message);
+  return `${from}’s ${what} ${isUnsure ? 'may reach' : many ? 'reach' : 'reaches'} ${to}`;
 }
 
 /** Whether the network loses messages by chance: that's decided when they are due. */
@@ -259,6 +265,8 @@ function burden(message: Message): readonly [string, boolean] {
     case 'WriteFiles':
     case 'RenameFiles':
       return ['request', false];
+    case 'ForeignMessage':
+      return [message.isReply ? 'reply' : 'request', false];
     case 'InstallShard':
       return ['shard', false];
     default:

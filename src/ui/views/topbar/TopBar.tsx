@@ -25,6 +25,7 @@ const selectHasCommands = (state: PageState) => selectIsShown(state) && (state.c
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const area = usePage(selectArea);
   const hasCommands = usePage(selectHasCommands);
+  const isContinued = usePage(({ continuedFrom, isAtDebugStart }) => continuedFrom !== null && !isAtDebugStart);
   return (
     <header className="topbar">
       <div className="brand">
@@ -51,6 +52,11 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
       )}
       {area === 'play' && <ScenarioButton />}
       {area === 'play' && !phone ? <RunState /> : null}
+      {area === 'debug' && isContinued && !phone ? (
+        <p className="run-state">
+          <b>continued with correct Raft</b>
+        </p>
+      ) : null}
       <div className="topbar-end">
         {hasCommands && !phone && area !== 'learn' ? (
           <>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { pageOf, read } from '../../session/page.fixture.ts';
-import { scenarioNews } from './scenarioNews.ts';
+import { scenarioNews } from '../../describe/scenarioNews.ts';
+import { pageOf, read } from './page.fixture.ts';
 
 it('tells what the scenario does after the user has changed the run', () => {
   const { ask, perform, state } = pageOf(
@@ -19,7 +19,7 @@ it('tells what the scenario does after the user has changed the run', () => {
     '',
     'The scenario has crashed n3 and n4.',
     'The scenario has crashed n3 and n4.',
-    'The scenario has restarted n3 and n4. It has also split the network.',
+    'The scenario has restarted n3 and n4, and split the network.',
     '',
   ]);
 });

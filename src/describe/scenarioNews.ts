@@ -1,12 +1,14 @@
 // What the scenario does to a run that the user has changed. Its captions are gone then, so things would seem to happen by themselves.
-import { listed } from '../../../describe/richText.ts';
-import type { Command } from '../../../model/command.ts';
-import type { Tick } from '../../../model/ids.ts';
-import type { Milestone } from '../../../model/timeline.ts';
-import type { World } from '../../../model/world.ts';
 
-/** How long a restart or a change of the network is mentioned, in virtual ms. A crash is mentioned until the restart. */
+import type { Command } from '../model/command.ts';
+import type { Tick } from '../model/ids.ts';
+import type { Milestone } from '../model/timeline.ts';
+import type { World } from '../model/world.ts';
+import { listed } from './richText.ts';
+
+/** How long something is mentioned, in virtual ms. What follows from a crash takes longer. */
 const FRESH: Tick = 400;
+const FRESH_CRASH: Tick = 3000;
 
 const NETWORK: Partial<Record<Command['type'], string>> = {
   heal: 'repaired the network',
@@ -22,7 +24,8 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
   const changedAt = world.director.handStep;
   if (changedAt === null) return '';
   const since = milestones.filter(({ step, by }) => by !== 'world' && step > changedAt && step <= world.step);
-  const isNews = (one?: Milestone) => one?.by === 'script' && (one.kind === 'crash' || at <= one.at + FRESH);
+  const isNews = (one?: Milestone) =>
+    one?.by === 'script' && at <= one.at + (one.kind === 'crash' ? FRESH_CRASH : FRESH);
   const latest = world.nodes.map(({ id }) =>
     since.findLast(({ node, kind }) => node === id && (kind === 'crash' || kind === 'restart')),
   );
@@ -31,8 +34,7 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
     return ids.length > 0 && `${kind}ed ${listed(ids)}`;
   };
   const network = since.findLast(({ command }) => command && NETWORK[command.type]);
-  return [did('crash'), did('restart'), isNews(network) && network?.command && NETWORK[network.command.type]]
-    .filter(Boolean)
-    .map((what, i) => `${i === 0 ? 'The scenario has' : 'It has also'} ${what}.`)
-    .join(' ');
+  const deeds = [did('crash'), did('restart'), isNews(network) && network?.command && NETWORK[network.command.type]];
+  const told = deeds.filter(Boolean).join(', and ');
+  return told && `The scenario has ${told}.`;
 }
