@@ -45,6 +45,7 @@ export default defineConfig({
   use: {
     baseURL: address,
     trace: 'on-first-retry',
+    screenshot: 'only-on-failure',
     // Opening the page in a context that has been used costs half as much. Playwright empties its storage before each test.
     reuseContext: true,
     video: 'off',

@@ -1,32 +1,9 @@
 // Whether the page can be read: how small its text is, whether any of it is cut off, and whether it stays where it is.
-import type { Page } from '@playwright/test';
 import { momentUntil } from './engine.ts';
 import { expect, test } from './fixtures.ts';
+import { unreadable } from './looks.ts';
 
 const TABS = ['Logs', 'Space-time', 'Clients', 'History', 'Rules', 'Figure 2', 'Scenario'];
-
-/** Texts in sight that are smaller than so many px, and those whose box is lower than their letters, or whose button is narrower. */
-function unreadable(page: Page, least = 12) {
-  return page.evaluate((smallest) => {
-    const [small, cut]: [string[], string[]] = [[], []];
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    while (texts.nextNode()) {
-      const said = texts.currentNode.textContent?.trim();
-      const element = texts.currentNode.parentElement as Element | null;
-      if (!said || !element?.checkVisibility({ visibilityProperty: true }) || element.closest('.unseen')) continue;
-      const style = getComputedStyle(element);
-      const scale = element instanceof SVGGraphicsElement ? Math.abs(element.getScreenCTM()?.a ?? 1) : 1;
-      const size = Number.parseFloat(style.fontSize) * scale;
-      if (size > 0 && size < smallest - 0.05) small.push(`${said}: ${size}px`);
-      const isLine = style.whiteSpace.startsWith('nowrap') || style.whiteSpace === 'pre';
-      const isCut = isLine && style.overflowY !== 'visible' && element.scrollHeight > element.clientHeight;
-      const button = element.closest('button');
-      const isClipped = button && getComputedStyle(button).overflowX !== 'visible' && !button.title;
-      if (isCut || (isClipped && button.scrollWidth > button.clientWidth + 1)) cut.push(said);
-    }
-    return { small, cut };
-  }, least);
-}
 
 for (const [width, height] of [
   [1280, 720],

@@ -1,7 +1,7 @@
 // No text lies on another text or under a button, in each kind of run after the user's faults, on each kind of screen.
-import type { Page } from '@playwright/test';
 import { presetOf } from '../src/scenario/presets/presets.ts';
 import { expect, test } from './fixtures.ts';
+import { overlaps } from './looks.ts';
 
 /** A scenario, what the user has done to it, and the virtual ms at which it's looked at. */
 const RUNS = [
@@ -18,43 +18,6 @@ const SCREENS = [
   { width: 390, height: 844 },
   { width: 844, height: 390 },
 ];
-
-/** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
-function overlaps(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
-    const common = (a: DOMRect, b: DOMRect) => {
-      const [x, y] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
-      const [right, bottom] = [Math.min(a.right, b.right), Math.min(a.bottom, b.bottom)];
-      return new DOMRect(x, y, Math.max(0, right - x), Math.max(0, bottom - y));
-    };
-    const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
-    const add = (element: Element, text: string | null, box: DOMRect) => {
-      if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
-      if (element.closest('.unseen, .messages, .effects, .log-cells')) return;
-      for (let outer: Element | null = element; outer; outer = outer.parentElement)
-        if (getComputedStyle(outer).overflow !== 'visible') box = common(box, outer.getBoundingClientRect());
-      seen.push({ element, text, box });
-    };
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    while (texts.nextNode()) {
-      const { parentElement, textContent } = texts.currentNode;
-      if (!parentElement || !textContent?.trim()) continue;
-      const range = new Range();
-      range.selectNode(texts.currentNode);
-      // A line is higher than its letters.
-      for (const { x, y, width, height } of range.getClientRects())
-        add(parentElement, textContent, new DOMRect(x, y + height * 0.2, width, height * 0.6));
-    }
-    for (const button of document.querySelectorAll('.button:not(.bare)'))
-      add(button, button.textContent, button.getBoundingClientRect());
-    return seen.flatMap((one, i) =>
-      seen.slice(0, i).flatMap((other) => {
-        const { width, height } = common(one.box, other.box);
-        return width > 1 && height > 1 && !one.element.contains(other.element) ? `${one.text} / ${other.text}` : [];
-      }),
-    );
-  });
-}
 
 for (const [id, byHand, tick] of RUNS) {
   test(`nothing covers a text in ${id}`, async ({ playground }) => {

@@ -97,6 +97,15 @@ describe('the built thread runs every preset', () => {
     expect(await failing(({ setup }) => setup.job !== null)).toEqual([]);
   });
 
+  it.each(['prevote on', 'window 4', 'read-index on', 'lease-reads on', 'follower-reads on'])(
+    'and the same faults with %s, from the start or later',
+    async (option) => {
+      const later = `${option.endsWith(' on') ? 'switch' : 'change'} ${option}`;
+      for (const text of [`${option}\n${FAULTS}`, FAULTS.replace('await leader', `await leader\n${later}`)])
+        expect(await failing(() => true, [read({ id: text, text: `raft 1\n${text}` })])).toEqual([]);
+    },
+  );
+
   it('and the same faults in each network', async () => {
     const texts = ['', 'network labrpc unreliable\n'].map((network) =>
       read({ id: `${network}faults`, text: `raft 1\n${network}${FAULTS}` }),

@@ -1,6 +1,7 @@
 // The engine's thread: the entry of the Web Worker. It gives the run a clock, a port, and some code only
 // when it's needed.
 import { ownRulesIn } from '../model/ownRule.ts';
+import { hasFastReads } from '../model/reads.ts';
 import type { Setup } from '../model/setup.ts';
 import type { Numbered, Reply, Request } from '../wire/protocol.ts';
 import { ownDecisions, setOwnDecisions } from './raft/ownRules.ts';
@@ -12,6 +13,7 @@ const PARTS = [
   { isFor: withSetup(({ job }) => job !== null), load: () => import('./parts/job.ts') },
   { isFor: withSetup(({ shards }) => shards > 0), load: () => import('./parts/shards.ts') },
   { isFor: withSetup(({ profile }) => profile === 'etcd'), load: () => import('./parts/etcd.ts') },
+  { isFor: mayUseOptions, load: () => import('./parts/options.ts') },
   { isFor: withSetup(({ network }) => network !== 'plain'), load: () => import('./parts/labrpc.ts') },
   { isFor: (request: Request) => mayHave(request, 'nemesis'), load: () => import('./parts/nemesis.ts') },
 ];
@@ -35,6 +37,12 @@ port.onmessage = async ({ data: { id, body } }) => {
 
 function withSetup(isFor: (setup: Setup) => boolean): (request: Request) => boolean {
   return (request) => 'scenario' in request && isFor(request.scenario.setup);
+}
+
+/** Whether an option of `parts/options.ts` is on, or a command may switch one on. */
+function mayUseOptions(request: Request): boolean {
+  const isOn = (setup: Setup) => setup.prevote || setup.window > 1 || hasFastReads(setup) || setup.profile === 'etcd';
+  return withSetup(isOn)(request) || mayHave(request, 'option');
 }
 
 /** Returns whether all parts that the request needs are there. */
@@ -71,10 +79,13 @@ async function loadFor(request: Request): Promise<void> {
   }
 }
 
-/** Whether there may be such a command in the scenario, or among those given by hand. A job's texts aren't looked at: they can be long. */
-function mayHave(request: Request, command: 'bug' | 'nemesis'): boolean {
+/**
+ * Whether a command of the scenario, or one given by hand, may have this type or field. A job's texts aren't looked at: they can be
+ * long.
+ */
+function mayHave(request: Request, word: 'bug' | 'nemesis' | 'option'): boolean {
   const { scenario, command: given, branches, hands, undone } = request as Readonly<Record<string, unknown>>;
-  return JSON.stringify([scenario, given, branches, hands, undone]).includes(`"${command}"`);
+  return JSON.stringify([scenario, given, branches, hands, undone]).includes(`"${word}"`);
 }
 
 /** Whether a line of the scenario, or the condition that the run is searched for, is about what the clients saw. */

@@ -1,0 +1,68 @@
+// A visitor who clicks at random. After every click, no text may be covered or cut off, and no part of the page may have failed.
+// `CLICKING_SEEDS=1..40 npx playwright test clicking` sends more of them.
+import type { Page } from '@playwright/test';
+import { rand } from '../src/engine/prim/rand.ts';
+import { LESSONS } from '../src/scenario/lessons/lessons.ts';
+import { PRESETS } from '../src/scenario/presets/presets.ts';
+import { expect, type Playground, test } from './fixtures.ts';
+import { overlaps, unreadable } from './looks.ts';
+
+const [FIRST = 1, LAST = FIRST] = (process.env.CLICKING_SEEDS ?? '1..4').split('..').map(Number);
+
+/** About as many as a person makes in two minutes. */
+const CLICKS = 50;
+
+const SCREENS = [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+  { width: 1920, height: 1080 },
+  { width: 844, height: 390 },
+];
+
+/** What would leave the page, need a file or the clipboard, or compute for minutes. */
+const AVOIDED = /download|save|open a|file|copy|full screen|present|run all|search|find|^test$|^build$|^debug/i;
+
+/** The middles of all that can be clicked and isn't covered, each with its name. */
+function targets(page: Page): Promise<{ x: number; y: number; name: string }[]> {
+  const kinds = 'button:enabled, summary, [role^=menuitem], [role=option], [role=gridcell], [data-node]';
+  return page.locator(kinds).evaluateAll((all) =>
+    all.flatMap((one) => {
+      const box = one.getBoundingClientRect();
+      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      const name = one.getAttribute('aria-label') ?? one.textContent;
+      return one.contains(document.elementFromPoint(x, y)) ? [{ x, y, name }] : [];
+    }),
+  );
+}
+
+/** Lets a click take effect, and then stops the run: what moves is looked at by other tests. */
+async function settle(playground: Playground): Promise<void> {
+  await playground.frames(10);
+  await playground.transport('Pause').evaluateAll((all) => (all[0] as HTMLElement | undefined)?.click());
+}
+
+for (let seed = FIRST; seed <= LAST; seed++) {
+  const pick = <T>(all: readonly T[], purpose: string, n = 0) => all[rand(seed, purpose, n) % all.length] as T;
+  const screen = SCREENS[seed % SCREENS.length] as (typeof SCREENS)[number];
+  const { id } = seed % 5 === 0 ? pick(LESSONS, 'lesson') : pick(PRESETS, 'scenario');
+
+  test(`random clicks in ${id} at ${screen.width} px (seed ${seed})`, async ({ playground }) => {
+    const { page } = playground;
+    await page.setViewportSize(screen);
+    await playground.open(`#v=1&p=${id}`);
+    const clicked: string[] = [];
+    for (let n = 0; n < CLICKS; n++) {
+      const offered = (await targets(page)).filter(({ name }) => !AVOIDED.test(name));
+      if (offered.length === 0) await page.keyboard.press('Escape');
+      else {
+        const { x, y, name } = pick(offered, 'click', n);
+        clicked.push(name);
+        await page.mouse.click(x, y);
+      }
+      await page.mouse.move(0, 0);
+      await settle(playground);
+      const flaws = async () => [...(await overlaps(page)), ...(await unreadable(page)).cut];
+      await expect.poll(flaws, { message: `after ${clicked.join(' | ')}`, timeout: 5000 }).toEqual([]);
+    }
+  });
+}

@@ -1,0 +1,67 @@
+// What a reader would stumble over: texts that cover each other, that are tiny, or that are cut off.
+import type { Page } from '@playwright/test';
+
+/** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
+export function overlaps(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const common = (a: DOMRect, b: DOMRect) => {
+      const [x, y] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
+      const [right, bottom] = [Math.min(a.right, b.right), Math.min(a.bottom, b.bottom)];
+      return new DOMRect(x, y, Math.max(0, right - x), Math.max(0, bottom - y));
+    };
+    // A menu, a dialog, a notice or a lesson's inspector lies above the page on purpose.
+    const layerOf = (element: Element) =>
+      element.closest('.menu, .lesson-selected, [role=dialog], dialog, .notice, .caption.open, .tooltip');
+    const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
+    const add = (element: Element, text: string | null, box: DOMRect) => {
+      if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
+      if (element.closest('.unseen, .messages, .effects, .log-cells')) return;
+      for (let outer: Element | null = element; outer; outer = outer.parentElement)
+        if (getComputedStyle(outer).overflow !== 'visible') box = common(box, outer.getBoundingClientRect());
+      seen.push({ element, text, box });
+    };
+    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { parentElement, textContent } = texts.currentNode;
+      if (!parentElement || !textContent?.trim()) continue;
+      const range = new Range();
+      range.selectNode(texts.currentNode);
+      // A line is higher than its letters.
+      for (const { x, y, width, height } of range.getClientRects())
+        add(parentElement, textContent, new DOMRect(x, y + height * 0.2, width, height * 0.6));
+    }
+    for (const button of document.querySelectorAll('.button:not(.bare)'))
+      add(button, button.textContent, button.getBoundingClientRect());
+    return seen.flatMap((one, i) =>
+      seen.slice(0, i).flatMap((other) => {
+        const { width, height } = common(one.box, other.box);
+        const isApart = one.element.contains(other.element) || layerOf(one.element) !== layerOf(other.element);
+        return width > 1 && height > 1 && !isApart ? `${one.text} / ${other.text}` : [];
+      }),
+    );
+  });
+}
+
+/** Texts in sight that are smaller than so many px, and those whose box is lower than their letters, or whose button is narrower. */
+export function unreadable(page: Page, least = 12) {
+  return page.evaluate((smallest) => {
+    const [small, cut]: [string[], string[]] = [[], []];
+    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const said = texts.currentNode.textContent?.trim();
+      const element = texts.currentNode.parentElement as Element | null;
+      if (!said || !element?.checkVisibility({ visibilityProperty: true }) || element.closest('.unseen')) continue;
+      const style = getComputedStyle(element);
+      if (style.clipPath === 'inset(50%)') continue; // only for screen readers
+      const scale = element instanceof SVGGraphicsElement ? Math.abs(element.getScreenCTM()?.a ?? 1) : 1;
+      const size = Number.parseFloat(style.fontSize) * scale;
+      if (size > 0 && size < smallest - 0.05) small.push(`${said}: ${size}px`);
+      const isLine = style.whiteSpace.startsWith('nowrap') || style.whiteSpace === 'pre';
+      const isCut = isLine && style.overflowY !== 'visible' && element.scrollHeight > element.clientHeight;
+      const button = element.closest('button');
+      const isClipped = button && getComputedStyle(button).overflowX !== 'visible' && !button.title;
+      if (isCut || (isClipped && button.scrollWidth > button.clientWidth + 1)) cut.push(said);
+    }
+    return { small, cut };
+  }, least);
+}
