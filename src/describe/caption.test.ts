@@ -96,7 +96,9 @@ describe('the caption says', () => {
     const run = led();
     call(run, 'c1', 'put', 'x', '1');
     runUntil(run, ({ nodes }) => serversOf({ nodes }).some((s) => s.raft.log.entries.size === 2));
-    expect(seen(run)).toContain('Entry 2 (put x 1) is confirmed by 1 of 5 servers and needs 3. 1 entry committed.');
+    expect(seen(run)).toContain(
+      'Entry 2 (put x 1) is confirmed by 1 of 5 servers and needs 3 of them. 1 entry committed.',
+    );
   });
 
   it('that a leader is cut off', () => {
@@ -111,7 +113,7 @@ describe('the caption says', () => {
     const run = led();
     order(run, { type: 'cut', from: named('n3', 'n4', 'n5'), to: named('n1'), both: false });
     expect(seen(run)).toContain(
-      'n1 leads term 1, but only n2 can answer it. It can’t commit new entries until 3 of 5 servers can confirm them.',
+      'n1 leads term 1, but only n2 can answer it. Messages from n3, n4 and n5 don’t get through to it. It can’t commit new entries until 3 of 5 servers can confirm them.',
     );
   });
 
@@ -224,7 +226,7 @@ describe('the caption says', () => {
       return run;
     };
     expect(seen(inTerm2(true))).toMatch(
-      /Entry 1 \(no-op\) is from term 1, so it can only be committed together with entry \d \(no-op\), which is confirmed by 1 of 5 servers and needs 3\./,
+      /Entry 1 \(no-op\) is from term 1, so it can only be committed together with entry \d \(no-op\), which is confirmed by 1 of 5 servers and needs 3 of them\./,
     );
     const without = inTerm2(false);
     runTo(without, without.world.now + 60);

@@ -305,9 +305,11 @@ function leading(summary: ClusterSummary, leader: ServerNode, at: Tick): Situati
     const isOnlyVoters = serversOf(world).every((s) => s.group !== leader.group || summary.servers.includes(s));
     const one = isOnlyVoters ? 'server' : 'voter';
     // Somebody gets its entries, and can't confirm them.
-    const isHeard = summary.servers.some(
+    const unheard = summary.servers.filter(
       (s) => !reach.includes(s) && s.health === 'up' && !linkRule(world, leader.id, s.id).cut,
     );
+    const isHeard = unheard.length > 0;
+    const cut = isHeard ? `Messages from ${names(unheard)} don’t get through to it. ` : '';
     const why = isHeard
       ? `${others.length === 0 ? `no other ${one}` : `only ${names(others)}`} can answer it`
       : others.length === 0
@@ -315,7 +317,7 @@ function leading(summary: ClusterSummary, leader: ServerNode, at: Tick): Situati
         : `can only reach ${names(others)}`;
     return {
       title: `${lead}, but ${why}.`,
-      detail: `It can’t commit new entries until ${majorityText(lists)} can ${isHeard ? 'confirm' : 'store'} them.${noWayOut(summary, reach)}`,
+      detail: `${cut}It can’t commit new entries until ${majorityText(lists)} can ${isHeard ? 'confirm' : 'store'} them.${noWayOut(summary, reach)}`,
     };
   }
   const { role } = leader.raft;
@@ -409,7 +411,8 @@ function waiting(summary: ClusterSummary, at: Tick): Situation {
       detail: `When the request arrives, ${takeover.to} starts an election at once.`,
     };
   if (old) return { title: stillThinks(old), detail: `${movedOn(summary, old)} ${next}`.trim() };
-  if (next === '') return { title: 'No server leads.', detail: '' };
+  const hasTimers = servers.some((s) => s.health === 'up' && (s.electionTimer?.firesAt ?? NEVER) <= at + SOON);
+  if (!hasTimers) return { title: 'No server leads.', detail: '' };
   const removed = removedText(world);
   const isAsking = serversOf(world).some(({ health, raft }) => health === 'up' && raft.role.kind === 'candidate');
   const members = [...new Set([...servers, ...clusterMembers(world)])];

@@ -10,6 +10,10 @@ export function milestoneText({ kind, node, term, text, command }: Milestone): s
       return `${node} starts an election in term ${term}`;
     case 'leader':
       return `${node} leads term ${term}`;
+    case 'stepdown':
+      return `${node} steps down`;
+    case 'return':
+      return `${node} gets its answer`;
     case 'commit':
       return `${node} commits ${text}`;
     case 'call':

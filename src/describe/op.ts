@@ -111,7 +111,7 @@ export function membersText({ voters, outgoing, learners = [], witnesses = [] }:
 
 /**
  * What a configuration changes, for a cell of a log: `+n4`, `−n2`, `n5 learner`, `+n4 +n5 −n2`. At the end of joint consensus, its
- * voters: `n1 n4 n5`. The other texts are for where the first doesn't fit. The last one leaves out who: `+2 −1`, `learner`, `3 voters`.
+ * voters: `n1 n4 n5`. The other texts are for where the first doesn't fit. The last one leaves out who: `+2 −1`, `learner`, `final`.
  * Before it, at the beginning of joint consensus, comes what the voters will be: `→ n1 n4 n5`.
  */
 export function membersChangeTexts(before: Configuration, after: Configuration): readonly string[] {
@@ -124,8 +124,9 @@ export function membersChangeTexts(before: Configuration, after: Configuration):
     { ids: added(learners, before.learners), sign: '', part: ' learner' },
     { ids: added(everyone(before), [...voters, ...learners]), sign: '−', part: '' },
   ].filter(({ ids }) => ids.length > 0);
-  if (groups.length === 0 || (before.outgoing && !after.outgoing))
-    return [voters.join(' '), count(voters.length, 'voter')];
+  const whole = [voters.join(' '), count(voters.length, 'voter')];
+  if (before.outgoing && !after.outgoing) return [...whole, 'final'];
+  if (groups.length === 0) return whole;
   return [
     groups.flatMap(({ ids, sign, part }) => ids.map((id) => `${sign}${id}${part}`)).join(' '),
     ...(after.outgoing ? [`→ ${voters.join(' ')}`] : []),

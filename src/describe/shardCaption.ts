@@ -324,13 +324,16 @@ function owners(world: World, config: ShardConfig): Situation {
       };
     // Where clerks hand shards over, one announces the change that it was asked for.
     const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
+    const gids = groupIds(world.setup).filter((gid) => gid !== CONTROLLER_GROUP);
+    const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
+    const but = dead.length === 0 ? '' : `, but ${groupsText(dead)} ${dead.length === 1 ? 'has' : 'have'} no majority`;
     return {
       title: `No group owns a shard ${wasOwned ? 'any more' : 'yet'}.`,
       detail: asking
         ? `${asking.id} has asked the shard controller for a change and is waiting for the answer.`
         : announcing
           ? `${announcing.id} is about to announce a new configuration.`
-          : `${count(groupIds(world.setup).length - 1, 'group')} can join. Send a join request from a client.`,
+          : `${count(gids.length, 'group')} can join${but}. Send a join request from a client.`,
     };
   }
   return { title: `Configuration ${config.num} is active.`, detail: ownersText(config) };

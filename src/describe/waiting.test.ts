@@ -32,7 +32,7 @@ describe('a standstill explains itself:', () => {
     call(run, 'c1', 'put', 'x', '2');
     runTo(run, 1000);
     expect(seen(run)).toContain(
-      'is confirmed by 1 of 3 servers and needs 2. It’s waiting for the disk of n1 (99 s left).',
+      'is confirmed by 1 of 3 servers and needs 2 of them. It’s waiting for the disk of n1 (99 s left).',
     );
     expect(wait(run)).toMatch(/^n1 answers as soon as entry 2 is committed/);
   });

@@ -73,7 +73,7 @@ export function commitWait(world: World, leader: ServerNode, at: Tick): string {
   const slow = disks.length > 0 ? ` It’s waiting for ${listed(disks)}.` : '';
   const before =
     own === next ? '' : `${name(next)} is from term ${next.term}, so it can only be committed together with `;
-  return `${capital(`${before}${name(own)}`)}${own === next ? '' : ', which'} ${confirmed} and needs ${old ? 'a majority of both' : majority(voters.length)}.${slow}`;
+  return `${capital(`${before}${name(own)}`)}${own === next ? '' : ', which'} ${confirmed} and needs ${old ? 'a majority of both' : `${majority(voters.length)} of them`}.${slow}`;
 }
 
 /**

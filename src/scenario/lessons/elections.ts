@@ -52,7 +52,7 @@ goal Bring the server back. {
 }
 
 about c1
-stop Now the client has its answer. The value was on the server’s disk, so the crash didn’t destroy it.
+stop Now the client has its answer: x is 1. The value was on the server’s disk, so the crash didn’t destroy it.
 
 stop But while it was down, nobody could use it. And if its disk had failed, x would be lost.
 

@@ -21,6 +21,8 @@ wait 200
 replace n2, n3 by n4, n5
 cut n2, n3, n4, n5 > n1
 await joint
+
+note n1 has begun the change. We’ve cut the links back to n1, so no answer arrives, and the change stays half done.
 wait 100
 
 note The members are changing. For now, every decision needs two majorities: 2 of n1, n2 and n3, and 2 of n1, n4 and n5.

@@ -27,7 +27,8 @@ export function workerFacts(worker: WorkerNode): WorkerFacts {
   const { health, phase, assignment, runTimer } = worker;
   const task = assignment?.task ?? null;
   const facts = { task, run: phase === 'running' ? runTimer : null, remark: remarkOf(worker) };
-  if (health === 'down') return { ...facts, look: phase === 'ended' ? 'over' : 'gone', word: doing(worker), share: 0 };
+  if (health === 'down')
+    return { ...facts, remark: null, look: phase === 'ended' ? 'over' : 'gone', word: doing(worker), share: 0 };
   const share = phase === 'writing' || phase === 'renaming' || phase === 'reporting' ? 1 : 0;
   if (health === 'paused') return { ...facts, look: 'paused', word: 'is paused', share };
   return { ...facts, look: task ? 'busy' : 'free', word: doing(worker), share };

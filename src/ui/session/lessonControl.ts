@@ -88,6 +88,7 @@ export async function goBack(): Promise<void> {
 
 /** To a stop by its number, from 1. The run goes on as far as needed. */
 export async function showStop(number: number): Promise<void> {
+  select(null); // what was selected would cover the text
   if (here()?.phase === 'left') await returnToLesson();
   const known = getState().milestones.filter(({ kind }) => LESSON_STOPS.includes(kind));
   const target = known[number - 1] ?? known.at(-1);

@@ -338,9 +338,10 @@ export function createSession({
       },
       () => {
         followLesson(before);
-        const { branches, branch, scenario } = getState();
-        // Only the first new branch of a run gets a notice. The timeline shows the others, and a lesson has none.
-        if (hasLeftFuture(before.branches) || !hasLeftFuture(branches) || countStops(scenario.script) > 0) return;
+        const { branches, branch, scenario, presenting } = getState();
+        // Only the first new branch of a run gets a notice. The timeline shows the others. Lessons and presentations show none.
+        if (presenting !== null || countStops(scenario.script) > 0) return;
+        if (hasLeftFuture(before.branches) || !hasLeftFuture(branches)) return;
         const parent = branches.find(({ id }) => id === branch)?.parent ?? null;
         notify(notices.newBranch(parent === null ? null : () => void switchBranch(parent)));
       },

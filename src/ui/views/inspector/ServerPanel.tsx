@@ -156,13 +156,16 @@ function persistedFacts({ currentTerm, votedFor, log, snapshot }: Persisted, set
   return facts;
 }
 
+const indexRange = ({ base, entries: { size } }: Log) =>
+  size === 1 ? `only ${base + 1}` : `${base + 1} to ${base + size}`;
+
 function logFact(log: Log, threshold: number): Fact {
   const size = bytes(persistedBytes(log));
   return factOf(
     'log',
     [
-      ['entries', log.base > 0 ? `${log.entries.size} from ${log.base + 1}` : log.entries.size],
-      ['state', threshold > 0 ? `${size} of ${bytes(threshold)}` : size],
+      ['entries', log.base > 0 && log.entries.size > 0 ? indexRange(log) : log.entries.size],
+      ['size', threshold > 0 ? `${size} of ${bytes(threshold)}` : size],
     ],
     'Entries since the last snapshot, and the size of the state to save: the log, currentTerm and votedFor. Close to its limit, the server takes a snapshot',
   );

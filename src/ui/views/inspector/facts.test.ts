@@ -83,7 +83,7 @@ describe('the facts of a server', () => {
       votedFor: 'n1',
       commitIndex: '2',
       lastApplied: '2',
-      log: 'entries 3 state 92 B of 1\u2009000 B',
+      log: 'entries 3 size 92 B of 1\u2009000 B',
       nextIndex: 'n2 4 n3 2',
       matchIndex: 'n2 3 n3 1',
       unanswered: 'n2 n3 up to entry 3',
@@ -117,7 +117,7 @@ describe('the facts of a server', () => {
     expect(textsOf(serverFacts(crashed, NO_LIMIT))).toEqual({
       currentTerm: '2',
       votedFor: 'n2',
-      log: 'entries 1 state 52 B',
+      log: 'entries 1 size 52 B',
     });
   });
   it('speak of the disk only where it can be behind', () => {

@@ -1,9 +1,8 @@
 // The Learn area: one sentence at a time beside the cluster, at the reader's pace.
 
 import { ArrowLeft, ArrowRight, Check, ChevronDown, Pause, X } from 'lucide-react';
-import { type CSSProperties, lazy, useEffect, useLayoutEffect } from 'react';
+import { type CSSProperties, lazy, Suspense, useEffect, useLayoutEffect } from 'react';
 import { scriptCaption, situation } from '../../../describe/caption.ts';
-import { scenarioNews } from '../../../describe/scenarioNews.ts';
 import { countStops, isGoalOpen, type Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
 import { hasCuts, serversOf, type World } from '../../../model/world.ts';
@@ -20,9 +19,9 @@ import { goalReachedOwnWay } from '../../session/ownWay.ts';
 import { session } from '../../session/pageSession.ts';
 import { noteProgress } from '../../store/progress.ts';
 import {
+  selectHands,
   selectIsPresenting,
   selectLastTry,
-  selectMilestones,
   selectPlaying,
   selectPreset,
   selectScenario,
@@ -113,6 +112,8 @@ function Header() {
   );
 }
 
+const Happened = lazy(() => import('./Happened.tsx'));
+
 /** What leads to a goal usually does so within this time, in virtual ms. Until then, the page doesn't suggest starting again. */
 const PATIENCE = 600;
 
@@ -135,12 +136,22 @@ function Lesson({ world }: { readonly world: World }) {
   const isBetween = !playing && isBetweenStops(state, world);
   const isOfPage = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
   const seen = isOfPage ? situation(world, world.now) : null;
-  const news = scenarioNews(world, usePage(selectMilestones), world.now);
+  const tries = usePage(selectHands).filter(({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now).length;
+  // The reader has done more than the goal needs, or what leads to it would have worked by now.
+  const isAstray =
+    lastTry !== undefined &&
+    (world.now > lastTry.tick + PATIENCE || (stop?.action.do === 'goal' && tries > stop.action.solution.length));
   return (
     <>
       <div className="lesson-body more-below">
         {/* Always there, so that the text keeps its place. */}
-        <p className="lesson-kind">{kindOf(isBetween ? { ...state, phase: 'left' } : state, playing, picked)}</p>
+        <p className="lesson-kind">
+          {phase === 'free' && seen && !state.isOver ? (
+            <Suspense fallback={null}>{playing ? '\u00a0' : <Happened />}</Suspense>
+          ) : (
+            kindOf(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
+          )}
+        </p>
         {/* Announced once for each stop: only then does the text change. */}
         <p className={`lesson-text${isPast ? ' past' : ''}`} aria-live={isLive ? 'off' : 'polite'}>
           <Explained text={seen ? seen.title : textAt(world, state, title)} />
@@ -152,17 +163,20 @@ function Lesson({ world }: { readonly world: World }) {
         {phase === 'act' && lastTry && stop && world.step > stop.step && (
           <p className="lesson-note">
             {situation(world, world.now).title}{' '}
-            {world.now > lastTry.tick + PATIENCE && (
-              <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
-                Start again
-              </button>
+            {isAstray && (
+              <>
+                The task isn’t done yet.{' '}
+                <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
+                  Start again
+                </button>
+              </>
             )}
           </p>
         )}
         {isOwnWay && (
           <p className="lesson-note">When you continue, the lesson uses its own solution, so the picture may change.</p>
         )}
-        {seen && <Detail text={`${playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail} ${news}`.trim()} />}
+        {seen && <Detail text={playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail} />}
         {phase === 'left' && (
           <p className="lesson-note">This is your own run now. The lesson waits where you left it.</p>
         )}

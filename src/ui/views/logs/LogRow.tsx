@@ -30,8 +30,8 @@ interface Props {
   /** What the leaders believe of it. */
   readonly beliefs: readonly Belief[];
   readonly columns: Columns;
-  /** The whole log is left of what is in view. */
-  readonly endsBefore: boolean;
+  /** The first column in view. */
+  readonly firstSeen: LogIndex;
   readonly columnWidth: number;
   readonly look: TableLook;
   readonly width: number;
@@ -46,10 +46,13 @@ interface Props {
   readonly focused: LogIndex | null;
 }
 
+/** The room that `snapshot through 120` needs, in units of the page. */
+const SNAPSHOT_WORDS = 145;
+
 /** A row: painted anew only when the server, what is believed of it, or the seen columns have changed. */
 export const LogRow = memo(function LogRow(props: Props) {
   const { server, setup, beliefs, columns, columnWidth, look, width, row, faded, about } = props;
-  const { selected, rowSelected, focused } = props;
+  const { firstSeen, selected, rowSelected, focused } = props;
   const { cells, compacted } = useMemo(() => rowOf(server, columns), [server, columns]);
   const { raft, id } = server;
   const durable = mayLoseWrites(server) ? indexOnDisk(server) : null;
@@ -81,10 +84,12 @@ export const LogRow = memo(function LogRow(props: Props) {
               width: (compacted.last - compacted.first + 1) * columnWidth,
             }}
           >
-            {compacted.last === raft.log.base && (
+            {compacted.last === raft.log.base && compacted.last >= firstSeen && (
               <span>
                 snapshot
-                {compacted.last > compacted.first && <span className="of"> through {snapshotEnd(raft)}</span>}
+                {(compacted.last - firstSeen + 1) * columnWidth >= SNAPSHOT_WORDS * pageUnit() && (
+                  <span className="of"> through {snapshotEnd(raft)}</span>
+                )}
               </span>
             )}
           </div>
@@ -103,7 +108,7 @@ export const LogRow = memo(function LogRow(props: Props) {
             tabIndex={focused === cell.index ? 0 : -1}
           />
         ))}
-        {props.endsBefore && lastIndexOf(server) > 0 && (
+        {lastIndexOf(server) < firstSeen && lastIndexOf(server) > 0 && (
           <span className="log-end" aria-hidden="true">
             ← ends at {lastIndexOf(server)}
           </span>

@@ -15,6 +15,7 @@ import { mayLoseWrites } from '../../../model/onDisk.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { AppliedTick } from '../../figures/EntryFigure.tsx';
+import { selectGroupInFocus } from '../../lib/groupInFocus.ts';
 import { pageUnit, useSize } from '../../lib/useSize.ts';
 import { selectAbout, selectIsPresenting, selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -28,10 +29,11 @@ import {
   disagreements,
   isAtNewest,
   type LogGroup,
-  lastIndexOf,
+  leastColumn,
   logGroups,
   lookOf,
   newestIndex,
+  snapshotsBefore,
   visibleColumns,
 } from './cells.ts';
 import { LogRow } from './LogRow.tsx';
@@ -42,6 +44,13 @@ export default function Logs() {
   const world = useThrottled('tab', selectWorld);
   const [ground, size] = useSize<HTMLDivElement>();
   const groups = world && size.width > 0 ? logGroups(world) : [];
+  const inFocus = useThrottled('tab', selectGroupInFocus);
+  const place = groups.findIndex(({ group }) => group === inFocus);
+  useLayoutEffect(() => {
+    const table = ground.current?.children[place];
+    if (table)
+      ground.current?.scrollBy(0, distanceTo(table.getBoundingClientRect(), ground.current.getBoundingClientRect()));
+  }, [ground, place]);
   return (
     <div className={groups.length > 1 ? 'logs several more-below' : 'logs'} ref={ground}>
       {world && groups.map((group) => <Table key={group.group} {...group} setup={world.setup} room={size.width} />)}
@@ -49,6 +58,10 @@ export default function Logs() {
     </div>
   );
 }
+
+/** How far to scroll down to see a table; 0: all of it can be seen. */
+const distanceTo = (table: DOMRect, view: DOMRect) =>
+  table.top < view.top || table.bottom > view.bottom ? table.top - view.top : 0;
 
 /** One cell of the grid. */
 interface Place {
@@ -72,10 +85,11 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const unit = pageUnit();
   const look = lookOf(width / unit, usePage(selectIsPresenting), setup.job !== null || setup.shards > 0);
   const most = Math.max(1, width - look.header * unit);
-  const columnWidth = columnWidthOf(most, look.column * unit);
+  const columnWidth = columnWidthOf(most, leastColumn(look, servers) * unit);
   const viewWidth = columnWidth * Math.floor(most / columnWidth);
   const newest = newestIndex(servers);
-  const count = columnCount(newest, viewWidth, columnWidth, look.ahead);
+  const marks = marksOf(servers);
+  const count = columnCount(newest, viewWidth, columnWidth, marks.led ? look.ahead : 0);
   const contentWidth = count * columnWidth;
 
   const before = useRef({ viewWidth: 0, contentWidth: 0 });
@@ -95,7 +109,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
 
   const { first, last } = visibleColumns(scrolled, viewWidth, columnWidth, count);
   const columns = useMemo(() => ({ first, last }), [first, last]);
-  const firstSeen = Math.floor(scrolled / columnWidth) + 1;
+  const firstSeen = Math.floor((scrolled + 1) / columnWidth) + 1; // browsers round how far they scroll
   const indexes = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const torn = disagreements(servers, columns);
   const picked = selection?.kind === 'entry' ? selection : null;
@@ -153,7 +167,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const grid = (
     // biome-ignore lint/a11y/useSemanticElements: thousands of columns are windowed, which a <table> cannot be
     <div
-      className="log-scroller"
+      className={look.column === null ? 'log-scroller narrow' : 'log-scroller'}
       ref={scroller}
       role="grid"
       aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`}
@@ -207,7 +221,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
             setup={setup}
             beliefs={beliefsOf(server.id, servers)}
             columns={columns}
-            endsBefore={lastIndexOf(server) < firstSeen}
+            firstSeen={firstSeen}
             columnWidth={columnWidth}
             look={look}
             width={contentWidth}
@@ -220,7 +234,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
           />
         ))}
       </div>
-      {name === null && <Legend {...marksOf(servers)} torn={torn.length > 0} />}
+      {name === null && <Legend {...marks} torn={torn.length > 0} snapshots={snapshotsBefore(servers, firstSeen)} />}
     </div>
   );
   if (name === null) return grid;
@@ -308,12 +322,15 @@ interface LegendProps {
   readonly led: boolean;
   /** Somewhere, servers have different entries. */
   readonly torn?: boolean;
+  /** Who has a snapshot that is out of sight. */
+  readonly snapshots?: string;
 }
 
 /** One line below the table. The cells say all this in words to a screen reader, so it is for the eye alone. */
-function Legend({ slow, led, torn }: LegendProps) {
+function Legend({ slow, led, torn, snapshots }: LegendProps) {
   return (
     <div className="log-legend" aria-hidden="true">
+      {snapshots && <b className="log-snapshots">← {snapshots}</b>}
       <span>
         <i className="sample dashed" /> stored
       </span>

@@ -1,9 +1,10 @@
 // What the log table shows of each server: its entries and how far each has come, and what the leaders believe of it.
-import { membersChangeTexts, opText } from '../../../describe/op.ts';
+import { membersChangeTexts, opCell, opText } from '../../../describe/op.ts';
+import { listed } from '../../../describe/richText.ts';
 import { actingLeaders, groupMachine, groupMembers } from '../../../model/group.ts';
 import type { GroupId, LogIndex, NodeId, Term } from '../../../model/ids.ts';
 import type { MachineState } from '../../../model/kv.ts';
-import { at } from '../../../model/list.ts';
+import { at, slice } from '../../../model/list.ts';
 import { indexOnDisk, mayLoseWrites } from '../../../model/onDisk.ts';
 import { type Entry, progressOf, snapshotEnd } from '../../../model/raft.ts';
 import { sameEntry } from '../../../model/sameEntry.ts';
@@ -11,6 +12,7 @@ import { firstMembers, memberIds, type Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
+import { clamp } from '../../lib/geometry.ts';
 
 /** One entry of one server's log. */
 export interface Cell {
@@ -125,8 +127,8 @@ export function lastIndexOf({ raft }: Pick<ServerNode, 'raft'>): LogIndex {
 export interface TableLook {
   /** The servers' names; a little more, so that the columns fill the view to the last px. */
   readonly header: number;
-  /** The least width of a column. */
-  readonly column: number;
+  /** The least width of a column; null: see `leastColumn`. */
+  readonly column: number | null;
   /** All that a cell holds beside its op and its term: its edges, the gaps, and the tick that may come. */
   readonly beside: number;
   /** A letter of a configuration entry. */
@@ -136,7 +138,8 @@ export interface TableLook {
 }
 
 const WIDE: TableLook = { header: 72, column: 116, beside: 44, smallLetter: 6, ahead: 1 };
-const NARROW: TableLook = { ...WIDE, column: 104 };
+/** It has narrow gaps (logs.css), and its columns are only as wide as their ops need. */
+const NARROW: TableLook = { ...WIDE, header: 66, column: null, beside: 33 };
 /** A table narrower than this has narrow columns. */
 const NARROW_BELOW = 560;
 /** Four entries of a presented log can be seen: it has no ticks, narrow gaps and smaller letters (present.css). */
@@ -149,6 +152,31 @@ const PRESENTED_WORDS: TableLook = { ...PRESENTED, column: 84 };
 export function lookOf(width: number, isPresented: boolean, hasWords = false): TableLook {
   if (isPresented) return hasWords ? PRESENTED_WORDS : PRESENTED;
   return width < NARROW_BELOW ? NARROW : WIDE;
+}
+
+/** The fewest and the most letters that a narrow column is made for, and how many of each log's last entries count. */
+const LETTERS = [3, 8] as const;
+const RECENT = 16;
+
+/** The least width of a column, in units of the page. On a phone, the fewer letters the newest entries have, the more of them can be seen. */
+export function leastColumn({ column, beside }: TableLook, servers: readonly ServerNode[]): number {
+  if (column !== null) return column;
+  const recent = servers.flatMap(({ raft: { log } }) =>
+    slice(log.entries, log.entries.size - RECENT, log.entries.size),
+  );
+  const digits = Math.max(1, ...recent.map(({ term }) => `${term}`.length));
+  // Without entries, it's as wide as the first no-op will need.
+  const ops = recent.length === 0 ? ['no-op'] : recent.map(({ op }) => opCell(op).replace(/ (\+?=) /, '$1'));
+  return Math.ceil(beside + (digits + clamp(Math.max(...ops.map(({ length }) => length)), ...LETTERS)) * LETTER);
+}
+
+/** Who has a snapshot that is left of the columns in view: `n1 and n2 have a snapshot through 15`; '': nobody. */
+export function snapshotsBefore(servers: readonly ServerNode[], firstSeen: LogIndex): string {
+  const hidden = servers.filter(({ raft: { log } }) => log.base > 0 && log.base < firstSeen);
+  const [end, ...others] = new Set(hidden.map(({ raft }) => snapshotEnd(raft)));
+  if (end === undefined) return '';
+  const who = hidden.length === servers.length && hidden.length > 2 ? 'all' : listed(hidden.map(({ id }) => id));
+  return `${who} ${hidden.length === 1 ? 'has' : 'have'} ${others.length === 0 ? `a snapshot through ${end}` : 'snapshots'}`;
 }
 
 /** The wished width or a little more, so that the view holds a whole number of columns. */

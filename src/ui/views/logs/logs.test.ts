@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { membersChangeTexts, opWithin } from '../../../describe/op.ts';
 import { kvOp } from '../../../describe/sampleMessages.ts';
+import type { Op } from '../../../model/kv.ts';
 import { listOf, toArray } from '../../../model/list.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { entry, logOf, put, server, worldOf } from '../../lib/sampleWorld.ts';
@@ -14,12 +15,14 @@ import {
   columnWidthOf,
   disagreements,
   isAtNewest,
+  leastColumn,
   lettersIn,
   logGroups,
   lookOf,
   membersChange,
   newestIndex,
   rowOf,
+  snapshotsBefore,
   visibleColumns,
 } from './cells.ts';
 
@@ -123,7 +126,7 @@ describe('a cell', () => {
     expect(change({ ...three, learners: ['n4'] }, { voters: four })).toEqual(['+n4', '+1']);
     expect(change(three, { voters: four, witnesses: ['n4'] })).toEqual(['n4 witness', 'witness']);
     expect(change(three, joint)).toEqual(['+n4 +n5 −n2 −n3', '→ n1 n4 n5', '+2 −2']);
-    expect(change(joint, { voters: joint.voters })).toEqual(['n1 n4 n5', '3 voters']);
+    expect(change(joint, { voters: joint.voters })).toEqual(['n1 n4 n5', '3 voters', 'final']);
     expect(changeWithin(['n4 learner', 'learner'], 116, 3)).toBe('n4 learner');
     expect(changeWithin(['n4 learner', 'learner'], 104, 3)).toBe('learner');
     const texts = change(three, joint);
@@ -203,10 +206,30 @@ describe('columns', () => {
 
   it('of a presentation hold the last four entries, and a no-op as a whole', () => {
     const look = lookOf(294, true);
-    const { header, column } = look;
-    const width = columnWidthOf(294 - header, column);
+    const { header } = look;
+    const width = columnWidthOf(294 - header, leastColumn(look, []));
     expect(columnCount(4, 294 - header, width)).toBe(4);
     expect(opWithin({ type: 'noop' }, lettersIn(width, 2, look))).toBe('no-op');
+  });
+
+  it('on a phone are as narrow as their ops allow', () => {
+    const look = lookOf(390, false);
+    const seen = (op: Op) => {
+      const log = { ...logOf(1), entries: listOf([{ index: 1, term: 1, op, bytes: 0 }]) };
+      const width = columnWidthOf(390 - look.header, leastColumn(look, [server('n1', { log })]));
+      return [Math.floor((390 - look.header) / width), opWithin(op, lettersIn(width, 1, look))];
+    };
+    expect([seen({ type: 'value', value: 'c' }), seen({ type: 'noop' })]).toEqual([
+      [5, 'c'],
+      [4, 'no-op'],
+    ]);
+  });
+
+  it('say who has a snapshot that is out of sight', () => {
+    const compacted = (id: string, base: number) => server(id, { log: { ...logOf(), base } });
+    const servers = [compacted('n1', 15), compacted('n2', 15), server('n3')];
+    expect(snapshotsBefore(servers, 15)).toBe('');
+    expect(snapshotsBefore(servers, 16)).toMatch(/^n1 and n2 have a snapshot through/);
   });
 
   it('end where the newest entry is still in sight, however few are', () => {

@@ -197,8 +197,7 @@ function Alarm({ violation, others = 0, onShow }: AlarmProps) {
     <div className="verdict-line broken" role="alert" title={violation.detail}>
       <TriangleAlert aria-hidden="true" />
       <h2>
-        <span className="verdict-kind">Broken rule: </span>
-        {name}
+        Broken<span className="verdict-kind"> rule</span>: {name}
         <span className="verdict-more">{more}</span>
       </h2>
       <button type="button" className="button small" onClick={show}>

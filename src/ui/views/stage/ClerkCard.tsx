@@ -119,7 +119,7 @@ interface ClerkFacts {
   readonly op: Parameters<typeof callWithin>[0] | null;
   /**
    * The most important first: `asks n4`, `1 waiting` (one more request), `try 3`; `freezes 2` (a part of what it was called for),
-   * `asks n4`; `ok`, `n4`; `2`, `n4`.
+   * `asks n4`; `ok`, `n4`; `got 2`, `n4`.
    */
   readonly status: readonly string[];
 }
@@ -156,12 +156,11 @@ export function clerkFacts(clerk: ClerkNode, last: Operation | undefined): Clerk
       status: [...partOf(pending.reconfiguration), askingText(pending), ...more, ...tries],
     };
   }
-  if (last?.result)
-    return {
-      state: 'answered',
-      op,
-      status: [resultText(last.op, last.result), ...(last.server ? [last.server] : []), ...more],
-    };
+  if (last?.result) {
+    const got = last.op.type === 'get' && last.result.value !== null ? 'got ' : '';
+    const answer = got + resultText(last.op, last.result);
+    return { state: 'answered', op, status: [answer, ...(last.server ? [last.server] : []), ...more] };
+  }
   return { state: 'idle', op, status: [last ? 'no answer' : 'no requests yet'] };
 }
 

@@ -1,15 +1,16 @@
 // The picture: servers, clerks and messages at the instant shown, and the hands that act upon them.
 import { type FocusEvent, type KeyboardEvent, memo, type ReactNode, useMemo, useState } from 'react';
 import { membersInUse } from '../../../model/group.ts';
-import type { GroupId, NodeId } from '../../../model/ids.ts';
+import type { NodeId } from '../../../model/ids.ts';
 import { workersOf } from '../../../model/jobNodes.ts';
 import { CLUSTER, groupIds, memberIds } from '../../../model/setup.ts';
 import { clerksOf, isCut, messageId, nodeOf, serversOf, type World } from '../../../model/world.ts';
 import { Paints } from '../../figures/Gradients.tsx';
 import { messageLook } from '../../figures/messageLook.ts';
 import { cubicPath } from '../../lib/geometry.ts';
+import { selectGroupInFocus } from '../../lib/groupInFocus.ts';
 import { selectAbout, selectArea, selectSelection, selectUntold } from '../../store/selectors.ts';
-import { type Selection, usePage } from '../../store/store.ts';
+import { usePage } from '../../store/store.ts';
 import { groupLine } from '../../theme/groupColor.ts';
 import { Words } from './Caption.tsx';
 import { ClerkCard, lastOperations } from './ClerkCard.tsx';
@@ -57,7 +58,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   const untold = usePage(selectUntold);
   // `nodeIndex` names the processes in order and stays the same object for the whole run.
   const ids = useMemo(() => idsOf(nodeIndex, setup), [nodeIndex, setup]);
-  const near = groupOf(selection, world);
+  const near = usePage(selectGroupInFocus);
   const layout = useMemo(() => {
     const size = { width: width / unit, height: height / unit, isSilent };
     return job ? job.layout(ids, size) : layoutStage(ids.groups, ids.clerks, size, near);
@@ -273,12 +274,6 @@ function rove(event: KeyboardEvent<SVGSVGElement>): void {
   next?.focus();
   event.preventDefault();
   event.stopPropagation();
-}
-
-/** The group that the reader looks into: that of the server which is picked, else the first. */
-function groupOf(selection: Selection | null, world: World): GroupId | null {
-  const node = selection?.kind === 'node' ? nodeOf(world, selection.id) : undefined;
-  return node?.kind === 'server' ? node.group : (groupIds(world.setup)[0] ?? null);
 }
 
 // The whole ways of shards in flight, from the land that they leave to the one that waits for them.

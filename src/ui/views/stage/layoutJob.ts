@@ -64,7 +64,7 @@ export function layoutJob(cast: JobCast, size: StageSize): StageLayout {
   const whole: Span = { left: MARGIN, right: size.width - MARGIN };
   const words = wordsRoom(size, narrow);
   const beside: Span = narrow ? whole : { left: Math.min(size.width / 2, rightOf(words) + 8), right: whole.right };
-  const top = narrow ? bottomOf(words) + 4 : MARGIN + AIR;
+  const top = narrow ? Math.max(bottomOf(words) + 4, MARGIN / 2) : MARGIN + AIR;
   const isLow = narrow && size.height - top < LOW;
   const ringHeight = cast.servers.length === 0 ? 0 : isLow ? 54 : clamp(size.height * 0.3, 84, 190);
   const storeHeight = cast.store === null ? 0 : isLow ? LOW_STORE : STORE;

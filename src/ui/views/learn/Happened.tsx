@@ -1,0 +1,14 @@
+// What has just happened, above the headline of a presented run that no caption describes. The headline may stay the same for many stops.
+import { milestoneText } from '../../../describe/milestoneText.ts';
+import { capital } from '../../../describe/richText.ts';
+import { selectMilestones, selectStep } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+
+export default function Happened() {
+  const step = usePage(selectStep);
+  // The headline tells of a broken rule itself.
+  const here = usePage(selectMilestones).findLast((one) => one.step === step && one.kind !== 'violation');
+  if (!here) return null;
+  const text = milestoneText(here);
+  return here.by === 'script' && here.kind !== 'end' ? `Scenario: ${text}` : capital(text);
+}
