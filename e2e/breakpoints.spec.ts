@@ -104,6 +104,7 @@ test('a condition that doesn’t fit the next run isn’t offered there', async 
   await playground.command('until n5.commitIndex >= 1');
   await playground.atStep(momentUntil(BUSY, 'n5.commitIndex >= 1').step);
   await playground.open('raft 1\nnodes 3\n');
+  await playground.atStep(0);
   await page.keyboard.press('Shift+N');
   await expect(page.getByRole('dialog', { name: 'Run until…' }).getByRole('textbox')).toHaveValue('');
 });

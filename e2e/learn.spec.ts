@@ -194,3 +194,15 @@ test('each area keeps its run', async ({ playground }) => {
   await expect(playground.node('n4')).toHaveAttribute('data-role', 'crashed');
   expect(await playground.drawn()).toEqual(drawn);
 });
+
+test('a reader who has done more than a task needs, and hasn’t solved it, is told so at once', async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await playground.open('#v=1&p=after-a-crash&stop=1');
+  await expect(textOf(page)).toContainText('Crash the leader', inWords);
+  for (const id of ['n4', 'n5']) await playground.choose(playground.node(id), /^Crash(?! and)/);
+  await expect(page.locator('.lesson-note')).toContainText('The task isn’t done yet.', { timeout: 3000 });
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await expect(playground.inRole('crashed')).toHaveCount(0);
+});

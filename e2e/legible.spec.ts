@@ -81,3 +81,19 @@ test('what can be read or pressed stays where it is while the run goes on', asyn
     expect(await places()).toEqual(first);
   }
 });
+
+test('a snapshot that is left of the columns in view is named @phone', async ({ playground }) => {
+  await playground.open('#v=1&p=snapshot-catch-up&at=321.2135');
+  await expect(playground.page.getByText('n1 and n2 have a snapshot through 15')).toBeInViewport();
+});
+
+test('a click on the arrow for “more below” scrolls down', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open('#v=1&p=leader-in-minority&at=119.511');
+  await playground.node('n1').click();
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  await expect(inspector.getByText('What led to it')).toBeAttached();
+  const { width = 0, height = 0 } = (await inspector.boundingBox()) ?? {};
+  await inspector.click({ position: { x: width / 2, y: height - 6 } });
+  await expect.poll(() => inspector.evaluate((it) => it.scrollTop)).toBeGreaterThan(100);
+});

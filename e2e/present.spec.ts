@@ -182,3 +182,22 @@ test('the mark of a column in which presented logs differ reaches the last row',
   await expect(page.locator('.torn-mark')).toBeVisible();
   await expect.poll(async () => (await end('.log-ground span')) - (await end('[data-row]'))).toBe(0);
 });
+
+test('after the lecturer’s own fault, each stop says what has happened', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open('#v=1&p=leader-in-minority&at=119.511');
+  await page.keyboard.press('Shift+F');
+  await playground.choose(playground.node('n2'), /^Crash(?! and)/);
+  await expect(page.locator('.lesson-kind')).toHaveText('n2 crashes');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect(page.locator('.lesson-kind')).toHaveText('n3 leads term 2');
+});
+
+test('the group whose server has crashed gets its names and its log on the screen', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open('raft 1\nshards 4  groups 2  nodes 3\nawait leader\nwait 100\ncrash n4\nnote n4 is down.\n');
+  await page.keyboard.press('Shift+F');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect(page.locator('.stage .names')).toContainText('n4');
+  await expect(page.locator('[data-row=n4]')).toBeInViewport();
+});

@@ -1,5 +1,5 @@
 // The situation in words, derived from the world alone. The page shows it above the ring while the scenario has no caption.
-import { blockOf, type Director } from '../model/director.ts';
+import { blockOf, type Director, failuresAsWritten } from '../model/director.ts';
 import type { Violation } from '../model/ghost.ts';
 import { actingLeaders, clusterMembers, isEnough, leadersOf, partsOf } from '../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
@@ -30,7 +30,7 @@ import { invariantOf } from './invariants.ts';
 import { jobSituation } from './jobCaption.ts';
 import { lostText } from './lostEntries.ts';
 import { progressWarnings } from './progress.ts';
-import { count, listed, secondsText, stopped } from './richText.ts';
+import { capital, count, listed, secondsText, stopped } from './richText.ts';
 import { shardSituation } from './shardCaption.ts';
 import { commitWait, ownEntryWait, repeatedRequest, stuckRequest, voteWait } from './waiting.ts';
 
@@ -44,12 +44,13 @@ export interface Situation {
 
 /**
  * The scenario's own caption, as long as it's true. It describes what the script does, so it ends with the script or with the
- * user's first command, and gives way at the step that breaks a rule. Null: show the situation instead.
+ * user's first command, and gives way at the step that breaks a rule or an expectation. Null: show the situation instead.
  */
 export function scriptCaption({ director, ghost, now, script, step }: World): string | null {
   if (director.ended && now > director.lineAt) return null;
   if (isNextCaptionDue(director, script, now)) return null;
-  return director.handStep !== null || ghost.violations.at(-1)?.step === step ? null : director.caption;
+  const isNews = ghost.violations.at(-1)?.step === step || director.failures.at(-1)?.step === step;
+  return director.handStep !== null || isNews ? null : director.caption;
 }
 
 /** Lines that take no time. */
@@ -68,7 +69,7 @@ function isNextCaptionDue(director: Director, script: readonly Statement[], now:
 
 /** The most important thing to know at the instant `at` (virtual ms, not before the world's `now`). */
 export function situation(world: World, at: Tick): Situation {
-  const ofRuleOrJob = broken(world) ?? (world.job && jobSituation(world, at));
+  const ofRuleOrJob = broken(world) ?? failed(world) ?? (world.job && jobSituation(world, at));
   if (ofRuleOrJob) return ofRuleOrJob;
   const said = world.setup.shards > 0 ? shardSituation(world) : clusterSituation(world, at);
   if (world.setup.shards > 0) return said; // its clients look for the right group all the time, and an index says nothing without one
@@ -140,6 +141,13 @@ function broken(world: World): Situation | null {
   }
   const when = `It happened at ${secondsText(first.at)} s${where}.`;
   return { ...told, detail: `${stopped(first.detail)} ${when}${again}${othersText(others)}` };
+}
+
+/** What the scenario has just expected in vain. */
+function failed({ director, now }: World): Situation | null {
+  const failure = failuresAsWritten(director).at(-1);
+  if (failure?.at !== now) return null;
+  return { title: `Line ${failure.line} of the scenario has failed.`, detail: stopped(capital(failure.message)) };
 }
 
 function othersText([first, ...more]: readonly string[]): string {
@@ -364,7 +372,7 @@ function standing({ world, servers }: ClusterSummary, leader: ServerNode): strin
       return hears ? 'unheard' : isHeard ? 'deaf' : 'cut';
     }
     if (currentTerm > term(leader)) return 'ahead';
-    if (role.kind === 'candidate') return 'candidate';
+    if (role.kind === 'candidate') return role.asksFirst ? 'asking' : 'candidate';
     return role.kind === 'follower' && role.leaderId === leader.id ? 'follower' : 'unaware';
   };
   const say = (state: ReturnType<typeof stateOf>, one: string, many: string) => {
@@ -380,6 +388,7 @@ function standing({ world, servers }: ClusterSummary, leader: ServerNode): strin
       : say('follower', 'follows it', 'follow it')),
     ...say('unaware', `doesn’t know yet that ${leader.id} leads`, `don’t know yet that ${leader.id} leads`),
     ...say('candidate', 'is a candidate', 'are candidates'),
+    ...say('asking', 'asks whether it could win an election', 'ask whether they could win an election'),
     ...say('ahead', 'is already in a later term', 'are already in a later term'),
     ...say('cut', 'can’t exchange messages with it', 'can’t exchange messages with it'),
     ...say('unheard', 'gets its messages, but can’t answer', 'get its messages, but can’t answer'),

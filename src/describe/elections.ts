@@ -3,7 +3,7 @@ import type { EventOf } from '../model/event.ts';
 import { compareEnds } from '../model/raft.ts';
 import { compared, hasOld, needsOld } from './leadership.ts';
 import { endText } from './op.ts';
-import { count, nodes, type Sentence, write } from './richText.ts';
+import { count, nodes, report, type Sentence, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events of an election. */
@@ -55,7 +55,10 @@ export function electionSentence(event: ElectionEvent): Sentence {
     case 'BecameLeader': {
       const { term, votes: voters, needed, rule } = event;
       const votes = voters.length === 1 ? 'its own vote' : write`votes from ${nodes(voters)}`;
-      const text = write`${node} is elected ${{ strong: `leader of term ${term}` }} with ${votes} (${needed} needed${needsOld(event)}).`;
+      const leader = { strong: `leader of term ${term}` };
+      if (voters.length < needed)
+        return report(write`${node} becomes ${leader}. The recording only shows ${votes} (${needed} needed).`);
+      const text = write`${node} is elected ${leader} with ${votes} (${needed} needed${needsOld(event)}).`;
       return decision(text, rule, WHY.electionQuorum);
     }
     case 'BecameFollower':
@@ -127,9 +130,11 @@ function stepsDown({ node, was, term, reason, by }: EventOf<'BecameFollower'>): 
     const text = write`${{ node }} gives up its election in ${{ strong: `term ${term}` }}, because a majority has refused.`;
     return decision(text, 'countVote', 'It can’t win any more, so it follows until its timer runs out');
   }
+  const stops = was === 'leader' ? 'steps down as leader' : 'stops asking for votes';
+  if (reason === 'untold') return report(write`${{ node }} ${stops}. The recording doesn’t say why.`);
   const [rule, does] =
     reason === 'higher-term' ? (['adoptTerm', 'is already in'] as const) : (['concedeElection', 'leads'] as const);
-  const text = write`${{ node }} steps down as ${was}, because ${{ node: by }} ${does} ${{ strong: `term ${term}` }}.`;
+  const text = write`${{ node }} ${stops}, because ${{ node: by }} ${does} ${{ strong: `term ${term}` }}.`;
   return decision(text, rule, WHY[rule]);
 }
 

@@ -81,7 +81,7 @@ function noWorker(world: World): Situation | null {
   return { title, detail: 'The job can’t continue, because nobody asks for a task.' };
 }
 
-/** A task whose worker has crashed, while the coordinator doesn't know yet. */
+/** A task whose worker has crashed or never got it, while the coordinator doesn't know yet. */
 function lost(world: World, table: JobState, at: Tick): Situation | null {
   const task = [...table.maps, ...table.reduces].find((one) => taskState(world, one) === 'lost');
   const attempt = task && runningAttempts(task)[0];
@@ -101,10 +101,13 @@ function lost(world: World, table: JobState, at: Tick): Situation | null {
     (one) => one.worker === attempt.worker && one.attempt === attempt.id,
   );
   const when = record?.startedAt === null ? 'before it began' : 'during';
-  const what = isBack ? `has restarted and no longer has ${taskName(task)}` : `${ended} ${when} ${taskName(task)}`;
+  const without = record && record.outcome !== 'died' ? 'doesn’t have' : 'has restarted and no longer has';
+  const what = `${isBack ? without : `${ended} ${when}`} ${taskName(task)}`;
+  const isUnreceived = isBack && record?.outcome === 'running' && record.startedAt === null;
+  const why = isUnreceived ? 'The message with the task never reached it. ' : '';
   return {
     title: `${attempt.worker} ${what}${doesNotKnow}.`,
-    detail: `${left}${others}`,
+    detail: `${why}${left}${others}`,
   };
 }
 

@@ -39,7 +39,7 @@ describe('a message in words', () => {
       ['ReadIndexReply', 'not leader', 'a refusal, because the server doesn’t lead'],
       ['Heartbeat', 'heartbeat', 'a heartbeat (term 3, commit index 5)'],
       ['HeartbeatReply', 'ok', 'a reply to a heartbeat (term 3)'],
-      ['Heartbeat', 'Heartbeat', 'Heartbeat (term 3, leaderCommit 5)'],
+      ['Heartbeat', 'heartbeat', 'Heartbeat (term 3, leaderCommit 5)'],
       ['PreVote reply', 'PreVote ✗', 'PreVote reply (no)'],
     ]);
   });

@@ -116,11 +116,11 @@ function logText({ lastLogIndex, lastLogTerm }: RequestVote | PreVote): string {
 }
 
 /** A recorded message, with what is known of it: `PreVote reply (no, term 3)`. */
-function foreign({ name, verdict, term, fields }: ForeignMessage): MessageText {
+function foreign({ name, isHeartbeat, verdict, term, fields }: ForeignMessage): MessageText {
   const said = verdict === null ? [] : [verdict ? 'yes' : 'no'];
   const known = Object.entries({ ...(term !== null && { term }), ...fields }).map((field) => field.join(' '));
   const words = [...said, ...known];
-  const call = clip(name.replace(/ reply$/, ''), 10);
+  const call = isHeartbeat ? 'heartbeat' : clip(name.replace(/ reply$/, ''), 10);
   const short = verdict === null ? call : `${call} ${verdict ? '✓' : '✗'}`;
   return { short, detail: words.length === 0 ? name : `${name} (${words.join(', ')})` };
 }

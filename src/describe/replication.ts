@@ -194,7 +194,7 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
     case 'SnapshotTaken': {
       const { lastIncludedIndex, lastIncludedTerm, before, after, rule } = event;
       const log = before === after ? 'stays as it is' : `shrinks from ${before} to ${after} bytes`;
-      const text = write`${node} takes a snapshot up to ${{ strong: `entry ${lastIncludedIndex}` }} (term ${lastIncludedTerm}). Its log ${log}.`;
+      const text = write`${node} takes a snapshot up to ${{ strong: `entry ${lastIncludedIndex}` }}${termText(lastIncludedTerm)}. Its log ${log}.`;
       return decision(text, rule, WHY.takeSnapshot);
     }
     case 'SnapshotInstalled': {
@@ -203,7 +203,7 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
         kept === 0
           ? 'It replaces the whole log'
           : `The log keeps the ${kept === 1 ? 'entry' : `${kept} entries`} after that`;
-      const text = write`${node} installs a snapshot from ${{ node: leader }} up to ${{ strong: `entry ${lastIncludedIndex}` }} (term ${lastIncludedTerm}). ${rest}.`;
+      const text = write`${node} installs a snapshot from ${{ node: leader }} up to ${{ strong: `entry ${lastIncludedIndex}` }}${termText(lastIncludedTerm)}. ${rest}.`;
       return decision(text, rule, WHY.installSnapshot);
     }
     case 'SnapshotIgnored': {
@@ -218,3 +218,6 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
     }
   }
 }
+
+/** No entry is from term 0: a recording doesn't tell it. */
+const termText = (term: number) => (term === 0 ? '' : ` (term ${term})`);

@@ -10,13 +10,16 @@ import { listed } from './richText.ts';
 const FRESH: Tick = 400;
 const FRESH_CRASH: Tick = 3000;
 
-const NETWORK: Partial<Record<Command['type'], string>> = {
+const CHANGES: Partial<Record<Command['type'], string>> = {
   heal: 'repaired the network',
   partition: 'split the network',
   cut: 'cut links',
   disconnect: 'cut links',
   mend: 'repaired links',
   connect: 'repaired links',
+  link: 'changed links',
+  disk: 'changed a disk',
+  clock: 'changed a clock',
 };
 
 /** `The scenario has crashed n3.` or ''. */
@@ -33,8 +36,8 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
     const ids = latest.flatMap((one) => (one?.kind === kind && isNews(one) ? `${one.node}` : []));
     return ids.length > 0 && `${kind}ed ${listed(ids)}`;
   };
-  const network = since.findLast(({ command }) => command && NETWORK[command.type]);
-  const deeds = [did('crash'), did('restart'), isNews(network) && network?.command && NETWORK[network.command.type]];
+  const change = since.findLast(({ command }) => command && CHANGES[command.type]);
+  const deeds = [did('crash'), did('restart'), isNews(change) && change?.command && CHANGES[change.command.type]];
   const told = deeds.filter(Boolean).join(', and ');
   return told && `The scenario has ${told}.`;
 }

@@ -344,9 +344,9 @@ const TABLE = `
 @500 n4 leader term 3 (n4)
   n4 is elected leader of term 3 with its own vote (1 needed).
 @500 n1 follower term 3 was candidate leader-exists n4
-  n1 steps down as candidate, because n4 leads term 3.
+  n1 stops asking for votes, because n4 leads term 3.
 @500 n1 follower term 3 was candidate higher-term n4
-  n1 steps down as candidate, because n4 is already in term 3.
+  n1 stops asking for votes, because n4 is already in term 3.
 @500 n1 follower term 3 was leader no-majority n1
   n1 steps down as leader of term 3, because it hasn’t heard from a majority for an election timeout.
 @500 n1 follower term 3 was leader no-joint-majority n1

@@ -333,7 +333,9 @@ function owners(world: World, config: ShardConfig): Situation {
         ? `${asking.id} has asked the shard controller for a change and is waiting for the answer.`
         : announcing
           ? `${announcing.id} is about to announce a new configuration.`
-          : `${count(gids.length, 'group')} can join${but}. Send a join request from a client.`,
+          : gids.length === 0
+            ? 'Only the shard controller runs here. Clients can tell it of groups that join.'
+            : `${count(gids.length, 'group')} can join${but}. Send a join request from a client.`,
     };
   }
   return { title: `Configuration ${config.num} is active.`, detail: ownersText(config) };

@@ -64,7 +64,7 @@ export function commitWait(world: World, leader: ServerNode, at: Tick): string {
   const [voters = [], old] = votingLists(leader.raft.members);
   const copies = (list: readonly NodeId[]) => `${countOf(list, has)} of ${list.length}`;
   const confirmed = `is confirmed by ${copies(voters)} ${old ? `new voters and ${copies(old)} old ones` : 'servers'}`;
-  const name = (entry: Entry) => `entry ${entry.index} (${opPhrase(entry.op)})`;
+  const name = (entry: Entry) => `entry ${entry.index}${entry.op.type === 'untold' ? '' : ` (${opPhrase(entry.op)})`}`;
   if (!own) {
     return `${capital(name(next))} ${confirmed}. It’s from term ${next.term}, so ${leader.id} can only commit it together with an entry from term ${currentTerm}.`;
   }

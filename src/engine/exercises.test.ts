@@ -29,7 +29,7 @@ it('writes each call the way one would say it', () => {
   }
 });
 
-/** Three typical wrong answers for each, and what their writer is told. */
+/** Typical wrong answers for each, and what their writer is told. */
 const WRONG: Readonly<Partial<Record<OwnRuleId, readonly (readonly [code: string, told: RegExp])[]>>> = {
   electionQuorum: [
     ['return servers / 2;', /returned 2.5/],
@@ -38,6 +38,7 @@ const WRONG: Readonly<Partial<Record<OwnRuleId, readonly (readonly [code: string
   ],
   adoptTerm: [
     ['return term >= server.currentTerm;', /already/],
+    ['return term === server.currentTerm + 1;', /missed terms/],
     ['return term !== server.currentTerm;', /never go back/],
     ['return term > currentTerm;', /currentTerm.*not defined/],
   ],

@@ -29,11 +29,13 @@ export interface OldVoters {
 
 /**
  * Why a server becomes a follower. no-majority: a leader hasn’t heard from one. no-joint-majority: nor from both of them during joint
- * consensus. removed: it’s no longer a member. refused: a candidate can’t win. (For these, `by` is the server itself.)
+ * consensus. removed: it’s no longer a member. refused: a candidate can’t win. untold: a recording doesn’t say. (For
+ * these, `by` is the server itself.)
  */
 export type StepDownReason =
   | 'higher-term'
   | 'leader-exists'
+  | 'untold'
   | 'no-majority'
   | 'no-joint-majority'
   | 'removed'

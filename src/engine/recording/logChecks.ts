@@ -54,6 +54,8 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
   const confirmed = new Map<string, Map<NodeId, LogIndex>>();
   /** The last index that a leader has mentioned in its term: by `n1@3`. */
   const reach = new Map<string, LogIndex>();
+  /** Who has deleted entries without a conflict, from which index on. */
+  const deletions: { readonly id: NodeId; readonly index: Claim['index']; readonly at: Tick }[] = [];
   let latestTerm: Term = 0;
   let hasCommitFallen = false;
 
@@ -73,7 +75,10 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
       if (isAnswer && !untilAnswer) left.push(suspicion);
       else if (!isStill(raft)) continue;
       else if (subject) missed(since, subject, claim);
-      else brokenByState(since, claim, isNumbered);
+      else {
+        if (claim.rule === 'findConflict') deletions.push({ id, index: claim.index, at: since.told.at });
+        brokenByState(since, claim, isNumbered);
+      }
     }
     suspicions.set(id, left);
   }
@@ -262,10 +267,13 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
       // It has sent what comes after: its log was seen too early.
       if (!own && (reach.get(`${id}@${term}`) ?? 0) >= index) continue;
       const instead = own ? `Its own entry ${index} is ${opText(own.op)}` : `Its log ends at ${lastIndex(log)}`;
+      const deleted = deletions.filter((one) => one.index === index).map((one) => `${one.id} at ${seconds(one.at)}`);
+      const earlier =
+        deleted.length === 0 ? '' : ` Entry ${index} was deleted without a conflict by ${listed(deleted)}.`;
       const claim: Claim = {
         invariant: 'I5',
         title: 'Committed entry missing in a new leader’s log',
-        detail: `${id} leads term ${term} without entry ${index} (${value}), which ${by} applied at ${seconds(at)}. ${instead}. Every later leader must have what is committed (§5.4).`,
+        detail: `${id} leads term ${term} without entry ${index} (${value}), which ${by} applied at ${seconds(at)}. ${instead}. Every later leader must have what is committed (§5.4).${earlier}`,
         nodes: [id, by],
         index,
       };

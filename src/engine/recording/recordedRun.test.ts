@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../model/ids.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
-import { smallRun, TraceWriter } from '../../trace/trace.fixture.ts';
+import { openText, smallRun, TraceWriter } from '../../trace/trace.fixture.ts';
 import { performByHand } from '../timeline/hands.ts';
 import { jumpBack, jumpForward } from '../timeline/jump.ts';
 import { createTimeline, seek } from '../timeline/timeline.ts';
@@ -99,6 +99,36 @@ describe('a recorded run', () => {
       ['EntryProposed', 2],
       ['EntryApplied', 2],
     ]);
+  });
+
+  it('of etcd counts votes, and doesn’t take whoever refuses last for the leader', () => {
+    let ts = 0;
+    const line = (name: string, role: string, term: number, answer?: { from: string; reject: boolean }) => {
+      const msg = answer && { type: 'MsgVoteResp', to: '1', term, ...answer };
+      const event = { name, nid: '1', role: `State${role}`, state: { term, vote: '1', commit: 0 }, log: 0, msg };
+      return JSON.stringify({ ts: ++ts, tag: 'trace', event });
+    };
+    const text = [
+      line('BecomeCandidate', 'Candidate', 1),
+      ...['2', '3'].map((from) => line('ReceiveRequestVoteResponse', 'Candidate', 1, { from, reject: true })),
+      line('BecomeFollower', 'Follower', 1),
+      line('BecomeCandidate', 'Candidate', 2),
+      line('ReceiveRequestVoteResponse', 'Candidate', 2, { from: '3', reject: false }),
+      line('BecomeLeader', 'Leader', 2),
+      line('BecomeFollower', 'Follower', 2),
+    ].join('\n');
+    const timeline = createTimeline(recordedRun(openText(text)));
+    seek(timeline, { tick: 100_000 });
+    expect(timeline.window.events.filter(({ type }) => /^Became(Leader|Follower)/.test(type))).toMatchObject([
+      { reason: 'refused' },
+      { votes: ['n1', 'n3'] },
+      { reason: 'untold' },
+    ]);
+  });
+
+  it('shows no leader of a term that it has only just learned of, and is about to follow', () => {
+    const trace = smallRun().state(0, { currentTerm: 2, votedFor: -1 }).save(0).state(0, { state: 'Follower' });
+    expect(eventsOf(trace).filter(({ type }) => type === 'BecameLeader')).toMatchObject([{ term: 1 }]);
   });
 
   it('refuses commands, and says what to do instead', () => {

@@ -5,7 +5,7 @@ import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
-import type { RecordedMessage, RecordedStep, Recording } from '../../trace/recording.ts';
+import type { RecordedMessage, RecordedStep, Recording, StateTold } from '../../trace/recording.ts';
 import { latest, note, recordMessage } from '../prim/recorder.ts';
 import { lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import { startRaft } from '../raft/raft.ts';
@@ -126,7 +126,7 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'arrived':
       return arrived(scene, told.message);
     case 'state':
-      return changed(scene, told.node, told.is);
+      return changed(scene, told.node, withComingRole(told, steps, draft.step));
     case 'saved': {
       const node = openServer(draft, told.node);
       save(node);
@@ -168,6 +168,26 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
   }
 }
 
+/** How many steps of other servers may come between two looks at a server that is in the middle of a change. */
+const NEAR = 50;
+
+/**
+ * A program may set its new term, save it, and only then become a follower. In between, it would seem to lead the new term, or to stand
+ * in it. So the role is told with the term, unless the server says something meanwhile. `next`: the offset of the step after this one.
+ */
+function withComingRole(
+  { node, is }: RecordedStep & { kind: 'state' },
+  steps: readonly RecordedStep[],
+  next: number,
+): StateTold {
+  if (is.currentTerm === undefined || is.role !== undefined) return is;
+  const coming = steps
+    .slice(next, next + NEAR)
+    .find((step) => (step.kind === 'sent' ? step.message.from === node : step.kind === 'state' && step.node === node));
+  const isFollower = coming?.kind === 'state' && coming.is.role === 'follower' && coming.is.currentTerm === undefined;
+  return isFollower ? { ...is, role: 'follower' } : is;
+}
+
 // ---- messages
 
 function sent(scene: Scene, recorded: RecordedMessage): void {
@@ -178,7 +198,8 @@ function sent(scene: Scene, recorded: RecordedMessage): void {
   const own = memory[from] ?? NOTHING;
   const entries = message.type === 'AppendEntries' && message.term === sender.raft.currentTerm ? message.entries : [];
   const proposed = entries[0] && causeFor(own.proposed, entries[0].index, entries.at(-1)?.index);
-  draft.cause = answers?.arrivedStep ? { step: answers.arrivedStep, n: 0 } : (proposed ?? own.role);
+  const unasked = recorded.kind.endsWith('Reply') ? null : (proposed ?? own.role);
+  draft.cause = answers?.arrivedStep ? { step: answers.arrivedStep, n: 0 } : unasked;
   if (answers) noteDecision(scene, sender, recorded, answers);
   const envelope: Envelope = {
     from,
@@ -274,14 +295,16 @@ function arrived(scene: Scene, recorded: RecordedMessage): void {
     remember(scene, to, { added: { step: draft.step, count } });
     followLeader(scene, node);
   }
-  const { message } = envelope;
   const { role, currentTerm } = node.raft;
-  if (message.type === 'RequestVoteReply' && role.kind === 'candidate' && message.electionTerm === currentTerm) {
-    const votes = { ...role.votes, [from]: message.voteGranted };
+  const granted = kind === 'RequestVoteReply' ? told.voteGranted : undefined;
+  // Some formats don't say which request is answered. Then the answer's own term has to do.
+  const electionTerm = recorded.answers ? recorded.answers.told.term : told.term;
+  if (granted !== undefined && role.kind === 'candidate' && electionTerm === currentTerm && !role.votes[from]) {
+    const votes = { ...role.votes, [from]: granted };
     node.raft.role = { ...role, votes };
     const held = Object.values(votes).filter(Boolean).length;
     const { needed } = role;
-    const vote = { voter: from, granted: message.voteGranted, votes: held, needed };
+    const vote = { voter: from, granted, votes: held, needed };
     note(draft, { type: 'VoteCounted', node: to, rule: 'countVote', ...vote });
   }
   if (!scene.tells.progress && told.matchIndex !== undefined) {

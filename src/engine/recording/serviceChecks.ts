@@ -32,7 +32,8 @@ export function serviceChecks({ recording, broken, hint }: Case): Check {
     const expected = next.get(id);
     next.set(id, index + 1);
     const place = entryApplied(serverIn(moment.before, id).raft, index, value)?.index ?? index;
-    const numbers = place === index ? '' : ` The service’s index ${index} is entry ${place} in the log.`;
+    const numbers =
+      place === index ? '' : ` The log also has entries that the service never gets, so there this is entry ${place}.`;
     const known = applied.get(index);
     if (!known) applied.set(index, { value, by: id, at: moment.told.at });
     else if (known.value !== value) {

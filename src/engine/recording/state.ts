@@ -1,9 +1,10 @@
 // The state of recorded servers: what the recording says of it, and what has happened by that.
+import type { StepDownReason } from '../../model/event.ts';
 import { makeHistory } from '../../model/ghost.ts';
-import type { LogIndex, NodeId } from '../../model/ids.ts';
+import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
 import type { MachineState } from '../../model/kv.ts';
 import { append as appendTo, emptyList } from '../../model/list.ts';
-import { majority } from '../../model/quorum.ts';
+import { majority, voteResult } from '../../model/quorum.ts';
 import type { Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type ServerNode, serversOf } from '../../model/world.ts';
@@ -123,15 +124,27 @@ function noteRole(scene: Scene, { id: node, raft }: ServerNode, was: RaftState):
     remember(scene, node, { role: latest(draft) });
     return;
   }
-  if (!heard || heard.term !== term) return; // who made it do so isn't known
-  const by = heard.from;
-  if (term > was.currentTerm) {
+  const by = heard?.term === term ? heard.from : null; // null: who made it do so isn't known
+  if (by !== null && term > was.currentTerm) {
     note(draft, { type: 'TermAdopted', node, rule: 'adoptTerm', from: was.currentTerm, to: term, by });
   }
-  if (role.kind === 'follower' && was.role.kind !== 'follower') {
-    const reason = term > was.currentTerm ? 'higher-term' : 'leader-exists';
-    note(draft, { type: 'BecameFollower', node, was: was.role.kind, term, reason, by });
-  }
+  if (role.kind !== 'follower' || was.role.kind === 'follower') return;
+  const why = whyFollower(was, term, by, role.leaderId);
+  if (why.reason === 'untold') draft.cause = null;
+  note(draft, { type: 'BecameFollower', node, was: was.role.kind, term, reason: why.reason, by: why.by ?? node });
+}
+
+/** `heard`: the sender of the last message, if that was of the server's present term. `leader`: the one that it has heard in this term. */
+function whyFollower(
+  { role, currentTerm, members }: RaftState,
+  term: Term,
+  heard: NodeId | null,
+  leader: NodeId | null,
+): { readonly reason: StepDownReason; readonly by?: NodeId } {
+  if (term > currentTerm) return heard === null ? { reason: 'untold' } : { reason: 'higher-term', by: heard };
+  if (leader !== null) return { reason: 'leader-exists', by: leader };
+  const isLost = role.kind === 'candidate' && voteResult(role.votes, [members.voters]) === 'lost';
+  return { reason: isLost ? 'refused' : 'untold' };
 }
 
 /** Entries that a leader's replace. Why others are gone, if any are, is for the checks to say. */

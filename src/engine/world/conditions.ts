@@ -44,7 +44,8 @@ export function judge(world: World, condition: Condition): Verdict {
         (found, gid) => found ?? runningLeader(world, gid),
         null,
       );
-      return unless(leader === null, `${leader?.id} leads term ${leader?.raft.currentTerm}`);
+      const connected = world.unplugged.length > 0 ? ' is connected and' : ''; // the others don't count
+      return unless(leader === null, `${leader?.id}${connected} leads term ${leader?.raft.currentTerm}`);
     }
     case 'committed': {
       const holders = serversOf(world).filter((s) => hasCommitted(world, s, condition.key, condition.value));

@@ -60,6 +60,11 @@ export const EXERCISES: readonly Exercise[] = [
     solution: 'return term > server.currentTerm;',
     cases: [
       { args: [SERVER, 3], returns: true, why: 'Term 3 has begun, so term 2 is over.' },
+      {
+        args: [{ ...SERVER, role: 'leader' }, 5],
+        returns: true,
+        why: 'It was cut off and has missed terms 3 and 4. Every later term counts, also for a leader.',
+      },
       { args: [SERVER, 1], returns: false, why: 'The message is from an old term. Terms never go back.' },
       {
         args: [{ ...SERVER, role: 'leader' }, 2],
@@ -115,7 +120,7 @@ return request.lastLogIndex >= lastIndex;`,
   },
   {
     rule: 'countVote',
-    text: 'The answer to a vote request arrives, perhaps late. Should the server take note of it? That includes a no.',
+    text: 'The answer to a vote request arrives, perhaps late. Should the server count this answer, whether it’s a yes or a no?',
     gets: [
       ['server.role', '"follower", "candidate" or "leader"'],
       ['server.currentTerm', 'the term that it’s in now'],

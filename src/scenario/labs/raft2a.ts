@@ -24,7 +24,7 @@ let t = leader.currentTerm
 let beats = requests of leader
 let others = requests of followers
 
-note Two seconds later, the term must still be the same. Until then, a leader may send each follower at most ten heartbeats a second.
+note For two seconds, the term must stay the same. A leader may send each follower at most ten heartbeats a second.
 wait 2000
 expect requests of leader - $beats <= 42
 expect requests of followers = $others
@@ -61,7 +61,7 @@ connect $first
 wait 450..549
 expect leader $second
 
-note Two of three servers are disconnected, so there must be no leader.
+note Two of three servers are disconnected. The one that is left must not become leader. The old leader may still think that it leads.
 disconnect $second
 let third = any connected
 disconnect $third
@@ -72,6 +72,8 @@ note One of them is back, so there’s a majority again.
 connect $third
 wait 450..549
 await leader within 4500
+
+note The other one is back, too. There must still be a leader.
 connect $second
 wait 450..549
 await leader within 4500

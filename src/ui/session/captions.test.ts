@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { scriptCaption, situation } from '../../describe/caption.ts';
 import { invariantOf } from '../../describe/invariants.ts';
 import { lostText } from '../../describe/lostEntries.ts';
+import '../../engine/history/linearizability.ts'; // for `expect linearizable`
 import { drawsOf, randomCommand } from '../../engine/randomCommand.fixture.ts';
 import { nextAt, step } from '../../engine/world/step.ts';
 import type { Selector } from '../../model/command.ts';
@@ -99,6 +100,14 @@ describe('a caption of the script', () => {
     expect(captionOf(page.state())).toBeNull();
     page.ask({ type: 'jump', kinds: ['note'], forward: true, horizon: 60_000 });
     expect(captionOf(page.state())).toContain('n1 is down');
+  });
+
+  it('gives way to an expectation that fails', () => {
+    const { ask, state } = pageOf(read('raft 1\nnote All is well.\nawait leader\nexpect no leader\nwait 100\n'));
+    ask({ type: 'load', scenario: state().scenario, cursor: { step: 0 } });
+    ask({ type: 'jump', kinds: ['failure'], forward: true, horizon: 60_000 });
+    expect(captionOf(state())).toBeNull();
+    expect(situation(state().world as World, state().shownAt).title).toBe('Line 4 of the scenario has failed.');
   });
 
   it('is the last word of a script while the run stands at its end, and not when it goes on', () => {

@@ -6,6 +6,9 @@ import { CHECKED, type RunSource, simulate } from '../../engine/timeline/source.
 import { NEVER } from '../../model/ids.ts';
 import { jobTable } from '../../model/jobTable.ts';
 import type { World } from '../../model/world.ts';
+import type { Lab } from '../../scenario/labs/lab.ts';
+import { labScenario } from '../../scenario/labs/labScenario.ts';
+import { LABS } from '../../scenario/labs/labs.ts';
 import { PRESETS } from '../../scenario/presets/presets.ts';
 import { jobDataFor } from './jobData.ts';
 import { read } from './page.fixture.ts';
@@ -55,3 +58,13 @@ it.each(PRESETS.filter(({ text }) => /^job /m.test(text) && !/^bug /m.test(text)
     expect(checked).toBeGreaterThan(5);
   },
 );
+
+it('a task that was lost on its way isn’t blamed on a restart', async () => {
+  const scenario = labScenario(LABS.find(({ name }) => name === 'LossyPush') as Lab, 1);
+  const run = simulate(scenario, CHECKED, await jobDataFor(scenario));
+  const said = new Set<string>();
+  for (let world = run.start; world.tally.doneAt === null; world = run.step(world).world)
+    said.add(situation(world, world.now).title.replace(/\d+/g, 'N'));
+  expect([...said].filter((title) => /restart|crash/.test(title))).toEqual([]);
+  expect(said).toContain('wN doesn’t have map N, but the coordinator doesn’t know yet.');
+});

@@ -3,6 +3,7 @@ import type { StepIndex } from '../../model/ids.ts';
 import type { BugId } from '../../model/setup.ts';
 import { countText, secondsText } from '../lib/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
+import { selectVerdict } from './historyVerdict.ts';
 
 export type NewNotice = Omit<Notice, 'id'>;
 
@@ -38,22 +39,33 @@ export const newBranch = (goBack: (() => void) | null): NewNotice => ({
 });
 
 /** Not for the Learn area: there, a button beside the text says how to go on. */
-export const scenarioFinished = (play: () => void): NewNotice => ({
+export const scenarioFinished = (state: PageState, play: () => void): NewNotice => ({
   tone: 'info',
   title: 'The scenario is finished',
-  detail: '',
+  detail: hasPassed(state) ? 'The test has passed.' : '',
   action: { label: 'Keep playing', run: play },
 });
 
+/** Whether a lab test or the user's own scenario has run as it was written, and nothing has gone wrong. A preset is no test to its reader. */
+function hasPassed(state: PageState): boolean {
+  const { world, preset, scenario } = state;
+  if (!world || preset !== null || !scenario.script.some(({ action }) => action.do === 'expect')) return false;
+  const { handStep, failures } = world.director;
+  const isWrong = failures.length + world.ghost.violations.length > 0 || selectVerdict(state)?.verdict === 'illegal';
+  return handStep === null && !isWrong;
+}
+
 /**
  * After a jump to the early end of a script, which has waited for something that the user's commands have prevented: that can take many
- * seconds of the run, in which nothing seems to happen. Otherwise null.
+ * seconds of the run, in which nothing seems to happen. Also after a jump to the end of a test that has passed. Otherwise null.
  */
-export function endReached({ world, milestones, step }: PageState, play: () => void): NewNotice | null {
+export function endReached(state: PageState, play: () => void): NewNotice | null {
+  const { world, milestones, step } = state;
   const isAtEnd = milestones.some((one) => one.kind === 'end' && one.step === step);
-  if (!isAtEnd || !world || world.director.ended) return null;
+  if (!isAtEnd || !world) return null;
+  if (world.director.ended) return hasPassed(state) ? scenarioFinished(state, play) : null;
   return {
-    ...scenarioFinished(play),
+    ...scenarioFinished(state, play),
     title: 'The scenario has ended early',
     detail: 'It was waiting for something that didn’t happen after you changed the run.',
   };

@@ -321,7 +321,7 @@ export function createSession({
         if (!playing) return;
         const stop = haltBetween(getState().milestones, stops, from, reply.step);
         if (stop || reply.nextAt === NEVER) pause();
-        if (stop?.kind === 'end' && getState().area !== 'learn') notify(notices.scenarioFinished(play));
+        if (stop?.kind === 'end' && getState().area !== 'learn') notify(notices.scenarioFinished(getState(), play));
       },
     );
   }

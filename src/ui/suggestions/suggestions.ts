@@ -1,5 +1,5 @@
 // What to try with a cluster, and which three suggestions are shown.
-import { canElect, reached } from '../../describe/clusterSummary.ts';
+import { canElect, reached, votersOf } from '../../describe/clusterSummary.ts';
 import type { Command } from '../../model/command.ts';
 import { nextStatement } from '../../model/director.ts';
 import { actingLeaders, clusterMembers, isEnough, leadersOf, listsOf, membersInUse } from '../../model/group.ts';
@@ -233,7 +233,12 @@ function isMisled(world: World, { id, leaders }: ClerkNode): boolean {
 function afterCrash(world: World, leader: ServerNode): string {
   const other = actingLeaders(world, leader.group).find((one) => one !== leader && one.health === 'up');
   if (other) return `${other.id} still leads.`;
-  if (!canElect(world, leader)) return 'The others can’t elect a new one now.';
+  if (!canElect(world, leader)) {
+    const isSlow = ({ disk }: ServerNode) => disk.delay[0] >= world.setup.election[1];
+    return votersOf(world).every(isSlow)
+      ? 'Disks are too slow for an election.'
+      : 'The others can’t elect a new one now.';
+  }
   if (!timesOut(world)) return 'Then make another server time out.';
   // The rest of the scenario may crash more servers.
   const isLeftAlone = world.nemesis === null && nextStatement(world.director, world.script) === undefined;

@@ -90,10 +90,10 @@ function Runs({ difference, rules }: { readonly difference: FirstDifference; rea
   );
 }
 
-/** What one run does at the difference. If that's nothing: what the other one does, and it doesn't. */
+/** What one run does at the difference. */
 function doneOrNot(event: Event | null, other: Event | null): string {
   if (event) return plain(sentence(event));
-  return other ? `This doesn’t happen at that moment: ${plain(sentence(other))}` : 'Nothing happens.';
+  return other ? 'What happens in the other run at this moment doesn’t happen here.' : 'Nothing happens.';
 }
 
 const Instant = ({ tick }: { readonly tick: Tick }) => <b className="number">{secondsText(tick)}&nbsp;s</b>;

@@ -80,7 +80,8 @@ function unchecked({ untold, fields }: RecordingInfo): string {
     return `Not every rule can be checked, because the servers’ ${listed(missing)} can’t be read from this recording.${terms}`;
   }
   const absent = [...new Set(fields.filter((row) => row.field === null && isChecked(row)).map((row) => row.meaning))];
-  if (absent.length > 0) return `Not every rule can be checked, because no field is chosen for ${listed(absent)}.`;
+  if (absent.length > 0)
+    return `Not every rule can be checked, because no field is chosen for ${listed(absent)}. You can choose one under “How your fields were understood”.`;
   return untold.includes('entries')
     ? 'Not every rule can be checked, because the recording doesn’t tell what’s in the logs.'
     : '';

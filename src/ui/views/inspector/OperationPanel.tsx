@@ -151,7 +151,7 @@ export function clerkFacts(clerk: ClerkNode): Fact[] {
       : []),
     leadersFact(leaders),
     ...(config ? [fact('config', configText(config), 'The latest configuration it knows')] : []),
-    fact('next request', nextRequestId, 'Never used twice, even after a crash'),
+    fact('next number', nextRequestId, 'The number of its next request. It’s never used twice, even after a crash'),
     ...(load ? [fact('load', loadText(load))] : []),
     ...(rate !== 1000 ? [fact('clock', `${rate / 1000}× speed`)] : []),
     ...(inbox.length > 0 ? [fact('inbox', String(inbox.length), 'Messages that arrived during the pause')] : []),

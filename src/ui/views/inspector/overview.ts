@@ -98,7 +98,7 @@ function groupFacts(world: World): Fact[] {
 
 /** How many entries leaders have committed: the highest index. */
 function committedText(world: World): string {
-  const last = committed(world).index;
-  const lost = lostText(world, CLUSTER);
-  return last === 0 ? 'nothing yet' : `${count(last, 'entry', 'entries')}${lost && `, ${lost}`}`;
+  const { index, known } = committed(world);
+  const remark = lostText(world, CLUSTER) || (known < index ? `running servers know of ${known || 'none'}` : '');
+  return index === 0 ? 'nothing yet' : `${count(index, 'entry', 'entries')}${remark && `, ${remark}`}`;
 }

@@ -39,7 +39,7 @@ function roleText({ id, raft }: ServerNode, milestones: readonly Milestone[], st
     }
     case 'candidate': {
       const [votes, ofOld] = votingLists(members).map((voters) => voters.filter((voter) => role.votes[voter]).length);
-      if (role.asksFirst) return `candidate, asks first: has ${votes} of the ${role.needed} votes it needs`;
+      if (role.asksFirst) return `pre-candidate, asks first: has ${votes} of the ${role.needed} votes it needs`;
       if (role.neededOfOld === undefined) return `candidate, has ${votes} of the ${role.needed} votes it needs`;
       return `candidate, has ${votes} of the ${role.needed} votes it needs (old voters: ${ofOld} of ${role.neededOfOld})`;
     }

@@ -139,7 +139,7 @@ export interface TableLook {
 
 const WIDE: TableLook = { header: 72, column: 116, beside: 44, smallLetter: 6, ahead: 1 };
 /** It has narrow gaps (logs.css), and its columns are only as wide as their ops need. */
-const NARROW: TableLook = { ...WIDE, header: 66, column: null, beside: 33 };
+const NARROW: TableLook = { ...WIDE, header: 64, column: null, beside: 33 };
 /** A table narrower than this has narrow columns. */
 const NARROW_BELOW = 560;
 /** Four entries of a presented log can be seen: it has no ticks, narrow gaps and smaller letters (present.css). */

@@ -1,4 +1,5 @@
 // What the stage says of a server in words: its role beside the name, and the whole of it for a screen reader.
+import { asksFirst } from '../../../describe/clusterSummary.ts';
 import { actingLeaders, leadersOf, partsOf } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import type { Part } from '../../../model/members.ts';
@@ -24,7 +25,8 @@ export function partsIn(world: Pick<World, 'nodes'>, servers: readonly ServerNod
 /** The word beside a server's name. One that has been removed may still ask for votes, which its shape shows. */
 export function roleWord(server: ServerNode, stale: boolean, part: Part = 'voter'): string {
   const { kind } = server.raft.role;
-  const role = stale ? 'old leader' : (kind !== 'leader' && PART_WORDS[part]) || kind;
+  const own = asksFirst(server) ? 'pre-candidate' : kind;
+  const role = stale ? 'old leader' : (kind !== 'leader' && PART_WORDS[part]) || own;
   if (server.health === 'down') return 'crashed';
   // There's only room for two words. Its shape shows a candidate, and that an old leader is paused.
   if (server.health !== 'paused' || stale) return role;

@@ -73,6 +73,7 @@ describe('what comes next', () => {
     ['note Look!\n@40 timeout n2', 'n1’s heartbeat reaches n2'],
     ['wait 2\ntimeout n2', 'n2 is made to time out'],
     ['let old = leader\nremove $old', 'a request to remove n3'],
+    ['let old = any follower\ndisconnect $old', 'the scenario continues'],
     ['let follower = n2\ncrash $follower', 'n2 crashes'],
     ['transfer any follower', 'a request to make a follower the leader'],
     ['crash any 2 followers', '2 followers crash'],
@@ -81,11 +82,11 @@ describe('what comes next', () => {
   ])('is what the next line of the scenario does to the cluster, if anything: %s', (line, text) => {
     const read = parse(`raft 1\n@9 ${line}\n`);
     if (!read.ok) throw new Error(read.errors[0]?.message);
-    const world = worldOf([], {
+    const world = worldOf([server('n3', { role: { kind: 'leader', peers: [] } })], {
       script: read.scenario.script,
       bus: [envelope('n1', 'n2', 10, HEARTBEAT), envelope('n2', 'n1', 5, vote)],
     });
-    const names = { old: ['n3'] };
+    const names = { old: ['n1'] }; // from an earlier round
     const director = { ...world.director, names, frames: [{ offset: 0, rounds: 0, option: 0 }], wakeAt: 9 };
     expect(nextText({ ...world, director }, 9)).toBe(text);
   });

@@ -30,7 +30,7 @@ export interface Next {
 }
 
 /** How many characters a narrow line has room for. */
-const ROOM = 32;
+const ROOM = 28;
 
 /** What to say of a command if all of it has no room. */
 const IN_SHORT: { readonly [T in Command['type']]?: string } = {
@@ -79,14 +79,19 @@ export function nextEvent(
   if (planned && planned.at <= at)
     return planned.command
       ? commandNext(world, planned.command, planned.at)
-      : asIs('the scenario continues', planned.at);
+      : nextOf('the scenario continues', planned.at);
   // A recorded message has the step of its arrival for its `seq`. What a server does next isn't known.
   const arriving = bus[0]?.seq === world.step + 1 ? bus[0] : undefined;
-  if (isRecording) return asIs(arriving ? reachText(arriving, false) : `step ${countText(world.step + 1)}`, nextAt);
-  return at === NEVER ? asIs('the scenario continues', nextAt) : asIs(clusterText(world, at), at);
+  if (isRecording) return nextOf(arriving ? reachText(arriving, false) : `step ${countText(world.step + 1)}`, nextAt);
+  return at === NEVER ? nextOf('the scenario continues', nextAt) : nextOf(clusterText(world, at), at);
 }
 
-const asIs = (text: string, at: Tick): Next => ({ text, short: text, at });
+/** Where room is short, a message goes without its sender. */
+const nextOf = (text: string, at: Tick): Next => ({
+  text,
+  short: text.length > ROOM ? text.replace(/^\w+’s /, '') : text,
+  at,
+});
 
 function commandNext(world: World, command: Command, at: Tick): Next {
   const text = commandText(world, command);
@@ -151,12 +156,15 @@ function nextCommand(world: World): { readonly command: Command | null; readonly
     isFirst = false;
     if (action.do === 'command') {
       const command = withoutNames(action.command, names);
-      if (!isInVain(world, command, names)) return { command, at };
+      // Whom a name will stand for may not be known yet.
+      if (!isInVain(world, command, names)) return { command: hasName(command) ? null : command, at };
     } else if (action.do === 'let') {
       const [only] = action.nodes ?? [];
       const id = only?.kind === 'leader' ? leaderNow(world) : only?.kind === 'id' ? only.id : undefined;
       if (id !== undefined) names[action.name] = [id];
-      else if (only?.kind === 'leader') names[action.name] = []; // nobody leads
+      else if (only?.kind === 'leader')
+        names[action.name] = []; // nobody leads
+      else if (only) delete names[action.name];
     } else if (action.do === 'repeat') lines.unshift(...action.body);
     else if (action.do === 'wait' && action.ticks[0] === action.ticks[1]) at += action.ticks[0];
     else if (DRAWN.has(action.do)) return { command: null, at };
@@ -164,6 +172,8 @@ function nextCommand(world: World): { readonly command: Command | null; readonly
   }
   return null;
 }
+
+const hasName = (command: Command) => JSON.stringify(command).includes('"kind":"name"');
 
 function commandText(world: World, command: Command): string {
   const envelope = 'message' in command ? messageMeant(world, command) : undefined;
