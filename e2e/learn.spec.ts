@@ -202,7 +202,7 @@ test('a reader who has done more than a task needs, and hasn’t solved it, is t
   await playground.open('#v=1&p=after-a-crash&stop=1');
   await expect(textOf(page)).toContainText('Crash the leader', inWords);
   for (const id of ['n4', 'n5']) await playground.choose(playground.node(id), /^Crash(?! and)/);
-  await expect(page.locator('.lesson-note')).toContainText('The task isn’t done yet.', { timeout: 3000 });
+  await expect(page.locator('.lesson-note')).toContainText('The task isn’t done yet', { timeout: 3000 });
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(playground.inRole('crashed')).toHaveCount(0);
 });

@@ -84,7 +84,9 @@ function joining({ groups }: Extract<Asked, { type: 'join' }>): string[] {
 
 /** A configuration in a few words: `3: 100 has 5, 101 has 5`. */
 export function configText(config: ShardConfig): string {
-  const owners = gidsOf(config).map((gid) => `${gid} has ${config.shards.filter((owner) => owner === gid).length}`);
+  const owners = gidsOf(config).map(
+    (gid) => `${gid} has ${count(config.shards.filter((owner) => owner === gid).length, 'shard')}`,
+  );
   return `${config.num}: ${owners.length === 0 ? 'no groups' : owners.join(', ')}`;
 }
 

@@ -1,4 +1,5 @@
-// What the scenario does to a run that the user has changed. Its captions are gone then, so things would seem to happen by themselves.
+// What the scenario does to a run, where no caption tells of it: after the user has changed the run, or in a test. Otherwise things would
+// seem to happen by themselves.
 
 import type { Command } from '../model/command.ts';
 import type { Tick } from '../model/ids.ts';
@@ -24,8 +25,9 @@ const CHANGES: Partial<Record<Command['type'], string>> = {
 
 /** `The scenario has crashed n3.` or ''. */
 export function scenarioNews(world: World, milestones: readonly Milestone[], at: Tick): string {
-  const changedAt = world.director.handStep;
-  if (changedAt === null) return '';
+  const { handStep, caption } = world.director;
+  if (handStep === null && caption !== null) return '';
+  const changedAt = handStep ?? 0;
   const since = milestones.filter(({ step, by }) => by !== 'world' && step > changedAt && step <= world.step);
   const isNews = (one?: Milestone) =>
     one?.by === 'script' && at <= one.at + (one.kind === 'crash' ? FRESH_CRASH : FRESH);

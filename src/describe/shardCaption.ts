@@ -1,4 +1,5 @@
 // The situation of a sharded store in words: which group can't work, which shards are moving, who owns what.
+import { nextStatement } from '../model/director.ts';
 import { announcedConfig, configsOf, hasRunningMajority } from '../model/group.ts';
 import type { GroupId, NodeId } from '../model/ids.ts';
 import { groupIds } from '../model/setup.ts';
@@ -57,7 +58,8 @@ function idleGroup(world: World, config: ShardConfig, moves: readonly Move[]): S
       others.length === 0 ? '' : ` ${capital(names)} ${others.length === 1 ? 'has' : 'have'} no majority either.`;
     return {
       title: `${capital(groupName(first.gid))} has no majority: ${first.running}.`,
-      detail: first.detail + either,
+      detail:
+        `${goneText(moves.filter((move) => !move.arrived && isGone(world, move)))} ${first.detail}${either}`.trim(),
     };
   }
   for (const gid of gidsOf(config).length === 0 ? [] : gids) {
@@ -218,7 +220,7 @@ function movesCutText(world: World, moves: readonly Move[]): string {
 function goneText(gone: readonly Move[]): string {
   if (gone.length === 0) return '';
   const [has, it] = gone.length === 1 ? ['has', 'it'] : ['have', 'they'];
-  return `But ${shardsText(gone.map(({ shard }) => shard))} ${has} been deleted everywhere, so ${it} will never arrive.`;
+  return `${capital(shardsText(gone.map(({ shard }) => shard)))} ${has} been deleted everywhere, so ${it} will never arrive.`;
 }
 
 /** Which of the shards under way nobody serves. */
@@ -309,7 +311,7 @@ function late(world: World, config: ShardConfig): Situation | null {
   );
   return {
     title: `Configuration ${config.num} is new.`,
-    detail: [who, cut, ownersText(config)].filter(Boolean).join(' '),
+    detail: [who, cut, ownersText(config, 'will own')].filter(Boolean).join(' '),
   };
 }
 
@@ -325,6 +327,7 @@ function owners(world: World, config: ShardConfig): Situation {
     // Where clerks hand shards over, one announces the change that it was asked for.
     const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
     const gids = groupIds(world.setup).filter((gid) => gid !== CONTROLLER_GROUP);
+    const isScripted = world.director.handStep === null && nextStatement(world.director, world.script) !== undefined;
     const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
     const but = dead.length === 0 ? '' : `, but ${groupsText(dead)} ${dead.length === 1 ? 'has' : 'have'} no majority`;
     return {
@@ -335,18 +338,18 @@ function owners(world: World, config: ShardConfig): Situation {
           ? `${announcing.id} is about to announce a new configuration.`
           : gids.length === 0
             ? 'Only the shard controller runs here. Clients can tell it of groups that join.'
-            : `${count(gids.length, 'group')} can join${but}. Send a join request from a client.`,
+            : `${count(gids.length, 'group')} can join${but}.${isScripted ? '' : ' Send a join request from a client.'}`,
     };
   }
   return { title: `Configuration ${config.num} is active.`, detail: ownersText(config) };
 }
 
-function ownersText(config: ShardConfig): string {
+function ownersText(config: ShardConfig, owns: 'owns' | 'will own' = 'owns'): string {
   const parts = gidsOf(config).map((gid) => {
     const shards = ownedBy(config.shards, gid);
-    return `Group ${gid} owns ${shards.length === 0 ? 'no shards' : shardsText(shards)}.`;
+    return `Group ${gid} ${owns} ${shards.length === 0 ? 'no shards' : shardsText(shards)}.`;
   });
-  return parts.length === 0 ? 'No group owns a shard.' : parts.join(' ');
+  return parts.length === 0 ? `No group ${owns} a shard.` : parts.join(' ');
 }
 
 /**

@@ -101,10 +101,8 @@ describe('the caption of a sharded store', () => {
     return `${title} ${detail}`;
   };
 
-  it('says that nobody owns anything, and what could be done', () => {
-    expect(said(storeUntil(() => true))).toBe(
-      'No group owns a shard yet. 2 groups can join. Send a join request from a client.',
-    );
+  it('says that nobody owns anything, and leaves the joining to the scenario', () => {
+    expect(said(storeUntil(() => true))).toBe('No group owns a shard yet. 2 groups can join.');
   });
 
   it('names all shards on their way, and where from', () => {

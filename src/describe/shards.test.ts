@@ -60,7 +60,7 @@ describe('other entries of a sharded store', () => {
     ]).toEqual([
       's1 applies entry 7: leave 101. This creates a new configuration.',
       's1 applies entry 7: move 3 to 101. This changes nothing.',
-      's1 applies entry 7: query returns configuration 2: 100 has 2, 101 has 3.',
+      's1 applies entry 7: query returns configuration 2: 100 has 2 shards, 101 has 3 shards.',
       's1 applies entry 7: put k3 a isn’t executed, because the group doesn’t serve its shard.',
     ]);
   });
@@ -82,19 +82,19 @@ describe('other entries of a sharded store', () => {
       told(write, { ok: false, value: 'version' }),
       told(kvOp('get', 'next'), held),
     ]).toEqual([
-      's1 applies entry 7: vput next (config 2) 1. This announces configuration 2: 100 has 2, 101 has 3.',
-      's1 applies entry 7: vput config (config 2) 1. This activates configuration 2: 100 has 2, 101 has 3.',
+      's1 applies entry 7: vput next (config 2) 1. This announces configuration 2: 100 has 2 shards, 101 has 3 shards.',
+      's1 applies entry 7: vput config (config 2) 1. This activates configuration 2: 100 has 2 shards, 101 has 3 shards.',
       's1 applies entry 7: vput next (config 2) 1 changes nothing, because the key has a different version.',
-      's1 applies entry 7: get next returns configuration 2: 100 has 2, 101 has 3.',
+      's1 applies entry 7: get next returns configuration 2: 100 has 2 shards, 101 has 3 shards.',
     ]);
     expect([opShort(write), opCell(write)]).toEqual(['next@1=(config 2)', 'next #2']);
     const answer = { type: 'ClerkReply', requestId: 3, result: held, leaderId: 's1' } as const;
     expect(messageText(answer, 's1')).toMatchObject({
       short: 'config 2',
-      detail: 'configuration 2: 100 has 2, 101 has 3',
+      detail: 'configuration 2: 100 has 2 shards, 101 has 3 shards',
     });
     expect([held.value, '{"num":2}', '{', '{"num":1,"shards":[0],"groups":null}'].map(heldText)).toEqual([
-      'config 2: 100 has 2, 101 has 3',
+      'config 2: 100 has 2 shards, 101 has 3 shards',
       '"{\\"num\\":2}"',
       '{',
       '"{\\"num\\":1,\\"shards\\":[0],\\"groups\\":null}"',

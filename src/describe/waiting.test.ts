@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { call, named, order, runTo, type Sample, sample } from '../engine/world/sample.ts';
+import { call, named, order, runTo, runUntil, type Sample, sample } from '../engine/world/sample.ts';
 import { clerksOf, serversOf } from '../model/world.ts';
 import { situation } from './caption.ts';
 import { requestWait } from './waiting.ts';
@@ -170,4 +170,20 @@ describe('a standstill explains itself:', () => {
       /^c1 can’t reach n1, because the link is cut\. c1 tries/,
     );
   });
+});
+
+it('in the labs’ network, a client tries again when its call has failed', () => {
+  const run = sample({ servers: 3, network: 'labrpc', retry: 60_000 });
+  order(run, { type: 'crash', nodes: named('n1', 'n2', 'n3') });
+  order(run, {
+    type: 'call',
+    clerk: { kind: 'id', id: 'c1' },
+    call: { type: 'get', key: 'x', value: '', expected: null },
+    via: null,
+  });
+  const [clerk] = clerksOf(run.world);
+  const said = clerk && requestWait(run.world, clerk, run.world.now);
+  const sentAt = run.world.now;
+  runUntil(run, (world) => clerksOf(world)[0]?.pending?.attempts === 2);
+  expect(said).toContain(`c1 tries again in ${run.world.now - sentAt} ms.`);
 });

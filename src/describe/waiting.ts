@@ -125,12 +125,17 @@ function obstacle(world: World, { id, pending, health }: ClerkNode): string | nu
   return isCut(world, id, asked) ? `${id} can’t reach ${asked}, because the link is cut.` : null;
 }
 
-function retry({ id, health, retryTimer, pending }: ClerkNode, at: Tick): string {
+function retry({ labrpc }: World, { id, health, retryTimer, pending }: ClerkNode, at: Tick): string {
   if (health !== 'up' || !retryTimer) return '';
   const isRefused = pending?.backingOff === 'not-leader';
   const only = pending?.via && !isRefused ? ` The request is only for ${pending.via}.` : '';
   const next = isRefused ? `asks ${pending.server} next,` : 'tries again';
-  return `${only} ${id} ${next} in ${left(retryTimer.firesAt, at)}.`;
+  const timed = `in ${left(retryTimer.firesAt, at)}`;
+  if (labrpc === null || pending?.backingOff) return `${only} ${id} ${next} ${timed}.`;
+  // The labs' network tells a client when its call has failed, and then it doesn't wait for its timer.
+  const failed = labrpc.failed.find(({ caller, server }) => caller === id && server === pending?.server);
+  const when = failed ? `in ${left(Math.min(failed.at, retryTimer.firesAt), at)}` : `if the call fails, or ${timed}`;
+  return `${only} ${id} ${next} ${when}.`;
 }
 
 /** What a read waits for, without a full stop: `a majority has to answer round 3 of its heartbeats`. */
@@ -179,14 +184,14 @@ export function requestWait(world: World, clerk: ClerkNode, at: Tick): string | 
   const read = server?.kind === 'server' && !stuck ? readWait(world, server, id, id) : null;
   if (read) return read;
   if (waiter && !stuck) return `${pending.server} answers as soon as entry ${waiter.index} is committed and applied.`;
-  return `${capital(stuck ?? `${id} is waiting for an answer from ${pending.server}.`)}${retry(clerk, at)}`;
+  return `${capital(stuck ?? `${id} is waiting for an answer from ${pending.server}.`)}${retry(world, clerk, at)}`;
 }
 
 /** What the first client is waiting for that does not get through to a leader; '' when all do. */
 export function stuckRequest(world: World, at: Tick): string {
   for (const clerk of clerksOf(world)) {
     const stuck = obstacle(world, clerk);
-    if (stuck) return `${clerk.id} has no answer yet: ${stuck}${retry(clerk, at)}`;
+    if (stuck) return `${clerk.id} has no answer yet: ${stuck}${retry(world, clerk, at)}`;
   }
   return '';
 }

@@ -36,7 +36,12 @@ export function checkElected(change: Change): void {
     const voters = [...new Set(lists.flat())];
     const { votes = {} } = at(change.history.terms, term) ?? {};
     const gone = voters.filter((id) => votes[id] === is.id && !hasVoted(id));
-    const said = `${is.id} became the leader of term ${term} with the votes of ${voters.filter(hasVoted).length} of ${voters.length} servers.`;
+    const votesLeft = `${voters.filter(hasVoted).length} of ${voters.length} servers`;
+    const how =
+      gone.length === 0
+        ? ` with the votes of ${votesLeft}`
+        : `, but by then only ${votesLeft} had it as their votedFor`;
+    const said = `${is.id} became the leader of term ${term}${how}.`;
     return [said, ...gone.map((id) => `${id} had voted for it, but ${sinceThen(world, id, term)}.`)].join(' ');
   });
 }

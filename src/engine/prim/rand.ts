@@ -77,10 +77,11 @@ function finish(hash: number): number {
 
 /**
  * Folds a draw into lo..hi, both included: whole numbers below 2^31. The bias is below one in ten million for the ranges used
- * here. (The bit operations say so to the JavaScript engine, which would divide floats, slowly, and box all instants that are drawn.)
+ * here. (This remainder is exact, and faster than `%` of a number beyond 2^31. Without `| 0`, all instants that are drawn would be boxed.)
  */
 export function between(draw: number, lo: number, hi: number): number {
-  return hi <= lo ? lo : (lo + ((draw >>> 0) % ((hi - lo + 1) >>> 0))) | 0;
+  const count = hi - lo + 1;
+  return count < 1 ? lo : (lo + draw - Math.floor(draw / count) * count) | 0;
 }
 
 /** True for `perThousand` of a thousand draws. */

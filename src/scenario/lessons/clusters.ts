@@ -125,10 +125,10 @@ await answered c1
 reveal
 
 about leader of 101
-stop Group 100 has sent the shard. Group 101 has put it into its own log, and serves it since that entry was committed.
+stop Group 100 has sent the shard. Group 101 has put it into its own log, and has served it since that entry was committed.
 
-about c1
-stop How did the client find it? Group 100 refused, so the client asked the controller who has the shard now.
+about c1, leader of 100
+stop Group 100 logged the request, too, but refused to carry it out. So the client asked the controller who has the shard now.
 
 about group 101
 stop Group 101 also got the list of requests that were already carried out. So nothing happens twice, even during a move.

@@ -93,7 +93,7 @@ end
     {
       id: 'newest-log',
       title: 'Who can be elected?',
-      summary: 'Five different logs, as in Figure 7 of the paper. Find out who can win.',
+      summary: 'Five servers whose logs differ, as in Figure 7 of the paper. Find out who can win.',
       text: `raft 1
 title Who can be elected?
 latency 15  election 20000..30000  noop off

@@ -43,7 +43,7 @@ await n3.role = follower
 await n3.snapshotIndex >= 10 within 5000
 expect leader.currentTerm = $t
 
-note n3 has the whole snapshot, and nobody had to be elected.
+note n3 has the whole snapshot, and this time, nobody had to be elected.
 wait 200
 expect leader.currentTerm = $t
 expect no violation

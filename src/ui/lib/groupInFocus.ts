@@ -1,13 +1,18 @@
 // Which group of a sharded store gets the room where there isn't enough for all: on the stage, and in the logs.
 import type { GroupId } from '../../model/ids.ts';
 import { nodeOf, serversOf } from '../../model/world.ts';
+import { selectAbout } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 
-/** That of the server which is picked, else of the first one that isn't running, else the first. */
-export function selectGroupInFocus({ world, selection }: PageState): GroupId | null {
+/** That of the server which is picked, else of one that a lesson speaks of, else of one that isn't running, else the first. */
+export function selectGroupInFocus(state: PageState): GroupId | null {
+  const { world, selection } = state;
   if (world === null || world.setup.shards === 0) return null;
   const picked = selection?.kind === 'node' ? nodeOf(world, selection.id) : undefined;
   if (picked?.kind === 'server') return picked.group;
   const servers = serversOf(world);
-  return (servers.find(({ health }) => health !== 'up') ?? servers[0])?.group ?? null;
+  const about = selectAbout(state);
+  const named = about?.kind === 'nodes' ? about.sets.flat() : about && 'nodes' in about ? about.nodes : [];
+  const first = servers.find(({ id }) => named.includes(id)) ?? servers.find(({ health }) => health !== 'up');
+  return (first ?? servers[0])?.group ?? null;
 }

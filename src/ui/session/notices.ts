@@ -3,7 +3,7 @@ import type { StepIndex } from '../../model/ids.ts';
 import type { BugId } from '../../model/setup.ts';
 import { countText, secondsText } from '../lib/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
-import { selectVerdict } from './historyVerdict.ts';
+import { selectHasPassed } from './passed.ts';
 
 export type NewNotice = Omit<Notice, 'id'>;
 
@@ -42,18 +42,9 @@ export const newBranch = (goBack: (() => void) | null): NewNotice => ({
 export const scenarioFinished = (state: PageState, play: () => void): NewNotice => ({
   tone: 'info',
   title: 'The scenario is finished',
-  detail: hasPassed(state) ? 'The test has passed.' : '',
+  detail: selectHasPassed(state) ? 'The test has passed.' : '',
   action: { label: 'Keep playing', run: play },
 });
-
-/** Whether a lab test or the user's own scenario has run as it was written, and nothing has gone wrong. A preset is no test to its reader. */
-function hasPassed(state: PageState): boolean {
-  const { world, preset, scenario } = state;
-  if (!world || preset !== null || !scenario.script.some(({ action }) => action.do === 'expect')) return false;
-  const { handStep, failures } = world.director;
-  const isWrong = failures.length + world.ghost.violations.length > 0 || selectVerdict(state)?.verdict === 'illegal';
-  return handStep === null && !isWrong;
-}
 
 /**
  * After a jump to the early end of a script, which has waited for something that the user's commands have prevented: that can take many
@@ -63,7 +54,7 @@ export function endReached(state: PageState, play: () => void): NewNotice | null
   const { world, milestones, step } = state;
   const isAtEnd = milestones.some((one) => one.kind === 'end' && one.step === step);
   if (!isAtEnd || !world) return null;
-  if (world.director.ended) return hasPassed(state) ? scenarioFinished(state, play) : null;
+  if (world.director.ended) return selectHasPassed(state) ? scenarioFinished(state, play) : null;
   return {
     ...scenarioFinished(state, play),
     title: 'The scenario has ended early',

@@ -6,6 +6,7 @@ import { failuresAsWritten } from '../../../model/director.ts';
 import { brokenRules } from '../../../model/invariants.ts';
 import { count } from '../../lib/amounts.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
+import { selectHasPassed } from '../../session/passed.ts';
 import { selectIsRecording, selectIsStateless, selectTab } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import type { TabId } from '../../store/tabs.ts';
@@ -37,6 +38,7 @@ export default function RulesState() {
   const isRecording = usePage(selectIsRecording);
   const ofRules = isRecording ? 'findings' : 'checks';
   const trouble = useTrouble();
+  const hasPassed = usePage(selectHasPassed);
   const wrong = broken ? ({ text: `${count(broken, 'rule')} broken`, tab: ofRules } as const) : trouble;
   const tab = wrong?.tab ?? ofRules;
   const isOpen = usePage(selectTab) === tab;
@@ -50,7 +52,7 @@ export default function RulesState() {
       onClick={() => openTab(tab)}
     >
       {wrong ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
-      {wrong?.text ?? (isRecording ? 'No broken rule found' : 'All rules hold')}
+      {wrong?.text ?? (isRecording ? 'No broken rule found' : hasPassed ? 'Test passed' : 'All rules hold')}
       <span className="tooltip" id="rules-explained">
         A correct cluster never breaks certain rules, such as “at most one leader per term”. The page checks{' '}
         {rules === 1 ? 'one' : `all ${rules}`} after every step

@@ -156,17 +156,17 @@ function persistedFacts({ currentTerm, votedFor, log, snapshot }: Persisted, set
   return facts;
 }
 
-const indexRange = ({ base, entries: { size } }: Log) =>
-  size === 1 ? `only ${base + 1}` : `${base + 1} to ${base + size}`;
+/** After a snapshot, their number says less than their indexes. */
+function entriesPart({ base, entries: { size } }: Log): [string, string | number] {
+  if (base === 0 || size === 0) return ['entries', size];
+  return size === 1 ? ['entry', base + 1] : ['entries', `${base + 1} to ${base + size}`];
+}
 
 function logFact(log: Log, threshold: number): Fact {
   const size = bytes(persistedBytes(log));
   return factOf(
     'log',
-    [
-      ['entries', log.base > 0 && log.entries.size > 0 ? indexRange(log) : log.entries.size],
-      ['size', threshold > 0 ? `${size} of ${bytes(threshold)}` : size],
-    ],
+    [entriesPart(log), ['size', threshold > 0 ? `${size} of ${bytes(threshold)}` : size]],
     'Entries since the last snapshot, and the size of the state to save: the log, currentTerm and votedFor. Close to its limit, the server takes a snapshot',
   );
 }

@@ -37,7 +37,9 @@ describe('a server of a group', () => {
       serves: 'nothing',
       'waiting for': '2, 3',
     });
-    expect(textsOf(serverFacts(serverOf(world, 's1'), world.setup)).newest).toBe('2: 100 has 2, 101 has 2');
+    expect(textsOf(serverFacts(serverOf(world, 's1'), world.setup)).newest).toBe(
+      '2: 100 has 2 shards, 101 has 2 shards',
+    );
   });
 
   it('says whom its leader asks, and when it looks again', () => {
@@ -55,7 +57,7 @@ describe('a server of a group', () => {
       'shard 2': 'not here yet',
       'shard 3': 'not here yet',
     });
-    expect(textsOf(machineFacts(serverOf(world, 's1')))['1']).toBe('100 has 4');
+    expect(textsOf(machineFacts(serverOf(world, 's1')))['1']).toBe('100 has 4 shards');
     expect(textsOf(sessionFacts(serverOf(world, 'n1')))['shard 1']).toBe('c1 2');
     expect(sessionFacts(serverOf(world, 'n3'))).toEqual([]);
   });
@@ -104,7 +106,7 @@ describe('a clerk of the sharded store', () => {
       'asked last': 'n2 of group 100, which refused',
       shard: '3, owned by group 100 in configuration 1',
       'asks first': 'controller s1 100 n2',
-      config: '1: 100 has 4',
+      config: '1: 100 has 4 shards',
     });
   });
 });

@@ -3,6 +3,7 @@
 import { ArrowLeft, ArrowRight, Check, ChevronDown, Pause, X } from 'lucide-react';
 import { type CSSProperties, lazy, Suspense, useEffect, useLayoutEffect } from 'react';
 import { scriptCaption, situation } from '../../../describe/caption.ts';
+import { vainTimeout } from '../../../describe/vainTimeout.ts';
 import { countStops, isGoalOpen, type Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
 import { hasCuts, serversOf, type World } from '../../../model/world.ts';
@@ -22,6 +23,7 @@ import {
   selectHands,
   selectIsPresenting,
   selectLastTry,
+  selectMilestones,
   selectPlaying,
   selectPreset,
   selectScenario,
@@ -128,7 +130,7 @@ function Lesson({ world }: { readonly world: World }) {
     if (lesson !== null && number > 0) noteProgress(lesson, number, state.isOver);
   }, [lesson, number, state.isOver]);
   const lastTry = usePage(selectLastTry);
-  const { choice: picked } = usePage(selectHelp);
+  const { choice: picked, hints } = usePage(selectHelp);
   const isOwnWay = usePage((page) => phase === 'reached' && !playing && goalReachedOwnWay(page) !== null);
   const isLive = phase === 'free' || phase === 'left';
   // What was said at the last stop is over as soon as the run goes on.
@@ -136,11 +138,14 @@ function Lesson({ world }: { readonly world: World }) {
   const isBetween = !playing && isBetweenStops(state, world);
   const isOfPage = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
   const seen = isOfPage ? situation(world, world.now) : null;
+  const vain = vainTimeout(world, usePage(selectMilestones), world.now);
   const tries = usePage(selectHands).filter(({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now).length;
-  // The reader has done more than the goal needs, or what leads to it would have worked by now.
+  // The reader has done more than the goal needs, needs help, or what leads to it would have worked by now.
   const isAstray =
     lastTry !== undefined &&
-    (world.now > lastTry.tick + PATIENCE || (stop?.action.do === 'goal' && tries > stop.action.solution.length));
+    (world.now > lastTry.tick + PATIENCE ||
+      (hints > 0 && !playing) ||
+      (stop?.action.do === 'goal' && tries > stop.action.solution.length));
   return (
     <>
       <div className="lesson-body more-below">
@@ -165,7 +170,7 @@ function Lesson({ world }: { readonly world: World }) {
             {situation(world, world.now).title}{' '}
             {isAstray && (
               <>
-                The task isn’t done yet.{' '}
+                The task isn’t done yet. You can go on, or take back what you’ve tried:{' '}
                 <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
                   Start again
                 </button>
@@ -176,9 +181,9 @@ function Lesson({ world }: { readonly world: World }) {
         {isOwnWay && (
           <p className="lesson-note">When you continue, the lesson uses its own solution, so the picture may change.</p>
         )}
-        {seen && <Detail text={playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail} />}
+        {seen && <Detail text={vain || (playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail)} />}
         {phase === 'left' && (
-          <p className="lesson-note">This is your own run now. The lesson waits where you left it.</p>
+          <p className="lesson-note lesson-left">This is your own run now. The lesson waits where you left it.</p>
         )}
       </div>
       <Controls state={state} world={world} />

@@ -4,6 +4,7 @@ import { type CSSProperties, lazy, memo, type Ref, Suspense, useLayoutEffect, us
 import { type Situation, scriptCaption, situation } from '../../../describe/caption.ts';
 import { invariantOf } from '../../../describe/invariants.ts';
 import { scenarioNews } from '../../../describe/scenarioNews.ts';
+import { vainTimeout } from '../../../describe/vainTimeout.ts';
 import type { Event } from '../../../model/event.ts';
 import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules, bySeverity } from '../../../model/invariants.ts';
@@ -49,7 +50,8 @@ function useTold(world: World): Told {
     if (caption !== null) return { caption, ...headline(caption) };
     if (finding) return { caption, title: `${finding.title}.`, detail: finding.detail };
     const seen = situation(world, tick);
-    return { caption, ...seen, detail: `${seen.detail} ${scenarioNews(world, milestones, tick)}`.trim() };
+    const details = [seen.detail, vainTimeout(world, milestones, tick), scenarioNews(world, milestones, tick)];
+    return { caption, ...seen, detail: details.filter(Boolean).join(' ') };
   }, [world, tick, caption, finding, milestones, isStateless]);
 }
 

@@ -30,7 +30,7 @@ export function roleWord(server: ServerNode, stale: boolean, part: Part = 'voter
   if (server.health === 'down') return 'crashed';
   // There's only room for two words. Its shape shows a candidate, and that an old leader is paused.
   if (server.health !== 'paused' || stale) return role;
-  return kind === 'candidate' ? 'paused' : `paused ${role}`;
+  return kind === 'candidate' || role.includes(' ') ? 'paused' : `paused ${role}`;
 }
 
 /** What else is out of the ordinary; null: nothing. */
