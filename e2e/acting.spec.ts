@@ -142,3 +142,17 @@ test('a dialog that was closed by Escape does not open again by Space', async ({
   await expect(playground.transport('Pause')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
+
+test('the reason why an action isn’t available goes when it’s no longer true', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open('raft 1\nnodes 3\n');
+  await playground.node('n3').click();
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  await inspector.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(playground.node('n3')).toHaveAttribute('data-role', 'crashed');
+  await inspector.getByRole('button', { name: 'Time out' }).click({ force: true });
+  await expect(inspector.getByText('Not available: n3 is down.')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(playground.node('n3')).toHaveAttribute('data-role', 'follower');
+  await expect(inspector.getByText('Not available')).toHaveCount(0);
+});

@@ -120,7 +120,7 @@ function foreign({ name, isHeartbeat, verdict, term, fields }: ForeignMessage): 
   const said = verdict === null ? [] : [verdict ? 'yes' : 'no'];
   const known = Object.entries({ ...(term !== null && { term }), ...fields }).map((field) => field.join(' '));
   const words = [...said, ...known];
-  const call = isHeartbeat ? 'heartbeat' : clip(name.replace(/ reply$/, ''), 10);
+  const call = isHeartbeat ? 'heartbeat' : clip(name.replace(/^Msg| reply$/g, ''), 13);
   const short = verdict === null ? call : `${call} ${verdict ? '✓' : '✗'}`;
   return { short, detail: words.length === 0 ? name : `${name} (${words.join(', ')})` };
 }

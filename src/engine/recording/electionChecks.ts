@@ -81,9 +81,11 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
       const first = vote.to === id ? 'itself' : vote.to;
       const second = to === id ? 'itself' : to;
       const isShown = !knowsVotes || serverIn(moment.after, id).raft.votedFor === to;
-      const late = isShown ? '' : ' Its recorded fields don’t show the new vote at this step.';
+      const late = isShown ? '' : ' The picture may show this vote only some steps later.';
+      const isTermLost = knowsVotes && (recalled.get(id) ?? term) < term;
+      const what = isTermLost ? 'its term and its vote, which have' : 'its vote, which has';
       const why = isForgotten
-        ? `It restarted in between and had forgotten its vote, which has to be saved before it ${vote.to === id ? 'asks for votes' : 'answers'} (§5.1, Figure 2).`
+        ? `It restarted in between and had forgotten ${what} to be saved before it ${vote.to === id ? 'asks for votes' : 'answers'} (§5.1, Figure 2).`
         : 'A server has one vote per term (§5.2).';
       broken(moment, {
         invariant: 'I2',
@@ -198,12 +200,18 @@ export function electionChecks({ recording, trusts, broken, brokenByState, hint,
   }
 
   const bootedAt = new Map<NodeId, StepIndex>();
+  /** The term in which each server was first seen after its last start. */
+  const recalled = new Map<NodeId, Term>();
 
   return (moment) => {
     const { told, step } = moment;
     switch (told.kind) {
       case 'boot':
         bootedAt.set(told.node, step);
+        recalled.delete(told.node);
+        break;
+      case 'state':
+        if (!recalled.has(told.node)) recalled.set(told.node, serverIn(moment.after, told.node).raft.currentTerm);
         break;
       case 'saved':
         saves.add(told.node);

@@ -131,6 +131,15 @@ describe('a recorded run', () => {
     expect(eventsOf(trace).filter(({ type }) => type === 'BecameLeader')).toMatchObject([{ term: 1 }]);
   });
 
+  it('doesn’t credit a leader with a commit index that a restarted server has read from its disk', () => {
+    const events = eventsOf(
+      smallRun()
+        .boot(1, 2)
+        .state(1, { currentTerm: 1, log: { '@': '1-2' }, commitIndex: 1 }),
+    );
+    expect(events.at(-1)?.type).toBe('NodeRestarted');
+  });
+
   it('refuses commands, and says what to do instead', () => {
     const timeline = timelineOf(smallRun());
     seek(timeline, { step: 8 });

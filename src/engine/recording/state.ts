@@ -180,7 +180,7 @@ export function rememberCommitted(
   if (committed !== history.committed) scene.ghost = { ...ghost, groups: { [CLUSTER]: { ...history, committed } } };
 }
 
-function noteCommit(scene: Scene, { id: node, raft, machine }: ServerNode, was: RaftState): void {
+function noteCommit(scene: Scene, { id: node, raft, machine, incarnation }: ServerNode, was: RaftState): void {
   const { draft, memory, findings } = scene;
   const { commitIndex: to, currentTerm, role, log, members } = raft;
   if (to <= was.commitIndex) return;
@@ -190,6 +190,7 @@ function noteCommit(scene: Scene, { id: node, raft, machine }: ServerNode, was: 
   const both = { node, from: was.commitIndex, to, currentTerm, voters };
   draft.cause = memory[node]?.heard?.event ?? null;
   if (role.kind !== 'leader') {
+    if (incarnation > 1 && !memory[node]?.leader) return; // no leader has told it: it has read that from its disk
     const none = { holders: [], needed: 0, term: term ?? 0 };
     note(draft, { type: 'CommitAdvanced', rule: 'followCommit', ...both, ...none });
   } else {

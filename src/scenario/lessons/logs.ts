@@ -74,13 +74,13 @@ about log of servers
 stop The leader’s log always wins. Nothing is lost: b and c were never committed, and nobody was told that they were.
 let k = leader.commitIndex
 
-about n2
-goal Try it: crash n2, let n3 store an entry, then restart n2. {
+about n2, c1
+goal Try it: crash n2, let the client c1 write something, then restart n2. {
   reach n2.lastIndex > $k
   reach n2.commitIndex > $k
-  hint Click n2 and choose Crash.
-  hint Click c1 and choose Put x.
-  hint Click n2 again and choose Restart.
+  hint It takes three steps. The first: click n2 and choose Crash.
+  hint The second: click c1 and choose Put x.
+  hint The third: click n2 again and choose Restart.
   solve crash n2
   solve call c1 put x 1
   solve +100 restart n2

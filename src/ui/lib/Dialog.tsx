@@ -42,7 +42,7 @@ export function Dialog(props: {
       </header>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the same */}
-      <div className="dialog-body" tabIndex={0}>
+      <div className="dialog-body more-below" tabIndex={0}>
         {children}
       </div>
       {foot ? <footer className="dialog-foot">{foot}</footer> : null}

@@ -38,7 +38,7 @@ export function Tabs<Id extends string>(props: {
   // On a phone the row is longer than the screen is wide, and a tab may be opened by something else than a finger on it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a phone that is turned has less room, or more, and other runs have other tabs
   useLayoutEffect(() => {
-    document.getElementById(`tab-${open}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    document.getElementById(`tab-${open}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
   }, [open, width, all]);
 
   return (

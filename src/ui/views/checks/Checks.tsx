@@ -17,6 +17,9 @@ import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
 import './checks.css';
 
+const NOT_SURE =
+  'A dash means “not found broken”: not everything can be checked in a recording. The Findings tab also has the decisions of single servers.';
+
 /** The invariants. */
 export default function Checks() {
   const world = useThrottled('tab', selectWorld);
@@ -28,7 +31,7 @@ export default function Checks() {
     <section className="checks" aria-label="Rules" tabIndex={0}>
       <p className={ghost.violations.length > 0 ? 'checks-summary broken' : 'checks-summary'}>
         {isRecording
-          ? 'The marked rules were broken before or at this moment. Others may be broken too, because not all are checked in a recording. The Findings tab also has the decisions of single servers.'
+          ? `${ghost.violations.length === 0 ? 'None of these rules was' : 'The rules with a warning sign were'} found broken up to this moment. ${NOT_SURE}`
           : summary(world)}
       </p>
       {isRecording ? null : <Warnings texts={progressWarnings(world)} />}

@@ -83,8 +83,8 @@ function Runs({ difference, rules }: { readonly difference: FirstDifference; rea
         </p>
       )}
       <div className="compare-runs">
-        <Run title="This run" store={one.store} text={doneOrNot(runs[0].event, runs[1].event)} />
-        <Run title={`By ${rules}`} store={two.store} text={doneOrNot(runs[1].event, runs[0].event)} />
+        <Run title="This run" store={one.store} at={at} text={doneOrNot(runs[0].event, runs[1].event)} />
+        <Run title={`By ${rules}`} store={two.store} at={at} text={doneOrNot(runs[1].event, runs[0].event)} />
       </div>
     </>
   );
@@ -93,7 +93,7 @@ function Runs({ difference, rules }: { readonly difference: FirstDifference; rea
 /** What one run does at the difference. */
 function doneOrNot(event: Event | null, other: Event | null): string {
   if (event) return plain(sentence(event));
-  return other ? 'What happens in the other run at this moment doesn’t happen here.' : 'Nothing happens.';
+  return other ? 'What happens in the other run doesn’t happen here.' : 'Nothing happens.';
 }
 
 const Instant = ({ tick }: { readonly tick: Tick }) => <b className="number">{secondsText(tick)}&nbsp;s</b>;
@@ -111,12 +111,14 @@ function OpenMoment({ cursor }: { readonly cursor: Cursor }) {
   );
 }
 
-function Run(props: { readonly title: string; readonly store: PageStore; readonly text: string }) {
-  const { title, store, text } = props;
+function Run(props: { readonly title: string; readonly store: PageStore; readonly at: Tick; readonly text: string }) {
+  const { title, store, at, text } = props;
   return (
     <section className="compare-run" aria-label={title}>
       <h3>{title}</h3>
-      <p>{text}</p>
+      <p>
+        At {secondsText(at)}&nbsp;s: {text}
+      </p>
       {/* Only to look at: what can be done on a stage is done to the page's run. */}
       <div className="compare-stage" inert>
         <StoreContext value={store}>

@@ -24,6 +24,9 @@ export default function Findings() {
       <section aria-label="What is wrong">
         <h2>{headline(rules.length, hints.length, recording, gap !== '')}</h2>
         {gap && <p>{gap}</p>}
+        {recording.format === 'etcd' && (
+          <p>etcd doesn’t record when a server stops. Until it restarts, it’s shown as it was last seen.</p>
+        )}
         {recording.isCut && <p>The file was cut off, so the rest of the run is missing. Copy it again.</p>}
         <TestVerdict recording={recording} />
         <FindingList findings={rules} />

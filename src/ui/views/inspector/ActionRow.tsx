@@ -19,18 +19,22 @@ import { useThrottled } from '../../store/throttle.ts';
 
 export function ActionRow({ target, ids }: { readonly target: Target; readonly ids: readonly TargetActionId[] }) {
   const world = useThrottled('inspector', selectWorld);
-  const [reason, setReason] = useState<string | null>(null);
+  /** The action that was clicked in vain, and for whom. Its reason is shown for as long as it holds. */
+  const [tried, setTried] = useState<{ readonly id: TargetActionId; readonly name: string } | null>(null);
   const isRecording = usePage(selectIsRecording);
   if (!world || isRecording) return null; // nothing can be done to the past of another program
   const menu = menuFor(world, target);
+  const name = JSON.stringify(target);
+  const reason = (tried?.name === name && findAction(menu, tried.id)?.unavailable) || null;
   return (
     <div className="action-row">
       <div className="main-actions">
         {ids.map((id, index) => {
           const action = findAction(menu, id);
+          const remember = () => setTried(action?.unavailable ? { id, name } : null);
           return action ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: Restart replaces Crash and keeps its focus
-            <TargetButton key={index} action={action} onClick={setReason} />
+            <TargetButton key={index} action={action} onClick={remember} />
           ) : null;
         })}
       </div>
@@ -42,8 +46,7 @@ export function ActionRow({ target, ids }: { readonly target: Target; readonly i
   );
 }
 
-/** `onClick` gets the reason why the action isn't available, or null. */
-function TargetButton(props: { readonly action: OfferedAction; readonly onClick: (reason: string | null) => void }) {
+function TargetButton(props: { readonly action: OfferedAction; readonly onClick: () => void }) {
   const { action, onClick } = props;
   const { label, about, unavailable, command } = action;
   const key = keyOf(action, usePage(selectArea));
@@ -54,7 +57,7 @@ function TargetButton(props: { readonly action: OfferedAction; readonly onClick:
       aria-disabled={unavailable !== null}
       title={`${unavailable === null ? about : `Not available: ${unavailable}.`}${key ? `  ${keyText(key)}` : ''}`}
       onClick={() => {
-        onClick(unavailable);
+        onClick();
         if (unavailable === null) void session.perform(command);
       }}
     >

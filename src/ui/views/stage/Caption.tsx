@@ -136,13 +136,16 @@ interface VerdictProps {
   readonly ref: Ref<HTMLDivElement>;
   /** Those that the caption doesn't tell of. */
   readonly violations: World['ghost']['violations'];
+  readonly step: World['step'];
   /** Those whose rules can be replaced. */
   readonly processes: readonly (Parameters<typeof replacedRules>[0][number] & { readonly ownRules?: OwnRules })[];
 }
 
 /** Each alarm with the way to the moment it is about, and the bugs. */
-function Verdict({ ref, violations, processes }: VerdictProps) {
-  const [first] = bySeverity(violations);
+function Verdict({ ref, violations, step, processes }: VerdictProps) {
+  const [worst] = bySeverity(violations);
+  // Where that rule has just been broken again, it's this time that the reader asks about.
+  const first = violations.find((one) => one.step === step && one.invariant === worst?.invariant) ?? worst;
   const rules = replacedRules(processes);
   const own = new Set(processes.flatMap(({ ownRules }) => Object.keys(ownRules ?? {})));
   const judgement = usePage(selectVerdict);
@@ -240,6 +243,7 @@ function WordsOf({ layout, unit, world }: Parameters<typeof Words>[0] & { readon
       <Verdict
         ref={verdict}
         violations={told.violation ? [] : world.ghost.violations}
+        step={world.step}
         processes={world.nodes.filter((node) => 'bugs' in node)}
       />
       <Caption told={told} room={layout.words} taken={taken} />
