@@ -191,6 +191,8 @@ test('after the lecturer’s own fault, each stop says what has happened', async
   await expect(page.locator('.lesson-kind')).toHaveText('n2 crashes');
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(page.locator('.lesson-kind')).toHaveText('n3 leads term 2');
+  await page.getByRole('button', { name: 'Back to the scenario' }).click();
+  await expect(page.locator('.lesson-text')).toContainText('The network has split');
 });
 
 test('the group whose server has crashed gets its names and its log on the screen', async ({ playground }) => {

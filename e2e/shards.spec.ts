@@ -39,7 +39,7 @@ test('groups join by the form of the clients, and their names and the caption fo
   await form.getByRole('combobox', { name: 'Call' }).selectOption('query');
   await form.getByRole('button', { name: /Send/ }).click();
   await playground.command('until answered c2');
-  await expect(history).toContainText('config 1: 100 has 3, 101 has 3');
+  await expect(history).toContainText('config 1: 100 has 3 shards, 101 has 3 shards');
 });
 
 test('a call that cannot be made says why', async ({ playground }) => {

@@ -50,6 +50,14 @@ describe('the caption says', () => {
     expect(situation(run.world, run.world.now).title).toBe('The vote in term 2 is split between n3 and n4.');
   });
 
+  it('that a cut link keeps a candidate from winning, not only the crashed servers', () => {
+    const run = led();
+    order(run, { type: 'crash', nodes: named('n1', 'n2') });
+    order(run, { type: 'cut', from: named('n3'), to: named('n4'), both: true });
+    order(run, { type: 'timeout', nodes: named('n3') });
+    expect(seen(run)).toMatch(/^n3 can’t win the election in term 2 for now\..* Its link to n4 is cut\./);
+  });
+
   it('why the other side of a partition gets no leader either', () => {
     const run = led();
     order(run, { type: 'partition', sides: [named('n1', 'n2'), named('n3', 'n4', 'n5')] });

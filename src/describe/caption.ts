@@ -256,18 +256,20 @@ function election(summary: ClusterSummary, at: Tick): Situation | null {
     const more = apart.length === candidates.length ? 'None of them can reach a majority.' : '';
     const isSplit = candidates.length > 1 && apart.length === 0;
     const why = `${tally} ${candidates.length > 1 ? more : whyNoVotes(summary.world, first)}`.trim();
-    const whileAway = (['paused', 'down'] as const)
-      .map((away) => {
-        const missing = missingWhile(away, summary.world, candidates);
-        return missing.length === 0 ? '' : ` while ${listed(missing)} ${missing.length === 1 ? 'is' : 'are'} ${away}`;
-      })
-      .find(Boolean);
+    // The running servers are a majority, so crashed ones are never the whole reason.
+    const paused = missingWhile('paused', summary.world, candidates);
+    const whileAway =
+      paused.length > 0
+        ? ` while ${listed(paused)} ${paused.length === 1 ? 'is' : 'are'} paused`
+        : missingWhile('down', summary.world, candidates).length > 0
+          ? ' for now'
+          : '';
     return {
       title: asksFirst(first)
         ? `${names(candidates)} got no majority for an election in ${of}.`
         : isSplit
           ? `The vote in ${of} is split between ${names(candidates)}.`
-          : `${names(candidates)} can’t win the election in ${of}${whileAway ?? ''}.`,
+          : `${names(candidates)} can’t win the election in ${of}${whileAway}.`,
       detail: `${why} ${nextTimer(summary.world, at)}`.trim(),
     };
   }

@@ -272,8 +272,11 @@ export function whyNoVotes(world: World, candidate: ServerNode): string {
     const logs = newer.length === 1 ? 'its log is' : 'their logs are';
     sentences.push(`${listed(newer)} refused because ${logs} newer.`);
   }
-  if (away.length === silent.length && away.length > 0) sentences.push(`It can’t get an answer from ${listed(away)}.`);
-  else if (silent.length > 0)
+  if (away.length === silent.length && away.length > 0) {
+    const cut = away.filter((id) => nodeOf(world, id)?.health === 'up');
+    const links = cut.length === 1 ? `link to ${cut[0]} is` : `links to ${listed(cut)} are`;
+    sentences.push(`It can’t get an answer from ${listed(away)}.`, ...(cut.length > 0 ? [`Its ${links} cut.`] : []));
+  } else if (silent.length > 0)
     sentences.push(`${candidate.id} got no answer from ${listed(silent)}, and won’t ask again until it times out.`);
   return sentences.join(' ');
 }

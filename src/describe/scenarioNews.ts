@@ -23,7 +23,7 @@ const CHANGES: Partial<Record<Command['type'], string>> = {
   clock: 'changed a clock',
 };
 
-/** `The scenario has crashed n3.` or ''. */
+/** `It was the scenario that crashed n3.` or ''. */
 export function scenarioNews(world: World, milestones: readonly Milestone[], at: Tick): string {
   const { handStep, caption } = world.director;
   if (handStep === null && caption !== null) return '';
@@ -40,6 +40,7 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
   };
   const change = since.findLast(({ command }) => command && CHANGES[command.type]);
   const deeds = [did('crash'), did('restart'), isNews(change) && change?.command && CHANGES[change.command.type]];
-  const told = deeds.filter(Boolean).join(', and ');
-  return told && `The scenario has ${told}.`;
+  const told = deeds.filter(Boolean);
+  const last = told.pop();
+  return last ? `It was the scenario that ${told.length === 0 ? last : `${told.join(', ')}, and ${last}`}.` : '';
 }

@@ -94,7 +94,7 @@ export const OPTION_TEXTS: { readonly [F in SetupField]: OptionText & Needed<(ty
     label: 'Raft as in',
     name: 'profile',
     choices: {
-      paper: { label: 'the paper', hint: 'Figure 2, to the letter.' },
+      paper: { label: 'the paper', hint: 'The rules of Figure 2. The empty first entry of a new leader is from §8.' },
       labs: { label: 'MIT’s labs', hint: 'The labs’ network and times, and no empty entries.' },
       etcd: { label: 'etcd', hint: 'With etcd’s rules, messages and times.' },
     },

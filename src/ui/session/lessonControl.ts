@@ -113,9 +113,14 @@ async function showHelp(count: number, goal: StepIndex): Promise<void> {
   await session.solve();
 }
 
-/** Takes back what the reader did beside the lesson, and shows the stop where that began. */
-async function returnToLesson(): Promise<void> {
+/** Takes back the user's commands, so that the scenario's captions go on from where the first one was given. */
+export async function returnToScenario(): Promise<void> {
   while (getState().world?.director.handStep !== null && getState().canUndo) await session.undo();
+}
+
+/** The same for a lesson, which shows the stop where that began. */
+async function returnToLesson(): Promise<void> {
+  await returnToScenario();
   const stop = getState().world?.director.stop;
   await session.seek({ step: stop?.step ?? 0 });
 }

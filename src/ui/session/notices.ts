@@ -1,4 +1,5 @@
 // Notices: short messages in a corner of the page. And what a session says in them.
+import { stopped } from '../../describe/richText.ts';
 import type { StepIndex } from '../../model/ids.ts';
 import type { BugId } from '../../model/setup.ts';
 import { countText, secondsText } from '../lib/timeText.ts';
@@ -55,10 +56,13 @@ export function endReached(state: PageState, play: () => void): NewNotice | null
   const isAtEnd = milestones.some((one) => one.kind === 'end' && one.step === step);
   if (!isAtEnd || !world) return null;
   if (world.director.ended) return selectHasPassed(state) ? scenarioFinished(state, play) : null;
+  const awaited = world.director.failures.at(-1)?.message;
   return {
     ...scenarioFinished(state, play),
     title: 'The scenario has ended early',
-    detail: 'It was waiting for something that didn’t happen after you changed the run.',
+    detail: awaited?.startsWith('waited')
+      ? stopped(`After you changed the run, it ${awaited}`)
+      : 'It was waiting for something that didn’t happen after you changed the run.',
   };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { World } from '../../model/world.ts';
+import { server, worldOf } from '../lib/sampleWorld.ts';
 import { type PageState, pageStore } from './store.ts';
 import { isUrgent, PARTS } from './throttle.ts';
 
@@ -30,6 +31,20 @@ describe('a throttled part of the page', () => {
     expect(seen[2]).toEqual([11, 11, 11, 10, 10, 10]);
     expect(seen[5]).toEqual([11, 11, 11, 11, 11, 11]);
     expect(seen[6]).toEqual([17, 11, 11, 11, 11, 11]);
+    clock.mockRestore();
+  });
+
+  it('doesn’t wait when a server has a new role', () => {
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(5000);
+    const frames = (world: World) => {
+      for (let i = 0; i < 12; i++) pageStore.setState({ world: { ...world }, step: pageStore.getState().step + 1 });
+    };
+    pageStore.setState({ playing: false });
+    pageStore.setState({ playing: true, world: worldOf([server('n1')]) });
+    frames(worldOf([server('n1')]));
+    const elected = worldOf([server('n1', { role: { kind: 'leader', peers: [] } })]);
+    pageStore.setState({ world: elected });
+    expect(PARTS.words.getState().world).toBe(elected);
     clock.mockRestore();
   });
 });

@@ -4,6 +4,7 @@
 // updated at once.
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { Node } from '../../model/world.ts';
 import { type PageState, pageStore } from './store.ts';
 
 /** A part of the page that is updated as a whole. `tab` is whichever bottom tab is open. */
@@ -44,14 +45,23 @@ export function isUrgent(state: PageState, before: PageState): boolean {
   return !state.playing || state.world === null || OTHERS.some((key) => state[key] !== before[key]);
 }
 
+/** Whether a server has another role or health. The picture shows that at once, so the words can't wait either. */
+function hasNewRoles({ world }: PageState, before: PageState): boolean {
+  const looks = (node?: Node) => node?.kind === 'server' && `${node.health} ${node.raft.role.kind}`;
+  return (
+    world !== before.world && (world?.nodes.some((node, i) => looks(node) !== looks(before.world?.nodes[i])) ?? false)
+  );
+}
+
 pageStore.subscribe((state, before) => {
   if (isUrgent(state, before)) {
+    shown = state;
     waiting = [];
     for (const store of Object.values(PARTS)) store.setState(state, true);
     return;
   }
   const now = performance.now();
-  if (waiting.length === 0 && now - startedAt >= PAUSE) {
+  if (waiting.length === 0 && (now - startedAt >= PAUSE || hasNewRoles(state, shown))) {
     shown = state;
     startedAt = now;
     waiting = Object.values(PARTS);

@@ -41,6 +41,12 @@ export function EntryPanel({
     <>
       <Head mark={<TermBadge term={entry.term} />} name={`Entry ${index}`} phrase={`in the log of ${node}`} />
       <FactList facts={[...opFacts(entry.op), fact('term', entry.term), fact('size', bytes(entry.bytes))]} />
+      {entry.op.type === 'noop' && (
+        <p className="secondary">
+          A new leader adds this empty entry, so that it can commit the entries of earlier terms at once (§8). Figure 2
+          doesn’t ask for it.
+        </p>
+      )}
       <Safety world={world} server={server} entry={entry} />
       <Repeated server={server} entry={entry} />
       <Section title="Who has it">

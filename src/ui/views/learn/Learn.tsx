@@ -10,12 +10,21 @@ import { hasCuts, serversOf, type World } from '../../../model/world.ts';
 import { Figure2, Inspector, Logs, loadScenarioMenu, ScenarioMenu, Slot, Stage } from '../../LazyViews.tsx';
 import { unitsKept } from '../../lib/amounts.ts';
 import { Explained } from '../../lib/Explained.tsx';
+import { focusMover } from '../../lib/focusMover.ts';
 import { LazyMenu } from '../../lib/LazyMenu.tsx';
 import { Sentences, sentencesOf, showWhole } from '../../lib/Sentences.tsx';
 import { useNewInSight } from '../../lib/useNewInSight.ts';
 import { useSize } from '../../lib/useSize.ts';
 import { forwardLabel, isBetweenStops, type LessonState, lessonState, type Phase } from '../../session/lesson.ts';
-import { answer, goBack, goForward, goForwardOrPause, selectHelp, showStop } from '../../session/lessonControl.ts';
+import {
+  answer,
+  goBack,
+  goForward,
+  goForwardOrPause,
+  returnToScenario,
+  selectHelp,
+  showStop,
+} from '../../session/lessonControl.ts';
 import { goalReachedOwnWay } from '../../session/ownWay.ts';
 import { session } from '../../session/pageSession.ts';
 import { noteProgress } from '../../store/progress.ts';
@@ -129,6 +138,11 @@ function Lesson({ world }: { readonly world: World }) {
   useEffect(() => {
     if (lesson !== null && number > 0) noteProgress(lesson, number, state.isOver);
   }, [lesson, number, state.isOver]);
+  // After a key, the server that was clicked last would get a ring, as if the next text were about it.
+  useEffect(() => {
+    const focused = document.activeElement;
+    if (playing && focusMover() === 'pointer' && focused instanceof SVGElement) focused.blur();
+  }, [playing]);
   const lastTry = usePage(selectLastTry);
   const { choice: picked, hints } = usePage(selectHelp);
   const isOwnWay = usePage((page) => phase === 'reached' && !playing && goalReachedOwnWay(page) !== null);
@@ -198,6 +212,17 @@ function Repair({ world }: { readonly world: World }) {
   return (
     <button type="button" className="button small lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>
       Repair the network
+    </button>
+  );
+}
+
+/** After the user's own commands, a presented scenario has no more captions. This is the way back to them. */
+function BackToScenario({ world: { director, script } }: { readonly world: World }) {
+  const canUndo = usePage((page) => page.canUndo);
+  if (director.handStep === null || !canUndo || !script.some(({ action }) => action.do === 'note')) return null;
+  return (
+    <button type="button" className="button small lesson-repair" onClick={() => void returnToScenario()}>
+      Back to the scenario
     </button>
   );
 }
@@ -319,7 +344,10 @@ function Controls({ state, world }: { readonly state: LessonState; readonly worl
           );
         })}
       </ol>
-      <Repair world={world} />
+      <div className="lesson-repairs">
+        {phase === 'free' && <BackToScenario world={world} />}
+        <Repair world={world} />
+      </div>
       <div className="lesson-buttons">
         <button
           type="button"
