@@ -58,6 +58,19 @@ describe('the caption says', () => {
     expect(seen(run)).toMatch(/^n3 can’t win the election in term 2 for now\..* Its link to n4 is cut\./);
   });
 
+  it('nothing of a paused server, if the candidate’s log is too old anyway', () => {
+    const run = led();
+    order(run, { type: 'crash', nodes: named('n2') });
+    order(run, { type: 'call', clerk: { kind: 'id', id: 'c1' }, call: PUT, via: { kind: 'id', id: 'n1' } });
+    runTo(run, 300);
+    order(run, { type: 'pause', nodes: named('n1') });
+    order(run, { type: 'restart', nodes: named('n2') });
+    order(run, { type: 'link', from: named('n2'), to: named('n5'), both: true, loss: null, duplicate: null, latency: [500, 500] });
+    order(run, { type: 'timeout', nodes: named('n2') });
+    runTo(run, 330);
+    expect(situation(run.world, run.world.now).title).toBe('n2 can’t win the election in term 2.');
+  });
+
   it('why the other side of a partition gets no leader either', () => {
     const run = led();
     order(run, { type: 'partition', sides: [named('n1', 'n2'), named('n3', 'n4', 'n5')] });

@@ -37,7 +37,7 @@ export function clerkSentence(event: ClerkEvent): Sentence {
           write`${{ node: clerk }} asks ${{ node: server }} who owns the key of request ${requestId} now (attempt ${attempts}): ${{ strong: RETRIED[reason] }}.`,
         );
       return report(
-        write`${{ node: clerk }} sends request ${requestId} again, now to ${{ node: server }} (attempt ${attempts}): ${{ strong: RETRIED[reason] }}.`,
+        write`${{ node: clerk }} sends request ${requestId} again, to ${{ node: server }} (attempt ${attempts}): ${{ strong: RETRIED[reason] }}.`,
       );
     }
     case 'OperationReturned': {

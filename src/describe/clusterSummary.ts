@@ -214,7 +214,10 @@ export function missingWhile(away: 'paused' | 'down', world: World, candidates: 
   if (missing.length === 0) return [];
   const nodes = world.nodes.map((node) => (node.health === away ? withFields(node, { health: 'up' }) : node));
   const back: World = { ...world, nodes, bus: [...world.bus, ...missing.flatMap(({ inbox }) => inbox)] };
-  return candidates.some((one) => canWin(back, one)) ? missing.map(({ id }) => id) : [];
+  // Whoever has a newer log won't vote for it, however many come back.
+  const isNewEnough = ({ raft: { log } }: ServerNode) =>
+    isEnough(listsOf(world), votersOf(world).filter(({ raft }) => !isNewer(raft.log, log)));
+  return candidates.some((one) => canWin(back, one) && isNewEnough(one)) ? missing.map(({ id }) => id) : [];
 }
 
 /** The voters that will refuse a candidate, though it doesn't know yet: the answer is on its way, or they have voted for another. */

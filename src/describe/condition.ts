@@ -5,7 +5,6 @@ import type { Condition, ServerField } from '../model/scenario.ts';
 import { all, one } from './command.ts';
 import { invariantOf } from './invariants.ts';
 import { wordText } from './op.ts';
-import { count } from './richText.ts';
 
 type Names = Director['names'];
 
@@ -38,7 +37,8 @@ export function conditionText(condition: Condition, names: Names): string | null
       return 'no server leads';
     case 'committed': {
       const key = condition.key === null ? '' : `${wordText(condition.key)} = `;
-      return `${key}${wordText(condition.value)} is committed on ${count(condition.servers, 'server')}`;
+      const where = condition.servers > 1 ? ` on ${condition.servers} servers` : '';
+      return `${key}${wordText(condition.value)} is committed${where}`;
     }
     case 'value': {
       const value = condition.value === null ? 'has no value' : `is ${wordText(condition.value)}`;

@@ -138,7 +138,7 @@ const TABLE = `
 @500 c1 call #7 put x 2
   c1 sends request 7: put x 2.
 @500 c1 retry #7 at n4 try 2 no-answer
-  c1 sends request 7 again, now to n4 (attempt 2): no answer came in time.
+  c1 sends request 7 again, to n4 (attempt 2): no answer came in time.
 @500 c1 return #7 put x 2 = ok from n4 after 84
   c1 gets an answer from n4 after 84 ms: put x 2 is done.
 @500 n2 turn away c1 #7 leader n4
@@ -436,7 +436,7 @@ const TABLE = `
 @500 c1 call #7 put x 2 via n3
   c1 sends request 7, only to n3: put x 2.
 @500 c1 retry #7 at n4 try 2 not-leader
-  c1 sends request 7 again, now to n4 (attempt 2): the last server isn’t the leader.
+  c1 sends request 7 again, to n4 (attempt 2): the last server isn’t the leader.
 @500 c1 return #7 get x = 2 from n4 after 84
   c1 gets an answer from n4 after 84 ms: get x returns 2.
 @500 c1 return #7 get y = none from n4 after 84

@@ -69,8 +69,8 @@ describe('a standstill explains itself:', () => {
     const run = sample({ servers: 3, latency: [10, 10], election: [1000, 2000] });
     call(run, 'c1', 'put', 'x', '2');
     runTo(run, 25);
-    expect(wait(run)).toMatch(/^The last server has refused it. c1 asks n\d next, in \d+ ms.$/);
-    expect(seen(run)).toMatch(/c1 has no answer yet: the last server has refused it. c1 asks n\d next/);
+    expect(wait(run)).toMatch(/^The server that it asked has refused. c1 asks n\d next, in \d+ ms.$/);
+    expect(seen(run)).toMatch(/c1 has no answer yet: he server that it asked has refused. c1 asks n\d next/);
   });
 
   it('a leader is handing over, and takes no requests meanwhile', () => {

@@ -116,13 +116,15 @@ function obstacle(world: World, { id, pending, health }: ClerkNode): string | nu
   // `asked` is already the next server: the one that refused isn't known any more, only that it can't take requests now.
   if (backingOff === 'not-leader')
     return pending.via === null
-      ? 'the last server has refused it.'
+      ? 'the server that it asked has refused.'
       : `${pending.via} has refused it, and the request is only for ${pending.via}.`;
   if (backingOff === 'wrong-group') return `${asked} doesn’t serve this key.`;
   if (backingOff === 'no-owner') return 'no group owned its shard when it asked.';
   const server = nodeOf(world, asked);
   if (server && server.health !== 'up') return `the request went to ${asked}, which ${AWAY[server.health]}.`;
-  return isCut(world, id, asked) ? `${id} can’t reach ${asked}, because the link is cut.` : null;
+  if (isCut(world, id, asked)) return `${id} can’t reach ${asked}, because the link is cut.`;
+  const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
+  return pending.via !== null && pending.attempts > 1 && isFollower ? `${asked} isn’t the leader.` : null;
 }
 
 function retry({ labrpc }: World, { id, health, retryTimer, pending }: ClerkNode, at: Tick): string {

@@ -42,6 +42,8 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
   const saves = new Set<NodeId>();
   /** The last AppendEntries that each server got. */
   const heard = new Map<NodeId, RecordedMessage>();
+  /** Those that arrived after one that their leader had sent later. */
+  const overtaken = new WeakSet<RecordedMessage>();
   /** The server's state when a request arrived. */
   const arrivals = new WeakMap<RecordedMessage, RaftState>();
   const places = new Map<string, { readonly value: string; readonly by: NodeId }>();
@@ -173,10 +175,12 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
     const first = firstLost(old.log, now.log, term, kept);
     if (first === null) return;
     const isLeader = leaders.get(term)?.id === id;
+    const by = heard.get(id);
+    const late = by && overtaken.has(by) ? ' A newer message had overtaken that one.' : '';
     const gone = entryRange(first, lastIndex(old.log));
     const what = isLeader
       ? `${id}, the leader of term ${term}, changed ${gone} of its own log. A leader only adds entries (§5.3).`
-      : `${id} deleted ${gone} of the current term ${term}${arrivalText(heard.get(id), first)}. Nothing in the leader’s log contradicts ${first === lastIndex(old.log) ? 'it' : 'them'}, and only entries that conflict may go (§5.3).`;
+      : `${id} deleted ${gone} of the current term ${term}${arrivalText(by, first)}.${late} Nothing in the leader’s log contradicts ${gone}, and only entries that conflict may go (§5.3).`;
     suspect(id, {
       since: moment,
       untilAnswer: true,
@@ -334,6 +338,8 @@ export function logChecks({ recording, trusts, broken, brokenByState, missed, fi
       }
       case 'arrived':
         if (told.message.kind === 'AppendEntries') {
+          const last = heard.get(told.message.to);
+          if (last?.from === told.message.from && last.sentStep > told.message.sentStep) overtaken.add(told.message);
           heard.set(told.message.to, told.message);
           arrivals.set(told.message, serverIn(before, told.message.to).raft);
         }
