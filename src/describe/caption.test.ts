@@ -65,7 +65,15 @@ describe('the caption says', () => {
     runTo(run, 300);
     order(run, { type: 'pause', nodes: named('n1') });
     order(run, { type: 'restart', nodes: named('n2') });
-    order(run, { type: 'link', from: named('n2'), to: named('n5'), both: true, loss: null, duplicate: null, latency: [500, 500] });
+    order(run, {
+      type: 'link',
+      from: named('n2'),
+      to: named('n5'),
+      both: true,
+      loss: null,
+      duplicate: null,
+      latency: [500, 500],
+    });
     order(run, { type: 'timeout', nodes: named('n2') });
     runTo(run, 330);
     expect(situation(run.world, run.world.now).title).toBe('n2 can’t win the election in term 2.');

@@ -216,7 +216,10 @@ export function missingWhile(away: 'paused' | 'down', world: World, candidates: 
   const back: World = { ...world, nodes, bus: [...world.bus, ...missing.flatMap(({ inbox }) => inbox)] };
   // Whoever has a newer log won't vote for it, however many come back.
   const isNewEnough = ({ raft: { log } }: ServerNode) =>
-    isEnough(listsOf(world), votersOf(world).filter(({ raft }) => !isNewer(raft.log, log)));
+    isEnough(
+      listsOf(world),
+      votersOf(world).filter(({ raft }) => !isNewer(raft.log, log)),
+    );
   return candidates.some((one) => canWin(back, one) && isNewEnough(one)) ? missing.map(({ id }) => id) : [];
 }
 

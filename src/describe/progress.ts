@@ -1,5 +1,5 @@
 // Signs that a cluster makes no progress although it could. No rule is broken: Raft is safe, and it’s getting nowhere.
-import type { GroupHistory } from '../model/ghost.ts';
+import { type GroupHistory, voteOf } from '../model/ghost.ts';
 import { leaderOf, membersInUse } from '../model/group.ts';
 import type { GroupId, LogIndex, NodeId } from '../model/ids.ts';
 import { at, emptyList, last } from '../model/list.ts';
@@ -53,10 +53,10 @@ function elections({ terms, committed }: History, world: World, group: GroupId):
   let held = 0;
   let won = 0;
   for (let term = terms.size - 1; term > committedIn; term--) {
-    const { leader, votes } = at(terms, term) ?? { leader: null, votes: {} };
-    if (voters.filter((id) => id in votes).length < majority(voters.length)) continue;
+    const history = at(terms, term);
+    if (voters.filter((id) => voteOf(history, id) !== undefined).length < majority(voters.length)) continue;
     held += 1;
-    if (leader !== null) won += 1;
+    if (history?.leader) won += 1;
   }
   if (held < MANY) return null;
   // While nobody can reach a majority, each server votes for itself, and nothing is wrong with the timeouts.

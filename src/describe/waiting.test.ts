@@ -70,7 +70,7 @@ describe('a standstill explains itself:', () => {
     call(run, 'c1', 'put', 'x', '2');
     runTo(run, 25);
     expect(wait(run)).toMatch(/^The server that it asked has refused. c1 asks n\d next, in \d+ ms.$/);
-    expect(seen(run)).toMatch(/c1 has no answer yet: he server that it asked has refused. c1 asks n\d next/);
+    expect(seen(run)).toMatch(/c1 has no answer yet: the server that it asked has refused. c1 asks n\d next/);
   });
 
   it('a leader is handing over, and takes no requests meanwhile', () => {

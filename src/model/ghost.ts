@@ -38,7 +38,21 @@ export interface Violation {
 export interface TermHistory {
   readonly leader: NodeId | null;
   readonly electors: readonly NodeId[];
-  readonly votes: Readonly<Record<NodeId, NodeId>>;
+  readonly votes: Vote | null;
+}
+
+/** The latest vote of a term, and those before it. So one more vote copies nothing. */
+interface Vote {
+  readonly voter: NodeId;
+  readonly candidate: NodeId;
+  readonly earlier: Vote | null;
+}
+
+/** Whom a server has voted for in a term; undefined: nobody. */
+export function voteOf(term: TermHistory | undefined, voter: NodeId): NodeId | undefined {
+  let vote = term?.votes;
+  while (vote && vote.voter !== voter) vote = vote.earlier;
+  return vote?.candidate;
 }
 
 /** The history of one Raft group. */

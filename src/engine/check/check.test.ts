@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Event, Happening } from '../../model/event.ts';
 import type { Violation } from '../../model/ghost.ts';
+import { voteOf } from '../../model/ghost.ts';
 import type { NodeId } from '../../model/ids.ts';
 import { CHECKED_INVARIANTS } from '../../model/invariants.ts';
 import type { KvOp, KvState } from '../../model/kv.ts';
@@ -570,11 +571,9 @@ describe('the checks', () => {
 
   it('remember leaders, votes and what was committed', () => {
     const history = calm.ghost.groups[1];
-    expect(history && at(history.terms, 1)).toEqual({
-      leader: 'n1',
-      electors: ['n1', 'n2', 'n3'],
-      votes: { n1: 'n1', n2: 'n1', n3: 'n1', n4: 'n1', n5: 'n1' },
-    });
+    const term = history && at(history.terms, 1);
+    expect(term).toMatchObject({ leader: 'n1', electors: ['n1', 'n2', 'n3'] });
+    expect(['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => voteOf(term, id))).toEqual(['n1', 'n1', 'n1', 'n1', 'n1']);
     expect(history?.committed.size).toBe(3);
     expect(history && at(history.committed, 2)).toMatchObject({
       entry: entryAt(logOf(calm, 'n1'), 3),

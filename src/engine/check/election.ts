@@ -1,5 +1,5 @@
 // Elections: one leader a term, one vote a term, terms that only grow, roles that follow one another as they may.
-import { makeHistory, type TermHistory } from '../../model/ghost.ts';
+import { makeHistory, type TermHistory, voteOf } from '../../model/ghost.ts';
 import type { NodeId, Term } from '../../model/ids.ts';
 import { append, at, type List, replaceAt } from '../../model/list.ts';
 import type { RoleKind } from '../../model/raft.ts';
@@ -7,7 +7,7 @@ import { nodeOf } from '../../model/world.ts';
 import { checkElected, checkStanding } from './leaders.ts';
 import { alarm, type Change, listed } from './scene.ts';
 
-const NO_TERM: TermHistory = { leader: null, electors: [], votes: {} };
+const NO_TERM: TermHistory = { leader: null, electors: [], votes: null };
 
 /** A server is in another term or another role: I9, I37, I19, I1, I17, I18. */
 export function checkElection(change: Change): void {
@@ -117,11 +117,10 @@ function bothVotes(voter: NodeId, one: NodeId, other: NodeId): string {
 export function checkVote(change: Change, term: Term, candidate: NodeId): void {
   const { was, is } = change;
   const remembered = termHistory(change, term);
-  const earlier = remembered.votes[is.id];
+  const earlier = voteOf(remembered, is.id);
   if (earlier === candidate) return;
   if (earlier === undefined) {
-    const votes: Record<NodeId, NodeId> = { ...remembered.votes };
-    votes[is.id] = candidate;
+    const votes = { voter: is.id, candidate, earlier: remembered.votes };
     setTermHistory(change, term, { leader: remembered.leader, electors: remembered.electors, votes });
     return;
   }
@@ -140,7 +139,7 @@ export function checkCounted(change: Change, voter: NodeId): void {
   if (server?.kind !== 'server' || server.raft.currentTerm !== currentTerm || server.raft.votedFor === is.id) return;
   const { votedFor } = server.raft;
   alarm(change, 'I20', `${is.id}<${voter}@${currentTerm}`, [is.id, voter], null, () => {
-    const hadVoted = termHistory(change, currentTerm).votes[voter] === is.id;
+    const hadVoted = voteOf(termHistory(change, currentTerm), voter) === is.id;
     const now = votedFor === null ? null : `voted for ${votedFor === voter ? 'itself' : votedFor}`;
     const instead = hadVoted
       ? now === null

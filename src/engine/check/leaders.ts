@@ -1,4 +1,5 @@
 // What leading or standing for election in a term means for the logs of the other servers.
+import { voteOf } from '../../model/ghost.ts';
 import type { NodeId, Term } from '../../model/ids.ts';
 import { at } from '../../model/list.ts';
 import { votingLists } from '../../model/members.ts';
@@ -34,8 +35,7 @@ export function checkElected(change: Change): void {
   if (hasMajority(lists, hasVoted)) return;
   alarm(change, 'I19', `${is.id}@${term}`, [is.id], null, () => {
     const voters = [...new Set(lists.flat())];
-    const { votes = {} } = at(change.history.terms, term) ?? {};
-    const gone = voters.filter((id) => votes[id] === is.id && !hasVoted(id));
+    const gone = voters.filter((id) => voteOf(at(change.history.terms, term), id) === is.id && !hasVoted(id));
     const votesLeft = `${voters.filter(hasVoted).length} of ${voters.length} servers`;
     const how =
       gone.length === 0

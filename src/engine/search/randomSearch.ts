@@ -39,6 +39,8 @@ const TRIES = 5;
 /** The kinds share 1024 slots. The other bits of a draw choose the place. */
 const SLOT_BITS = 10;
 const SLOTS = 1 << SLOT_BITS;
+/** Each run fills them anew: making new ones takes longer than some of its steps. */
+const slots = new Uint8Array(SLOTS);
 
 /** One random run. */
 export interface RandomRun {
@@ -54,8 +56,8 @@ export interface RandomRun {
 const draw = (seed: number, purpose: string, run: number, [low, high]: readonly [number, number]) =>
   between(rand(seed, purpose, run), low, high);
 
-/** The kinds in proportion to this run's figures: the number of the kind in each slot. */
-function slotsOf(setup: Setup, seed: number, run: number): Uint8Array {
+/** Puts the number of a kind into each slot, in proportion to this run's figures. */
+function fillSlots(setup: Setup, seed: number, run: number): void {
   // Some kinds don't happen at all in a run: a fault shows best where there are few others.
   const without = drawsOf(seed, 'without', run);
   const weight = drawsOf(seed, 'weight', run);
@@ -65,14 +67,12 @@ function slotsOf(setup: Setup, seed: number, run: number): Uint8Array {
     return isOff ? 0 : between(weight(i), low, high);
   });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
-  const slots = new Uint8Array(SLOTS);
   let sum = 0;
   weights.forEach((weight, i) => {
     const start = Math.floor((sum * SLOTS) / total);
     sum += weight;
     slots.fill(i, start, Math.floor((sum * SLOTS) / total));
   });
-  return slots;
 }
 
 /** Carries out a run by its number. It ends early where something goes wrong, or where `goal` is reached. `onStep` is told what happens. */
@@ -83,7 +83,7 @@ export function randomRun(
   goal: ((world: World) => boolean) | null = null,
   onStep?: (occurrence: Occurrence) => void,
 ): RandomRun {
-  const slots = slotsOf(start.setup, seed, run);
+  fillSlots(start.setup, seed, run);
   // In some runs, newer messages tend to overtake older ones, which then arrive in a later term or after a later request.
   const overtaking = rand(seed, 'overtaking', run) % 4;
   const length = draw(seed, 'length', run, LENGTH);
