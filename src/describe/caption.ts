@@ -53,6 +53,10 @@ export function scriptCaption({ director, ghost, now, script, step }: World): st
   return director.handStep !== null || isNews ? null : director.caption;
 }
 
+/** The rest of the block that the script is in. */
+const comingLines = ({ frames }: Director, script: readonly Statement[]) =>
+  blockOf(script, frames).slice(frames.at(-1)?.offset ?? script.length);
+
 /** Lines that take no time. */
 const INSTANT: readonly Action['do'][] = ['command', 'expect', 'always', 'let'];
 
@@ -62,7 +66,7 @@ const INSTANT: readonly Action['do'][] = ['command', 'expect', 'always', 'let'];
  */
 function isNextCaptionDue(director: Director, script: readonly Statement[], now: Tick): boolean {
   if (director.wakeAt > now) return false;
-  const coming = blockOf(script, director.frames).slice(director.frames.at(-1)?.offset ?? script.length);
+  const coming = comingLines(director, script);
   const next = coming.findIndex(({ action }) => !INSTANT.includes(action.do));
   return coming[next]?.action.do === 'note' && coming.slice(1, next + 1).every(({ when }) => when === null);
 }
@@ -469,5 +473,17 @@ function nextTimer(world: World, at: Tick): string {
   const mayChange =
     world.director.awaitUntil !== null ||
     Math.min(world.director.wakeAt, world.nemesis?.nextAt ?? NEVER) < firesAt(first);
-  return `${first.id} ${mayChange ? 'would' : 'will'} time out first, in ${Math.max(0, Math.ceil(firesAt(first) - at))} ms.`;
+  const unless =
+    world.director.wakeAt < firesAt(first) && plansTimeout(world)
+      ? ', but the scenario plans a timeout of its own'
+      : '';
+  return `${first.id} ${mayChange ? 'would' : 'will'} time out first, in ${Math.max(0, Math.ceil(firesAt(first) - at))} ms${unless}.`;
+}
+
+/** Whether the script makes a server time out before it next waits for something to happen. */
+function plansTimeout({ director, script }: World): boolean {
+  const next = comingLines(director, script).find(
+    ({ action }) => action.do === 'await' || (action.do === 'command' && action.command.type === 'timeout'),
+  );
+  return next?.action.do === 'command';
 }

@@ -248,9 +248,11 @@ export function linkNow(command: Extract<Command, { type: 'link' }>): readonly [
     isAll(from) && isAll(to)
       ? 'every link'
       : both
-        ? from.length + to.length === 2
-          ? `the link ${all(from)}–${all(to)}`
-          : `the link between ${all(from)} and ${all(to)}`
+        ? isAll(from) || isAll(to)
+          ? `every link of ${all(isAll(from) ? to : from)}`
+          : from.length + to.length === 2
+            ? `the link ${all(from)}–${all(to)}`
+            : `the link between ${all(from)} and ${all(to)}`
         : `the link from ${all(from)} to ${all(to)}`;
   const now: string[] = [];
   if (loss !== null) now.push(`${percent(loss)} loss`);

@@ -10,7 +10,7 @@ export const farLeader: Preset = {
 title A leader far from its clients
 nodes 3  latency 5  election 600..900
 
-note n1 and n2 are close to the client c1. n3 is far away from all of them, and it’s elected leader.
+note n1 and n2 are close to the client c1. n3 is far away from all of them, and it will be the leader.
 link n3 <> all latency 100
 timeout n3
 await leader n3

@@ -35,7 +35,7 @@ export function dismissInfos(store: PageStore): void {
 export const newBranch = (goBack: (() => void) | null): NewNotice => ({
   tone: 'info',
   title: 'New branch started',
-  detail: '',
+  detail: 'The old run is kept.',
   action: goBack && { label: 'Go back', run: goBack },
 });
 
@@ -43,7 +43,11 @@ export const newBranch = (goBack: (() => void) | null): NewNotice => ({
 export const scenarioFinished = (state: PageState, play: () => void): NewNotice => ({
   tone: 'info',
   title: 'The scenario is finished',
-  detail: selectHasPassed(state) ? 'The test has passed.' : '',
+  detail: selectHasPassed(state)
+    ? 'The test has passed.'
+    : state.world?.director.handStep === null
+      ? ''
+      : 'You changed the run, so it may not have shown what it was written to show.',
   action: { label: 'Keep playing', run: play },
 });
 

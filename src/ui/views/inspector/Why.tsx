@@ -1,6 +1,7 @@
 // Answers "why?": a sentence, then the chain of causes, each with the rule that decided. A click jumps to the cause.
 import { useEffect, useState } from 'react';
 import { invariantOf } from '../../../describe/invariants.ts';
+import { opPhrase } from '../../../describe/op.ts';
 import { sentence } from '../../../describe/sentence.ts';
 import type { Event, EventOf } from '../../../model/event.ts';
 import { RULES } from '../../../model/rule.ts';
@@ -158,7 +159,7 @@ export function question(event: Event): string {
     case 'OperationRetried':
       return `Why did ${event.clerk} retry?`;
     case 'OperationReturned':
-      return `Why did ${event.operation.clerk} get this answer?`;
+      return `Why did ${event.operation.clerk} get its answer to ${opPhrase(event.operation.op)}?`;
     case 'RequestRefused':
       return `Why did ${event.node} refuse ${event.clerk}?`;
     case 'MessageLost':

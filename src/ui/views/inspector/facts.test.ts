@@ -395,7 +395,7 @@ describe('the overview', () => {
     const scenario = () => state().world && textsOf(overviewFacts(state().world as World)).scenario;
     expect(scenario()).toBeUndefined();
     perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n1' }] });
-    expect(scenario()).toMatch(/^waits until x is 1 on all servers\. It gives up at [\d.]+\ss$/);
+    expect(scenario()).toMatch(/^waits until x is 1 on all servers\. If not, it ends at [\d.]+\ss$/);
   });
   const suggestions = (world: World, shown?: readonly Suggestion[]) => firstThree(clusterSuggestions(world), shown);
   it('suggests three things that this moment calls for', () => {

@@ -48,11 +48,11 @@ export function overviewFacts(world: World, isPlaying = false): Fact[] {
             ...(term === (leader?.raft.currentTerm ?? 0) ? [] : [fact('highest term', highestText(world, term))]),
           ]),
     ...(notUp.length > 0 ? [fact('not running', notUp.map((node) => `${node.id} (${node.health})`).join(', '))] : []),
-    ...scriptFacts(world),
     ...linkFacts(world),
     ...(world.setup.servers > 0 && world.setup.shards === 0
       ? [fact('committed', committedText(world), 'The most that any leader has committed')]
       : []),
+    ...scriptFacts(world),
     ...(waiting.length > 0
       ? [fact('waiting', waiting.map(({ id }) => id).join(', '), 'Clients that are waiting for an answer')]
       : []),
@@ -69,7 +69,7 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   const action = nextStatement(director, script)?.action;
   const awaited = action?.do === 'await' ? conditionText(action.condition, director.names) : null;
   const what = awaited === null ? `waits at line ${line}` : `waits until ${awaited}`;
-  const end = awaitUntil === NEVER ? '' : `. It gives up at ${secondsText(awaitUntil)} s`;
+  const end = awaitUntil === NEVER ? '' : `. If not, it ends at ${secondsText(awaitUntil)} s`;
   return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the Scenario tab`)];
 }
 
