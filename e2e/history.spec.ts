@@ -99,7 +99,7 @@ test('leads from a call to its moment, its entry in the log and the leader that 
   const { page } = playground;
   const history = await openStaleRead(playground);
   await history.getByRole('button', { name: /^c2: put x new/ }).click();
-  await expect(page.getByRole('heading', { name: 'put x new' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'put x new', exact: true })).toBeVisible();
   await history.getByRole('button', { name: 'Log entry' }).click();
   await expect(page.getByRole('heading', { name: /^Entry 4/ })).toBeVisible();
   // The other ways from the call stay open.
