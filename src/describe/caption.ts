@@ -147,7 +147,7 @@ function broken(world: World): Situation | null {
   return { ...told, detail: `${stopped(first.detail)} ${when}${again}${othersText(others)}` };
 }
 
-/** What the scenario has just expected in vain. */
+/** The expectation of the scenario that has just failed. */
 function failed({ director, now }: World): Situation | null {
   const failure = failuresAsWritten(director).at(-1);
   if (failure?.at !== now) return null;
@@ -350,7 +350,7 @@ function leading(summary: ClusterSummary, leader: ServerNode, at: Tick): Situati
   };
 }
 
-/** Says that those whom a leader doesn't reach can't replace it; '': they can, or none of them is running. */
+/** Says that the servers a leader can’t reach can’t replace it; '': they can, or none of them is running. */
 function noWayOut({ world, servers, lists }: ClusterSummary, reach: readonly ServerNode[]): string {
   const others = servers.filter((s) => s.health === 'up' && !reach.includes(s));
   const hasMajority = (s: ServerNode) => s.health === 'up' && isEnough(lists, reached(world, s));

@@ -219,5 +219,5 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
   }
 }
 
-/** No entry is from term 0: a recording doesn't tell it. */
+/** No entry is from term 0. Here it means that a recording doesn't have the term. */
 const termText = (term: number) => (term === 0 ? '' : ` (term ${term})`);

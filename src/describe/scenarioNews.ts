@@ -1,4 +1,4 @@
-// What the scenario does to a run, where no caption tells of it: after the user has changed the run, or in a test. Otherwise things would
+// What the scenario does to a run, when no caption describes it: after the user has changed the run, or in a test. Otherwise things would
 // seem to happen by themselves.
 
 import type { Command } from '../model/command.ts';
@@ -39,8 +39,8 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
     return ids.length > 0 && `${kind}ed ${listed(ids)}`;
   };
   const change = since.findLast(({ command }) => command && CHANGES[command.type]);
-  const deeds = [did('crash'), did('restart'), isNews(change) && change?.command && CHANGES[change.command.type]];
-  const told = deeds.filter(Boolean);
+  const actions = [did('crash'), did('restart'), isNews(change) && change?.command && CHANGES[change.command.type]];
+  const told = actions.filter(Boolean);
   const last = told.pop();
   return last ? `It was the scenario that ${told.length === 0 ? last : `${told.join(', ')}, and ${last}`}.` : '';
 }

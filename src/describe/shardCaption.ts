@@ -337,7 +337,7 @@ function owners(world: World, config: ShardConfig): Situation {
         : announcing
           ? `${announcing.id} is about to announce a new configuration.`
           : gids.length === 0
-            ? 'Only the shard controller runs here. Clients can tell it of groups that join.'
+            ? 'Only the shard controller runs here. Clients can tell it about groups that join.'
             : `${count(gids.length, 'group')} can join${but}.${isScripted ? '' : ' Send a join request from a client.'}`,
     };
   }

@@ -7,16 +7,16 @@ import type { Finding } from '../../model/recording.ts';
 import type { ServerNode, World } from '../../model/world.ts';
 import { type Draft, openProcess } from '../world/draft.ts';
 
-/** An event that is about the entries from one index to another. It's no reason for what happens to others. */
-interface Deed {
+/** An event that is about the entries from one index to another. It can't be the cause of what happens to other entries. */
+interface EntryEvent {
   readonly event: EventRef;
   readonly first: LogIndex;
   readonly last: LogIndex;
 }
 
 /** The event, if it was about one of the entries from `first` to `last`. */
-export function causeFor(deed: Deed | null | undefined, first: LogIndex, last = first): EventRef | null {
-  return deed && deed.first <= last && first <= deed.last ? deed.event : null;
+export function causeFor(about: EntryEvent | null | undefined, first: LogIndex, last = first): EventRef | null {
+  return about && about.first <= last && first <= about.last ? about.event : null;
 }
 
 /** What a recorded world remembers of a server, to tell the causes of what comes next. */
@@ -30,8 +30,8 @@ export interface Memory {
   /** How it came to be a candidate or leader. */
   readonly role: EventRef | null;
   /** What it proposed last, and its last commit, with the entries that each was about. */
-  readonly proposed: Deed | null;
-  readonly committed: Deed | null;
+  readonly proposed: EntryEvent | null;
+  readonly committed: EntryEvent | null;
   /** What it knows of its followers, as it was told; of those that weren't, as the messages say. */
   readonly nextIndex: Readonly<Record<NodeId, LogIndex>>;
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;

@@ -254,7 +254,7 @@ export function entryApplied({ log, lastApplied }: RaftState, index: LogIndex, v
   return undefined;
 }
 
-/** For `Tells`. */
+/** The log indexes at which each command appears anywhere in a recording. */
 export function placesOf(steps: readonly StepTold[]): Tells['places'] {
   const places = new Map<string, Set<LogIndex>>();
   for (const step of steps) {

@@ -39,7 +39,7 @@ const TRIES = 5;
 /** The kinds share 1024 slots. The other bits of a draw choose the place. */
 const SLOT_BITS = 10;
 const SLOTS = 1 << SLOT_BITS;
-/** Each run fills them anew: making new ones takes longer than some of its steps. */
+/** All runs share this array, because a new one for each run would be slow. */
 const slots = new Uint8Array(SLOTS);
 
 /** One random run. */

@@ -4,7 +4,7 @@ import { nodeOf, serversOf } from '../../model/world.ts';
 import { selectAbout } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 
-/** That of the server which is picked, else of one that a lesson speaks of, else of one that isn't running, else the first. */
+/** The group of the first server that fits: selected, named by a lesson, not running, or any. */
 export function selectGroupInFocus(state: PageState): GroupId | null {
   const { world, selection } = state;
   if (world === null || world.setup.shards === 0) return null;

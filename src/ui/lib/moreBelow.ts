@@ -16,7 +16,7 @@ function scrollIfOnArrow(click: MouseEvent): void {
   const { left, bottom } = box.getBoundingClientRect();
   const far = Math.hypot(click.clientX - left - box.clientWidth / 2, click.clientY - bottom);
   if (Number(opacity) < 0.5 || far > REACH * Number.parseFloat(fontSize)) return;
-  // What lies under the arrow isn't meant.
+  // The click is for the arrow, not for what is under it.
   click.stopPropagation();
   click.preventDefault();
   box.scrollBy({ top: box.clientHeight * 0.7, behavior: 'smooth' });

@@ -19,7 +19,7 @@ import { useThrottled } from '../../store/throttle.ts';
 
 export function ActionRow({ target, ids }: { readonly target: Target; readonly ids: readonly TargetActionId[] }) {
   const world = useThrottled('inspector', selectWorld);
-  /** The action that was clicked in vain, and for whom. Its reason is shown for as long as it holds. */
+  /** The unavailable action that was clicked, and its target. Its reason is shown for as long as it holds. */
   const [tried, setTried] = useState<{ readonly id: TargetActionId; readonly name: string } | null>(null);
   const isRecording = usePage(selectIsRecording);
   if (!world || isRecording) return null; // nothing can be done to the past of another program

@@ -6,7 +6,7 @@ import { usePage } from '../../store/store.ts';
 
 export default function Happened() {
   const step = usePage(selectStep);
-  // The headline tells of a broken rule itself.
+  // The headline already names a broken rule.
   const here = usePage(selectMilestones).findLast((one) => one.step === step && one.kind !== 'violation');
   if (!here) return null;
   const text = milestoneText(here);

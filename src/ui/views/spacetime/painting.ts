@@ -195,7 +195,7 @@ export const MARK_TEXT = { size: 12, after: 7, above: 8 };
 
 const hasTextBeside = ({ sign, text }: PaintedMark) => text !== '' && (sign === 'commit' || sign === 'call');
 
-/** Only where time runs to the right do marks have such a text. */
+/** Marks only have such a text when time runs to the right. */
 function textBox({ u, v, text }: PaintedMark, unit: number): Box {
   const { size, after, above } = MARK_TEXT;
   const wide = (text.length * LETTER * size * unit) / 2;

@@ -144,7 +144,7 @@ interface VerdictProps {
 /** Each alarm with the way to the moment it is about, and the bugs. */
 function Verdict({ ref, violations, step, processes }: VerdictProps) {
   const [worst] = bySeverity(violations);
-  // Where that rule has just been broken again, it's this time that the reader asks about.
+  // If that rule has just been broken again, show this time instead of the first.
   const first = violations.find((one) => one.step === step && one.invariant === worst?.invariant) ?? worst;
   const rules = replacedRules(processes);
   const own = new Set(processes.flatMap(({ ownRules }) => Object.keys(ownRules ?? {})));
