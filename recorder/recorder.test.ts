@@ -11,7 +11,7 @@ import type { RecordingInfo } from '../src/model/recording.ts';
 import { open } from '../src/recordings/import/open.ts';
 import { openBytes } from '../src/recordings/import/trace.fixture.ts';
 import { examine } from '../src/recordings/replay/examine.ts';
-import type { runOwnRaft } from '../src/ui/session/ownRaft.ts';
+import type { runOwnRaft } from '../src/ui/workers/ownRaft.ts';
 import { readProgram, runTest, type TestRun } from '../src/userCode/wasi/program.ts';
 import type { OwnRaftRequest } from '../src/userCode/wasi/protocol.ts';
 import { type Bug, type Edition, makeLab } from './lab.ts';
@@ -183,7 +183,7 @@ async function inChromium(file: string, search: Search): Promise<readonly { read
   try {
     const page = await browser.newPage();
     await page.goto(`${server.resolvedUrls?.local[0]}LICENSE`);
-    const door = '/src/ui/session/ownRaft.ts';
+    const door = '/src/ui/workers/ownRaft.ts';
     const content = `import { runOwnRaft } from '${door}'; window.runOwnRaft = runOwnRaft;`;
     await page.addScriptTag({ type: 'module', content });
     await page.waitForFunction(() => 'runOwnRaft' in window);

@@ -6,12 +6,12 @@ import './ui/theme/controls.css';
 import './ui/theme/frame.css';
 import { App } from './ui/App.tsx';
 import { collectKeys } from './ui/actions/pendingKeys.ts';
-import { watchFocus } from './ui/lib/focusMover.ts';
-import { watchMoreBelow } from './ui/lib/moreBelow.ts';
+import { openPage } from './ui/app/openPage.ts';
 import { notify, PART_MISSING } from './ui/session/notices.ts';
-import { openPage } from './ui/session/openPage.ts';
 import { recall, SLOTS } from './ui/store/storage.ts';
 import { pageStore } from './ui/store/store.ts';
+import { watchFocus } from './ui/widgets/focusMover.ts';
+import { watchMoreBelow } from './ui/widgets/moreBelow.ts';
 
 const root = document.getElementById('root');
 if (!root) throw new Error('index.html has no element #root to draw into');

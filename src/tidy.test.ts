@@ -88,9 +88,9 @@ describe('the door to the engine', () => {
 
   it('is a URL in one file', () => {
     const door = "new Worker(new URL('../../engine/thread.ts', import.meta.url), { type: 'module' });";
-    expect(doorRule(small({ 'src/ui/session/remote.ts': door }))).toEqual([]);
+    expect(doorRule(small({ 'src/ui/workers/remote.ts': door }))).toEqual([]);
     expect(doorRule(small({ 'src/ui/session/other.ts': door }))).toHaveLength(1);
-    expect(doorRule(small({ 'src/ui/session/remote.ts': "import '../../engine/thread.ts';" }))).toHaveLength(1);
+    expect(doorRule(small({ 'src/ui/workers/remote.ts': "import '../../engine/thread.ts';" }))).toHaveLength(1);
     expect(doorRule(small({ 'src/ui/a.ts': "import { play } from './session/session.ts';" }))).toEqual([]);
   });
 });
@@ -102,16 +102,16 @@ describe('views', () => {
     const complaints = viewRule(
       small({
         'src/ui/App.tsx': "import { A } from './views/a/A.tsx';",
-        'src/ui/views/a/A.tsx': "import './b.ts';\nimport '../b/b.ts';\nimport '../../lib/c.ts';",
+        'src/ui/views/a/A.tsx': "import './b.ts';\nimport '../b/b.ts';\nimport '../../widgets/c.ts';",
         'src/ui/views/b/B.tsx': "const A = lazy(() => import('../a/A.tsx'));",
         'src/ui/views/b/b.test.ts': "import '../a/A.tsx';",
-        'src/ui/lib/c.ts': "import type { B } from '../views/b/b.ts';",
+        'src/ui/widgets/c.ts': "import type { B } from '../views/b/b.ts';",
       }),
     );
     expect(complaints.map((text) => text.split(': ')[0])).toEqual([
       'src/ui/views/a/A.tsx:2',
       'src/ui/views/b/B.tsx:1',
-      'src/ui/lib/c.ts:1',
+      'src/ui/widgets/c.ts:1',
     ]);
   });
 });

@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
-  // A sandboxed frame can start a worker only from a blob (src/ui/session/workersWithoutOrigin.ts).
+  // A sandboxed frame can start a worker only from a blob (src/ui/workers/workersWithoutOrigin.ts).
   "worker-src 'self' blob:",
   "style-src 'self'",
   "font-src 'self'",

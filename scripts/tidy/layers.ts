@@ -59,9 +59,9 @@ const ENGINE = [
 
 /** The files of the page that name a file of the engine, or of the sandbox, and the one that each of them names. */
 const DOORS = [
-  { from: 'src/ui/session/remote.ts', to: 'src/engine/thread.ts' },
-  { from: 'src/ui/session/sandbox.ts', to: 'src/userCode/quickjs/thread.ts' },
-  { from: 'src/ui/session/ownRaft.ts', to: 'src/userCode/wasi/thread.ts' },
+  { from: 'src/ui/workers/remote.ts', to: 'src/engine/thread.ts' },
+  { from: 'src/ui/workers/sandbox.ts', to: 'src/userCode/quickjs/thread.ts' },
+  { from: 'src/ui/workers/ownRaft.ts', to: 'src/userCode/wasi/thread.ts' },
 ];
 
 /** The one way in which the engine's thread starts the sandbox for rules that the user has written. */
@@ -159,7 +159,7 @@ export function viewRule(sources: readonly Source[]): string[] {
     return imports.flatMap(({ to, line }) => {
       const other = layerOf(to) === 'ui' ? pagePart(to) : '';
       if (!other.startsWith('views/') || other === part) return [];
-      return [`${path}:${line}: imports ${to}, a view. Move what both need into src/ui/figures or src/ui/lib.`];
+      return [`${path}:${line}: imports ${to}, a view. Move what both need into src/ui/figures or src/ui/widgets.`];
     });
   });
 }

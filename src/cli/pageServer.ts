@@ -56,7 +56,7 @@ export async function servePage(folder: string, firstPort: number, shown: Shown 
   return { server, port, address: `http://${HOST}:${port}/${startOf(shown, secret)}` };
 }
 
-/** The page reads `?file=` in src/ui/session/servedFile.ts. */
+/** The page reads `?file=` in src/ui/app/servedFile.ts. */
 function startOf(shown: Shown | null, secret: string): string {
   if (shown === null) return '';
   if ('recording' in shown) return `?file=${secret}`;

@@ -1,8 +1,6 @@
 // The frame of the page: the top bar, and the area that is open. Which view stands where, and nothing else.
 import { lazy, Suspense } from 'react';
 import { BottomTabs, Slot, Stage, type View } from './LazyViews.tsx';
-import { Boundary } from './lib/Boundary.tsx';
-import { ONE_PANEL, useMedia } from './lib/useMedia.ts';
 import { hasRun } from './store/areas.ts';
 import { isEmbedded } from './store/embedded.ts';
 import {
@@ -17,6 +15,8 @@ import { type DialogId, usePage } from './store/store.ts';
 import { FaultPage } from './views/notices/FaultPage.tsx';
 import { Notices } from './views/notices/Notices.tsx';
 import { TopBar } from './views/topbar/TopBar.tsx';
+import { Boundary } from './widgets/Boundary.tsx';
+import { ONE_PANEL, useMedia } from './widgets/useMedia.ts';
 
 /** Not for phones, because it needs a library for resizing panels. */
 const WidePage = lazy(() => import('./WidePage.tsx'));

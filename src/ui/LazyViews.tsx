@@ -1,11 +1,11 @@
 // The views of the page, each loaded when it's first shown, and the table of the tabs' views.
 import { type ComponentType, lazy, Suspense } from 'react';
-import { Boundary } from './lib/Boundary.tsx';
-import { Tabs } from './lib/Tabs.tsx';
 import { selectContinuedFrom, selectScenario, selectTab, selectUntold } from './store/selectors.ts';
 import { usePage } from './store/store.ts';
 import { type TabId, tabsOn } from './store/tabs.ts';
 import { openTab } from './store/view.ts';
+import { Boundary } from './widgets/Boundary.tsx';
+import { Tabs } from './widgets/Tabs.tsx';
 
 export type View = ComponentType<object>;
 

@@ -1,9 +1,9 @@
 // The Test area: the labs' tests, and the search for bugs.
 import { lazy } from 'react';
 import { Slot } from './LazyViews.tsx';
-import { Tabs } from './lib/Tabs.tsx';
 import { TEST_TABS } from './store/areas.ts';
 import { type PageState, pageStore, usePage } from './store/store.ts';
+import { Tabs } from './widgets/Tabs.tsx';
 
 const VIEWS = {
   labs: lazy(() => import('./views/labs/Labs.tsx')),

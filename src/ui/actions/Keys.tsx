@@ -1,10 +1,10 @@
 // The keyboard: runs the actions of the registry by their keys.
 import { useEffect } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
-import { focusMover } from '../lib/focusMover.ts';
 import { session } from '../session/pageSession.ts';
 import { selectIsShown } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
+import { focusMover } from '../widgets/focusMover.ts';
 import { type Action, runAction } from './action.ts';
 import { isCollecting, passOn, takeKeys } from './pendingKeys.ts';
 import { ACTIONS, keyBindings } from './registry.ts';

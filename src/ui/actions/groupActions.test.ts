@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { printCommand } from '../../language/printCommand.ts';
-import { CONFIGS, FORMER, members, storeWorld } from '../lib/sampleStore.fixture.ts';
-import { worldOf } from '../lib/sampleWorld.fixture.ts';
+import { CONFIGS, FORMER, members, storeWorld } from '../sampleStore.fixture.ts';
+import { worldOf } from '../sampleWorld.fixture.ts';
 import { findAction, menuFor, type Target, type TargetActionId } from './targets.ts';
 
 const GROUP: Target = { kind: 'group', group: 100 };

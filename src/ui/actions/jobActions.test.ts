@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { printCommand } from '../../language/printCommand.ts';
-import { attempt, coordinator, jobWorld, running, store, task, worker } from '../lib/sampleJob.fixture.ts';
-import { worldOf } from '../lib/sampleWorld.fixture.ts';
+import { attempt, coordinator, jobWorld, running, store, task, worker } from '../sampleJob.fixture.ts';
+import { worldOf } from '../sampleWorld.fixture.ts';
 import { findAction, menuFor, type Target, type TargetActionId } from './targets.ts';
 
 const world = jobWorld([

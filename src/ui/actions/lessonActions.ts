@@ -1,5 +1,5 @@
 // Actions of a lesson. Remote controls for presentations send PageDown and PageUp.
-import { goBack, goForward, goForwardOrPause } from '../session/lessonControl.ts';
+import { goBack, goForward, goForwardOrPause } from '../lessons/lessonControl.ts';
 import type { Action } from './action.ts';
 import { notLoaded } from './timeActions.ts';
 

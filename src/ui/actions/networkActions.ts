@@ -2,7 +2,7 @@
 import type { Command } from '../../model/command.ts';
 import type { MessageId, NodeId } from '../../model/ids.ts';
 import { type Envelope, linkRule, messageId, type World } from '../../model/world.ts';
-import { percent, range } from '../lib/amounts.ts';
+import { percent, range } from '../../wording/amounts.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 
 export function inFlight(world: World, id: MessageId): Envelope | undefined {

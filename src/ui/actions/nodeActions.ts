@@ -4,10 +4,10 @@ import type { Command } from '../../model/command.ts';
 import { leaderOf } from '../../model/group.ts';
 import type { JobNode } from '../../model/jobNodes.ts';
 import { partOf, whyNotLead, whyNotStand } from '../../model/members.ts';
+import { newValue } from '../../model/newValue.ts';
 import { snapshotEnd } from '../../model/raft.ts';
 import { type ClerkNode, linkRule, type Node, type ServerNode, type World } from '../../model/world.ts';
-import { range } from '../lib/amounts.ts';
-import { newValue } from '../lib/newValue.ts';
+import { range } from '../../wording/amounts.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 import { MEMBERSHIP } from './memberActions.ts';
 

@@ -1,14 +1,15 @@
 // Actions of the page itself: dialogs, tabs, theme.
-import { holds } from '../lib/useMedia.ts';
-import { openArea } from '../session/areas.ts';
+
+import { openArea } from '../app/areas.ts';
+import { loadPreset } from '../app/openPage.ts';
 import { notify } from '../session/notices.ts';
-import { loadPreset } from '../session/openPage.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { selectUntold } from '../store/selectors.ts';
 import { type PageState, pageStore, type Theme } from '../store/store.ts';
 import { TABS, type Tab, type TabId } from '../store/tabs.ts';
 import { openDialog, openTab, present, select } from '../store/view.ts';
+import { holds } from '../widgets/useMedia.ts';
 import type { Action } from './action.ts';
 import { collectKeys, takeKeys } from './pendingKeys.ts';
 import { notLoaded } from './timeActions.ts';

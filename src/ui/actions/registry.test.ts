@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { server, worldOf } from '../lib/sampleWorld.fixture.ts';
+import { server, worldOf } from '../sampleWorld.fixture.ts';
 import type { Session } from '../session/session.ts';
 import { AREAS } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';

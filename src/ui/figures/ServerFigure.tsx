@@ -1,7 +1,7 @@
 // What stands for a server's role: its shape, the bars of a pause, the votes of a candidate.
 import type { Part } from '../../model/members.ts';
 import type { ServerNode } from '../../model/world.ts';
-import { round } from '../lib/geometry.ts';
+import { round } from './geometry.ts';
 import './server.css';
 
 /** How a server is drawn: its role, or that it does not run. */

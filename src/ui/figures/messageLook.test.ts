@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, AppendEntriesReply } from '../../model/raft.ts';
-import { entry } from '../lib/sampleWorld.fixture.ts';
+import { entry } from '../sampleWorld.fixture.ts';
 import { messageLook } from './messageLook.ts';
 
 const append = (count: number): AppendEntries => ({

@@ -7,7 +7,7 @@ import { isHeartbeat } from '../../model/messageTraits.ts';
 import type { ShardId } from '../../model/shard.ts';
 import type { Envelope, Message } from '../../model/world.ts';
 import { messageText } from '../../wording/message.ts';
-import { secondsText } from '../lib/timeText.ts';
+import { secondsText } from '../../wording/timeText.ts';
 
 /** The picture of one message. */
 export interface MessageLook {

@@ -1,8 +1,9 @@
 // A message's colours, and its shape and the sign within it as SVG paths about the origin. MessageFigure.tsx draws them as SVG,
 // paintMessage.ts on a canvas.
-import { round } from '../lib/geometry.ts';
+
 import { groupColor, groupHue, groupLine } from '../theme/groupColor.ts';
 import { termColor, termHue, termInk } from '../theme/termColor.ts';
+import { round } from './geometry.ts';
 import type { MessageLook } from './messageLook.ts';
 
 /**

@@ -1,5 +1,5 @@
 // Where a menu opens, and how keys move through its items.
-import type { Point, Size } from '../lib/geometry.ts';
+import type { Point, Size } from '../figures/geometry.ts';
 
 /** Between a menu and the edges of the window, in px. */
 const MARGIN = 8;

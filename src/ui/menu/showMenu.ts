@@ -1,7 +1,7 @@
 // Loads and shows the context menu.
 import { collectKeys, takeKeys } from '../actions/pendingKeys.ts';
 import type { Target } from '../actions/targets.ts';
-import type { Point } from '../lib/geometry.ts';
+import type { Point } from '../figures/geometry.ts';
 
 /** `at`: in the window, in CSS px. The menu gets all keys pressed while it's loading. */
 export async function showMenu(target: Target, at: Point): Promise<void> {

@@ -2,9 +2,9 @@
 import type { ScenarioError } from '../../language/parse.ts';
 import { parseCondition } from '../../language/parse.ts';
 import { printCondition } from '../../language/printCondition.ts';
-import { examplesFor } from '../lib/condition/examples.ts';
 import { selectIsRecording } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
+import { examplesFor } from '../widgets/condition/examples.ts';
 import { session } from './pageSession.ts';
 
 /** Runs until a condition is true, and remembers it. Returns what is wrong with the text, if anything. */

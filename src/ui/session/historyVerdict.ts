@@ -4,7 +4,7 @@ import { at, toArray } from '../../model/list.ts';
 import type { World } from '../../model/world.ts';
 import type { Judgement } from '../../wire/protocol.ts';
 import type { JudgedHistory, PageState, PageStore } from '../store/store.ts';
-import type { createBackground } from './background.ts';
+import type { createBackground } from '../workers/background.ts';
 
 /** Shortest pause between two judgements, in ms of wall time. A long history takes time to copy, so its pause is longer. */
 const PAUSE = 200;

@@ -1,7 +1,7 @@
 // What the engine needs for a job beside the scenario: the text to read, and the results of the user's own code.
 import { type JobData, NO_JOB_DATA, type Texts } from '../../model/mapreduce.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { latestResults } from './sandbox.ts';
+import { latestResults } from '../workers/sandbox.ts';
 
 /** Texts that the user opened, dropped or pasted. They're only in this page's memory: never sent, never stored. */
 let ownTexts: Texts = {};

@@ -2,7 +2,7 @@
 import type { StepIndex } from '../../model/ids.ts';
 import type { BugId } from '../../model/setup.ts';
 import { stopped } from '../../wording/richText.ts';
-import { countText, secondsText } from '../lib/timeText.ts';
+import { countText, secondsText } from '../../wording/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
 import { selectHasPassed } from './passed.ts';
 
@@ -115,7 +115,9 @@ export const conditionNotFound = (label: string, reason: string, bug: BugId | un
   tone: 'info',
   title: `Not found: ${label}`,
   detail: `${reason} ${bug ? 'The bug may need a special situation.' : 'You’re back where you started.'}`,
-  action: bug ? { label: 'Show me one', run: () => void import('./showBug.ts').then((it) => it.showBug(bug)) } : null,
+  action: bug
+    ? { label: 'Show me one', run: () => void import('../app/showBug.ts').then((it) => it.showBug(bug)) }
+    : null,
 });
 
 /** `reason` is a clause. */

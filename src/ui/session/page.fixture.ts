@@ -7,8 +7,8 @@ import type { Command } from '../../model/command.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { FrameReply, Numbered, Reply, Request } from '../../wire/protocol.ts';
 import { createPageStore, type PageState } from '../store/store.ts';
+import { createRemote, type EngineWorker } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
-import { createRemote, type EngineWorker } from './remote.ts';
 import { createSession, type SessionOptions } from './session.ts';
 
 /** The scenario of a text without errors. */

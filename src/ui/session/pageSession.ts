@@ -3,8 +3,8 @@
 import type { Scenario } from '../../model/scenario.ts';
 import { hasKeysForPage } from '../actions/pendingKeys.ts';
 import { pageStore } from '../store/store.ts';
-import { createBackground } from './background.ts';
-import { createRemote } from './remote.ts';
+import { createBackground } from '../workers/background.ts';
+import { createRemote } from '../workers/remote.ts';
 import { createSession } from './session.ts';
 
 /** Most scenarios have no job, so this is loaded with the first one that has. */

@@ -3,9 +3,9 @@ import { CHOSEN_RUN, type Corrections } from '../../model/recording.ts';
 import type { Cursor } from '../../model/scenario.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
 import { BLANK_SCENARIO, type PageState, type PageStore } from '../store/store.ts';
+import type { RemoteReply } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
 import { notify } from './notices.ts';
-import type { RemoteReply } from './remote.ts';
 import { type createRequests, SLICE } from './requests.ts';
 import { restoreRun } from './restore.ts';
 

@@ -2,12 +2,12 @@
 // as soon as the user asks for something else.
 import type { Cursor } from '../../model/scenario.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
-import { countText, secondsText } from '../lib/timeText.ts';
+import { countText, secondsText } from '../../wording/timeText.ts';
 import { selectIsRecording } from '../store/selectors.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
+import type { Remote, RemoteReply } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
 import { notify } from './notices.ts';
-import type { Remote, RemoteReply } from './remote.ts';
 
 /** Wall ms that a slice may take: a long seek is shown at some 30 frames a second. */
 export const SLICE = 30;

@@ -3,8 +3,8 @@ import type { JobData } from '../../model/mapreduce.ts';
 import type { HandCommand } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { PageState } from '../store/store.ts';
+import type { RemoteReply } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
-import type { RemoteReply } from './remote.ts';
 
 /** What the page knows of the branches of a run. Each frame says how far its own branch has been run; the list is older. */
 export type Futures = Pick<PageState, 'branches' | 'branch' | 'headStep' | 'headTick' | 'undone'>;

@@ -14,12 +14,12 @@ import type { Figure2Id } from '../../wording/figure2.ts';
 import { selectHands, selectHeadTick, selectIsLesson, selectIsRecording, withHands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabFor } from '../store/tabs.ts';
+import type { Remote, RemoteReply } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
 import { haltBetween, playbackStops } from './halts.ts';
 import * as notices from './notices.ts';
 import { clampSpeed, createPlayer, lessonSpeed, reachedInstant, speedOnLoad } from './player.ts';
 import type { OpenOptions, RecordingFile, Recordings } from './recordings.ts';
-import type { Remote, RemoteReply } from './remote.ts';
 import { createRequests, momentShown, PLAY_BUDGET, SLICE } from './requests.ts';
 import { type Futures, restoreRun } from './restore.ts';
 

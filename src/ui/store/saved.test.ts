@@ -42,7 +42,7 @@ async function tab() {
     ...(await import('./workFile.ts')),
     ...(await import('./draft.ts')),
     ...(await import('./view.ts')),
-    ...(await import('../session/savedVisit.ts')),
+    ...(await import('../app/savedVisit.ts')),
   };
 }
 

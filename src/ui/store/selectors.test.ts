@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { logOf, server, worldOf } from '../lib/sampleWorld.fixture.ts';
+import { logOf, server, worldOf } from '../sampleWorld.fixture.ts';
 import { selectLeaderIds, selectMemberCount, selectTerm } from './selectors.ts';
 import { createPageStore } from './store.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { World } from '../../model/world.ts';
-import { server, worldOf } from '../lib/sampleWorld.fixture.ts';
+import { server, worldOf } from '../sampleWorld.fixture.ts';
 import { type PageState, pageStore } from './store.ts';
 import { isUrgent, PARTS } from './throttle.ts';
 

@@ -4,6 +4,7 @@ import { nextStatement } from '../../model/director.ts';
 import { actingLeaders, clusterMembers, isEnough, leadersOf, listsOf, membersInUse } from '../../model/group.ts';
 import { last } from '../../model/list.ts';
 import { partOf, whyNotStand } from '../../model/members.ts';
+import { newValue } from '../../model/newValue.ts';
 import type { Log } from '../../model/raft.ts';
 import { hasCheckQuorum } from '../../model/reads.ts';
 import { CLUSTER } from '../../model/setup.ts';
@@ -21,7 +22,6 @@ import {
 } from '../../model/world.ts';
 import { canElect, reached, votersOf } from '../../wording/clusterSummary.ts';
 import { restartDown } from '../actions/action.ts';
-import { newValue } from '../lib/newValue.ts';
 import type { DialogId } from '../store/store.ts';
 
 export interface Suggestion {

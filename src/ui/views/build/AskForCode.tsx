@@ -1,12 +1,12 @@
 // A link can bring code. The reader sees it here and decides whether it runs.
 import { useMemo } from 'react';
 import { OWN_RULES, ownRulesIn } from '../../../model/ownRule.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
+import { openLink, scenarioIn } from '../../app/permalink.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { session } from '../../session/pageSession.ts';
-import { openLink, scenarioIn } from '../../session/permalink.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import './build.css';
 
 const selectLink = (state: PageState) => state.linkWithCode;

@@ -4,11 +4,11 @@ import { useMemo } from 'react';
 import { EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
 import { ownRaft } from '../../../content/exercises/ownRules.ts';
 import { OWN_RULES } from '../../../model/ownRule.ts';
-import { CopyButton } from '../../lib/CopyButton.tsx';
-import { useNewInSight } from '../../lib/useNewInSight.ts';
-import { linkToStart } from '../../session/labResults.ts';
-import { fullAddress } from '../../session/permalink.ts';
+import { fullAddress } from '../../app/permalink.ts';
+import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
+import { CopyButton } from '../../widgets/CopyButton.tsx';
+import { useNewInSight } from '../../widgets/useNewInSight.ts';
 import { Outcome } from './Outcome.tsx';
 import { RuleEditor } from './RuleEditor.tsx';
 import {

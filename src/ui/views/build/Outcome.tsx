@@ -1,6 +1,6 @@
 // What the tests say about the code.
 import type { ReactNode } from 'react';
-import { useNewInSight } from '../../lib/useNewInSight.ts';
+import { useNewInSight } from '../../widgets/useNewInSight.ts';
 import type { Verdict } from './work.ts';
 
 /** `children`: what to do after a success. */

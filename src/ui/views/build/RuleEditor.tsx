@@ -3,7 +3,7 @@ import { lazy, Suspense, useMemo } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
 import { OWN_RULES, type OwnRuleId } from '../../../model/ownRule.ts';
 
-const CodeEditor = lazy(() => import('../../lib/editor/CodeEditor.tsx'));
+const CodeEditor = lazy(() => import('../../widgets/editor/CodeEditor.tsx'));
 
 interface Props {
   readonly rule: OwnRuleId;

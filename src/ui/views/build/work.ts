@@ -7,10 +7,10 @@ import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import { LABS, labOf } from '../../../content/labs/labs.ts';
 import { OWN_RULE_IDS, type OwnRuleId, type OwnRules } from '../../../model/ownRule.ts';
-import { count } from '../../lib/amounts.ts';
-import { failureOf, failureText, type LabFailure } from '../../session/labResults.ts';
+import { count } from '../../../wording/amounts.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { background } from '../../session/pageSession.ts';
+import { failureOf, failureText, type LabFailure } from '../../sideRuns/labResults.ts';
 import { readExercises, saveExercises } from '../../store/exercises.ts';
 import { SLOTS, watchSlot } from '../../store/storage.ts';
 

@@ -3,8 +3,8 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import { failuresAsWritten } from '../../../model/director.ts';
 import { brokenRules } from '../../../model/invariants.ts';
+import { count } from '../../../wording/amounts.ts';
 import { invariantsFor } from '../../../wording/invariants.ts';
-import { count } from '../../lib/amounts.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
 import { selectHasPassed } from '../../session/passed.ts';
 import { selectIsRecording, selectIsStateless, selectTab } from '../../store/selectors.ts';

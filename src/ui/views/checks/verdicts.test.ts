@@ -3,7 +3,7 @@ import { EMPTY_GHOST, type Violation } from '../../../model/ghost.ts';
 import { DEFAULT_JOB } from '../../../model/mapreduce.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { INVARIANTS, invariantsFor } from '../../../wording/invariants.ts';
-import { worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { worldOf } from '../../sampleWorld.fixture.ts';
 import { summary, verdicts } from './Checks.tsx';
 
 const alarm = (invariant: string, step: number): Violation => ({

@@ -3,13 +3,13 @@
 import { memo, useState } from 'react';
 import type { Tick } from '../../../model/ids.ts';
 import { at } from '../../../model/list.ts';
+import { triesOf } from '../../../model/tries.ts';
 import { type ClerkNode, clerksOf, hasLoad, type Operation, type World } from '../../../model/world.ts';
+import { count, span } from '../../../wording/amounts.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { opText, resultText } from '../../../wording/op.ts';
-import { count, span } from '../../lib/amounts.ts';
-import { inspect } from '../../lib/inspect.ts';
-import { secondsText } from '../../lib/timeText.ts';
-import { triesOf } from '../../lib/tries.ts';
+import { secondsText } from '../../../wording/timeText.ts';
+import { inspect } from '../../actions/inspect.ts';
 import { selectSelection } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -3,7 +3,7 @@ import { type FormEvent, useId, useState } from 'react';
 import { BOUNDS, DEFAULT_LOAD } from '../../../language/bounds.ts';
 import type { Load } from '../../../model/command.ts';
 import { clerksOf, hasLoad, type World } from '../../../model/world.ts';
-import { count } from '../../lib/amounts.ts';
+import { count } from '../../../wording/amounts.ts';
 import { session } from '../../session/pageSession.ts';
 import { callFigures } from './History.tsx';
 

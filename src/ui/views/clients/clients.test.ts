@@ -4,7 +4,7 @@ import { EMPTY_GHOST } from '../../../model/ghost.ts';
 import { listOf } from '../../../model/list.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import type { Operation } from '../../../model/world.ts';
-import { clerk, put, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { clerk, put, worldOf } from '../../sampleWorld.fixture.ts';
 import { callCommand, callErrors, FIRST_CALL, FIRST_CONTROL, nextDraft, readControl } from './CallForm.tsx';
 import { callFigures, callRows } from './History.tsx';
 import { FIRST_LOAD, readLoad } from './LoadForm.tsx';

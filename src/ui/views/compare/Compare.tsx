@@ -7,9 +7,9 @@ import type { Tick } from '../../../model/ids.ts';
 import type { Cursor } from '../../../model/scenario.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { Slot, Stage } from '../../LazyViews.tsx';
-import { Dialog } from '../../lib/Dialog.tsx';
-import { secondsText } from '../../lib/timeText.ts';
+import { session } from '../../session/pageSession.ts';
 import {
   bothSides,
   type Comparison,
@@ -19,11 +19,11 @@ import {
   startComparison,
   togglePlay,
   useComparison,
-} from '../../session/comparison.ts';
-import { session } from '../../session/pageSession.ts';
+} from '../../sideRuns/comparison.ts';
 import { selectScenario, selectShownAt } from '../../store/selectors.ts';
 import { type PageStore, StoreContext, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import './compare.css';
 
 const selectAll = (comparison: Comparison) => comparison;

@@ -2,11 +2,11 @@
 import { ArrowLeft, FileUp } from 'lucide-react';
 import recorder from '../../../../recorder/raft-trace.go?url';
 import example from '../../../recordings/import/testdata/bug-vote-not-saved.ndjson.gz?url';
-import { copyText } from '../../lib/copy.ts';
-import { openFile, openRecording, showStart } from '../../session/openRecording.ts';
-import { useOwnTests } from '../../session/ownTests.ts';
+import { openFile, openRecording, showStart } from '../../app/openRecording.ts';
+import { useOwnTests } from '../../sideRuns/ownTests.ts';
 import { selectOpening, selectRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { copyText } from '../../widgets/copy.ts';
 import { OwnTests } from './OwnTests.tsx';
 import './debug.css';
 

@@ -7,17 +7,17 @@ import {
   missingState,
   type RecordingInfo,
 } from '../../../model/recording.ts';
+import { count } from '../../../wording/amounts.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
 import { checkedCount, checkedText, OUTCOME_WORDS, runsText, uncheckedTexts } from '../../../wording/recordingRules.ts';
 import { listed } from '../../../wording/richText.ts';
-import { count } from '../../lib/amounts.ts';
-import { CopyButton } from '../../lib/CopyButton.tsx';
-import { countText, secondsText } from '../../lib/timeText.ts';
-import { showStart } from '../../session/openRecording.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
+import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectRecording, selectStep } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
+import { CopyButton } from '../../widgets/CopyButton.tsx';
 import './debug.css';
 
 /** The tab "Findings". */

@@ -1,7 +1,7 @@
 // The tests of a program that was dropped on the page: which to run, with how many seeds, and how it goes.
 import { useState } from 'react';
-import { count } from '../../lib/amounts.ts';
-import { closeProgram, type OwnTests as Program, runTests, stopTests } from '../../session/ownTests.ts';
+import { count } from '../../../wording/amounts.ts';
+import { closeProgram, type OwnTests as Program, runTests, stopTests } from '../../sideRuns/ownTests.ts';
 
 /** Enough to find a failure that shows once in a hundred runs. */
 const SEEDS = 100;

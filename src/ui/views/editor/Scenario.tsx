@@ -15,20 +15,20 @@ import { parse, type ScenarioError } from '../../../language/parse.ts';
 import { REFERENCE } from '../../../language/reference.ts';
 import { textOf } from '../../../language/text.ts';
 import { waitingLine } from '../../../model/director.ts';
+import { count } from '../../../wording/amounts.ts';
 import { keyText } from '../../actions/keyText.ts';
-import { count } from '../../lib/amounts.ts';
-import { copyText } from '../../lib/copy.ts';
-import type { CodeField } from '../../lib/editor/CodeEditor.tsx';
-import { marksOf } from '../../lib/editor/marks.ts';
-import { ONE_PANEL, useMedia } from '../../lib/useMedia.ts';
+import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { session } from '../../session/pageSession.ts';
-import { readScenarioFile } from '../../session/scenarioFile.ts';
 import { selectDraft, selectHands, selectIsWriting, selectScenario, withHands } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { write } from '../../store/view.ts';
+import { copyText } from '../../widgets/copy.ts';
+import type { CodeField } from '../../widgets/editor/CodeEditor.tsx';
+import { marksOf } from '../../widgets/editor/marks.ts';
+import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 import './editor.css';
 
-const CodeEditor = lazy(() => import('../../lib/editor/CodeEditor.tsx'));
+const CodeEditor = lazy(() => import('../../widgets/editor/CodeEditor.tsx'));
 
 /** The tab "Scenario". */
 export default function Scenario() {

@@ -1,7 +1,7 @@
 // The way from a frame in somebody else's page to the whole page, at the same moment.
 import { ArrowUpRight } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
-import { addressOf } from '../../session/permalink.ts';
+import { addressOf } from '../../app/permalink.ts';
 import { pageStore } from '../../store/store.ts';
 import './embed.css';
 

@@ -3,14 +3,14 @@
 import { type KeyboardEvent, memo, type ReactNode, useCallback, useRef, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
 import { sentence } from '../../../wording/sentence.ts';
-import { inspect } from '../../lib/inspect.ts';
-import { SentenceText } from '../../lib/SentenceText.tsx';
-import { countText, secondsText } from '../../lib/timeText.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
+import { inspect } from '../../actions/inspect.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectEvents, selectScenario, selectSelection } from '../../store/selectors.ts';
 import { type Selection, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { SentenceText } from '../../widgets/SentenceText.tsx';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import {
   EMPTY_LISTING,
   earlierPage,

@@ -4,7 +4,7 @@ import type { Op } from '../../../model/kv.ts';
 import type { AppendEntriesReply } from '../../../model/raft.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
-import { entry, envelope } from '../../lib/sampleWorld.fixture.ts';
+import { entry, envelope } from '../../sampleWorld.fixture.ts';
 import {
   EMPTY_LISTING,
   earlierPage,

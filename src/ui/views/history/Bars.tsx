@@ -3,7 +3,7 @@ import { type CSSProperties, Fragment, type KeyboardEvent as ReactKeyboardEvent,
 import { at } from '../../../model/list.ts';
 import type { World } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
-import { secondsText } from '../../lib/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { type Bar, type HistoryLayout, visibleBars } from './layout.ts';
 import { callText, orderWith } from './text.ts';
 

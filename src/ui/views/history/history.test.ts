@@ -4,7 +4,7 @@ import type { KvOp } from '../../../model/kv.ts';
 import { listOf } from '../../../model/list.ts';
 import type { Operation } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
-import { entry, logOf, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { entry, logOf, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { standingVerdict } from '../../session/historyVerdict.ts';
 import { effectPoints, layoutHistory, neighbour, visibleBars } from './layout.ts';
 import { around, aroundText, barText, callText, entryOf, orderWith, verdictText } from './text.ts';

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../model/ids.ts';
 import { at, type List, last, toArray } from '../../../model/list.ts';
 import { type Operation, type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
+import { span } from '../../../wording/amounts.ts';
 import { opText, resultText } from '../../../wording/op.ts';
-import { span } from '../../lib/amounts.ts';
-import { secondsText } from '../../lib/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 
 /** What stands in a bar: the op and, where there is something to tell, the answer. */
 export interface BarText {

@@ -4,8 +4,8 @@ import type { CoordinatorNode, JobNode, StoreNode, WorkerNode } from '../../../m
 import { taskName } from '../../../model/mapreduce.ts';
 import type { leaseOf } from '../../../model/reads.ts';
 import type { ClerkNode, Node, ServerNode } from '../../../model/world.ts';
+import { until } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';
-import { until } from '../../lib/amounts.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 

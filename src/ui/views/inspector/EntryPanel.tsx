@@ -7,11 +7,11 @@ import { indexOnDisk } from '../../../model/onDisk.ts';
 import type { Entry } from '../../../model/raft.ts';
 import { sameEntry } from '../../../model/sameEntry.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
+import { bytes } from '../../../wording/amounts.ts';
 import { leaderWithout } from '../../../wording/lostEntries.ts';
-import { bytes } from '../../lib/amounts.ts';
-import { Mention } from '../../lib/SentenceText.tsx';
-import { TermBadge } from '../../lib/TermBadge.tsx';
 import { session } from '../../session/pageSession.ts';
+import { Mention } from '../../widgets/SentenceText.tsx';
+import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { FactList, fact, Head, Section } from './Facts.tsx';
 import { opFacts } from './shardFacts.ts';
 

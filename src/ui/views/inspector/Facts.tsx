@@ -1,8 +1,8 @@
 // The parts that all panels of the inspector use: heading, sections, and lists of facts. A changed value is shown as `5 → 6`.
 import { ChevronLeft, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { inspect } from '../../lib/inspect.ts';
-import { ONE_PANEL, useMedia } from '../../lib/useMedia.ts';
+import { inspect } from '../../actions/inspect.ts';
+import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 
 /** Fields with short values. Two of them share a line. */
 const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];

@@ -2,7 +2,7 @@
 import type { JobNode } from '../../../model/jobNodes.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
-import { workerFacts as cardOf, coordinatorWord, storeWord } from '../../lib/jobNodeText.ts';
+import { workerFacts as cardOf, coordinatorWord, storeWord } from '../../../wording/jobNodeText.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, Head } from './Facts.tsx';

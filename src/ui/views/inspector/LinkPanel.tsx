@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import type { LinkRule } from '../../../model/command.ts';
 import { linkRule, type World } from '../../../model/world.ts';
+import { percent, range } from '../../../wording/amounts.ts';
 import { only } from '../../actions/action.ts';
-import { percent, range } from '../../lib/amounts.ts';
 import { session } from '../../session/pageSession.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, factOf, Head } from './Facts.tsx';

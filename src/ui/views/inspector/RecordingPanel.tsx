@@ -3,8 +3,8 @@
 import { ArrowRight, RotateCcw } from 'lucide-react';
 import { missingState } from '../../../model/recording.ts';
 import { listed } from '../../../wording/richText.ts';
-import { secondsText } from '../../lib/timeText.ts';
-import { showStart } from '../../session/openRecording.ts';
+import { secondsText } from '../../../wording/timeText.ts';
+import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectContinuedFrom, selectUntold } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

@@ -2,7 +2,7 @@
 import type { Event } from '../../../model/event.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { listed } from '../../../wording/richText.ts';
-import { countText, secondsText } from '../../lib/timeText.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
 import { selectEvents, selectIsRecording, selectPlaying } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -1,12 +1,12 @@
 // The sentences of the step that is shown.
 import type { Event } from '../../../model/event.ts';
 import { sentence } from '../../../wording/sentence.ts';
-import { SentenceText } from '../../lib/SentenceText.tsx';
-import { countText } from '../../lib/timeText.ts';
+import { countText } from '../../../wording/timeText.ts';
 import { selectEvents, selectIsRecording, selectPlaying, selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
+import { SentenceText } from '../../widgets/SentenceText.tsx';
 import { Section } from './Facts.tsx';
 
 export function WhatChanged() {

@@ -7,13 +7,13 @@ import type { Message } from '../../../model/world.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { opPhrase } from '../../../wording/op.ts';
 import { sentence } from '../../../wording/sentence.ts';
-import { SentenceText } from '../../lib/SentenceText.tsx';
-import { secondsText } from '../../lib/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectIsRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
 import { termColor } from '../../theme/termColor.ts';
+import { SentenceText } from '../../widgets/SentenceText.tsx';
 import { Section } from './Facts.tsx';
 import { answerOf, eventTerm, placeOf, type Reason, reasons, sameEvent } from './why.ts';
 

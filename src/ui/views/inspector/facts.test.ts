@@ -5,7 +5,7 @@ import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { leaderWithout } from '../../../wording/lostEntries.ts';
-import { clerk, entry, envelope, HEARTBEAT, logOf, put, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { clerk, entry, envelope, HEARTBEAT, logOf, put, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { pageOf, read } from '../../session/page.fixture.ts';
 import { clusterSuggestions, firstThree, type Suggestion } from '../../suggestions/suggestions.ts';
 import { dueOn, fractionLeft } from './Countdowns.tsx';

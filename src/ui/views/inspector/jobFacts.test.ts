@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { NO_TALLY } from '../../../model/mapreduce.ts';
-import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../lib/sampleJob.fixture.ts';
+import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
 import { jobSuggestions } from '../../suggestions/jobSuggestions.ts';
 import { firstThree } from '../../suggestions/suggestions.ts';
 import { dueOn } from './Countdowns.tsx';

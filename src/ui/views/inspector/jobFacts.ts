@@ -1,15 +1,16 @@
 // Facts about a job and its processes.
+
+import { jobFilesOf } from '../../../model/jobFileCounts.ts';
 import { allFiles } from '../../../model/jobFiles.ts';
 import { type CoordinatorNode, type StoreNode, type WorkerNode, workersOf } from '../../../model/jobNodes.ts';
 import { countCompleted, jobTable, tableOf, taskState } from '../../../model/jobTable.ts';
 import { type JobState, type KnownWorker, type TaskKind, taskName } from '../../../model/mapreduce.ts';
 import type { NodeBase, World } from '../../../model/world.ts';
+import { bytes, count, range, sizeText, span } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
+import { jobTitle } from '../../../wording/jobTitle.ts';
 import { messageName } from '../../../wording/message.ts';
 import { listed } from '../../../wording/richText.ts';
-import { bytes, count, range, sizeText, span } from '../../lib/amounts.ts';
-import { jobFilesOf } from '../../lib/jobFiles.ts';
-import { jobTitle } from '../../lib/jobTitle.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
 
 /** `5 of 8 done, 2 handed out`. The coordinator doesn't know whether a worker is still there. */

@@ -5,11 +5,11 @@ import { NEVER, type Term } from '../../../model/ids.ts';
 import { CLUSTER, groupIds } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { clerksOf, cutWays, type World } from '../../../model/world.ts';
+import { count, unitsKept } from '../../../wording/amounts.ts';
 import { committed, names } from '../../../wording/clusterSummary.ts';
 import { conditionText } from '../../../wording/condition.ts';
 import { lostText } from '../../../wording/lostEntries.ts';
-import { count, unitsKept } from '../../lib/amounts.ts';
-import { secondsText } from '../../lib/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { type Fact, fact } from './Facts.tsx';
 import { jobOverviewFacts } from './jobFacts.ts';
 

@@ -10,9 +10,9 @@ import {
   type ShardPhase,
 } from '../../../model/shard.ts';
 import type { ServerNode } from '../../../model/world.ts';
+import { bytes, count } from '../../../wording/amounts.ts';
 import { configText, opText } from '../../../wording/op.ts';
 import { ownedBy } from '../../../wording/shardSummary.ts';
-import { bytes, count } from '../../lib/amounts.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
 
 /** As far as this server has applied its log. Empty without a sharded store. */

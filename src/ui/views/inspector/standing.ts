@@ -2,9 +2,9 @@
 import { type Part, votingLists } from '../../../model/members.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { ClerkNode, ServerNode } from '../../../model/world.ts';
-import { count } from '../../lib/amounts.ts';
-import { PART_WORDS } from '../../lib/partWords.ts';
-import { secondsText } from '../../lib/timeText.ts';
+import { count } from '../../../wording/amounts.ts';
+import { PART_WORDS } from '../../../wording/partWords.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 
 /** `milestones` of its group say since when. Those after `step` are in the future and ignored. `part`: what it is in its group. */
 export function serverStanding(

@@ -3,7 +3,7 @@ import type { Event, Happening } from '../../../model/event.ts';
 import type { Message } from '../../../model/world.ts';
 import { MESSAGES } from '../../../wording/sampleMessages.fixture.ts';
 import { SAMPLES } from '../../../wording/samples.fixture.ts';
-import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../sampleWorld.fixture.ts';
 import { eventsOfStep } from './WhatChanged.tsx';
 import { question } from './Why.tsx';
 import { answerOf, decisionAbout, placeOf, reasons } from './why.ts';

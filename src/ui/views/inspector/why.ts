@@ -2,8 +2,8 @@
 import type { Event, EventRef } from '../../../model/event.ts';
 import { at } from '../../../model/list.ts';
 import { messageId, type World } from '../../../model/world.ts';
+import { span } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';
-import { span } from '../../lib/amounts.ts';
 import type { Selection } from '../../store/store.ts';
 
 /**

@@ -2,8 +2,8 @@
 import { Check, ChevronRight, TriangleAlert } from 'lucide-react';
 import { Fragment, memo, useId } from 'react';
 import type { Lab } from '../../../content/labs/lab.ts';
-import { count } from '../../lib/amounts.ts';
-import { failureText, type LabFailure, type LabResult, noRuns, rateText, total } from '../../session/labResults.ts';
+import { count } from '../../../wording/amounts.ts';
+import { failureText, type LabFailure, type LabResult, noRuns, rateText, total } from '../../sideRuns/labResults.ts';
 import { findsBug, type LabsState, run, showFailure, stop, toggleSuite, useLabs, watch } from './runs.ts';
 
 const selectBug = (state: LabsState) => state.bug;

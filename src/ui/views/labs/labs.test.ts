@@ -12,7 +12,7 @@ import {
   tallyText,
   total,
   withRun,
-} from '../../session/labResults.ts';
+} from '../../sideRuns/labResults.ts';
 import { labsWith } from './Labs.tsx';
 
 const lab = (id: string, suite: string): Lab => ({

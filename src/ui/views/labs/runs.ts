@@ -5,11 +5,11 @@ import { foundBy, LAB_SEEDS } from '../../../content/bugs/found.ts';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import type { BugId } from '../../../model/setup.ts';
-import { count } from '../../lib/amounts.ts';
-import { openArea } from '../../session/areas.ts';
-import { failureOf, type LabResult, noRuns, tallyText, total, withRun } from '../../session/labResults.ts';
+import { count } from '../../../wording/amounts.ts';
+import { openArea } from '../../app/areas.ts';
 import { notify } from '../../session/notices.ts';
 import { background, session } from '../../session/pageSession.ts';
+import { failureOf, type LabResult, noRuns, tallyText, total, withRun } from '../../sideRuns/labResults.ts';
 import { pageStore } from '../../store/store.ts';
 
 /** What the Labs tab knows. It outlives the tab. */

@@ -3,11 +3,11 @@ import { MenuButton, MenuGroup, MenuGroupLabel, MenuItemRadio, MenuProvider } fr
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { CHAPTERS } from '../../../content/lessons/lessons.ts';
-import { ButtonMenu } from '../../lib/ButtonMenu.tsx';
-import { openLesson, quizId } from '../../session/openLesson.ts';
+import { openLesson, quizId } from '../../lessons/openLesson.ts';
 import { readProgress } from '../../store/progress.ts';
 import { selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
 const QUIZ = 'Questions about a run that nobody has seen before.';
 

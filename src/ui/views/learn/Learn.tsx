@@ -5,17 +5,11 @@ import { type CSSProperties, lazy, Suspense, useEffect, useLayoutEffect } from '
 import { countStops, isGoalOpen, type Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
 import { hasCuts, serversOf, type World } from '../../../model/world.ts';
+import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
 import { Figure2, Inspector, Logs, loadScenarioMenu, ScenarioMenu, Slot, Stage } from '../../LazyViews.tsx';
-import { unitsKept } from '../../lib/amounts.ts';
-import { Explained } from '../../lib/Explained.tsx';
-import { focusMover } from '../../lib/focusMover.ts';
-import { LazyMenu } from '../../lib/LazyMenu.tsx';
-import { Sentences, sentencesOf, showWhole } from '../../lib/Sentences.tsx';
-import { useNewInSight } from '../../lib/useNewInSight.ts';
-import { useSize } from '../../lib/useSize.ts';
-import { forwardLabel, isBetweenStops, type LessonState, lessonState, type Phase } from '../../session/lesson.ts';
+import { forwardLabel, isBetweenStops, type LessonState, lessonState, type Phase } from '../../lessons/lesson.ts';
 import {
   answer,
   goBack,
@@ -24,8 +18,8 @@ import {
   returnToScenario,
   selectHelp,
   showStop,
-} from '../../session/lessonControl.ts';
-import { goalReachedOwnWay } from '../../session/ownWay.ts';
+} from '../../lessons/lessonControl.ts';
+import { goalReachedOwnWay } from '../../lessons/ownWay.ts';
 import { session } from '../../session/pageSession.ts';
 import { noteProgress } from '../../store/progress.ts';
 import {
@@ -42,6 +36,12 @@ import {
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openTab, present } from '../../store/view.ts';
+import { Explained } from '../../widgets/Explained.tsx';
+import { focusMover } from '../../widgets/focusMover.ts';
+import { LazyMenu } from '../../widgets/LazyMenu.tsx';
+import { Sentences, sentencesOf, showWhole } from '../../widgets/Sentences.tsx';
+import { useNewInSight } from '../../widgets/useNewInSight.ts';
+import { useSize } from '../../widgets/useSize.ts';
 import './learn.css';
 
 export default function Learn() {

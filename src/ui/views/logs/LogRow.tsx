@@ -8,8 +8,8 @@ import type { ServerNode } from '../../../model/world.ts';
 import { opCell, opText, opWithin } from '../../../wording/op.ts';
 import { EntryFigure } from '../../figures/EntryFigure.tsx';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
-import { pageUnit } from '../../lib/useSize.ts';
 import { termColor, termSoft } from '../../theme/termColor.ts';
+import { pageUnit } from '../../widgets/useSize.ts';
 import {
   type Belief,
   type Cell,

@@ -15,12 +15,12 @@ import { mayLoseWrites } from '../../../model/onDisk.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { AppliedTick } from '../../figures/EntryFigure.tsx';
-import { selectGroupInFocus } from '../../lib/groupInFocus.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { selectGroupInFocus } from '../../store/groupInFocus.ts';
 import { selectAbout, selectIsPresenting, selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import {
   beliefsOf,
   columnCount,

@@ -12,7 +12,7 @@ import { type ServerNode, serversOf, type World } from '../../../model/world.ts'
 import { membersChangeTexts, opCell, opText } from '../../../wording/op.ts';
 import { listed } from '../../../wording/richText.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
-import { clamp } from '../../lib/geometry.ts';
+import { clamp } from '../../figures/geometry.ts';
 
 /** One entry of one server's log. */
 export interface Cell {

@@ -5,7 +5,7 @@ import { listOf, toArray } from '../../../model/list.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { membersChangeTexts, opWithin } from '../../../wording/op.ts';
 import { kvOp } from '../../../wording/sampleMessages.fixture.ts';
-import { entry, logOf, put, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { entry, logOf, put, server, worldOf } from '../../sampleWorld.fixture.ts';
 import {
   beliefsOf,
   cellName,

@@ -1,11 +1,11 @@
 // The way of the data: splits and maps at the left, the files between maps and reduces as a matrix, reduces and outputs beneath.
 import { memo, type PointerEvent, useMemo, useState } from 'react';
-import { bytes, count, sizeText } from '../../lib/amounts.ts';
-import { clamp, type Size } from '../../lib/geometry.ts';
-import type { FileCell, FileState, JobFiles } from '../../lib/jobFiles.ts';
-import { taskTile } from '../../lib/taskTile.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import type { FileCell, FileState, JobFiles } from '../../../model/jobFileCounts.ts';
+import { bytes, count, sizeText } from '../../../wording/amounts.ts';
+import { taskTile } from '../../../wording/taskTile.ts';
+import { clamp, type Size } from '../../figures/geometry.ts';
 import { select } from '../../store/view.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import type { TaskFacts } from './tasks.ts';
 
 interface Props {

@@ -2,13 +2,13 @@
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useId, useRef, useState } from 'react';
 import { JOB_LIMITS, JOB_NAMES, type JobName } from '../../../model/mapreduce.ts';
-import { bytes, sizeText } from '../../lib/amounts.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
-import { JOB_TITLES } from '../../lib/jobTitle.ts';
-import { SeedButton } from '../../lib/SeedButton.tsx';
+import { bytes, sizeText } from '../../../wording/amounts.ts';
+import { JOB_TITLES } from '../../../wording/jobTitle.ts';
 import { addText } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog, openTab } from '../../store/view.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
+import { SeedButton } from '../../widgets/SeedButton.tsx';
 import {
   BOOK,
   FIRST_CODE,

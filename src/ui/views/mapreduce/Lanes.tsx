@@ -7,18 +7,18 @@ import { type WorkerNode, workersOf } from '../../../model/jobNodes.ts';
 import { taskName } from '../../../model/mapreduce.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { World } from '../../../model/world.ts';
+import { span } from '../../../wording/amounts.ts';
+import { briefWord, workerFacts } from '../../../wording/jobNodeText.ts';
+import { taskTile } from '../../../wording/taskTile.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { findAction, menuFor } from '../../actions/targets.ts';
-import { span } from '../../lib/amounts.ts';
-import { briefWord, workerFacts } from '../../lib/jobNodeText.ts';
-import { taskTile } from '../../lib/taskTile.ts';
-import { secondsText } from '../../lib/timeText.ts';
-import { rulerMarks, type TimeWindow, wholeWindow, xOf } from '../../lib/timeWindow.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { rulerMarks, type TimeWindow, wholeWindow, xOf } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectHeadTick, selectMilestones, selectSelection, selectStep } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { useInstant } from '../../store/useInstant.ts';
 import { select } from '../../store/view.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 
 interface Props {
   readonly world: World;

@@ -1,20 +1,20 @@
 // The tab of a MapReduce job: how far it is, the way of its data, who works on what, and what comes out.
 import { FileUp, Play } from 'lucide-react';
 import { type DragEvent, useMemo, useRef, useState } from 'react';
+import { jobFilesOf } from '../../../model/jobFileCounts.ts';
 import { jobTable } from '../../../model/jobTable.ts';
 import { toArray } from '../../../model/list.ts';
 import { JOB_LIMITS, type JobSetup } from '../../../model/mapreduce.ts';
 import type { World } from '../../../model/world.ts';
 import type { SandboxError } from '../../../userCode/quickjs/protocol.ts';
-import { sizeText } from '../../lib/amounts.ts';
-import { jobFilesOf } from '../../lib/jobFiles.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { sizeText } from '../../../wording/amounts.ts';
 import { addText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
-import { runOwnCode } from '../../session/sandbox.ts';
 import { selectWorld, withHands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
+import { runOwnCode } from '../../workers/sandbox.ts';
 import { Flow } from './Flow.tsx';
 import { readFiles } from './jobDraft.ts';
 import { Lanes } from './Lanes.tsx';

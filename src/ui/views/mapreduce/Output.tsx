@@ -1,11 +1,11 @@
 // What comes out of the job: every key with its value, searched and sorted. Only the rows in sight are in the page.
 import { Search } from 'lucide-react';
 import { type CSSProperties, useMemo, useState } from 'react';
+import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import type { StoredFile } from '../../../model/jobFiles.ts';
-import { count } from '../../lib/amounts.ts';
-import type { JobFiles } from '../../lib/jobFiles.ts';
-import { countText } from '../../lib/timeText.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { count } from '../../../wording/amounts.ts';
+import { countText } from '../../../wording/timeText.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 
 /** The height of a row, in the page's units. */
 const ROW = 24;

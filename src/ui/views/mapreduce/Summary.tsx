@@ -1,10 +1,10 @@
 // How far the job is, in a line: what it does, its two kinds of task, what came to nothing, and whether the output is right.
 import { Check, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import type { World } from '../../../model/world.ts';
-import { span } from '../../lib/amounts.ts';
-import type { JobFiles } from '../../lib/jobFiles.ts';
-import { jobTitle } from '../../lib/jobTitle.ts';
+import { span } from '../../../wording/amounts.ts';
+import { jobTitle } from '../../../wording/jobTitle.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { progressOf, progressText, type TaskFacts } from './tasks.ts';

@@ -5,10 +5,10 @@ import { utf8Length } from '../../../model/kv.ts';
 import { DEFAULT_JOB, JOB_LIMITS, type JobInput, type JobName, type JobSetup } from '../../../model/mapreduce.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { defaultsWith, SETUP_OPTIONS } from '../../../model/setup.ts';
+import { sizeText } from '../../../wording/amounts.ts';
+import { jobTitle } from '../../../wording/jobTitle.ts';
 import { listed } from '../../../wording/richText.ts';
-import { sizeText } from '../../lib/amounts.ts';
-import { clamp } from '../../lib/geometry.ts';
-import { jobTitle } from '../../lib/jobTitle.ts';
+import { clamp } from '../../figures/geometry.ts';
 
 /** A text that the reader has given: dropped, opened or pasted. It stays in the page. */
 interface OwnText {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AttemptRecord } from '../../../model/jobEvent.ts';
+import { jobFilesOf } from '../../../model/jobFileCounts.ts';
 import { jobTable } from '../../../model/jobTable.ts';
 import type { Milestone } from '../../../model/timeline.ts';
-import { jobFilesOf } from '../../lib/jobFiles.ts';
-import { jobTitle } from '../../lib/jobTitle.ts';
-import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../lib/sampleJob.fixture.ts';
+import { jobTitle } from '../../../wording/jobTitle.ts';
+import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
 import { layoutFlow, placeInFlow, rowPath } from './Flow.tsx';
 import { attemptBars, attemptText, downTimes, momentOf, wasteText } from './Lanes.tsx';
 import { firstOrder, outputRows, rowsInSight, searched, turned } from './Output.tsx';

@@ -1,12 +1,12 @@
 // What the view says of each task: how it stands, who is at it, how far it is.
 
+import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import { runningAttempts, type TaskState, taskState } from '../../../model/jobTable.ts';
 import { type JobState, type Task, taskName } from '../../../model/mapreduce.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
+import { count, sizeText } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
-import { count, sizeText } from '../../lib/amounts.ts';
-import type { JobFiles } from '../../lib/jobFiles.ts';
-import { progress } from '../../lib/motion.ts';
+import { progress } from '../../figures/motion.ts';
 
 /** A task, for people. */
 export interface TaskFacts {

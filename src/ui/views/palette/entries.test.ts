@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
-import { worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { worldOf } from '../../sampleWorld.fixture.ts';
 import { TEST_TABS } from '../../store/areas.ts';
 import { pageStore } from '../../store/store.ts';
 import { tabsOn } from '../../store/tabs.ts';

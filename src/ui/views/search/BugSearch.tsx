@@ -4,17 +4,16 @@ import { parseCondition, type ScenarioError } from '../../../language/parse.ts';
 import { CARRIER_BUGS, MEMBER_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
 import { JOB_BUG_IDS } from '../../../model/mapreduce.ts';
 import { ownRulesIn } from '../../../model/ownRule.ts';
+import { runningSetup } from '../../../model/runningSetup.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { BUG_IDS, type BugId, DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
 import type { FoundRun } from '../../../wire/protocol.ts';
+import { count } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { seenText } from '../../../wording/seen.ts';
-import { count } from '../../lib/amounts.ts';
-import { ConditionExamples, ConditionField, selectError } from '../../lib/condition/ConditionField.tsx';
-import { examplesFor } from '../../lib/condition/examples.ts';
-import { runningSetup } from '../../lib/runningSetup.ts';
-import { countText } from '../../lib/timeText.ts';
-import { areaOfRun } from '../../session/areas.ts';
+import { countText } from '../../../wording/timeText.ts';
+import { areaOfRun } from '../../app/areas.ts';
+import { playText } from '../../app/playText.ts';
 import {
   linkTo,
   type BugSearch as Search,
@@ -22,11 +21,12 @@ import {
   startSearch,
   stopSearch,
   useBugSearch,
-} from '../../session/bugSearch.ts';
-import { playText } from '../../session/playText.ts';
+} from '../../sideRuns/bugSearch.ts';
 import { AREAS } from '../../store/areas.ts';
 import { selectScenario, selectStep, selectWorld, withHands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
+import { ConditionExamples, ConditionField, selectError } from '../../widgets/condition/ConditionField.tsx';
+import { examplesFor } from '../../widgets/condition/examples.ts';
 import './search.css';
 
 /** What is to be searched. `start`: where runs begin. */

@@ -4,7 +4,7 @@ import { CARRIER_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
 import { BUG_IDS, type BugId } from '../../../model/setup.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import type { Sighting } from '../../../wording/sightings.ts';
-import { showBug } from '../../session/showBug.ts';
+import { showBug } from '../../app/showBug.ts';
 import { openDialog } from '../../store/view.ts';
 import { bugPlace, type SettingsDraft, withBug } from './draft.ts';
 import { useForm } from './Fields.tsx';

@@ -4,8 +4,8 @@ import { createContext, useContext, useId } from 'react';
 import { SETUP_FIELDS, SETUP_OPTIONS, type SetupField } from '../../../model/setup.ts';
 import type { SetupOption } from '../../../model/setupOption.ts';
 import { OPTION_TEXTS, type OptionText, SETUP_SECTIONS } from '../../../wording/setupOptions.ts';
-import { SeedButton } from '../../lib/SeedButton.tsx';
 import type { WantedSetting } from '../../store/store.ts';
+import { SeedButton } from '../../widgets/SeedButton.tsx';
 import type { SettingsDraft, SettingsErrors } from './draft.ts';
 
 /** The form that all rows share. */

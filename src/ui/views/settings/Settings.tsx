@@ -1,14 +1,14 @@
 // The setup of the cluster: what a new run is built from, and what of it can be changed while the cluster runs.
 import { useEffect, useState } from 'react';
+import { runningSetup } from '../../../model/runningSetup.ts';
 import { BUG_IDS, DEFAULT_SETUP, type Setup, serverIds } from '../../../model/setup.ts';
+import { count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
-import { count } from '../../lib/amounts.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
-import { runningSetup } from '../../lib/runningSetup.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectHands, selectScenario, selectWorld } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import { BugRows } from './BugRows.tsx';
 import { beforeScript, liveCommands, newRunChanges, scenarioWith } from './changes.ts';
 import { draftOf, readDraft, type SettingsDraft, withChange } from './draft.ts';

@@ -15,11 +15,11 @@ import {
   type ShardId,
 } from '../../../model/shard.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
+import { bytes, count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import { adminOf, controlCommand } from '../../actions/groupActions.ts';
-import { bytes, count } from '../../lib/amounts.ts';
-import { secondsText } from '../../lib/timeText.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -4,7 +4,7 @@ import { listOf } from '../../../model/list.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import type { ShardConfig } from '../../../model/shard.ts';
 import type { ClerkNode, World } from '../../../model/world.ts';
-import { clerk, entry, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { clerk, entry, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { configDiffs } from './facts.ts';
 import { historyOf } from './Shards.tsx';
 

@@ -6,7 +6,7 @@ import { DEFAULT_SETUP, groupIds, memberIds } from '../../../model/setup.ts';
 import { firstConfig, type ShardConfig, type ShardKvState } from '../../../model/shard.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { adminOf, controlCommand, groupCommand } from '../../actions/groupActions.ts';
-import { entry, envelope, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { entry, envelope, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { configDiffs, flightsIn, groupRows, moveRefusal, runsText, shardAlarms } from './facts.ts';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 4, groups: 2, servers: 1, controllers: 1, clerks: 2 };

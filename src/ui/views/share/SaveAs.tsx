@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { encodeLink } from '../../../links/link.ts';
 import { groupIds } from '../../../model/setup.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
-import { saveFile } from '../../lib/copy.ts';
+import { linkOf } from '../../app/permalink.ts';
 import { background } from '../../session/pageSession.ts';
-import { linkOf } from '../../session/permalink.ts';
 import { withHands } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
+import { saveFile } from '../../widgets/copy.ts';
 import { animation } from './animation.ts';
 import { stagePng, stageSvg } from './picture.ts';
 

@@ -2,15 +2,15 @@
 import { Check, Copy, Download } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { textOf } from '../../../language/text.ts';
-import { count } from '../../lib/amounts.ts';
-import { copyText, saveFile } from '../../lib/copy.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
-import { countText, secondsText } from '../../lib/timeText.ts';
+import { count } from '../../../wording/amounts.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
+import { addressOf, linkOf } from '../../app/permalink.ts';
 import { session } from '../../session/pageSession.ts';
-import { addressOf, linkOf } from '../../session/permalink.ts';
 import { withHands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { copyText, saveFile } from '../../widgets/copy.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import { SaveAs } from './SaveAs.tsx';
 import './share.css';
 

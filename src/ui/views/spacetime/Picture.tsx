@@ -3,10 +3,10 @@
 import { useLayoutEffect, useRef } from 'react';
 import { type LookNumbers, lookNumbers } from '../../figures/lookNumbers.ts';
 import { resolveColors } from '../../figures/resolveColors.ts';
-import { useMedia } from '../../lib/useMedia.ts';
-import { pageUnit } from '../../lib/useSize.ts';
 import { selectSelection, selectTheme } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { useMedia } from '../../widgets/useMedia.ts';
+import { pageUnit } from '../../widgets/useSize.ts';
 import type { Diagram } from './layout.ts';
 import { type PainterMessage, paintingOf } from './painting.ts';
 import { type Item, isPicked } from './pick.ts';

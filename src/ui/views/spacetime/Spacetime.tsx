@@ -11,20 +11,20 @@ import {
   useState,
 } from 'react';
 import { createPortal } from 'react-dom';
+import { count } from '../../../wording/amounts.ts';
 import { messageText } from '../../../wording/message.ts';
 import { listed } from '../../../wording/richText.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
-import { count } from '../../lib/amounts.ts';
-import { countText, secondsText } from '../../lib/timeText.ts';
-import { rulerMarks, type TimeWindow, tickAt, xOf } from '../../lib/timeWindow.ts';
-import { useMedia } from '../../lib/useMedia.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
+import { rulerMarks, type TimeWindow, tickAt, xOf } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectScenario } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { useInstant } from '../../store/useInstant.ts';
 import { select } from '../../store/view.ts';
+import { useMedia } from '../../widgets/useMedia.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import { type Diagram, firstSpan, laneAt, layoutDiagram, roomFor } from './layout.ts';
 import { flagWords, type Mark } from './marks.ts';
 import { Picture } from './Picture.tsx';

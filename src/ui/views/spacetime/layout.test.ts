@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../model/event.ts';
 import type { Envelope } from '../../../model/world.ts';
 import type { RunSegment, Standing } from '../../../wire/segment.ts';
-import { vote } from '../../lib/sampleWorld.fixture.ts';
+import { vote } from '../../sampleWorld.fixture.ts';
 import { firstSpan, layoutDiagram, roomFor, type View } from './layout.ts';
 import { flagWords, markText } from './marks.ts';
 import { inPicture, itemAt, itemsOf, neighbour, selectionOf, stepOf } from './pick.ts';

@@ -3,8 +3,8 @@
 import type { NodeId, Term } from '../../../model/ids.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { Standing } from '../../../wire/segment.ts';
-import { clamp, type Size } from '../../lib/geometry.ts';
-import { type TimeWindow, xOf } from '../../lib/timeWindow.ts';
+import { clamp, type Size } from '../../figures/geometry.ts';
+import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 import { type Mark, marksIn } from './marks.ts';
 import { type Flight, flightsBetween, TONES, type Traffic } from './traffic.ts';
 

@@ -1,12 +1,12 @@
 // What happened beside messages, as marks on the lanes and flags across them; thinned to what the eye can tell apart. Pure.
 import type { Command } from '../../../model/command.ts';
 import type { Event, EventType } from '../../../model/event.ts';
+import { firstWhere } from '../../../model/firstWhere.ts';
 import type { NodeId, Term, Tick } from '../../../model/ids.ts';
 import { onlyMeant } from '../../../model/meant.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { opText } from '../../../wording/op.ts';
-import { firstWhere } from '../../lib/firstWhere.ts';
-import { type TimeWindow, xOf } from '../../lib/timeWindow.ts';
+import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** How a mark is drawn. Those before `command` stand on a lane, the others across all of them. */
 export const SIGNS = [

@@ -1,7 +1,7 @@
 // What the thread that paints the diagram is told, in numbers.
 import { describe, expect, it } from 'vitest';
 import { lookNumbers } from '../../figures/lookNumbers.ts';
-import { vote } from '../../lib/sampleWorld.fixture.ts';
+import { vote } from '../../sampleWorld.fixture.ts';
 import type { Arrow, Diagram } from './layout.ts';
 import type { Mark, Sign } from './marks.ts';
 import {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../model/event.ts';
 import type { Envelope } from '../../../model/world.ts';
 import { BLOCK, type RunSegment, type Standing } from '../../../wire/segment.ts';
-import { HEARTBEAT } from '../../lib/sampleWorld.fixture.ts';
+import { HEARTBEAT } from '../../sampleWorld.fixture.ts';
 import { flightsBetween, joined, type Traffic, trimmed } from './traffic.ts';
 
 /** A message is sent at every tenth step, a step is a ms, and one takes 25 ms: that of 50 is lost, that of 60 held and read at 95. */

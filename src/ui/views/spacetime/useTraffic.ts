@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { StepIndex, Tick } from '../../../model/ids.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { BLOCK, type SegmentRequest } from '../../../wire/segment.ts';
-import type { TimeWindow } from '../../lib/timeWindow.ts';
+import type { TimeWindow } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectBranch, selectHeadStep, selectHeadTick, selectScenario } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';

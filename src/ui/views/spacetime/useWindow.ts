@@ -7,7 +7,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { followed, panned, type TimeWindow, wholeWindow, zoomed } from '../../lib/timeWindow.ts';
+import { followed, panned, type TimeWindow, wholeWindow, zoomed } from '../../figures/timeWindow.ts';
 import { selectHeadTick } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

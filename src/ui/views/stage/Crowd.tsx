@@ -4,12 +4,12 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import { endsAtCut } from '../../../model/labrpc.ts';
 import { type Envelope, hasCuts, messageId } from '../../../model/world.ts';
+import type { Point } from '../../figures/geometry.ts';
 import { type LookNumbers, lookNumbers } from '../../figures/lookNumbers.ts';
 import { resolveColors } from '../../figures/resolveColors.ts';
-import type { Point } from '../../lib/geometry.ts';
-import { useMedia } from '../../lib/useMedia.ts';
 import { selectTheme } from '../../store/selectors.ts';
 import { type PageState, pageStore, type Selection, usePage, usePageStore } from '../../store/store.ts';
+import { useMedia } from '../../widgets/useMedia.ts';
 import { type CrowdCanvas, type CrowdPicture, NUMBERS } from './crowdPicture.ts';
 import { CALM, marksOf, paintedShapes } from './effects.ts';
 import { messageScale, type StageLayout } from './layoutStage.ts';

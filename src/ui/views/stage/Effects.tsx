@@ -1,10 +1,10 @@
 // Marks of what has just happened: a commit, an election, a lost message. They fade with the clock of the reader: a mark
 // is rendered once, and then follows the instant shown by itself. With a crowd of messages, the marks are painted together with it.
 import { memo, useMemo, useRef } from 'react';
-import { round } from '../../lib/geometry.ts';
-import { useMedia } from '../../lib/useMedia.ts';
+import { round } from '../../figures/geometry.ts';
 import { type PageState, usePage, usePageStore } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
+import { useMedia } from '../../widgets/useMedia.ts';
 import { isCrowd } from './Crowd.tsx';
 import {
   ageAt,

@@ -3,7 +3,7 @@ import { polygonContains } from 'd3-polygon';
 import type { Command, Selector } from '../../../model/command.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
-import { closedPath, direction, moved, openPath, type Point, round } from '../../lib/geometry.ts';
+import { closedPath, direction, moved, openPath, type Point, round } from '../../figures/geometry.ts';
 import { centreOf, type StageLayout, serverPlace } from './layoutStage.ts';
 import type { Wiring } from './sides.ts';
 import type { Gesture } from './useGestures.ts';

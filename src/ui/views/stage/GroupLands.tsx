@@ -15,7 +15,7 @@ import { CONTROLLER_GROUP, FIRST_GROUP, NOBODY, type ShardConfig, type ShardId }
 import { serversOf, type World } from '../../../model/world.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { holdingsOf } from '../../../wording/shardSummary.ts';
-import { type Point, round } from '../../lib/geometry.ts';
+import { type Point, round } from '../../figures/geometry.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { GROUP_COLOURS, groupColor, groupLine, groupSoft } from '../../theme/groupColor.ts';
 import { fitting } from './fitting.ts';

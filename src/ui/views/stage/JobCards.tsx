@@ -1,13 +1,12 @@
 // The processes of a job, each on its card.
 import { memo, type ReactNode } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
+import { type FileCell, type FileState, type JobFiles, jobFilesOf } from '../../../model/jobFileCounts.ts';
 import type { CoordinatorNode, StoreNode, WorkerNode } from '../../../model/jobNodes.ts';
 import { type TaskState, taskState } from '../../../model/jobTable.ts';
 import { type Task, type TaskKind, taskName } from '../../../model/mapreduce.ts';
 import type { Timer, World } from '../../../model/world.ts';
-import { percent } from '../../lib/amounts.ts';
-import { round } from '../../lib/geometry.ts';
-import { type FileCell, type FileState, type JobFiles, jobFilesOf } from '../../lib/jobFiles.ts';
+import { percent } from '../../../wording/amounts.ts';
 import {
   briefWord,
   coordinatorName,
@@ -16,9 +15,10 @@ import {
   type WorkerFacts,
   workerFacts,
   workerName,
-} from '../../lib/jobNodeText.ts';
-import { progress } from '../../lib/motion.ts';
-import { taskTile } from '../../lib/taskTile.ts';
+} from '../../../wording/jobNodeText.ts';
+import { taskTile } from '../../../wording/taskTile.ts';
+import { round } from '../../figures/geometry.ts';
+import { progress } from '../../figures/motion.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { fitting } from './fitting.ts';
 import { type CardPlace, cardPlace, type StageLayout } from './layoutStage.ts';

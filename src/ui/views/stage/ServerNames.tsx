@@ -5,7 +5,7 @@ import { slice } from '../../../model/list.ts';
 import type { Part } from '../../../model/members.ts';
 import type { RaftState } from '../../../model/raft.ts';
 import type { ServerNode } from '../../../model/world.ts';
-import { round } from '../../lib/geometry.ts';
+import { round } from '../../figures/geometry.ts';
 import { selectIsStateless } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';

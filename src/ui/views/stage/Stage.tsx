@@ -1,9 +1,9 @@
 // The stage: the ground, its size, and the picture that fits the run.
 import { lazy, Suspense } from 'react';
-import { clamp, type Size } from '../../lib/geometry.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+import { clamp, type Size } from '../../figures/geometry.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import { Ring } from './Ring.tsx';
 import './stage.css';
 

@@ -1,8 +1,8 @@
 // The parts of a server's picture that run with virtual time: its election timer and its disk. They follow the instant
 // shown by themselves; the rest of a server is painted only when the server itself has changed.
 import type { Write } from '../../../model/world.ts';
-import { round } from '../../lib/geometry.ts';
-import { timerShare, writeShare } from '../../lib/motion.ts';
+import { round } from '../../figures/geometry.ts';
+import { timerShare, writeShare } from '../../figures/motion.ts';
 import { usePage } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { isCrowd } from './Crowd.tsx';

@@ -13,8 +13,8 @@ import {
   openPath,
   type Point,
   round,
-} from '../../lib/geometry.ts';
-import { CUT_AT } from '../../lib/motion.ts';
+} from '../../figures/geometry.ts';
+import { CUT_AT } from '../../figures/motion.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { jobWires } from './layoutJob.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';

@@ -1,9 +1,9 @@
 // What the page tells the thread that paints a crowd of messages. A file of its own: a page that took it from the thread's
 // own would run the thread, too.
 
+import type { Point } from '../../figures/geometry.ts';
 import type { MessageLook } from '../../figures/messageLook.ts';
 import type { PainterColors } from '../../figures/resolveColors.ts';
-import type { Point } from '../../lib/geometry.ts';
 
 /** Numbers per message in a `CrowdPicture`: look, x, y, angle, travelled, strength (see `Placed`). */
 export const NUMBERS = 6;

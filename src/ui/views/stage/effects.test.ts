@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Happening } from '../../../model/event.ts';
 import type { Operation } from '../../../model/world.ts';
-import { envelope, vote } from '../../lib/sampleWorld.fixture.ts';
+import { envelope, vote } from '../../sampleWorld.fixture.ts';
 import { effectsAt, isSameMarks, marksOf } from './effects.ts';
 
 const VOTE = vote(2);

@@ -8,8 +8,8 @@ import {
   storeWord,
   workerFacts,
   workerName,
-} from '../../lib/jobNodeText.ts';
-import { attempt, coordinator, jobWorld, running, store, task, worker } from '../../lib/sampleJob.fixture.ts';
+} from '../../../wording/jobNodeText.ts';
+import { attempt, coordinator, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
 import { columnsOf, columnsPath, statesText, wordsOn } from './JobCards.tsx';
 import { jobWires, layoutJob } from './layoutJob.ts';
 

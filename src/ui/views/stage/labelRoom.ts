@@ -1,6 +1,6 @@
 // How much room there is for the words above or below a server, so that they don't cover another server or its words.
 // Arithmetic alone; lengths in stage units, from the server's centre.
-import { clamp } from '../../lib/geometry.ts';
+import { clamp } from '../../figures/geometry.ts';
 import { fitting } from './fitting.ts';
 import { labelLines, outline } from './layoutRing.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';

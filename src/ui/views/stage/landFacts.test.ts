@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_GHOST } from '../../../model/ghost.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { firstConfig, type ShardConfig, type ShardKvState } from '../../../model/shard.ts';
-import { server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { server, worldOf } from '../../sampleWorld.fixture.ts';
 import { isSameLand, landFacts, landName, remarkLine } from './GroupLands.tsx';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 4, groups: 3, servers: 1, controllers: 1, clerks: 0 };

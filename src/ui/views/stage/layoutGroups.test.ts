@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clerkIds, DEFAULT_SETUP, groupIds, LIMITS, memberIds, SETUP_OPTIONS } from '../../../model/setup.ts';
-import { distance, onCubic } from '../../lib/geometry.ts';
+import { distance, onCubic } from '../../figures/geometry.ts';
 import { isNumbered, squaresOn } from './GroupLands.tsx';
 import { type Box, orbitPath } from './layoutGroups.ts';
 import { channel, layoutStage } from './layoutStage.ts';

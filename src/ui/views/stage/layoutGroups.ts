@@ -1,7 +1,7 @@
 // Several Raft groups on one stage: the land that each gets, with its name and its shards along the upper edge and the ring
 // of its servers below them. Arithmetic alone.
 import type { GroupId } from '../../../model/ids.ts';
-import { clamp, direction, distance, onEllipse, type Point, round } from '../../lib/geometry.ts';
+import { clamp, direction, distance, onEllipse, type Point, round } from '../../figures/geometry.ts';
 import type { Group, RingPlace, Room } from './layoutStage.ts';
 
 /** A rectangle, in stage units. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { distance, onCubic } from '../../lib/geometry.ts';
+import { distance, onCubic } from '../../figures/geometry.ts';
 import { jobChannel } from './jobWays.ts';
 import { type JobCast, layoutJob } from './layoutJob.ts';
 import { type CardPlace, centreOf, channel, type StageLayout } from './layoutStage.ts';

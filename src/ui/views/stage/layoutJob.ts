@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../model/ids.ts';
 import { CLUSTER } from '../../../model/setup.ts';
 import { linkRule } from '../../../model/world.ts';
-import { clamp, cubicDirection, cubicPath, onCubic, onEllipse, type Point, type Size } from '../../lib/geometry.ts';
+import { clamp, cubicDirection, cubicPath, onCubic, onEllipse, type Point, type Size } from '../../figures/geometry.ts';
 import { jobChannel } from './jobWays.ts';
 import type { Box } from './layoutGroups.ts';
 import { extent } from './layoutRing.ts';

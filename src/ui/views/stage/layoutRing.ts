@@ -1,6 +1,6 @@
 // The ring of a cluster that has the whole stage: the largest ellipse whose servers, with their labels, stay within the room that
 // the words and the cards leave. Arithmetic alone; lengths in stage units.
-import { clamp, distance, onEllipse, type Point } from '../../lib/geometry.ts';
+import { clamp, distance, onEllipse, type Point } from '../../figures/geometry.ts';
 import type { Box } from './layoutGroups.ts';
 import type { Room } from './layoutStage.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clerkIds, DEFAULT_SETUP, serverIds } from '../../../model/setup.ts';
-import { distance, onCubic } from '../../lib/geometry.ts';
+import { distance, onCubic } from '../../figures/geometry.ts';
 import { extent, labelBox } from './layoutRing.ts';
 import { channel, layoutStage, namesOn, type StageLayout, serverPlace } from './layoutStage.ts';
 

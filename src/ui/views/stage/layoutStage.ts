@@ -14,7 +14,7 @@ import {
   type Point,
   round,
   type Size,
-} from '../../lib/geometry.ts';
+} from '../../figures/geometry.ts';
 import { jobChannel } from './jobWays.ts';
 import { BESIDE, type Box, isUpright, type Land, ringsAround, ringsIn } from './layoutGroups.ts';
 import { anglesOn, chord, HALF, type LabelSide, labelBox, labelSide, layoutRing } from './layoutRing.ts';

@@ -5,7 +5,7 @@ import type { Part } from '../../../model/members.ts';
 import type { BugId } from '../../../model/setup.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { asksFirst } from '../../../wording/clusterSummary.ts';
-import { PART_WORDS } from '../../lib/partWords.ts';
+import { PART_WORDS } from '../../../wording/partWords.ts';
 
 /** The servers that think they lead, although a majority is in a later term. */
 export function oldLeaders(world: Pick<World, 'nodes'>): ReadonlySet<NodeId> {

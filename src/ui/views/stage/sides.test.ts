@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkRule } from '../../../model/command.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
-import { distanceToLine } from '../../lib/geometry.ts';
-import { server } from '../../lib/sampleWorld.fixture.ts';
+import { distanceToLine } from '../../figures/geometry.ts';
+import { server } from '../../sampleWorld.fixture.ts';
 import { besideStart, labelLines } from './layoutRing.ts';
 import { layoutStage } from './layoutStage.ts';
 import { areaReach, sideShape, sidesOf, tintsOf } from './sides.ts';

@@ -1,7 +1,7 @@
 // Which servers can talk to one another: the sides of a partition, and the shape drawn around each.
 import type { NodeId, Term } from '../../../model/ids.ts';
 import { linkRule, type Node, type ServerNode, type World } from '../../../model/world.ts';
-import { closedPath, distance, distanceToLine, openPath, type Point } from '../../lib/geometry.ts';
+import { closedPath, distance, distanceToLine, openPath, type Point } from '../../figures/geometry.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';
 
 /** One side of a partition: its servers, in order. */

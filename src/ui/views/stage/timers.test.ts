@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { round } from '../../lib/geometry.ts';
-import { clerk, put, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { round } from '../../figures/geometry.ts';
+import { clerk, put, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { layoutStage, serverPlace } from './layoutStage.ts';
 import { paintedTimers } from './timers.ts';
 

@@ -3,8 +3,8 @@
 
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
-import type { Point } from '../../lib/geometry.ts';
-import { inspect } from '../../lib/inspect.ts';
+import { inspect } from '../../actions/inspect.ts';
+import type { Point } from '../../figures/geometry.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { session } from '../../session/pageSession.ts';
 import { pageStore, type Selection } from '../../store/store.ts';

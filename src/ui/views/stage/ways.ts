@@ -2,9 +2,9 @@
 import type { MessageId, NodeId } from '../../../model/ids.ts';
 import { endsAtCut } from '../../../model/labrpc.ts';
 import { type Envelope, messageId } from '../../../model/world.ts';
+import { type Cubic, cubicDirection, degrees, distance, onCubic, type Point, round } from '../../figures/geometry.ts';
+import { drawnProgress, strength } from '../../figures/motion.ts';
 import type { MessagePose } from '../../figures/paintMessage.ts';
-import { type Cubic, cubicDirection, degrees, distance, onCubic, type Point, round } from '../../lib/geometry.ts';
-import { drawnProgress, strength } from '../../lib/motion.ts';
 import { channel, type StageLayout } from './layoutStage.ts';
 import type { Wiring } from './sides.ts';
 

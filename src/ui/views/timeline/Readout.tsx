@@ -1,7 +1,6 @@
 // Where the run stands and what comes next.
 import type { ReactNode } from 'react';
-import { countText, secondsText } from '../../lib/timeText.ts';
-import { ONE_PANEL, useMedia } from '../../lib/useMedia.ts';
+import { countText, secondsText } from '../../../wording/timeText.ts';
 import {
   selectBusy,
   selectHands,
@@ -15,6 +14,7 @@ import {
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { FirstSuggestion } from '../../suggestions/Suggestions.tsx';
+import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 import { awayText, nextEvent } from './next.ts';
 
 /** `2.164 s · step 1 318`, and under it what is next; on a phone what to try, which is behind a tab there. */

@@ -1,8 +1,8 @@
 // The tape and what can be done with it: drag to scrub, wheel to zoom, click a mark.
 import { type PointerEvent as ReactPointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { milestoneText } from '../../../wording/milestoneText.ts';
-import type { Point } from '../../lib/geometry.ts';
-import { secondsText } from '../../lib/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
+import type { Point } from '../../figures/geometry.ts';
 import {
   followed,
   panned,
@@ -12,8 +12,7 @@ import {
   wholeWindow,
   xOf,
   zoomed,
-} from '../../lib/timeWindow.ts';
-import { pageUnit, useSize } from '../../lib/useSize.ts';
+} from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
 import {
   selectBranch,
@@ -26,6 +25,7 @@ import {
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { useInstant } from '../../store/useInstant.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import { otherBranches } from './branches.ts';
 import { flagsFor, linesAcross, type Mark, markNear, marksIn, toCome } from './marks.ts';
 import { TapeMarks, TapeTerms } from './TapeMarks.tsx';

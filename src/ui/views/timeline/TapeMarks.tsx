@@ -1,6 +1,6 @@
 // Paints what happened: marks on and under the tape, flags with words, other futures.
 import { memo } from 'react';
-import { type RulerMark, type TimeWindow, xOf } from '../../lib/timeWindow.ts';
+import { type RulerMark, type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 import { selectHeadTick, selectIsRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -12,9 +12,9 @@ import {
   StepForward,
 } from 'lucide-react';
 import { useId } from 'react';
+import { secondsText } from '../../../wording/timeText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { NEXT, PLAY, START, STEP, STEP_BACK, UNTIL } from '../../actions/timeActions.ts';
-import { secondsText } from '../../lib/timeText.ts';
 import { session } from '../../session/pageSession.ts';
 import { SPEEDS, speedText } from '../../session/player.ts';
 import { selectBranch, selectBranches, selectPlaying, selectSearching, selectSpeed } from '../../store/selectors.ts';

@@ -6,7 +6,7 @@ import type { Event } from '../../../model/event.ts';
 import type { HandCommand } from '../../../model/scenario.ts';
 import type { BranchInfo, Milestone } from '../../../model/timeline.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
-import { followed, rulerMarks, tickAt, wholeWindow, xOf, zoomed } from '../../lib/timeWindow.ts';
+import { followed, rulerMarks, tickAt, wholeWindow, xOf, zoomed } from '../../figures/timeWindow.ts';
 import { pageStore } from '../../store/store.ts';
 import { branchText, otherBranches } from './branches.ts';
 import { flagsFor, marksIn, toCome } from './marks.ts';

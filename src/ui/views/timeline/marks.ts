@@ -1,13 +1,14 @@
 // The marks on and under the tape: what happened, thinned to what the eye can tell apart. Pure arithmetic.
+
+import { firstWhere } from '../../../model/firstWhere.ts';
 import type { StepIndex, Tick } from '../../../model/ids.ts';
 import { bySeverity } from '../../../model/invariants.ts';
 import type { HandCommand } from '../../../model/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
-import { firstWhere } from '../../lib/firstWhere.ts';
-import { clamp } from '../../lib/geometry.ts';
-import { type TimeWindow, xOf } from '../../lib/timeWindow.ts';
+import { clamp } from '../../figures/geometry.ts';
+import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** A mark. `sign` says how it is drawn; `count` how many of its sort stand in this place. */
 export interface Mark {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from '../../../language/parse.ts';
 import { NEVER } from '../../../model/ids.ts';
 import type { WorkerPhase } from '../../../model/jobNodes.ts';
-import { worker } from '../../lib/sampleJob.fixture.ts';
-import { clerk, envelope, HEARTBEAT, server, worldOf } from '../../lib/sampleWorld.fixture.ts';
+import { worker } from '../../sampleJob.fixture.ts';
+import { clerk, envelope, HEARTBEAT, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { awayText, nextEvent } from './next.ts';
 
 const nextText = (...args: Parameters<typeof nextEvent>) => nextEvent(...args)?.text ?? null;

@@ -20,7 +20,7 @@ import {
 } from '../../../model/world.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { messageText } from '../../../wording/message.ts';
-import { countText } from '../../lib/timeText.ts';
+import { countText } from '../../../wording/timeText.ts';
 
 export interface Next {
   /** A clause without its full stop. */

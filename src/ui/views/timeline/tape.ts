@@ -4,8 +4,8 @@ import type { GroupId, NodeId, Term, Tick } from '../../../model/ids.ts';
 import { groupIds, memberIds, type Setup } from '../../../model/setup.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
 import { groupName } from '../../../wording/groupWords.ts';
-import { clamp } from '../../lib/geometry.ts';
-import { type TimeWindow, xOf } from '../../lib/timeWindow.ts';
+import { clamp } from '../../figures/geometry.ts';
+import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** Where things stand under each other, in px. */
 export const ROWS = {

@@ -1,11 +1,11 @@
 // The areas on a phone, whose bar has no room for all their names.
 import { MenuButton, MenuItemRadio, MenuProvider } from '@ariakit/react';
 import type { ReactNode } from 'react';
-import { ButtonMenu } from '../../lib/ButtonMenu.tsx';
-import { openArea } from '../../session/areas.ts';
+import { openArea } from '../../app/areas.ts';
 import { AREAS } from '../../store/areas.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
 /** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
 export default function AreaMenu(props: { readonly className: string; readonly children: ReactNode }) {

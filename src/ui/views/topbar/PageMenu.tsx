@@ -5,11 +5,11 @@ import { type Action, runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { HELP, isDark, PALETTE, PRESENT, SAVED_WORK, SETTINGS, THEME } from '../../actions/pageActions.ts';
 import { REDO, UNDO } from '../../actions/timeActions.ts';
-import { ButtonMenu } from '../../lib/ButtonMenu.tsx';
-import { ONE_PANEL, useMedia } from '../../lib/useMedia.ts';
 import { selectArea, selectTab } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
+import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 
 /** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
 export default function PageMenu(props: { readonly className: string; readonly children: ReactNode }) {

@@ -2,11 +2,11 @@
 import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
 import { type ReactNode, useRef } from 'react';
 import { PRESETS } from '../../../content/presets/presets.ts';
-import { ButtonMenu } from '../../lib/ButtonMenu.tsx';
-import { loadPreset } from '../../session/openPage.ts';
+import { loadPreset } from '../../app/openPage.ts';
 import { selectIsPresenting, selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog, openTab } from '../../store/view.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
 const CHAPTERS = [...new Set(PRESETS.map((preset) => preset.chapter))];
 

@@ -4,12 +4,12 @@ import { lazy } from 'react';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { SHARE } from '../../actions/pageActions.ts';
 import { REDO, UNDO } from '../../actions/timeActions.ts';
+import { openArea } from '../../app/areas.ts';
 import { loadScenarioMenu, ScenarioMenu } from '../../LazyViews.tsx';
-import { LazyMenu } from '../../lib/LazyMenu.tsx';
-import { openArea } from '../../session/areas.ts';
 import { AREAS, type AreaId } from '../../store/areas.ts';
 import { selectArea, selectIsLoaded, selectIsShown, selectScenario } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
+import { LazyMenu } from '../../widgets/LazyMenu.tsx';
 import { RunState } from './RunState.tsx';
 import './topbar.css';
 

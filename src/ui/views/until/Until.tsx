@@ -1,13 +1,13 @@
 // Until what the run is to go on: the dialog of breakpoints.
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { parseCondition, type ScenarioError } from '../../../language/parse.ts';
-import { ConditionExamples, ConditionField, selectError } from '../../lib/condition/ConditionField.tsx';
-import { examplesFor } from '../../lib/condition/examples.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
 import { runUntilText } from '../../session/breakpoint.ts';
 import { selectBreakpoint, selectScenario } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { ConditionExamples, ConditionField, selectError } from '../../widgets/condition/ConditionField.tsx';
+import { examplesFor } from '../../widgets/condition/examples.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import './until.css';
 
 /** It stands above the transport, and closes as soon as the run is on its way. */

@@ -3,14 +3,14 @@ import { Download, Upload } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { OWN_RULE_IDS, OWN_RULES } from '../../../model/ownRule.ts';
-import { count } from '../../lib/amounts.ts';
-import { Dialog } from '../../lib/Dialog.tsx';
-import { loadStore, loadWorkFile, restoreCopy, ruleOfCopy, saveWorkToFile } from '../../session/savedWork.ts';
-import { UNSAVED } from '../../session/unsavedWork.ts';
+import { count } from '../../../wording/amounts.ts';
+import { loadStore, loadWorkFile, restoreCopy, ruleOfCopy, saveWorkToFile } from '../../app/savedWork.ts';
+import { UNSAVED } from '../../app/unsavedWork.ts';
 import { type Copy, deleteCopy } from '../../store/saved.ts';
 import { isUnsaved, SLOTS, watchSlot } from '../../store/storage.ts';
 import { openDialog } from '../../store/view.ts';
 import { readWork } from '../../store/workFile.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
 import './work.css';
 
 const WORK_SLOTS = [SLOTS.lessons, SLOTS.exercises, SLOTS.draft, SLOTS.copies];

@@ -1,0 +1,57 @@
+// Opens files in the Debug area, chosen there or dropped anywhere on the page: recordings, and programs that contain the user's tests.
+import type { StepIndex } from '../../model/ids.ts';
+import { session } from '../session/pageSession.ts';
+import { type PageState, pageStore } from '../store/store.ts';
+
+/** The recording that was opened last, and what was shown of it when the user left. The page can't keep a file for the next visit. */
+let last: { readonly file: File; left: PageState | null } | null = null;
+
+export async function openFile(file: File): Promise<void> {
+  const { isWorkFile, loadWorkFile } = await import('./savedWork.ts');
+  if (await isWorkFile(file)) return loadWorkFile(file);
+  const { isScenarioFile, openScenarioFile } = await import('./scenarioFile.ts');
+  if (await isScenarioFile(file)) return openScenarioFile(file);
+  const { isProgram, openProgram } = await import('../sideRuns/ownTests.ts');
+  if (!(await isProgram(file))) return openRecording(file);
+  showStart(true);
+  await openProgram(file);
+}
+
+/** Shows where to open files, also while a recording is open; or that recording again. */
+export function showStart(isStart: boolean): void {
+  pageStore.setState({ area: 'debug', isAtDebugStart: isStart });
+}
+
+export async function openRecording(file: File): Promise<void> {
+  last = { file, left: null };
+  await returnToRecording();
+}
+
+/** The user goes to another area. */
+export function leaveRecording(state: PageState): void {
+  if (last) last.left = state;
+}
+
+/** To the recording that was opened last, at a moment of it; default: to what was shown when the user left. */
+export async function returnToRecording(step: StepIndex | null = null): Promise<void> {
+  pageStore.setState({ area: 'debug' });
+  if (!last) return;
+  const { file, left } = last;
+  if (left && (step === null || step === recordedStep(left))) await session.restoreRecording(left);
+  else await session.openRecording(file, step === null ? {} : { cursor: { step } });
+  if (pageStore.getState().recording) pageStore.setState({ tab: 'findings', isAtDebugStart: false });
+}
+
+/** The moment shown of a recording, or the one from which our own Raft has gone on. */
+export const recordedStep = ({ continuedFrom, step }: PageState): StepIndex => continuedFrom?.step ?? step;
+
+/** Opens files that are dropped on the page. Without this, the browser would leave the page and show the file. */
+export function watchDrops(): void {
+  addEventListener('dragover', (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault());
+  addEventListener('drop', (event) => {
+    const [file] = event.dataTransfer?.files ?? [];
+    if (!file) return;
+    event.preventDefault();
+    void openFile(file);
+  });
+}

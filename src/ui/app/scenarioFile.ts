@@ -1,0 +1,51 @@
+// A scenario's file in the page: chosen in the editor, or dropped anywhere.
+import { decodeText } from '../../files/decodeText.ts';
+import { BOUNDS } from '../../language/bounds.ts';
+import { parse } from '../../language/parse.ts';
+import { LIMITS } from '../../model/setup.ts';
+import { bytes } from '../../wording/amounts.ts';
+import { notify } from '../session/notices.ts';
+import { pageStore } from '../store/store.ts';
+import { write } from '../store/view.ts';
+import { openArea } from './areas.ts';
+
+/** The file's text, or why it is refused, as a sentence. */
+export async function readScenarioFile(file: File): Promise<{ readonly text: string } | { readonly refusal: string }> {
+  const { name, size } = file;
+  if (size > BOUNDS.fileBytes) {
+    return {
+      refusal: `${name} has ${bytes(size)}. A scenario has at most ${LIMITS.text} characters: open a smaller file.`,
+    };
+  }
+  const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
+  return decoded.ok ? { text: decoded.text } : { refusal: `${name}, line ${decoded.line}: ${decoded.message}` };
+}
+
+/** Whether a file that was dropped is meant as a scenario, with errors or without. */
+export async function isScenarioFile(file: File): Promise<boolean> {
+  if (/\.raft$/i.test(file.name)) return true;
+  const read = await readScenarioFile(file);
+  return 'text' in read && parse(read.text).ok;
+}
+
+/** Opens the file in the editor. A draft from before isn't lost. */
+export async function openScenarioFile(file: File): Promise<void> {
+  const read = await readScenarioFile(file);
+  if ('refusal' in read)
+    return notify(pageStore, {
+      tone: 'warning',
+      title: 'This scenario can’t be read',
+      detail: read.refusal,
+      action: null,
+    });
+  const { draft } = pageStore.getState();
+  await openArea('play');
+  write(read.text);
+  if (draft === null || draft === read.text) return;
+  notify(pageStore, {
+    tone: 'info',
+    title: 'The file has replaced your draft',
+    detail: 'You were writing another scenario.',
+    action: { label: 'Go back to my draft', run: () => write(draft) },
+  });
+}

@@ -1,0 +1,25 @@
+// The recording that `raft-playground open FILE` hands to the page (src/cli/pageServer.ts).
+
+import { notify } from '../session/notices.ts';
+import { pageStore } from '../store/store.ts';
+import { openFile, showStart } from './openRecording.ts';
+
+/** `secret`: what the address has after `?file=`. */
+export async function openServedFile(secret: string): Promise<void> {
+  const file = await fetchFile(secret).catch(() => null);
+  if (file) return openFile(file);
+  showStart(true);
+  notify(pageStore, {
+    tone: 'warning',
+    title: 'The recording can’t be loaded',
+    detail:
+      'This address works only while the command that printed it is running. Run it again, or drop the file here.',
+    action: null,
+  });
+}
+
+async function fetchFile(secret: string): Promise<File | null> {
+  const response = await fetch(`./opened/${encodeURIComponent(secret)}`);
+  const [, name] = /filename\*=UTF-8''(.+)/.exec(response.headers.get('Content-Disposition') ?? '') ?? [];
+  return response.ok && name !== undefined ? new File([await response.blob()], decodeURIComponent(name)) : null;
+}

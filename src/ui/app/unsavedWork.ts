@@ -1,0 +1,25 @@
+// Tells the user when the browser doesn't keep what they write.
+
+import { notify } from '../session/notices.ts';
+import { isEmbedded } from '../store/embedded.ts';
+import { isUnsaved, recall, SLOTS, watchSlot } from '../store/storage.ts';
+import { pageStore } from '../store/store.ts';
+import { openDialog } from '../store/view.ts';
+
+export const UNSAVED = {
+  title: 'This browser doesn’t keep your work',
+  detail: 'Its storage is full or switched off. Save your work to a file before you close the page.',
+} as const;
+
+/** Once a visit. Not for the lessons, which note their progress before the reader has done anything. */
+export function watchUnsavedWork(): void {
+  if (isEmbedded) return;
+  let hasTold = false;
+  for (const slot of [SLOTS.exercises, SLOTS.draft]) {
+    watchSlot(slot, () => {
+      if (hasTold || !isUnsaved(slot) || recall(slot) === null) return;
+      hasTold = true;
+      notify(pageStore, { ...UNSAVED, tone: 'warning', action: { label: 'Save…', run: () => openDialog('work') } });
+    });
+  }
+}

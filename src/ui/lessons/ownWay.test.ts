@@ -1,0 +1,52 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import type { Command } from '../../model/command.ts';
+import { countStops, isGoalOpen } from '../../model/director.ts';
+import { read, testSession } from '../session/page.fixture.ts';
+import { goalReachedOwnWay, isSolution, takeSolution } from './ownWay.ts';
+
+const crash = (...ids: string[]): Command => ({ type: 'crash', nodes: ids.map((id) => ({ kind: 'id', id })) });
+const hands = (...commands: Command[]) => commands.map((command) => ({ tick: 0, after: 0, command }));
+const solution = (...commands: Command[]) => commands.map((command) => ({ after: 0, command }));
+
+// Nothing plays here: the run jumps from one stop to the next.
+beforeEach(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+describe('a goal', () => {
+  it('can be reached by the same commands to the servers that the solution means, and no others', () => {
+    expect(isSolution(hands(crash('n1')), solution(crash('n1')))).toBe(true);
+    expect(isSolution(hands(crash('n1'), crash('n2')), solution(crash('n1', 'n2')))).toBe(true);
+    expect(isSolution(hands(crash('n3'), crash('n1')), solution(crash('n1')))).toBe(false);
+    expect(isSolution(hands(crash('n1'), { type: 'heal' }), solution(crash('n1')))).toBe(false);
+    const any = solution({ type: 'crash', nodes: [{ kind: 'any', count: 1, of: { kind: 'followers' } }] });
+    expect(isSolution(hands(crash('n4')), any)).toBe(true);
+    expect(isSolution(hands(crash('n4'), crash('n5')), any)).toBe(false);
+  });
+});
+
+describe('a reader who does more than a goal asks for', () => {
+  it.each(LESSONS)('doesn’t make the following texts of $id false', async ({ text }) => {
+    const { session, state } = testSession();
+    const scenario = read(text);
+    await session.load(scenario);
+    for (;;) {
+      await session.jump(['goal', 'end'], true);
+      const { world } = state();
+      if (!world || !isGoalOpen(world.director)) break;
+      const goal = world.director.stop;
+      await session.perform({ type: 'crash', nodes: [{ kind: 'any', count: 2, of: { kind: 'followers' } }] });
+      await session.solve();
+      await session.jump(['reached'], true);
+      const stop = goalReachedOwnWay(state());
+      if (goal) await takeSolution(session, stop ?? goal);
+      expect(goalReachedOwnWay(state())).toBeNull();
+    }
+    const { director } = state().world ?? {};
+    expect(director).toMatchObject({ ended: true, failures: [], handStep: null });
+    expect(director?.stop?.number).toBe(countStops(scenario.script));
+  });
+});

@@ -1,0 +1,58 @@
+// What the page says at moments that take several of the user's faults to reach.
+import { expect, it } from 'vitest';
+import { presetOf } from '../../content/presets/presets.ts';
+import { partsOf } from '../../model/group.ts';
+import { CLUSTER } from '../../model/setup.ts';
+import type { World } from '../../model/world.ts';
+import { jobDataFor } from '../../ui/session/jobData.ts';
+import { pageOf, read } from '../../ui/session/page.fixture.ts';
+import { jobSuggestions } from '../../ui/suggestions/jobSuggestions.ts';
+import { overviewFacts } from '../../ui/views/inspector/overview.ts';
+import { landFacts } from '../../ui/views/stage/GroupLands.tsx';
+import { situation } from '../caption.ts';
+
+/** The world of a preset at an instant (virtual ms), after these commands by hand. */
+async function worldAt(preset: string, tick: number, ...byHand: string[]): Promise<World> {
+  const scenario = read([presetOf(preset)?.text, 'by hand', ...byHand].join('\n'));
+  const data = await jobDataFor(scenario);
+  const { ask, state } = pageOf(scenario);
+  ask({ type: 'load', scenario, cursor: { tick }, ...(data && { data }) });
+  return state().world as World;
+}
+
+const TWO_JOINS = ['@634.1 crash group 100', '@634.2 call c2 join 101'];
+
+it('names a shard that is stuck two groups away from its owner', async () => {
+  const world = await worldAt('join-and-leave', 1237, ...TWO_JOINS);
+  expect(situation(world, world.now).detail).toContain('Groups 101 and 102 can’t get shards 3 to 7.');
+});
+
+it('says that a group is cut off, and that all of its shards have to wait', async () => {
+  const later = ['@1237 restart down', '@1238 partition group 102 | rest'];
+  const world = await worldAt('join-and-leave', 5000, ...TWO_JOINS, ...later);
+  expect([100, 101, 102].filter((gid) => landFacts(world, gid).remarks.includes('cut off'))).toEqual([102]);
+  expect(situation(world, world.now).detail).toMatch(/^That has to wait, because links/);
+});
+
+it('keeps a member whose removal is only in the log of an old leader', async () => {
+  const faults = ['@342.1 crash n4', '@342.2 disconnect n5', '@2172 restart n4', '@3786 crash n5', '@3786.1 remove n1'];
+  const world = await worldAt('joint-consensus', 4980, ...faults);
+  expect(partsOf(world, CLUSTER).get('n1')).toBe('voter');
+  expect(situation(world, world.now).detail).toContain('. n2 and n3 have no vote.');
+});
+
+it('promises nothing that depends on servers that are cut off or down', async () => {
+  const hints = async (...more: string[]) => {
+    const world = await worldAt('coordinator-dies', 11_469, '@4383 disconnect n3', ...more);
+    return jobSuggestions(world).map(({ about }) => about);
+  };
+  expect(await hints()).toContain('They continue with what’s on disk.');
+  expect(await hints()).toContain('Waiting requests get their answers.');
+  expect(await hints('@11000 crash servers')).not.toContain('Waiting requests get their answers.');
+});
+
+it('lists a coordinator and a file store that aren’t running', async () => {
+  const world = await worldAt('word-count', 200, '@100 crash m1', '@101 pause f1');
+  const fact = overviewFacts(world).find(({ label }) => label === 'not running');
+  expect(fact?.parts[0]?.text).toBe('m1 (down), f1 (paused)');
+});

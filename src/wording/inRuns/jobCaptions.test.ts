@@ -1,0 +1,70 @@
+// What is said of a MapReduce job holds, whatever the user does: if it gets nowhere, the page says why.
+import { expect, it } from 'vitest';
+import type { Lab } from '../../content/labs/lab.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { LABS } from '../../content/labs/labs.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
+import { drawsOf, randomCommand } from '../../engine/randomCommand.fixture.ts';
+import { CHECKED, type RunSource, simulate } from '../../engine/timeline/source.ts';
+import { NEVER } from '../../model/ids.ts';
+import { jobTable } from '../../model/jobTable.ts';
+import type { World } from '../../model/world.ts';
+import { jobDataFor } from '../../ui/session/jobData.ts';
+import { read } from '../../ui/session/page.fixture.ts';
+import { situation } from '../caption.ts';
+
+const ROUNDS = 8;
+/** Longer than a coordinator waits for a worker, in virtual ms. */
+const PATIENCE = 25_000;
+
+const REASON =
+  /is paused|are paused|crashed|No worker|can’t reach|no answer|No majority|No leader|Election: |can’t win|still thinks it’s the leader/;
+
+/** Where a job stands still if nothing more is done to it; null: it goes on. */
+function standstill(run: RunSource, start: World): World | null {
+  let world: World = { ...start, nemesis: null, director: { ...start.director, frames: [], wakeAt: NEVER } };
+  const tasksLeft = () => {
+    const table = jobTable(world);
+    return table ? table.mapsLeft + table.reducesLeft : 0;
+  };
+  const before = tasksLeft();
+  while (run.nextAt(world) < start.now + PATIENCE) {
+    world = run.step(world).world;
+    if (world.tally.doneAt !== null || tasksLeft() < before) return null;
+  }
+  return world;
+}
+
+it.each(PRESETS.filter(({ text }) => /^job /m.test(text) && !/^bug /m.test(text)))(
+  'a standstill is explained, in $id',
+  async ({ id, text }) => {
+    const scenario = read(text);
+    const run = simulate(scenario, CHECKED, await jobDataFor(scenario));
+    let checked = 0;
+    for (let round = 0; round < ROUNDS; round++) {
+      let world = run.start;
+      for (let n = 0; n < 1000 && run.nextAt(world) !== NEVER && world.tally.doneAt === null; n++) {
+        const draw = drawsOf(`${id} ${round}`, n);
+        if (draw('when', 60) === 0) world = run.perform(world, randomCommand(world, draw), world.now, 0).world;
+        world = run.step(world).world;
+        if (draw('look', 100) !== 0) continue;
+        const still = standstill(run, world);
+        if (!still) continue;
+        const { title, detail } = situation(still, still.now);
+        expect.soft(`${title} ${detail}`).toMatch(REASON);
+        checked++;
+      }
+    }
+    expect(checked).toBeGreaterThan(5);
+  },
+);
+
+it('a task that was lost on its way isn’t blamed on a restart', async () => {
+  const scenario = labScenario(LABS.find(({ name }) => name === 'LossyPush') as Lab, 1);
+  const run = simulate(scenario, CHECKED, await jobDataFor(scenario));
+  const said = new Set<string>();
+  for (let world = run.start; world.tally.doneAt === null; world = run.step(world).world)
+    said.add(situation(world, world.now).title.replace(/\d+/g, 'N'));
+  expect([...said].filter((title) => /restart|crash/.test(title))).toEqual([]);
+  expect(said).toContain('wN doesn’t have map N, but the coordinator doesn’t know yet.');
+});
