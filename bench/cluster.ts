@@ -21,5 +21,5 @@ export const BUSY: Scenario = {
       },
     },
   ],
-  hands: [],
+  userCommands: [],
 };

@@ -14,7 +14,7 @@ const SPLITS = [7, 8, 9, 10, 11];
 /** Milliseconds in which the job is done. */
 function timeJob(splits: number, data: JobData): number {
   const setup = defaultsWith({ ...DEFAULT_JOB, splits });
-  const scenario = { version: 1, title: 'Word count of a book', setup, script: [], hands: [] } as const;
+  const scenario = { version: 1, title: 'Word count of a book', setup, script: [], userCommands: [] } as const;
   let world = createWorld(scenario, data);
   const time = timed(() => {
     while (world.tally.doneAt === null) world = checkedStep(world).world;

@@ -14,9 +14,9 @@ export interface Outcome extends Trial {
   readonly history: HistoryVerdict;
 }
 
-/** Runs a scenario with its hands and all checks, and judges what its clients saw. */
+/** Runs a scenario with its user commands and all checks, and judges what its clients saw. */
 export function runHeadless(scenario: Scenario, options: TrialOptions): Outcome {
   const trial = runTrial(scenario, options);
-  const played = { ...scenario, hands: trial.hands };
+  const played = { ...scenario, userCommands: trial.userCommands };
   return { scenario: played, data: options.data, ...trial, history: judgeHistory(toArray(trial.world.operations)) };
 }

@@ -69,11 +69,13 @@ describe('a scenario without its bugs', () => {
     const text = `${TWO_CANDIDATES}bug vote-twice on n1\nrepeat 2 {\n  bug on no-dedup\n}\nif leader {\n  bug on half-quorum\n}\n`;
     const parsed = parse(text);
     if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
-    const { hands } = { hands: [{ tick: 5, after: 0, command: { type: 'rule', rule: 'vote', code: 'x' } as never }] };
-    const clean = withoutBugs({ ...parsed.scenario, hands });
+    const { userCommands } = {
+      userCommands: [{ tick: 5, after: 0, command: { type: 'rule', rule: 'vote', code: 'x' } as never }],
+    };
+    const clean = withoutBugs({ ...parsed.scenario, userCommands });
     expect(JSON.stringify(parsed.scenario)).toContain('"on":true');
     expect(JSON.stringify(clean)).not.toContain('"on":true');
     expect(clean.setup.bugs).toEqual([]);
-    expect(clean.hands[0]?.command).toMatchObject({ type: 'rule', code: null });
+    expect(clean.userCommands[0]?.command).toMatchObject({ type: 'rule', code: null });
   });
 });

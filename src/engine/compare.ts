@@ -2,7 +2,7 @@
 import type { Event } from '../model/event.ts';
 import type { Tick } from '../model/ids.ts';
 import type { JobData } from '../model/mapreduce.ts';
-import type { HandCommand, Scenario } from '../model/scenario.ts';
+import type { Scenario, UserCommand } from '../model/scenario.ts';
 import type { ServerNode, World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
 import type { CompareRequest, Difference, HiddenDifference } from '../wire/protocol.ts';
@@ -21,7 +21,7 @@ export function firstDifference({ scenario, other, until, data }: Omit<CompareRe
   for (;;) {
     const at = Math.min(comingAt(one), comingAt(two));
     if (at > until) return null;
-    for (const run of [one, two]) run.next = advance(run.place, run.hands, CHECKED);
+    for (const run of [one, two]) run.next = advance(run.place, run.userCommands, CHECKED);
     const pair = firstPair(one.next.events, two.next.events);
     if (pair) return { at, runs: [sideOf(one, pair[0], at), sideOf(two, pair[1], at)], cause };
     for (const run of [one, two]) run.place = run.next;
@@ -54,17 +54,17 @@ function hiddenDifference(one: World, two: World): HiddenDifference | null {
 
 /** `next`: one step after `place`. */
 interface Run {
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
   place: Arrival;
   next: Arrival;
 }
 
 function begin(scenario: Scenario, data: JobData | undefined): Run {
   const start = { world: simulate(scenario, CHECKED, data).start, done: 0, events: [] };
-  return { hands: inOrder(scenario.hands), place: start, next: start };
+  return { userCommands: inOrder(scenario.userCommands), place: start, next: start };
 }
 
-const comingAt = ({ place, hands }: Run): Tick => nextTick(place, hands, CHECKED);
+const comingAt = ({ place, userCommands }: Run): Tick => nextTick(place, userCommands, CHECKED);
 
 type Pair = readonly [Event | undefined, Event | undefined];
 

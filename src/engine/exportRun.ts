@@ -9,11 +9,11 @@ import { CHECKED, simulate } from './timeline/source.ts';
 import { advance, inOrder, type Place } from './timeline/walk.ts';
 
 export function exportRun({ scenario, data, format, until }: Omit<ExportRequest, 'type'>): string {
-  const hands = inOrder(scenario.hands);
+  const userCommands = inOrder(scenario.userCommands);
   let place: Place = { world: simulate(scenario, CHECKED, data).start, done: 0 };
   const exporter = exporterFor(format, place.world, scenario.title);
   while (place.world.step < until) {
-    const next = advance(place, hands, CHECKED);
+    const next = advance(place, userCommands, CHECKED);
     if (next.world === place.world) break; // nothing will ever happen again
     exporter.step({ before: place.world, after: next.world, events: next.events });
     place = next;

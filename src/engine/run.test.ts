@@ -30,7 +30,7 @@ const SCENARIO: Scenario = {
       },
     },
   ],
-  hands: [],
+  userCommands: [],
 };
 
 const crash = (id: string): Command => ({ type: 'crash', nodes: [{ kind: 'id', id }] });
@@ -97,8 +97,8 @@ describe('frames', () => {
           // The same step asked for once more comes with the engine's own fingerprint.
           expect(page.frame(toStep(world.step)).fingerprint).toBe(stateFingerprint(page.world as World));
           const fresh = openPage();
-          const hands = page.branches.find((b) => b.id === page.last?.branch)?.hands ?? [];
-          fresh.ask({ ...load, scenario: { ...SCENARIO, hands } });
+          const userCommands = page.branches.find((b) => b.id === page.last?.branch)?.userCommands ?? [];
+          fresh.ask({ ...load, scenario: { ...SCENARIO, userCommands } });
           fresh.ask(toStep(world.step));
           expect(page.world).toEqual(fresh.world);
           expect(page.events.slice(-50)).toEqual(fresh.events.slice(-50));

@@ -14,16 +14,16 @@ import { stateFingerprint } from './base/stateFingerprint.ts';
 import { ownDecisions } from './raft/ownRules.ts';
 import { bookmark, branchInfo } from './timeline/branch.ts';
 import { latest, WINDOW } from './timeline/eventWindow.ts';
-import { performByHand, redo, solve, switchTo, undo, whyRefused } from './timeline/hands.ts';
 import { jumpBack, jumpForward, jumpToEvent, nothingFound } from './timeline/jump.ts';
 import { regrow } from './timeline/regrow.ts';
 import { segmentAfter } from './timeline/segment.ts';
 import { CHECKED, type Stepper, simulate } from './timeline/source.ts';
 import { createTimeline, goTo, returnPoint, seek, type Timeline } from './timeline/timeline.ts';
 import { runUntil } from './timeline/until.ts';
+import { performByHand, redo, solve, switchTo, undo, whyRefused } from './timeline/userCommands.ts';
 import { nextTick } from './timeline/walk.ts';
 import { why } from './timeline/why.ts';
-import { judge, type Verdict } from './world/conditions.ts';
+import { type Judgement, judge } from './world/conditions.ts';
 
 /** The requests that tools.ts answers. Most visits make none of them, so the page loads that file with the first one. */
 const TOOL_REQUESTS = ['read', 'open', 'trial', 'judge', 'export', 'compare', 'search'] as const;
@@ -105,7 +105,7 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
     switch (request.type) {
       case 'continue':
         if (timeline !== recording) return failed('Only a recording can be continued.');
-        return show(createTimeline(continueFrom(timeline.place.world, request.hands)), true);
+        return show(createTimeline(continueFrom(timeline.place.world, request.userCommands)), true);
       case 'return':
         return recording ? show(recording, true) : failed('No recording is open.');
       case 'seek': {
@@ -206,7 +206,7 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
       delta: sent.world === null ? { kind: 'set', value: world } : diff(sent.world, world),
       tick,
       step: world.step,
-      nextAt: nextTick(place, branch.hands, source),
+      nextAt: nextTick(place, branch.userCommands, source),
       reached,
       fingerprint: withFingerprint ? stateFingerprint(world) : null,
       events: latest(window, freshEvents ? WINDOW : fresh),
@@ -217,7 +217,7 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
       branch: branch.id,
       headStep: branch.head.world.step,
       headTick: branch.headTick,
-      canUndo: branch.hands.length > 0,
+      canUndo: branch.userCommands.length > 0,
       undone: revision === sent.revision ? null : timeline.undone.slice(),
     };
     sent = { world, epoch: window.epoch, events: window.total, milestones: list, count: list.length, revision };
@@ -248,7 +248,7 @@ export function mistake(error: unknown): Reply {
 /** Whether a cursor is in the step shown or one beside it: the page shows the fingerprint of what is looked at step by step. */
 function isNear({ branch, place, source }: Timeline, cursor: Cursor): boolean {
   if ('step' in cursor) return Math.abs(cursor.step - place.world.step) <= 1;
-  return cursor.tick >= place.world.now && cursor.tick < nextTick(place, branch.hands, source);
+  return cursor.tick >= place.world.now && cursor.tick < nextTick(place, branch.userCommands, source);
 }
 
 export function failed(message: string): Reply {
@@ -260,7 +260,7 @@ function sentence(clause: string): string {
   return text.endsWith('.') ? text : `${text}.`;
 }
 
-function notUntil(now: Verdict, limit: Tick): string {
+function notUntil(now: Judgement, limit: Tick): string {
   return now.holds
     ? `This is already true, and it doesn’t become true again before ${secondsText(limit)} s.`
     : `This still isn’t true at ${secondsText(limit)} s: ${now.instead}.`;

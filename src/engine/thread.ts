@@ -45,6 +45,6 @@ function hasOwnRules(request: Request): boolean {
   if ('scenario' in request) return ownRulesIn(request.scenario).length > 0;
   return (
     request.type === 'regrow' &&
-    request.branches.some(({ hands }) => hands.some(({ command }) => command.type === 'rule'))
+    request.branches.some(({ userCommands }) => userCommands.some(({ command }) => command.type === 'rule'))
   );
 }

@@ -7,7 +7,7 @@ import type { StepIndex, Tick } from '../model/ids.ts';
 import { bySeverity } from '../model/invariants.ts';
 import { toArray } from '../model/list.ts';
 import type { JobData } from '../model/mapreduce.ts';
-import type { Condition, Cursor, HandCommand, Scenario, Statement } from '../model/scenario.ts';
+import type { Condition, Cursor, Scenario, Statement, UserCommand } from '../model/scenario.ts';
 import { isStoreOperation, type Operation, type World } from '../model/world.ts';
 import type { Judgement, TrialReply } from '../wire/protocol.ts';
 import { judgeHistory } from './history/linearizability.ts';
@@ -29,7 +29,7 @@ export interface Trial {
   readonly failures: readonly Failure[];
   readonly violations: readonly Violation[];
   /** The scenario's commands by hand, with the solutions of its goals, which were played as if by hand. */
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
   /** The first event that makes the run a failure; where rules were broken, the most serious one. */
   readonly fault: Event | null;
 }
@@ -45,9 +45,9 @@ export interface TrialOptions {
   readonly untilFault?: boolean;
 }
 
-/** Runs a scenario with its hands and all checks. Goals are reached by their solutions, unless hands are there to do it. */
+/** Runs a scenario with its user commands and all checks. Goals are reached by their solutions, unless user commands are there to do it. */
 export function runTrial(scenario: Scenario, { until, data, onEvents, untilFault }: TrialOptions): Trial {
-  let hands = inOrder(scenario.hands);
+  let userCommands = inOrder(scenario.userCommands);
   let missed: Failure | null = null;
   const failedRules: Failure[] = [];
   const expected = expectedViolations(scenario.script);
@@ -57,17 +57,18 @@ export function runTrial(scenario: Scenario, { until, data, onEvents, untilFault
   for (;;) {
     const { director, now } = place.world;
     if (overAt === null && director.frames.length === 0) overAt = now;
-    if (until === null ? isOver(place, hands, overAt) : isReached(place, hands, until)) break;
-    if (isStuck(place, hands)) missed = missedGoal(place.world);
+    if (until === null ? isOver(place, userCommands, overAt) : isReached(place, userCommands, until)) break;
+    if (isStuck(place, userCommands)) missed = missedGoal(place.world);
     if (missed) break;
-    const next = advance(place, hands, CHECKED);
+    const next = advance(place, userCommands, CHECKED);
     if (next.world === place.world) break; // nothing will ever happen again
     onEvents?.(next.events);
     for (const event of next.events) {
       if (isFault(event, expected)) fault = graver(fault, event);
       if (event.type === 'RuleFailed') failedRules.push(failureOfRule(event));
     }
-    if (next.done === hands.length && next.events.some(isGoal)) hands = [...hands, ...solutionAt(next.world)];
+    if (next.done === userCommands.length && next.events.some(isGoal))
+      userCommands = [...userCommands, ...solutionAt(next.world)];
     place = next;
     if (untilFault && fault) break;
   }
@@ -76,8 +77,8 @@ export function runTrial(scenario: Scenario, { until, data, onEvents, untilFault
   const { violations } = world.ghost;
   const ok =
     failures.length === 0 && violations.every((v) => expected.includes('any') || expected.includes(v.invariant));
-  const nextAt = nextTick(place, hands, CHECKED);
-  return { world, nextAt, ok, failures, violations, hands, fault: fault ?? (missed && failedEvent(missed)) };
+  const nextAt = nextTick(place, userCommands, CHECKED);
+  return { world, nextAt, ok, failures, violations, userCommands, fault: fault ?? (missed && failedEvent(missed)) };
 }
 
 /** A trial to its end, as the page is told of it. */
@@ -86,7 +87,7 @@ export function reportTrial(scenario: Scenario, data?: JobData): TrialReply {
   const onEvents = (events: readonly Event[]) => {
     for (const { type, step, at } of events) if (type === 'StopReached') stops.push({ step, at });
   };
-  const { world, ok, failures, violations, hands, fault } = runTrial(scenario, { until: null, data, onEvents });
+  const { world, ok, failures, violations, userCommands, fault } = runTrial(scenario, { until: null, data, onEvents });
   return {
     type: 'trialled',
     ok,
@@ -94,7 +95,7 @@ export function reportTrial(scenario: Scenario, data?: JobData): TrialReply {
     failures,
     violations: violations.map(({ invariant, step, at, detail }) => ({ invariant, step, at, detail })),
     fault: fault && { step: fault.step, at: fault.at },
-    hands,
+    userCommands,
     stops,
     steps: world.step,
     endedAt: world.now,
@@ -140,18 +141,20 @@ function upTo(operations: readonly Operation[], step: StepIndex): Operation[] {
     );
 }
 
-function isOver({ world, done }: Place, hands: readonly HandCommand[], overAt: Tick | null): boolean {
+function isOver({ world, done }: Place, userCommands: readonly UserCommand[], overAt: Tick | null): boolean {
   if (world.director.ended) return true;
-  if (overAt === null || done < hands.length) return false;
-  return nextTick({ world, done }, hands, CHECKED) > Math.max(overAt, hands.at(-1)?.tick ?? 0) + AFTERGLOW;
+  if (overAt === null || done < userCommands.length) return false;
+  return (
+    nextTick({ world, done }, userCommands, CHECKED) > Math.max(overAt, userCommands.at(-1)?.tick ?? 0) + AFTERGLOW
+  );
 }
 
 /** Whether a goal is still open long after the last command that could have reached it. */
-function isStuck({ world, done }: Place, hands: readonly HandCommand[]): boolean {
+function isStuck({ world, done }: Place, userCommands: readonly UserCommand[]): boolean {
   const { director } = world;
-  if (!isGoalOpen(director) || done < hands.length) return false;
-  const since = Math.max(director.stop?.at ?? 0, hands.at(-1)?.tick ?? 0);
-  return nextTick({ world, done }, hands, CHECKED) > since + DEFAULT_WITHIN;
+  if (!isGoalOpen(director) || done < userCommands.length) return false;
+  const since = Math.max(director.stop?.at ?? 0, userCommands.at(-1)?.tick ?? 0);
+  return nextTick({ world, done }, userCommands, CHECKED) > since + DEFAULT_WITHIN;
 }
 
 /** A failure as an event of its step, for those who tell of it. */
@@ -168,8 +171,8 @@ function isGoal(event: Event): boolean {
   return event.type === 'StopReached' && event.stop === 'goal';
 }
 
-function isReached(place: Place, hands: readonly HandCommand[], until: Cursor): boolean {
-  return 'step' in until ? place.world.step >= until.step : nextTick(place, hands, CHECKED) > until.tick;
+function isReached(place: Place, userCommands: readonly UserCommand[], until: Cursor): boolean {
+  return 'step' in until ? place.world.step >= until.step : nextTick(place, userCommands, CHECKED) > until.tick;
 }
 
 /**

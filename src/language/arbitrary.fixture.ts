@@ -19,7 +19,6 @@ import {
   type Amount,
   type Condition,
   type Focus,
-  type HandCommand,
   isOfWholeHistory,
   PROGRESS_FIELDS,
   type Quantity,
@@ -27,6 +26,7 @@ import {
   type Scenario,
   SERVER_FIELDS,
   type Statement,
+  type UserCommand,
   VIEW_FIELDS,
 } from '../model/scenario.ts';
 import {
@@ -380,9 +380,9 @@ export const scenarioArbitrary: fc.Arbitrary<Scenario> = setupArbitrary.chain((s
     title: word,
     setup: fc.constant(setup),
     script: blockArbitrary(setup, 3, 0, 6).map((script) => [KEPT, ...script]),
-    hands: fc
+    userCommands: fc
       .array(handArbitrary(setup), { maxLength: 4 })
-      .map((hands) => hands.toSorted((a, b) => a.tick - b.tick || a.after - b.after)),
+      .map((userCommands) => userCommands.toSorted((a, b) => a.tick - b.tick || a.after - b.after)),
   }),
 );
 
@@ -590,6 +590,6 @@ function shardAt(setup: Setup): fc.Arbitrary<Condition>[] {
   return [record({ kind: fc.constant('shard' as const), shard, gid: fc.constantFrom(...groupIds(setup)) })];
 }
 
-function handArbitrary(setup: Setup): fc.Arbitrary<HandCommand> {
+function handArbitrary(setup: Setup): fc.Arbitrary<UserCommand> {
   return record({ tick: ticks(), after: fc.integer({ min: 0, max: 9 }), command: commandArbitrary(setup) });
 }

@@ -8,6 +8,6 @@ it('a scenario needs servers, unless it has a job', () => {
 
 it('two commands by hand may have the same place, but not an earlier one', () => {
   const byHand = (second: string) => parse(`raft 1\nby hand\n@400.2 crash n1\n${second} crash n2`);
-  expect(byHand('@400.2')).toMatchObject({ ok: true, scenario: { hands: { length: 2 } } });
+  expect(byHand('@400.2')).toMatchObject({ ok: true, scenario: { userCommands: { length: 2 } } });
   expect(byHand('@400.1')).toMatchObject({ ok: false, errors: [{ line: 4 }] });
 });

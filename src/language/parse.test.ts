@@ -36,7 +36,7 @@ describe('the parser', () => {
       title: '',
       setup: DEFAULT_SETUP,
       script: [],
-      hands: [],
+      userCommands: [],
       source: 'raft 1',
     });
   });
@@ -192,7 +192,7 @@ describe('the parser', () => {
   });
 
   it('reads what was done by hand, at places inside a tick', () => {
-    expect(parsed('raft 1\nawait leader\nby hand\n@400 crash n3\n\n@400.2 restart n3').hands).toEqual([
+    expect(parsed('raft 1\nawait leader\nby hand\n@400 crash n3\n\n@400.2 restart n3').userCommands).toEqual([
       { tick: 400, after: 0, command: { type: 'crash', nodes: [{ kind: 'id', id: 'n3' }] } },
       { tick: 400, after: 2, command: { type: 'restart', nodes: [{ kind: 'id', id: 'n3' }] } },
     ]);

@@ -1,7 +1,7 @@
 // From text to scenario: the header, the setup, the script and what was done by hand. Never throws.
 import { withLineFeeds } from '../files/decodeText.ts';
 import type { Command } from '../model/command.ts';
-import type { Condition, HandCommand, Scenario } from '../model/scenario.ts';
+import type { Condition, Scenario, UserCommand } from '../model/scenario.ts';
 import { DEFAULT_SETUP, defaultsWith, LIMITS, SETUP_FIELDS, SETUP_OPTIONS, type Setup } from '../model/setup.ts';
 import { BOUNDS } from './bounds.ts';
 import { COMMAND_WORDS, NETWORK_CHANGES, readCommand } from './commands.ts';
@@ -16,7 +16,6 @@ import {
   isAtEnd,
   note,
   notePart,
-  type Part,
   Problem,
   peek,
   problemAt,
@@ -24,6 +23,7 @@ import {
   type ScenarioError,
   shown,
   startReading,
+  type TextPart,
   take,
   unexpected,
 } from './reader.ts';
@@ -50,7 +50,7 @@ export function parse(text: string): Parsed {
 export function parseWithParts(
   written: string,
   lastWords: Set<string> | null = null,
-): (Extract<Parsed, { ok: true }> & { readonly parts: readonly Part[] }) | Extract<Parsed, { ok: false }> {
+): (Extract<Parsed, { ok: true }> & { readonly parts: readonly TextPart[] }) | Extract<Parsed, { ok: false }> {
   const whole = withLineEnds(written);
   const text = sizeError(whole) ?? scenarioIn(whole);
   if (typeof text !== 'string') return { ok: false, errors: [text] };
@@ -60,9 +60,13 @@ export function parseWithParts(
   const scriptFrom = peek(reader);
   const script = readStatements(reader, 0, 1);
   if (script.length > 0) notePart(reader, 'script', scriptFrom);
-  const hands = readHands(reader);
+  const userCommands = readUserCommands(reader);
   if (reader.errors.length === 0) {
-    return { ok: true, scenario: { version: 1, title, setup, script, hands, source: text }, parts: reader.parts };
+    return {
+      ok: true,
+      scenario: { version: 1, title, setup, script, userCommands, source: text },
+      parts: reader.parts,
+    };
   }
   const errors = reader.errors.toSorted((a, b) => a.line - b.line || a.column - b.column).slice(0, BOUNDS.errors);
   return { ok: false, errors };
@@ -236,19 +240,19 @@ function isScriptLine(reader: Reader, token: Token): boolean {
 }
 
 /** What was done by hand: after the line `by hand`, commands at their places, in order of time. */
-function readHands(reader: Reader): HandCommand[] {
-  const hands: HandCommand[] = [];
+function readUserCommands(reader: Reader): UserCommand[] {
+  const userCommands: UserCommand[] = [];
   const heading = peek(reader);
-  if (reader.errors.length >= BOUNDS.errors || !accept(reader, 'by')) return hands;
+  if (reader.errors.length >= BOUNDS.errors || !accept(reader, 'by')) return userCommands;
   attempt(reader, () => {
     expectWord(reader, 'hand');
     notePart(reader, 'by', heading);
     expectEnd(reader);
   });
-  let last: HandCommand | undefined;
+  let last: UserCommand | undefined;
   for (;;) {
     skipEmptyLines(reader);
-    if (peek(reader).kind === 'end' || reader.errors.length >= BOUNDS.errors) return hands;
+    if (peek(reader).kind === 'end' || reader.errors.length >= BOUNDS.errors) return userCommands;
     const place = peek(reader);
     attempt(reader, () => {
       const { tick, after } = readPlace(reader, last);
@@ -260,7 +264,7 @@ function readHands(reader: Reader): HandCommand[] {
           COMMAND_WORDS.join(', '),
         );
       last = { tick, after, command: readCommand(reader) };
-      hands.push(last);
+      userCommands.push(last);
       notePart(reader, 'hand', place);
       expectEnd(reader);
     });
@@ -268,7 +272,7 @@ function readHands(reader: Reader): HandCommand[] {
 }
 
 /** Reads `@400.2`: at 400 ms, after two things had happened in that millisecond. `@400` is `@400.0`. */
-function readPlace(reader: Reader, last: HandCommand | undefined): { tick: number; after: number } {
+function readPlace(reader: Reader, last: UserCommand | undefined): { tick: number; after: number } {
   const token = peek(reader);
   const match = token.kind === 'word' ? /^@(\d{1,10})(?:\.(\d{1,10}))?$/.exec(token.text) : null;
   const place = { tick: Number(match?.[1] ?? 0), after: Number(match?.[2] ?? 0) };

@@ -1,5 +1,5 @@
 // From scenario to text: the one way in which each thing is written. Defaults are not.
-import type { Action, HandCommand, Scenario, Statement, When } from '../model/scenario.ts';
+import type { Action, Scenario, Statement, UserCommand, When } from '../model/scenario.ts';
 import { DEFAULT_WITHIN } from './bounds.ts';
 import { printCommand } from './printCommand.ts';
 import { printCondition } from './printCondition.ts';
@@ -19,18 +19,18 @@ export function print(scenario: Scenario): string {
     if (i === 0 || isText(statement.action)) lines.push('');
     lines.push(...printStatement(statement));
   });
-  if (scenario.hands.length > 0) lines.push('', printHands(scenario.hands));
+  if (scenario.userCommands.length > 0) lines.push('', printUserCommands(scenario.userCommands));
   else lines.push('');
   return lines.join('\n');
 }
 
 /** What was done by hand: the line `by hand` and one line for each command, each with its line end. */
-export function printHands(hands: readonly HandCommand[]): string {
-  return `by hand\n${hands.map((hand) => `${printHand(hand)}\n`).join('')}`;
+export function printUserCommands(userCommands: readonly UserCommand[]): string {
+  return `by hand\n${userCommands.map((hand) => `${printUserCommand(hand)}\n`).join('')}`;
 }
 
 /** A command given by hand, with its place. */
-export function printHand({ tick, after, command }: HandCommand): string {
+export function printUserCommand({ tick, after, command }: UserCommand): string {
   return `@${tick}${after === 0 ? '' : `.${after}`} ${printCommand(command)}`;
 }
 

@@ -54,7 +54,7 @@ export function serverCount({ servers, controllers }: Counts): number {
 }
 
 /** A stretch of the text that says one thing outside the script, so that it can be changed there and nowhere else. */
-export interface Part {
+export interface TextPart {
   /** A word of the setup, `raft`, `script`, `by` (the line `by hand`), or `hand` for a command below it. */
   readonly word: string;
   /** That word as the writer wrote it: `servers` for `nodes`. */
@@ -87,7 +87,7 @@ export interface Reader {
   names: Set<string> | null;
   readonly errors: ScenarioError[];
   /** In the order of the text. */
-  readonly parts: Part[];
+  readonly parts: TextPart[];
   /** Collects the words that could stand in the place of the last character (`wordsAfter`). Null: nobody asks. */
   readonly lastWords: Set<string> | null;
 }

@@ -8,10 +8,10 @@ import {
   isAtEnd,
   notePart,
   oneOf,
-  type Part,
   peek,
   problemAt,
   type Reader,
+  type TextPart,
   take,
   takeLine,
   unexpected,
@@ -103,15 +103,15 @@ function printBug({ bug, node }: Setup['bugs'][number]): string {
 
 /** How the setup lines of a text have to be changed. A part that says something else now, or nothing (''); and what is new. */
 export interface SetupChange {
-  readonly parts: readonly { readonly part: Part; readonly text: string }[];
+  readonly parts: readonly { readonly part: TextPart; readonly text: string }[];
   /** Words that can share a line, and what has a line of its own. */
   readonly words: readonly string[];
   readonly lines: readonly string[];
 }
 
 /** What makes the parts of a text that says `before` say `after`. What is said already and still holds is not touched. */
-export function changeSetup(parts: readonly Part[], before: Setup, after: Setup): SetupChange {
-  const changed: { part: Part; text: string }[] = [];
+export function changeSetup(parts: readonly TextPart[], before: Setup, after: Setup): SetupChange {
+  const changed: { part: TextPart; text: string }[] = [];
   const words: string[] = [];
   const lines: string[] = [];
   for (const field of SETUP_FIELDS) {

@@ -78,9 +78,9 @@ describe('a scenario means the same', () => {
   it('when a fenced one is given another seed and a command by hand', () => {
     const parsed = parse('Try:\n```\nRAFT 1\nSeed 1\n```\nEnjoy!');
     if (!parsed.ok) throw new Error('not read');
-    const { hands } = meaning('raft 1\nby hand\n@5 heal');
+    const { userCommands } = meaning('raft 1\nby hand\n@5 heal');
     const setup = { ...parsed.scenario.setup, seed: 2 };
-    expect(readAgain({ ...parsed.scenario, setup, hands })).toMatchObject({ scenario: { setup, hands } });
+    expect(readAgain({ ...parsed.scenario, setup, userCommands })).toMatchObject({ scenario: { setup, userCommands } });
   });
 });
 

@@ -85,8 +85,8 @@ describe('the text of a scenario', () => {
           bugs: before.setup.bugs,
           priorities: before.setup.priorities,
         };
-        const hands = before.hands.filter((_, i) => i % 2 === 1);
-        const again = { ...before, setup, hands };
+        const userCommands = before.userCommands.filter((_, i) => i % 2 === 1);
+        const again = { ...before, setup, userCommands };
         const read = readAgain(again);
         expect(read).toMatchObject({ ok: true });
         if (read.ok) expect(bare(read.scenario)).toEqual(bare(again));
@@ -98,10 +98,10 @@ describe('the text of a scenario', () => {
 
   it('without its script can say any other setup', () => {
     fc.assert(
-      fc.property(written, scenarioArbitrary, (text, { setup, hands }) => {
-        const again = { ...parsed(text), setup, hands, script: [] };
+      fc.property(written, scenarioArbitrary, (text, { setup, userCommands }) => {
+        const again = { ...parsed(text), setup, userCommands, script: [] };
         // A hand may name what only the script has kept.
-        if (JSON.stringify(hands).includes('"kept"')) return;
+        if (JSON.stringify(userCommands).includes('"kept"')) return;
         const read = readAgain(again);
         if (!read.ok) throw new Error(`${JSON.stringify(read.errors)}\n${text}\n---\n${textOf(again)}`);
         expect(bare(read.scenario)).toEqual(bare(again));
@@ -131,16 +131,16 @@ await leader   # soon
       'raft 1\nservers 7  clients 2\n',
     );
     const crash = { tick: 400, after: 1, command: { type: 'heal' } } as const;
-    const played = textOf({ ...read, hands: [crash] });
+    const played = textOf({ ...read, userCommands: [crash] });
     expect(played).toBe(`${OWN}\nby hand\n@400.1 heal\n`);
     const noted = parsed(played.replace('heal', 'heal  # here it broke'));
-    expect(textOf({ ...noted, hands: [crash, { ...crash, tick: 500 }] })).toBe(
+    expect(textOf({ ...noted, userCommands: [crash, { ...crash, tick: 500 }] })).toBe(
       `${OWN}\nby hand\n@400.1 heal  # here it broke\n@500.1 heal\n`,
     );
-    expect(textOf({ ...noted, hands: [] })).toContain('# here it broke');
+    expect(textOf({ ...noted, userCommands: [] })).toContain('# here it broke');
   });
 
-  it('is that of a preset for as long as only hands are added, and taking them back leaves it so', () => {
+  it('is that of a preset for as long as only user commands are added, and taking them back leaves it so', () => {
     for (const { id, text } of PRESETS) {
       const played = parsed(`${text}\nby hand\n@300.1 heal\n`);
       expect(linkSource(played, id)).toEqual({
@@ -148,7 +148,11 @@ await leader   # soon
         revision: revisionOf(text),
         text: 'by hand\n@300.1 heal\n',
       });
-      expect(linkSource({ ...played, hands: [] }, id)).toEqual({ preset: id, revision: revisionOf(text), text: '' });
+      expect(linkSource({ ...played, userCommands: [] }, id)).toEqual({
+        preset: id,
+        revision: revisionOf(text),
+        text: '',
+      });
     }
   });
 

@@ -1,10 +1,10 @@
 // The text of a scenario: what its writer wrote, with comments and layout, changed only where the scenario has changed since.
 // The page shows it, links carry it, and line numbers point into it.
-import type { HandCommand, Scenario } from '../model/scenario.ts';
+import type { Scenario, UserCommand } from '../model/scenario.ts';
 import type { Setup } from '../model/setup.ts';
 import { type Parsed, parse, parseWithParts } from './parse.ts';
-import { print, printHand, printHands } from './print.ts';
-import type { Part } from './reader.ts';
+import { print, printUserCommand, printUserCommands } from './print.ts';
+import type { TextPart } from './reader.ts';
 import { changeSetup } from './setupLines.ts';
 
 /** What stands from `start` to `end` becomes `text`. */
@@ -15,7 +15,7 @@ interface Edit {
 }
 
 /**
- * The scenario's text. A setup or hands other than in the text it was read from are changed there, and an empty script is
+ * The scenario's text. A setup or user commands other than in the text it was read from are changed there, and an empty script is
  * taken out. A script or title that was made or changed by a program is printed anew.
  */
 export function textOf(scenario: Scenario): string {
@@ -29,7 +29,7 @@ export function textOf(scenario: Scenario): string {
   return edited(source, [
     ...setupEdits(source, parts, before.setup, scenario.setup),
     ...(script ? [{ ...script, text: '' }] : []),
-    ...handEdits(source, parts, before.hands, scenario.hands),
+    ...userCommandEdits(source, parts, before.userCommands, scenario.userCommands),
   ]);
 }
 
@@ -38,10 +38,10 @@ export function readAgain(scenario: Scenario): Parsed {
   return parse(textOf(scenario));
 }
 
-function setupEdits(source: string, parts: readonly Part[], before: Setup, after: Setup): Edit[] {
+function setupEdits(source: string, parts: readonly TextPart[], before: Setup, after: Setup): Edit[] {
   const change = changeSetup(parts, before, after);
   const setup = parts.filter(({ word }) => !['script', 'by', 'hand'].includes(word));
-  const last = setup.at(-1) as Part; // there is `raft 1` at least
+  const last = setup.at(-1) as TextPart; // there is `raft 1` at least
   const shared = setup.findLast(({ word }) => !['raft', 'title', 'job', 'bug'].includes(word));
   const words = change.words.join('  ');
   return [
@@ -51,18 +51,18 @@ function setupEdits(source: string, parts: readonly Part[], before: Setup, after
   ];
 }
 
-/** The hands that stay keep their lines; the others between them change. */
-function handEdits(
+/** The user commands that stay keep their lines; the others between them change. */
+function userCommandEdits(
   source: string,
-  parts: readonly Part[],
-  before: readonly HandCommand[],
-  after: readonly HandCommand[],
+  parts: readonly TextPart[],
+  before: readonly UserCommand[],
+  after: readonly UserCommand[],
 ): Edit[] {
   const heading = parts.find(({ word }) => word === 'by');
-  const [old, now] = [before.map(printHand), after.map(printHand)];
+  const [old, now] = [before.map(printUserCommand), after.map(printUserCommand)];
   if (!heading) {
     const end = source.trimEnd().length;
-    return now.length === 0 ? [] : [{ start: end, end: source.length, text: `\n\n${printHands(after)}` }];
+    return now.length === 0 ? [] : [{ start: end, end: source.length, text: `\n\n${printUserCommands(after)}` }];
   }
   if (now.length === 0 && old.length > 0) {
     return parts.filter(({ word }) => word === 'by' || word === 'hand').map((part) => replaced(source, part, ''));
@@ -71,22 +71,22 @@ function handEdits(
   while (first < old.length && old[first] === now[first]) first++;
   let same = 0;
   while (same < Math.min(old.length, now.length) - first && old.at(-1 - same) === now.at(-1 - same)) same++;
-  const hands = parts.filter(({ word }) => word === 'hand');
+  const userCommands = parts.filter(({ word }) => word === 'hand');
   return [
-    newLines(source, hands[first - 1] ?? heading, now.slice(first, now.length - same)),
-    ...hands.slice(first, old.length - same).map((part) => replaced(source, part, '')),
+    newLines(source, userCommands[first - 1] ?? heading, now.slice(first, now.length - same)),
+    ...userCommands.slice(first, old.length - same).map((part) => replaced(source, part, '')),
   ];
 }
 
 /** Another text for a part. A line that held nothing else goes with it. */
-function replaced(source: string, { start, end }: Part, text: string): Edit {
+function replaced(source: string, { start, end }: TextPart, text: string): Edit {
   const lineStart = source.lastIndexOf('\n', start - 1);
   const isAlone = source.slice(lineStart + 1, start).trim() === '' && /^[^\S\n]*(\n|$)/.test(source.slice(end));
   return { start: text === '' && isAlone && lineStart >= 0 ? lineStart : start, end, text };
 }
 
 /** Lines below the one that a part stands on; where something else follows it there, they come between. */
-function newLines(source: string, { end }: Part, lines: readonly string[]): Edit {
+function newLines(source: string, { end }: TextPart, lines: readonly string[]): Edit {
   const rest = /^[^\S\n]*(#[^\n]*)?(?=\n|$)/.exec(source.slice(end))?.[0] ?? '';
   const place = end + rest.length;
   const endsWithCode = lines.at(-1)?.endsWith('\n}') && !/^(\n|$)/.test(source.slice(place)); // its last line has only the brace

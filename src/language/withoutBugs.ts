@@ -1,18 +1,18 @@
 // The same scenario with no rule replaced, for comparing the two runs.
 import type { Command } from '../model/command.ts';
-import type { HandCommand, Scenario, Statement } from '../model/scenario.ts';
+import type { Scenario, Statement, UserCommand } from '../model/scenario.ts';
 
 /**
  * A scenario in which every server follows the original rules. What would replace a rule restores it instead, so both runs have
  * the same steps until the rule makes a difference.
  */
 export function withoutBugs(scenario: Scenario): Scenario {
-  const { setup, script, hands } = scenario;
+  const { setup, script, userCommands } = scenario;
   return {
     ...scenario,
     setup: { ...setup, bugs: [] },
     script: script.map(restoredIn),
-    hands: hands.map(byHand),
+    userCommands: userCommands.map(byHand),
   };
 }
 
@@ -21,7 +21,7 @@ function restored(command: Command): Command {
   return command.type === 'rule' ? { ...command, code: null } : command;
 }
 
-const byHand = (hand: HandCommand): HandCommand => ({ ...hand, command: restored(hand.command) });
+const byHand = (hand: UserCommand): UserCommand => ({ ...hand, command: restored(hand.command) });
 
 function restoredIn(statement: Statement): Statement {
   const { action } = statement;

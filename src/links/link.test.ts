@@ -95,12 +95,15 @@ describe('a link', () => {
       const parsed = parse(text);
       if (!parsed.ok) throw new Error(id);
       expect(linkSource(parsed.scenario, id)).toEqual({ preset: id, revision: revisionOf(text), text: '' });
-      const played = { ...parsed.scenario, hands: [{ tick: 300, after: 1, command: { type: 'heal' } as const }] };
+      const played = {
+        ...parsed.scenario,
+        userCommands: [{ tick: 300, after: 1, command: { type: 'heal' } as const }],
+      };
       const source = linkSource(played, id);
       expect(source).toEqual({ preset: id, revision: revisionOf(text), text: 'by hand\n@300.1 heal\n' });
       expect(scenarioOfLink(opened(encodeLink({ ...bare, ...source })))).toMatchObject({
         ok: true,
-        scenario: { script: played.script, hands: played.hands },
+        scenario: { script: played.script, userCommands: played.userCommands },
       });
       const changed = { ...parsed.scenario, setup: { ...parsed.scenario.setup, seed: 99 } };
       expect(linkSource(changed, id)).toEqual({ preset: null, text: textOf(changed) });

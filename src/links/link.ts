@@ -135,7 +135,7 @@ export function textOfLink({ preset, text }: Pick<Link, 'preset' | 'text'>): str
 }
 
 /**
- * How a link names a scenario: by the preset it came from as long as only hands were added, otherwise by its whole text. A text
+ * How a link names a scenario: by the preset it came from as long as only user commands were added, otherwise by its whole text. A text
  * that is handed over beside it is named with its digest, so that another of the same name is not taken for it.
  */
 export function linkSource(

@@ -49,7 +49,7 @@ export interface ValueOp {
 }
 
 /** What stands in an entry of a recorded log whose contents the recording doesn't tell. */
-export interface UntoldOp {
+export interface UnknownOp {
   readonly type: 'untold';
 }
 
@@ -57,7 +57,7 @@ export interface UntoldOp {
 export type ClientOp = KvOp | ControlOp | AdminOp;
 
 /** Everything a log entry can carry. */
-export type Op = ClientOp | NoOp | ConfigOp | ValueOp | UntoldOp | ShardOp | JobOp;
+export type Op = ClientOp | NoOp | ConfigOp | ValueOp | UnknownOp | ShardOp | JobOp;
 
 /**
  * What the machine answered. get: ok = key exists; put: `value` is null; append: it is the old value; cas: ok = swapped,

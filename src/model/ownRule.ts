@@ -60,8 +60,11 @@ export type OwnRuleCommand = Extract<Command, { type: 'rule' }> & { readonly cod
 const isOwnRule = (command: Command): command is OwnRuleCommand => command.type === 'rule' && command.code !== null;
 
 /** The code in a scenario, wherever it stands. */
-export function ownRulesIn({ script, hands }: Pick<Scenario, 'script' | 'hands'>): readonly OwnRuleCommand[] {
-  return [...script.flatMap(commandsOf), ...hands.map(({ command }) => command)].filter(isOwnRule);
+export function ownRulesIn({
+  script,
+  userCommands,
+}: Pick<Scenario, 'script' | 'userCommands'>): readonly OwnRuleCommand[] {
+  return [...script.flatMap(commandsOf), ...userCommands.map(({ command }) => command)].filter(isOwnRule);
 }
 
 function commandsOf({ action }: Statement): readonly Command[] {

@@ -15,14 +15,14 @@ export type RecordingFormat = 'trace' | 'etcd' | 'lab-page' | 'raft-viz' | 'note
  * applied. times: when things happened; only their order is known. members: which servers have a vote.
  * No recording tells a server's timers, or what is on its disk.
  */
-export type Untold = 'state' | PersistentPart | 'entries' | 'applied' | 'times' | 'members';
+export type Missing = 'state' | PersistentPart | 'entries' | 'applied' | 'times' | 'members';
 
 /** Figure 2's persistent state. It takes all of it to check every decision, or to continue the run. */
 const PERSISTENT = ['terms', 'votes', 'logs'] as const;
 type PersistentPart = (typeof PERSISTENT)[number];
 
 /** The parts of the servers' persistent state that a recording lacks. */
-export function missingState(untold: readonly Untold[]): PersistentPart[] {
+export function missingState(untold: readonly Missing[]): PersistentPart[] {
   return PERSISTENT.filter((part) => untold.includes(part) || untold.includes('state'));
 }
 
@@ -173,7 +173,7 @@ export interface RecordingInfo {
   readonly title: string;
   readonly verdict: LabVerdict | null;
   readonly servers: readonly NodeId[];
-  readonly untold: readonly Untold[];
+  readonly untold: readonly Missing[];
   readonly steps: StepIndex;
   readonly endsAt: Tick;
   /**

@@ -238,9 +238,9 @@ export interface Statement {
 
 /**
  * A command given by hand, at exact coordinates: at `tick`, after `after` occurrences of that tick had run.
- * Without hands on it a run is the scenario alone.
+ * Without user commands on it a run is the scenario alone.
  */
-export interface HandCommand {
+export interface UserCommand {
   readonly tick: Tick;
   readonly after: number;
   readonly command: Command;
@@ -258,7 +258,7 @@ export interface Scenario {
   readonly title: string;
   readonly setup: Setup;
   readonly script: readonly Statement[];
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
 }
 
 /** A place in a run: an exact world by its step, and an instant not before it; either may be left to be found. */

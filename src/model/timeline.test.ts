@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { HandCommand } from './scenario.ts';
+import type { UserCommand } from './scenario.ts';
 import { type BranchInfo, hasLeftFuture, type Milestone, type MilestoneKind, milestoneBetween } from './timeline.ts';
 
 it('finds the first milestone of a kind on the way, and none that has been passed', () => {
@@ -20,12 +20,20 @@ it('finds the first milestone of a kind on the way, and none that has been passe
 });
 
 it('tells whether there is another future to go back to', () => {
-  const hand: HandCommand = { tick: 20, after: 0, command: { type: 'heal' } };
-  const first: BranchInfo = { id: 0, parent: null, forkStep: 0, forkTick: 0, headStep: 9, headTick: 20, hands: [] };
-  const second: BranchInfo = { ...first, id: 1, parent: 0, forkStep: 8, forkTick: 20, hands: [hand] };
+  const hand: UserCommand = { tick: 20, after: 0, command: { type: 'heal' } };
+  const first: BranchInfo = {
+    id: 0,
+    parent: null,
+    forkStep: 0,
+    forkTick: 0,
+    headStep: 9,
+    headTick: 20,
+    userCommands: [],
+  };
+  const second: BranchInfo = { ...first, id: 1, parent: 0, forkStep: 8, forkTick: 20, userCommands: [hand] };
   expect(hasLeftFuture([first])).toBe(false);
   // Both end at the same instant, and nothing else was done on the first.
   expect(hasLeftFuture([first, second])).toBe(false);
   expect(hasLeftFuture([{ ...first, headTick: 21 }, second])).toBe(true);
-  expect(hasLeftFuture([{ ...first, hands: [hand] }, second])).toBe(true);
+  expect(hasLeftFuture([{ ...first, userCommands: [hand] }, second])).toBe(true);
 });

@@ -1,7 +1,7 @@
 // The outline of a run: its branches, and the moments worth jumping to.
 import type { Command } from './command.ts';
 import type { NodeId, StepIndex, Term, Tick } from './ids.ts';
-import type { HandCommand } from './scenario.ts';
+import type { UserCommand } from './scenario.ts';
 
 /** The kinds of moments that the timeline marks. */
 export type MilestoneKind =
@@ -70,7 +70,7 @@ export interface BranchInfo {
   readonly forkTick: Tick;
   readonly headStep: StepIndex;
   readonly headTick: Tick;
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
 }
 
 /** A command that undo has taken back: the branch that still has it, and the step just after it. */
@@ -81,8 +81,8 @@ export interface Undone {
 
 /** Whether a run has another future to go back to: a branch that had been run beyond the command that started a new one. */
 export function hasLeftFuture(branches: readonly BranchInfo[]): boolean {
-  return branches.some(({ parent, forkTick, hands }) => {
+  return branches.some(({ parent, forkTick, userCommands }) => {
     const left = branches.find(({ id }) => id === parent);
-    return left !== undefined && (left.headTick > forkTick || left.hands.length >= hands.length);
+    return left !== undefined && (left.headTick > forkTick || left.userCommands.length >= userCommands.length);
   });
 }

@@ -1,6 +1,6 @@
 // The views of the page, each loaded when it's first shown, and the table of the tabs' views.
 import { type ComponentType, lazy, Suspense } from 'react';
-import { selectContinuedFrom, selectScenario, selectTab, selectUntold } from './store/selectors.ts';
+import { selectContinuedFrom, selectMissing, selectScenario, selectTab } from './store/selectors.ts';
 import { usePage } from './store/store.ts';
 import { type TabId, tabsOn } from './store/tabs.ts';
 import { openTab } from './store/view.ts';
@@ -42,7 +42,7 @@ const VIEWS: Readonly<Record<TabId, View>> = {
 export function BottomTabs({ phone = false }: { readonly phone?: boolean }) {
   const { setup } = usePage(selectScenario);
   const isContinued = usePage(selectContinuedFrom) !== null;
-  const untold = usePage(selectUntold);
+  const untold = usePage(selectMissing);
   const tabs = tabsOn(phone, { ...setup, isContinued, untold });
   const wanted = usePage(selectTab);
   const open = tabs.find((tab) => tab.id === wanted) ?? tabs[0];

@@ -8,7 +8,7 @@ import type { NodeId, StepIndex, Tick } from '../model/ids.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Called, OwnRuleId } from '../model/ownRule.ts';
 import type { Corrections, RecordingInfo } from '../model/recording.ts';
-import type { Condition, Cursor, HandCommand, Scenario } from '../model/scenario.ts';
+import type { Condition, Cursor, Scenario, UserCommand } from '../model/scenario.ts';
 import type { Seen } from '../model/sight.ts';
 import type { BranchInfo, Milestone, MilestoneKind, Undone } from '../model/timeline.ts';
 import type { Operation } from '../model/world.ts';
@@ -33,7 +33,7 @@ export type Request =
       readonly budgetMs: number;
     }
   /** Our own Raft goes on from the moment of the recording that the cursor is at, with these commands by hand. */
-  | { readonly type: 'continue'; readonly hands: readonly HandCommand[] }
+  | { readonly type: 'continue'; readonly userCommands: readonly UserCommand[] }
   /** Back to the recording, at the moment from which our own Raft has gone on. */
   | { readonly type: 'return' }
   /** Moves the cursor, running the world on where it has not been; at most about `budgetMs` of work, see `reached`. */
@@ -126,7 +126,7 @@ export interface SearchRequest {
 }
 
 /** A moment of a run. */
-interface Place {
+interface FramePlace {
   readonly step: StepIndex;
   readonly tick: Tick;
 }
@@ -140,10 +140,10 @@ export interface FoundRun {
   readonly detail: string;
   readonly servers: number;
   /** The moment from which the run goes on; null: it begins by itself. */
-  readonly from: Place | null;
+  readonly from: FramePlace | null;
   /** The scenario, and the moment at which it goes wrong. The shortest run is the one with the fewest steps until then. */
   readonly text: string;
-  readonly at: Place;
+  readonly at: FramePlace;
 }
 
 /** What a search has done so far. */
@@ -244,7 +244,7 @@ export interface TrialReply {
   /** Where it first went wrong; null: nowhere. */
   readonly fault: { readonly step: StepIndex; readonly at: Tick } | null;
   /** The commands by hand, the solutions of the scenario's goals among them: with these the run is the one that was tried. */
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
   /** Where the stops of a lesson are in that run, in order. */
   readonly stops: readonly { readonly step: StepIndex; readonly at: Tick }[];
   readonly steps: StepIndex;

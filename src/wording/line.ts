@@ -8,7 +8,7 @@ import type { Entry } from '../model/raft.ts';
 import { type Envelope, type Message, messageId, type ServerNode } from '../model/world.ts';
 import { commandSentence } from './command.ts';
 import { fileList, jobMessageLine } from './jobMessage.ts';
-import { configTold, opShort, opText, placeText, resultText } from './op.ts';
+import { configInResult, opShort, opText, placeText, resultText } from './op.ts';
 
 export { opText } from './op.ts';
 
@@ -104,7 +104,7 @@ function contents(message: Message): string {
       const { requestId, result, leaderId } = message;
       if (result === null) return `ClerkReply #${requestId} refused leader ${leaderId ?? '-'}`;
       if (result.refusal) return `ClerkReply #${requestId} ${result.refusal}`;
-      const config = configTold(result);
+      const config = configInResult(result);
       if (config) return `ClerkReply #${requestId} config ${config.num}`;
       return `ClerkReply #${requestId} ${result.ok ? 'yes' : 'no'} ${result.value === null ? '-' : JSON.stringify(result.value)}`;
     }

@@ -5,7 +5,7 @@ import { isControllerId } from '../model/setup.ts';
 import type { ClerkReply, ForeignMessage, Message } from '../model/world.ts';
 import { keysText } from './groupWords.ts';
 import { jobMessageText, redirect } from './jobMessage.ts';
-import { clip, configText, configTold, opPhrase, opText, wordText } from './op.ts';
+import { clip, configInResult, configText, opPhrase, opText, wordText } from './op.ts';
 import { count } from './richText.ts';
 
 /** How a message is shown. */
@@ -169,7 +169,7 @@ function clerkReply({ requestId, result, leaderId }: ClerkReply, from: NodeId): 
       detail: redirect(requestId, leaderId),
     };
   }
-  const config = configTold(result);
+  const config = configInResult(result);
   if (config) return { short: `config ${config.num}`, detail: `configuration ${configText(config)}` };
   if (result.shard) {
     const { id, kv } = result.shard;

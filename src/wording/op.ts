@@ -253,7 +253,7 @@ function cutWithin(text: string, most: number): string {
 }
 
 /** The configuration in an answer, if any: a real one, or one that clerks store as a text. */
-export function configTold({ config, value }: OpResult): ShardConfig | null {
+export function configInResult({ config, value }: OpResult): ShardConfig | null {
   return config ?? (value === null ? null : configIn(value));
 }
 
@@ -261,7 +261,7 @@ export function configTold({ config, value }: OpResult): ShardConfig | null {
 export function resultText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'wrong group';
   if (result.job) return jobResultText(result.job);
-  const config = configTold(result);
+  const config = configInResult(result);
   if (config) return `config ${configText(config)}`;
   const held = result.value === null ? 'none' : wordText(result.value);
   if (op.type === 'get') return held;
@@ -283,7 +283,7 @@ const REFUSALS: { readonly [R in Refusal]: string } = {
 export function outcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'isn’t executed, because the group doesn’t serve its shard';
   if (result.job) return `returns: ${jobResultText(result.job)}`;
-  const config = configTold(result);
+  const config = configInResult(result);
   if (config) return `returns configuration ${configText(config)}`;
   const held = result.value === null ? null : clip(wordText(result.value));
   if (op.type === 'get') return held === null ? 'finds no such key' : `returns ${held}`;

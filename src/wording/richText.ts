@@ -20,10 +20,10 @@ export interface Sentence {
 }
 
 /** What can stand in the placeholders of `write`. */
-export type Part = TextSpan | number | readonly TextSpan[];
+export type SentencePart = TextSpan | number | readonly TextSpan[];
 
 /** Template tag that joins words and mentions: write`${{ node: 'n1' }} crashes.` */
-export function write(words: TemplateStringsArray, ...parts: readonly Part[]): readonly TextSpan[] {
+export function write(words: TemplateStringsArray, ...parts: readonly SentencePart[]): readonly TextSpan[] {
   const spans: TextSpan[] = [];
   const add = (span: TextSpan) => {
     const before = spans.at(-1);

@@ -28,7 +28,7 @@ describe('the input of a job that is named with its digest', () => {
 
   it('is the same world as without it', () => {
     const prints = [null, digest].map((d) => {
-      const scenario = { version: 1, title: '', setup: defaultsWith(named(d)), script: [], hands: [] } as const;
+      const scenario = { version: 1, title: '', setup: defaultsWith(named(d)), script: [], userCommands: [] } as const;
       return worldFingerprint(createWorld(scenario, given(TEXT)));
     });
     expect(prints[0]).toBe(prints[1]);

@@ -18,7 +18,7 @@ import { note } from '../base/recorder.ts';
 import { arm, fire, membersOf, type ProcessContext, send, sooner } from './context.ts';
 import { drawCall, scheduleLoad } from './load.ts';
 import { afterAnswer, beginReconfiguration, requestOf } from './reconfiguration.ts';
-import { configTold, firstServer, groupFor, groupOf, isForAnybody, ownerOf, serverFor, whoOwns } from './route.ts';
+import { configInResult, firstServer, groupFor, groupOf, isForAnybody, ownerOf, serverFor, whoOwns } from './route.ts';
 import { afterAsking, dueServer, successor } from './sweep.ts';
 
 /** Pause after a refusal before somebody is asked again: a share of the retry time-out, and at most so many ms. */
@@ -146,7 +146,7 @@ export function clerkReceives(node: ClerkNode, ctx: ProcessContext, from: NodeId
   if (pending.server !== from || pending.backingOff) return; // it has moved on already
   if (result === null) return turnedAway(node, ctx, pending, reply.leaderId);
   const { [pending.group]: _found, ...sweeps } = pending.sweeps;
-  if (isOfOwner) learnOwner(node, ctx, { ...pending, sweeps }, op, configTold(ctx, result));
+  if (isOfOwner) learnOwner(node, ctx, { ...pending, sweeps }, op, configInResult(ctx, result));
   else {
     node.pending = { ...pending, sweeps, backingOff: 'wrong-group' };
     node.retryTimer = arm(ctx, node.rate, backOff(ctx));

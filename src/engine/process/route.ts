@@ -52,6 +52,6 @@ export function whoOwns({ setup }: ProcessContext, { clientId, requestId }: KvOp
 }
 
 /** The configuration that the shard controller has told. */
-export function configTold({ setup }: ProcessContext, { config, value }: OpResult): ShardConfig {
+export function configInResult({ setup }: ProcessContext, { config, value }: OpResult): ShardConfig {
   return config ?? readConfig(value, setup.shards);
 }

@@ -2,14 +2,14 @@
 import { logicalText, type Renaming } from './logicalState.ts';
 
 /** A part of the state with its hash under every renaming of the servers. */
-export interface Part<T> {
+export interface CatalogueSection<T> {
   readonly value: T;
   readonly hashes: Int32Array;
 }
 
 /** The parts of one kind, by number. */
 export interface Catalogue<T> {
-  readonly parts: readonly Part<T>[];
+  readonly parts: readonly CatalogueSection<T>[];
   readonly numberOf: (value: T) => number;
 }
 
@@ -29,7 +29,7 @@ function hashText(text: string, into: Int32Array, at: number): void {
 /** An empty catalogue. `names`: the ways in which the servers can change places. */
 export function catalogue<T>(names: readonly Renaming[]): Catalogue<T> {
   const known = new Map<string, number>();
-  const parts: Part<T>[] = [];
+  const parts: CatalogueSection<T>[] = [];
   const numberOf = (value: T): number => {
     const text = logicalText(value);
     let number = known.get(text);

@@ -4,7 +4,7 @@ import type { Event } from '../../model/event.ts';
 import type { Ghost } from '../../model/ghost.ts';
 import type { Envelope, ServerNode, World } from '../../model/world.ts';
 import { check } from '../check/check.ts';
-import { type Catalogue, catalogue, type Part } from './catalogue.ts';
+import { type Catalogue, type CatalogueSection, catalogue } from './catalogue.ts';
 import { brokenInvariant } from './failure.ts';
 import type { Finding } from './findBugs.ts';
 import { logicalText, renamings } from './logicalState.ts';
@@ -96,7 +96,10 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
   const servers = catalogue<ServerNode>(names);
   const messages = catalogue<Envelope>(names);
   const ghosts = catalogue<Ghost>(names);
-  const nets = messageSets(names.length * 2, (message) => (messages.parts[message] as Part<Envelope>).hashes);
+  const nets = messageSets(
+    names.length * 2,
+    (message) => (messages.parts[message] as CatalogueSection<Envelope>).hashes,
+  );
   const answerOf = answersFrom(start, servers, messages);
   const allowedAfter = allowedBy(limits);
   const laterGhosts: Map<number, number>[] = [];
@@ -107,14 +110,14 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
   const row = new Array<number>(count + 5).fill(0);
   const add = (): boolean => {
     const net = row[NET] as number;
-    const ghost = (ghosts.parts[row[GHOST] as number] as Part<Ghost>).hashes;
+    const ghost = (ghosts.parts[row[GHOST] as number] as CatalogueSection<Ghost>).hashes;
     let least = 0;
     let other = 0;
     for (let i = 0; i < ghost.length; i += 2) {
       let a = (nets.hashAt(net, i) + (ghost[i] as number)) | 0;
       let b = (nets.hashAt(net, i + 1) + (ghost[i + 1] as number)) | 0;
       for (let place = 0; place < count; place++) {
-        const { hashes } = servers.parts[row[place] as number] as Part<ServerNode>;
+        const { hashes } = servers.parts[row[place] as number] as CatalogueSection<ServerNode>;
         a = (a + (hashes[i] as number)) | 0;
         b = (b + (hashes[i + 1] as number)) | 0;
       }
@@ -158,10 +161,10 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
     const net = store.at(state, NET);
     const used = store.at(state, USED);
     const ghostNumber = store.at(state, GHOST);
-    const ghost = (ghosts.parts[ghostNumber] as Part<Ghost>).value;
+    const ghost = (ghosts.parts[ghostNumber] as CatalogueSection<Ghost>).value;
     before.ghost = ghost;
     for (let place = 0; place < count; place++)
-      before.nodes[place] = (servers.parts[store.at(state, place)] as Part<ServerNode>).value;
+      before.nodes[place] = (servers.parts[store.at(state, place)] as CatalogueSection<ServerNode>).value;
 
     /** One thing happens to a server. `arrived`: the place of the message that is no longer on its way, or -1. Returns whether a rule is broken. */
     const next = (place: number, kind: Kind, message: number, usedThen: number, arrived: number): boolean => {
@@ -208,7 +211,7 @@ export function* explore(start: World, limits: Limits, mostStates: number): Gene
     for (let i = 0; i < nets.sizeOf(net); i++) {
       const message = nets.at(net, i);
       if (i > 0 && message === nets.at(net, i - 1)) continue;
-      const place = ids.indexOf((messages.parts[message] as Part<Envelope>).value.to);
+      const place = ids.indexOf((messages.parts[message] as CatalogueSection<Envelope>).value.to);
       if (before.nodes[place]?.health !== 'up') continue;
       if (next(place, 'deliver', message, used, i)) return found();
       if (duplicated >= 0 && next(place, 'duplicate', message, duplicated, -1)) return found();

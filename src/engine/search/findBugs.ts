@@ -46,7 +46,7 @@ export function startsOf(setup: Setup, ownRules?: OwnRules): World[] {
   return sizes.flatMap((servers) =>
     [false, true].map((hasSlowDisks) => {
       const still = stillSetup({ ...setup, servers, clerks }, hasSlowDisks);
-      const world = createWorld({ version: 1, title: '', setup: still, script: [], hands: [] });
+      const world = createWorld({ version: 1, title: '', setup: still, script: [], userCommands: [] });
       if (ownRules === undefined) return world;
       return { ...world, nodes: world.nodes.map((node) => (node.kind === 'server' ? { ...node, ownRules } : node)) };
     }),

@@ -13,7 +13,7 @@ import { type Finding, findBugs, type Progress, type Search, startsOf } from './
 import type { Occurrence } from './occurrence.ts';
 import { randomRun } from './randomSearch.ts';
 import { repeatRun, shrink } from './shrink.ts';
-import { toHands, toScenario } from './toScenario.ts';
+import { toScenario, toUserCommands } from './toScenario.ts';
 
 const withBug = (bug: BugId): Setup => ({ ...DEFAULT_SETUP, bugs: [{ bug, node: '*' }] });
 
@@ -87,11 +87,17 @@ describe('a random search', () => {
   });
 
   it('goes on from any moment, and its run follows by hand', () => {
-    const scenario = { version: 1, title: '', setup: withBug('vote-not-durable'), script: [], hands: [] } as const;
+    const scenario = {
+      version: 1,
+      title: '',
+      setup: withBug('vote-not-durable'),
+      script: [],
+      userCommands: [],
+    } as const;
     let world = createWorld(scenario);
     while (world.now < 700) ({ world } = checkedStep(world));
     const [finding] = search({ starts: [world] }, 4000).findings as [Finding];
-    const trial = runTrial({ ...scenario, hands: toHands(finding) }, { until: null });
+    const trial = runTrial({ ...scenario, userCommands: toUserCommands(finding) }, { until: null });
     expect(trial.violations[0]).toMatchObject({ invariant: 'I2', at: world.now });
   });
 

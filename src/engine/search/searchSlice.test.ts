@@ -15,7 +15,7 @@ const REQUEST: SearchRequest = {
     title: 'A run',
     setup: { ...DEFAULT_SETUP, bugs: [{ bug: 'vote-not-durable', node: '*' }] },
     script: [],
-    hands: [],
+    userCommands: [],
   },
   until: null,
   goal: null,

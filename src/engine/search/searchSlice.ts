@@ -4,14 +4,14 @@ import { print } from '../../language/print.ts';
 import { textOf } from '../../language/text.ts';
 import type { OwnRules } from '../../model/ownRule.ts';
 import { ownRulesIn } from '../../model/ownRule.ts';
-import type { HandCommand, Scenario } from '../../model/scenario.ts';
+import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.ts';
 import { capital, stopped } from '../../wording/richText.ts';
 import { runTrial } from '../trial.ts';
 import { judge } from '../world/conditions.ts';
 import { type Finding, findBugs, type Progress, startsOf } from './findBugs.ts';
-import { STUCK, titleOf, toHands, toScenario } from './toScenario.ts';
+import { STUCK, titleOf, toScenario, toUserCommands } from './toScenario.ts';
 
 /** Wall time of a slice, in ms. */
 const SLICE = 200;
@@ -54,7 +54,7 @@ function foundRun(finding: Finding, { scenario, until, goal }: SearchRequest): F
   const text = until === null ? print(toScenario(finding, goal)) : textOf(continued(scenario, finding));
   const parsed = parse(text);
   if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${parsed.errors[0]?.message}`);
-  const steps = until === null ? null : { step: finding.start.step + toHands(finding).length };
+  const steps = until === null ? null : { step: finding.start.step + toUserCommands(finding).length };
   const { world, fault, failures, violations } = runTrial(parsed.scenario, { until: steps });
   const detail = violations.find(({ invariant }) => invariant === finding.failure)?.detail;
   const [failure] = failures;
@@ -72,6 +72,6 @@ function foundRun(finding: Finding, { scenario, until, goal }: SearchRequest): F
 /** The scenario up to the moment at which the search began, and then what it found. */
 function continued(scenario: Scenario, finding: Finding): Scenario {
   const { now, after } = finding.start;
-  const isBefore = (hand: HandCommand) => hand.tick < now || (hand.tick === now && hand.after < after);
-  return { ...scenario, hands: [...scenario.hands.filter(isBefore), ...toHands(finding)] };
+  const isBefore = (hand: UserCommand) => hand.tick < now || (hand.tick === now && hand.after < after);
+  return { ...scenario, userCommands: [...scenario.userCommands.filter(isBefore), ...toUserCommands(finding)] };
 }

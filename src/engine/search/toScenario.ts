@@ -6,7 +6,7 @@ import type { Event, EventType } from '../../model/event.ts';
 import type { MessageId, NodeId, Tick } from '../../model/ids.ts';
 import { kindOf } from '../../model/messageTraits.ts';
 import type { OwnRuleId } from '../../model/ownRule.ts';
-import type { Action, Condition, HandCommand, Scenario, Statement } from '../../model/scenario.ts';
+import type { Action, Condition, Scenario, Statement, UserCommand } from '../../model/scenario.ts';
 import { type Envelope, messageId, type World } from '../../model/world.ts';
 import { INVARIANTS } from '../../wording/invariants.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
@@ -151,11 +151,11 @@ export function toScenario(finding: Finding, goal: Condition | null = null): Sce
   // Messages move, but none arrives before the end unless the script says so.
   const late = (run.length + 2) * PACE;
   const setup = { ...start.setup, clerks, latency: [late, late] as const };
-  return { version: 1, title: titleOf(failure, goal), setup, script, hands: [] };
+  return { version: 1, title: titleOf(failure, goal), setup, script, userCommands: [] };
 }
 
 /** The run as commands by hand that go on from where it began. They all happen at one instant, so nothing comes between them. */
-export function toHands(finding: Finding): HandCommand[] {
+export function toUserCommands(finding: Finding): UserCommand[] {
   return stepsOf(finding, 0).flatMap(({ tick, after, commands }) =>
     commands.map((command, i) => ({ tick, after: after + i, command })),
   );

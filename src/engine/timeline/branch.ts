@@ -1,13 +1,13 @@
 // One future of a scenario: the scenario with certain hand commands, as far as it has been run.
 import type { StepIndex, Tick } from '../../model/ids.ts';
-import type { HandCommand } from '../../model/scenario.ts';
+import type { UserCommand } from '../../model/scenario.ts';
 import type { BranchInfo } from '../../model/timeline.ts';
 import { type Checkpoints, keep, upTo } from './checkpoints.ts';
 import { collect, type Milestones, milestonesAtStart, milestonesUpTo } from './milestones.ts';
 import type { RunSource, Stepper } from './source.ts';
 import { type Arrival, advance, inOrder, type Place } from './walk.ts';
 
-/** A branch. Its past never changes; its head moves on, and commands given at the head are added to its hands. */
+/** A branch. Its past never changes; its head moves on, and commands given at the head are added to its user commands. */
 export interface Branch {
   readonly id: number;
   /** What it grew from; null of the first branch, or when that has been forgotten. */
@@ -15,9 +15,9 @@ export interface Branch {
   /** The last step and instant that it shares with its parent. */
   forkStep: StepIndex;
   forkTick: Tick;
-  hands: readonly HandCommand[];
+  userCommands: readonly UserCommand[];
   /** For each hand that has been performed: the step of the world it was performed on. */
-  handSteps: StepIndex[];
+  userCommandSteps: StepIndex[];
   checkpoints: Checkpoints;
   /** The furthest place reached. */
   head: Place;
@@ -29,15 +29,15 @@ export interface Branch {
 }
 
 /** The branch that a run begins with, not run at all. */
-export function firstBranch({ start: world, hands }: RunSource): Branch {
+export function firstBranch({ start: world, userCommands }: RunSource): Branch {
   const start: Place = { world, done: 0 };
   return {
     id: 0,
     parent: null,
     forkStep: 0,
     forkTick: 0,
-    hands: inOrder(hands),
-    handSteps: [],
+    userCommands: inOrder(userCommands),
+    userCommandSteps: [],
     checkpoints: [start],
     head: start,
     headTick: 0,
@@ -46,15 +46,15 @@ export function firstBranch({ start: world, hands }: RunSource): Branch {
   };
 }
 
-/** A branch that leaves another at one of its places (shown at the instant `tick`), without the hands that come later there. */
+/** A branch that leaves another at one of its places (shown at the instant `tick`), without the user commands that come later there. */
 export function fork(parent: Branch, { world, done }: Place, tick: Tick, id: number): Branch {
   return {
     id,
     parent: parent.id,
     forkStep: world.step,
     forkTick: tick,
-    hands: parent.hands.slice(0, done),
-    handSteps: parent.handSteps.slice(0, done),
+    userCommands: parent.userCommands.slice(0, done),
+    userCommandSteps: parent.userCommandSteps.slice(0, done),
     checkpoints: upTo(parent.checkpoints, world.step),
     head: { world, done },
     headTick: tick,
@@ -65,14 +65,14 @@ export function fork(parent: Branch, { world, done }: Place, tick: Tick, id: num
 
 /** The next step beyond the head. Nothing happens when nothing is pending. */
 export function grow(branch: Branch, stepper: Stepper): Arrival {
-  return moveHead(branch, advance(branch.head, branch.hands, stepper));
+  return moveHead(branch, advance(branch.head, branch.userCommands, stepper));
 }
 
 /** Makes the place after the head the new head. */
 export function moveHead(branch: Branch, arrival: Arrival): Arrival {
   const { head } = branch;
   if (arrival.world === head.world) return arrival;
-  if (arrival.done > head.done) branch.handSteps.push(head.world.step);
+  if (arrival.done > head.done) branch.userCommandSteps.push(head.world.step);
   branch.head = arrival;
   branch.headTick = Math.max(branch.headTick, arrival.world.now);
   branch.checkpoints = keep(branch.checkpoints, branch.head);
@@ -86,22 +86,25 @@ export function moveHead(branch: Branch, arrival: Arrival): Arrival {
  */
 export function bookmark(branch: Branch): () => void {
   const { head, headTick, checkpoints } = branch;
-  const handSteps = [...branch.handSteps];
+  const userCommandSteps = [...branch.userCommandSteps];
   const milestones = milestonesUpTo(branch.milestones, head.world.step);
-  return () => Object.assign(branch, { head, headTick, checkpoints, handSteps, milestones });
+  return () => Object.assign(branch, { head, headTick, checkpoints, userCommandSteps, milestones });
 }
 
 /** Whether a place is the end of a branch: nothing has happened beyond it, and no hand is still to come. */
 export function isEnd(branch: Branch, place: Place): boolean {
-  return place.world.step === branch.head.world.step && place.done === branch.hands.length;
+  return place.world.step === branch.head.world.step && place.done === branch.userCommands.length;
 }
 
-/** Whether a branch has these hands and no others. */
-export function hasHands(branch: Branch, hands: readonly HandCommand[]): boolean {
-  return branch.hands.length === hands.length && hands.every((hand, i) => branch.hands[i] === hand);
+/** Whether a branch has these user commands and no others. */
+export function hasUserCommands(branch: Branch, userCommands: readonly UserCommand[]): boolean {
+  return (
+    branch.userCommands.length === userCommands.length &&
+    userCommands.every((hand, i) => branch.userCommands[i] === hand)
+  );
 }
 
 /** The branch as the page knows it. */
-export function branchInfo({ id, parent, forkStep, forkTick, head, headTick, hands }: Branch): BranchInfo {
-  return { id, parent, forkStep, forkTick, headStep: head.world.step, headTick, hands };
+export function branchInfo({ id, parent, forkStep, forkTick, head, headTick, userCommands }: Branch): BranchInfo {
+  return { id, parent, forkStep, forkTick, headStep: head.world.step, headTick, userCommands };
 }

@@ -4,11 +4,11 @@ import type { Event } from '../../model/event.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
-import { performByHand } from './hands.ts';
 import { jumpBack, jumpForward, nothingFound } from './jump.ts';
 import { collect, isComplete, type Milestones, MOST, milestonesOf } from './milestones.ts';
 import { BARE, simulate } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { performByHand } from './userCommands.ts';
 import { eventsUpTo } from './walk.ts';
 import { MOST_LINKS, why } from './why.ts';
 
@@ -31,7 +31,7 @@ const busy = (gap: number): Scenario => ({
       },
     },
   ],
-  hands: [],
+  userCommands: [],
 });
 
 /** The slow twin: the steps of all milestones of a kind, from one replay of everything. */
@@ -39,7 +39,7 @@ function stepsOf(timeline: Timeline, kind: MilestoneKind): number[] {
   const { branch } = timeline;
   const [zero] = branch.checkpoints;
   if (!zero) return [];
-  const all = milestonesOf(eventsUpTo(zero, branch.head.world.step, branch.hands, BARE));
+  const all = milestonesOf(eventsUpTo(zero, branch.head.world.step, branch.userCommands, BARE));
   return [...new Set(all.filter((m) => m.kind === kind).map((m) => m.step))];
 }
 

@@ -41,7 +41,7 @@ export function jumpToEvent(timeline: Timeline, isWanted: (event: Event) => bool
 /** Runs on to the first step with such events. False: there is none by the instant `limit`. */
 function runTo(timeline: Timeline, isWanted: (events: readonly Event[]) => boolean, limit: Tick): boolean {
   const { branch, source } = timeline;
-  for (let steps = 0; steps < MOST_STEPS && nextTick(timeline.place, branch.hands, source) <= limit; steps++) {
+  for (let steps = 0; steps < MOST_STEPS && nextTick(timeline.place, branch.userCommands, source) <= limit; steps++) {
     const { world } = timeline.place;
     if (isWanted(onward(timeline))) return true;
     if (timeline.place.world === world) break; // nothing is pending
@@ -62,7 +62,7 @@ function stepBefore({ branch, place, source }: Timeline, kinds: readonly Milesto
   }
   for (let last = step - 1; last > 0; ) {
     const from = lastBefore(branch.checkpoints, { step: last - 1 });
-    const segment = milestonesOf(eventsUpTo(from, last, branch.hands, source));
+    const segment = milestonesOf(eventsUpTo(from, last, branch.userCommands, source));
     const found = segment.findLast((m) => kinds.includes(m.kind));
     if (found) return found.step;
     last = from.world.step;

@@ -30,7 +30,7 @@ function sprout(timeline: Timeline, info: BranchInfo): Branch {
   branch.parent = info.parent;
   branch.forkStep = info.forkStep;
   // What it has in common with its parent is the very same: by that undo knows a branch again.
-  branch.hands = [...branch.hands, ...info.hands.slice(branch.hands.length)];
+  branch.userCommands = [...branch.userCommands, ...info.userCommands.slice(branch.userCommands.length)];
   branch.usedAt = timeline.revision += 1;
   timeline.branches.push(branch);
   return branch;

@@ -5,10 +5,10 @@ import type { EventType } from '../../model/event.ts';
 import { linkRule, type World } from '../../model/world.ts';
 import { BLOCK, type RunSegment } from '../../wire/segment.ts';
 import { RECENT, SPARSE } from './checkpoints.ts';
-import { performByHand } from './hands.ts';
 import { segmentAfter } from './segment.ts';
 import { BARE, simulate } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { performByHand } from './userCommands.ts';
 import { advance, eventsUpTo } from './walk.ts';
 
 const STORMY =
@@ -36,7 +36,7 @@ function worldsOf({ branch }: Timeline): World[] {
   let place = branch.checkpoints[0];
   const worlds: World[] = [];
   while (place && place.world.step < branch.head.world.step) {
-    place = advance(place, branch.hands, BARE);
+    place = advance(place, branch.userCommands, BARE);
     worlds.push(place.world);
   }
   return worlds;

@@ -19,7 +19,7 @@ export function segmentAfter(timeline: Timeline, { after, kinds }: Omit<SegmentR
   let place = lastBefore(branch.checkpoints, { step: from });
   const onward = () => {
     const before = place.world;
-    const arrival = advance(place, branch.hands, source);
+    const arrival = advance(place, branch.userCommands, source);
     place = arrival;
     return { before, events: arrival.events };
   };

@@ -3,7 +3,7 @@
 import type { Command } from '../../model/command.ts';
 import type { Tick } from '../../model/ids.ts';
 import type { JobData } from '../../model/mapreduce.ts';
-import type { HandCommand, Scenario } from '../../model/scenario.ts';
+import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { checkedPerform, checkedStep } from '../check/checkedStep.ts';
 import { createWorld } from '../world/create.ts';
@@ -24,7 +24,7 @@ export interface Stepper {
 /** A whole run: its first world, the commands given by hand that came with it, and how it moves on. */
 export interface RunSource extends Stepper {
   readonly start: World;
-  readonly hands: readonly HandCommand[];
+  readonly userCommands: readonly UserCommand[];
 }
 
 /** The simulator, with every rule checked after every step. */
@@ -35,5 +35,5 @@ export const BARE: Stepper = { nextAt, step, perform };
 
 /** The run of a scenario. `data` is what its job needs beside the scenario. */
 export function simulate(scenario: Scenario, stepper: Stepper = CHECKED, data?: JobData): RunSource {
-  return { ...stepper, start: createWorld(scenario, data), hands: scenario.hands };
+  return { ...stepper, start: createWorld(scenario, data), userCommands: scenario.userCommands };
 }

@@ -10,10 +10,10 @@ import { worldFingerprint } from '../base/fingerprint.ts';
 import { createWorld } from '../world/create.ts';
 import { nextAt } from '../world/step.ts';
 import { branchInfo } from './branch.ts';
-import { MOST_BRANCHES, performByHand, redo, switchTo, undo } from './hands.ts';
 import { regrow } from './regrow.ts';
 import { BARE, simulate } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { MOST_BRANCHES, performByHand, redo, switchTo, undo } from './userCommands.ts';
 import { advance, nextTick } from './walk.ts';
 
 const command = (c: Command): Statement => ({ line: 1, when: null, action: { do: 'command', command: c } });
@@ -36,14 +36,14 @@ const scenario = (setup: Partial<Setup> = {}): Scenario => ({
   title: '',
   setup: { ...DEFAULT_SETUP, clerks: 2, loss: 20, snapshot: 4000, ...setup },
   script: BUSY,
-  hands: [],
+  userCommands: [],
 });
 
 /** The slow twin: the scenario with the branch's hands, run from zero to a step. */
 function fromZero(base: Scenario, timeline: Timeline): World {
-  const { hands } = timeline.branch;
-  let place = { world: createWorld({ ...base, hands }), done: 0 };
-  while (place.world.step < timeline.place.world.step) place = advance(place, hands, BARE);
+  const { userCommands } = timeline.branch;
+  let place = { world: createWorld({ ...base, userCommands }), done: 0 };
+  while (place.world.step < timeline.place.world.step) place = advance(place, userCommands, BARE);
   return place.world;
 }
 
@@ -69,7 +69,7 @@ describe('seek', () => {
       seek(timeline, { tick });
       expect(timeline.tick).toBe(tick);
       expect(timeline.place.world.now).toBeLessThanOrEqual(tick);
-      expect(nextTick(timeline.place, timeline.branch.hands, BARE)).toBeGreaterThan(tick);
+      expect(nextTick(timeline.place, timeline.branch.userCommands, BARE)).toBeGreaterThan(tick);
     }
   });
 
@@ -127,7 +127,7 @@ describe('branches', () => {
     seek(timeline, { tick: 1_500 });
     performByHand(timeline, restart('n1'), 1_500);
     expect(timeline.branches).toHaveLength(1);
-    expect(timeline.branch.hands.map((h) => h.tick)).toEqual([1_000, 1_000, 1_500]);
+    expect(timeline.branch.userCommands.map((h) => h.tick)).toEqual([1_000, 1_000, 1_500]);
   });
 
   it('do not come from a command that makes no sense', () => {
@@ -188,7 +188,7 @@ describe('undo and redo', () => {
     expect(undo(timeline)).toBe(true);
     expect([timeline.branch, timeline.tick, timeline.branches.length]).toEqual([branch, 400, 2]);
     expect(redo(timeline)).toBe(true);
-    expect(timeline.branch.hands).toHaveLength(1);
+    expect(timeline.branch.userCommands).toHaveLength(1);
   });
 
   it('do not bring back a command that was taken back before another one was given in its place', () => {
@@ -198,7 +198,7 @@ describe('undo and redo', () => {
     for (const id of ['n1', 'n2', 'n3']) {
       performByHand(timeline, crash(id), 1_000);
       undo(timeline);
-      expect([printOf(timeline), timeline.branch.hands]).toEqual([before, []]);
+      expect([printOf(timeline), timeline.branch.userCommands]).toEqual([before, []]);
     }
   });
 
@@ -270,7 +270,7 @@ function make(timeline: Timeline, move: Move): void {
 }
 
 describe('whatever a reader does', () => {
-  it('leaves the world that the scenario with the hands of the branch comes to', () => {
+  it('leaves the world that the scenario with the user commands of the branch comes to', () => {
     fc.assert(
       fc.property(fc.nat(1_000), fc.array(moves, { maxLength: 12 }), (seed, todo) => {
         const base = scenario({ seed, disk: [0, 10] });
@@ -291,7 +291,7 @@ describe('whatever a reader does', () => {
         const base = scenario({ seed });
         const timeline = createTimeline(simulate(base, BARE));
         for (const move of todo) make(timeline, move);
-        const loaded = createTimeline(simulate({ ...base, hands: timeline.branch.hands }, BARE));
+        const loaded = createTimeline(simulate({ ...base, userCommands: timeline.branch.userCommands }, BARE));
         seek(loaded, { step: timeline.place.world.step });
         expect(printOf(loaded)).toBe(printOf(timeline));
       }),
@@ -312,7 +312,7 @@ describe('whatever a reader does', () => {
           // As the page has them: copies.
           const known = structuredClone(timeline.branches.map(branchInfo));
           const root = known.find(({ id }) => id === 0);
-          const again = createTimeline(simulate({ ...base, hands: root?.hands ?? [] }, BARE));
+          const again = createTimeline(simulate({ ...base, userCommands: root?.userCommands ?? [] }, BARE));
           let asked = 0;
           while (!regrow(again, known, () => ++asked % patience !== 0));
           expect(again.branches.map(branchInfo)).toEqual(known);

@@ -21,7 +21,7 @@ export interface Timeline {
   readonly window: EventWindow;
   /** What undo has taken back, last first out. */
   undone: Undone[];
-  /** Counts the changes to the set of branches and their hands. */
+  /** Counts the changes to the set of branches and their user commands. */
   revision: number;
   nextBranch: number;
 }
@@ -96,14 +96,16 @@ function walkTo(timeline: Timeline, cursor: Cursor, more: () => boolean): boolea
 }
 
 function isThere({ place, branch, source }: Timeline, cursor: Cursor): boolean {
-  return 'step' in cursor ? place.world.step >= cursor.step : nextTick(place, branch.hands, source) > cursor.tick;
+  return 'step' in cursor
+    ? place.world.step >= cursor.step
+    : nextTick(place, branch.userCommands, source) > cursor.tick;
 }
 
 /** One step on, through known or new ground. Returns what happened. */
 export function onward(timeline: Timeline): readonly Event[] {
   const { branch, place, source } = timeline;
   const isNew = place.world.step >= branch.head.world.step;
-  return arrive(timeline, isNew ? grow(branch, source) : advance(place, branch.hands, source));
+  return arrive(timeline, isNew ? grow(branch, source) : advance(place, branch.userCommands, source));
 }
 
 /** Moves the cursor one step, to where that step led. Returns what happened. */
@@ -121,7 +123,7 @@ function lookBack(timeline: Timeline, start: Place): void {
   let before = start;
   for (let rounds = 0; rounds < 2 && window.events.length < WINDOW && before.world.step > 0; rounds++) {
     const from = lastBefore(branch.checkpoints, { step: before.world.step - 1 });
-    precede(window, eventsUpTo(from, before.world.step, branch.hands, source));
+    precede(window, eventsUpTo(from, before.world.step, branch.userCommands, source));
     before = from;
   }
 }

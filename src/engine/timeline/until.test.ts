@@ -4,10 +4,10 @@ import { presetOf } from '../../content/presets/presets.ts';
 import { parse, parseCondition } from '../../language/parse.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { judge } from '../world/conditions.ts';
-import { performByHand } from './hands.ts';
 import { CHECKED, simulate } from './source.ts';
 import { createTimeline, returnPoint, seek, type Timeline } from './timeline.ts';
 import { runUntil } from './until.ts';
+import { performByHand } from './userCommands.ts';
 import { advance } from './walk.ts';
 
 /** Runs by name: the names of the tests. */
@@ -43,7 +43,7 @@ function onsets(text: string, condition: string, until: number): number[] {
   let broken = 0;
   const found: number[] = [];
   while (place.world.now <= until) {
-    place = advance(place, scenario.hands, CHECKED);
+    place = advance(place, scenario.userCommands, CHECKED);
     const holds = judge(place.world, wanted).holds;
     const { length } = place.world.ghost.violations;
     if (holds && (!held || (condition === 'violation' && length > broken))) found.push(place.world.step);

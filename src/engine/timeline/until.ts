@@ -3,7 +3,7 @@ import type { Tick } from '../../model/ids.ts';
 import { storeOf } from '../../model/jobNodes.ts';
 import type { Condition } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
-import { judge, type Verdict } from '../world/conditions.ts';
+import { type Judgement, judge } from '../world/conditions.ts';
 import { onward, type Timeline } from './timeline.ts';
 import { nextTick } from './walk.ts';
 
@@ -11,7 +11,7 @@ import { nextTick } from './walk.ts';
 export type Search =
   | { readonly kind: 'found' }
   | { readonly kind: 'further' }
-  | { readonly kind: 'never'; readonly now: Verdict };
+  | { readonly kind: 'never'; readonly now: Judgement };
 
 /**
  * Moves the cursor on to the first step after which the condition holds and before which it did not: one that holds already
@@ -21,7 +21,7 @@ export type Search =
 export function runUntil(timeline: Timeline, condition: Condition, limit: Tick, more: () => boolean): Search {
   const { branch, source } = timeline;
   let verdict = judge(timeline.place.world, condition);
-  for (let steps = 1; nextTick(timeline.place, branch.hands, source) <= limit; steps++) {
+  for (let steps = 1; nextTick(timeline.place, branch.userCommands, source) <= limit; steps++) {
     const before = timeline.place.world;
     onward(timeline);
     const { world } = timeline.place;

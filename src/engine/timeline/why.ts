@@ -42,5 +42,5 @@ function find(events: readonly Event[], { step, n }: EventRef): Event | undefine
 function stretchUpTo({ branch, source }: Timeline, { step }: Pick<EventRef, 'step'>): Event[] {
   if (step < 1 || step > branch.head.world.step) return [];
   const from = lastBefore(branch.checkpoints, { step: step - 1 });
-  return eventsUpTo(from, step, branch.hands, source);
+  return eventsUpTo(from, step, branch.userCommands, source);
 }

@@ -25,16 +25,16 @@ import { leaderOf, listIn, resolve, resolveAll, type Scene } from './selectors.t
 import { judgeShards } from './shards.ts';
 
 /** Whether a condition holds. If not, `instead` says what is true instead: a clause that can follow "but". */
-export type Verdict = { readonly holds: true } | { readonly holds: false; readonly instead: string };
+export type Judgement = { readonly holds: true } | { readonly holds: false; readonly instead: string };
 
-const HOLDS: Verdict = { holds: true };
+const HOLDS: Judgement = { holds: true };
 
-function unless(fact: boolean, instead: string): Verdict {
+function unless(fact: boolean, instead: string): Judgement {
   return fact ? HOLDS : { holds: false, instead };
 }
 
 /** Judges a condition on a world as it is. */
-export function judge(world: World, condition: Condition): Verdict {
+export function judge(world: World, condition: Condition): Judgement {
   const scene = sceneOf(world);
   switch (condition.kind) {
     case 'leader': {
@@ -154,7 +154,7 @@ function runningLeader(world: World, gid: GroupId): ServerNode | null {
 }
 
 /** Does one of these servers lead its group? With null: does each group have a leader? */
-function judgeLeaders(world: World, ids: readonly NodeId[] | null): Verdict {
+function judgeLeaders(world: World, ids: readonly NodeId[] | null): Judgement {
   const asked = groupIds(world.setup).filter(
     (gid) => ids === null || memberIds(world.setup, gid).some((id) => ids.includes(id)),
   );
@@ -169,7 +169,7 @@ function judgeLeaders(world: World, ids: readonly NodeId[] | null): Verdict {
 }
 
 /** Are these the voters (learners, witnesses), and no others? */
-function judgeList(world: World, list: MemberList, ids: readonly NodeId[]): Verdict {
+function judgeList(world: World, list: MemberList, ids: readonly NodeId[]): Judgement {
   const leader = runningLeader(world, CLUSTER);
   if (!leader) return { holds: false, instead: 'there is no leader' };
   const { outgoing, index } = leader.raft.members;
@@ -187,7 +187,7 @@ function judgeView(
   world: World,
   scene: Scene,
   { node, field, op, nodes }: Extract<Condition, { kind: 'view' }>,
-): Verdict {
+): Judgement {
   const [id] = resolve(scene, node);
   const server = id ? nodeOf(world, id) : undefined;
   const ids = resolveAll(scene, nodes);
@@ -212,7 +212,7 @@ function partWords({ id, health, raft }: ServerNode): string[] {
 }
 
 /** Can what the clients saw be explained by one store? A verdict that cannot be reached is not a good one. */
-function judgeClients(world: World): Verdict {
+function judgeClients(world: World): Judgement {
   const history = judgeHistory(toArray(world.operations));
   switch (history.verdict) {
     case 'linearizable':
@@ -272,7 +272,7 @@ function holdersOf(world: World, scene: Scene, nodes: Selection): NodeId[] {
   });
 }
 
-function judgeValue(world: World, ids: readonly NodeId[], key: string, value: string | null): Verdict {
+function judgeValue(world: World, ids: readonly NodeId[], key: string, value: string | null): Judgement {
   for (const id of ids) {
     const server = nodeOf(world, id);
     if (server?.kind !== 'server') return { holds: false, instead: `${id} is not a server` };
@@ -285,7 +285,7 @@ function judgeValue(world: World, ids: readonly NodeId[], key: string, value: st
   return unless(ids.length > 0, 'there is no such server');
 }
 
-function judgeField(world: World, id: NodeId | undefined, condition: Extract<Condition, { kind: 'field' }>): Verdict {
+function judgeField(world: World, id: NodeId | undefined, condition: Extract<Condition, { kind: 'field' }>): Judgement {
   const server = id ? nodeOf(world, id) : undefined;
   if (server?.kind !== 'server') return { holds: false, instead: 'there is no such server now' };
   const own = fieldOf(server, condition.field);
@@ -308,7 +308,7 @@ function lastAnswered({ operations }: World, clerk: NodeId | undefined): Operati
   return undefined;
 }
 
-function judgeAnswer(operation: Operation | undefined, value: string | null): Verdict {
+function judgeAnswer(operation: Operation | undefined, value: string | null): Judgement {
   if (!operation?.result) return { holds: false, instead: 'it hasn’t got an answer yet' };
   const { op, result } = operation;
   const refusal = op.type === 'vput' ? result.value : 'refused';

@@ -10,7 +10,7 @@ import { rand } from '../base/rand.ts';
 import { blameStep, note, type Recorder, recorder } from '../base/recorder.ts';
 import { draw } from '../process/context.ts';
 import { AGREE_WITHIN, type Agree, ASK_AGAIN, isAgreed, PATIENCE, submit } from './agree.ts';
-import { judge, type Verdict } from './conditions.ts';
+import { type Judgement, judge } from './conditions.ts';
 import type { Draft, Transition } from './draft.ts';
 import { measure, sceneOf } from './measure.ts';
 import { performIn } from './perform.ts';
@@ -232,7 +232,7 @@ function blameElection(draft: Draft): void {
   draft.cause = latest?.electionTimer?.cause ?? null;
 }
 
-function fail(draft: Draft, line: number, what: string, verdict: Verdict): void {
+function fail(draft: Draft, line: number, what: string, verdict: Judgement): void {
   const message = failureText(what, verdict);
   const { director } = draft.world;
   tellFailure(draft, director, line, message);
@@ -246,7 +246,7 @@ function tellFailure(rec: Recorder, { handStep }: Director, line: number, messag
   else note(rec, { type: 'ExpectationOutdated', line, message });
 }
 
-function failureText(what: string, verdict: Verdict): string {
+function failureText(what: string, verdict: Judgement): string {
   return verdict.holds ? what : `${what}, but ${verdict.instead}`;
 }
 
@@ -268,7 +268,7 @@ export function watch({ world, events }: Transition): Transition {
   if (verdicts.every(({ holds }) => holds)) return { world, events };
   const rec = recorder(world.now, world.step, events);
   const failures = director.standing.flatMap(({ place, line, condition }, i) => {
-    const verdict = verdicts[i] as Verdict;
+    const verdict = verdicts[i] as Judgement;
     if (verdict.holds) return [];
     const what = `expected “${printCondition(condition)}” at all times`;
     return [{ place, line, message: failureText(what, verdict), ...momentOf(rec) }];

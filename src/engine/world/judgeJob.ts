@@ -7,14 +7,14 @@ import type { Condition } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { findDifference, sequentialLines } from '../mapreduce/sequential.ts';
 import { outputsOf } from '../process/store.ts';
-import type { Verdict } from './conditions.ts';
+import type { Judgement } from './conditions.ts';
 
 /** Judges a condition about a job. */
 export function judgeJob(
   world: World,
   job: JobPlan,
   condition: Extract<Condition, { kind: 'job done' | 'output matches' }>,
-): Verdict {
+): Judgement {
   const { tally } = world;
   if (job.missing !== null) return { holds: false, instead: job.missing };
   if (condition.kind === 'output matches') return judgeOutput(world);
@@ -31,7 +31,7 @@ export function judgeJob(
 const expected = new WeakMap<StoredFile, { readonly key: string; readonly lines: readonly string[] }>();
 
 /** Are the outputs together what one loop over the whole input yields? */
-function judgeOutput(world: World): Verdict {
+function judgeOutput(world: World): Judgement {
   const store = storeOf(world);
   const { job: setup } = world.setup;
   if (!store || !setup || !world.job) return { holds: false, instead: 'there is no job' };

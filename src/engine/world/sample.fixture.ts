@@ -11,7 +11,7 @@ import { nextAt, step } from './step.ts';
 
 /** A world of the default setup but for what is given. */
 export function sampleWorld(setup: Partial<Setup> = {}, script: readonly Statement[] = []): World {
-  return createWorld({ version: 1, title: '', setup: { ...DEFAULT_SETUP, ...setup }, script, hands: [] });
+  return createWorld({ version: 1, title: '', setup: { ...DEFAULT_SETUP, ...setup }, script, userCommands: [] });
 }
 
 /** A run under way: its world now, and all its events. */

@@ -20,7 +20,7 @@ import { newestMachine, serversOf, type World } from '../../model/world.ts';
 import { count, listed } from '../../wording/richText.ts';
 import { rebalance } from '../machine/rebalance.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
-import type { Verdict } from './conditions.ts';
+import type { Judgement } from './conditions.ts';
 import { leaderOf } from './selectors.ts';
 
 type ShardCondition = Extract<
@@ -30,7 +30,7 @@ type ShardCondition = Extract<
 type ShardQuantity = Extract<Quantity, { kind: 'config' | 'moved' | 'owned' | 'owner' }>;
 
 /** Judges a condition about the sharded store. */
-export function judgeShards(world: World, condition: ShardCondition): Verdict {
+export function judgeShards(world: World, condition: ShardCondition): Judgement {
   const configs = configsOf(world);
   const newest = configs.at(-1) ?? firstConfig(world.setup.shards);
   switch (condition.kind) {
@@ -86,7 +86,7 @@ function configsOf(world: World): readonly ShardConfig[] {
   return machine?.kind === 'shardController' ? machine.configs : [];
 }
 
-function unless(fact: boolean, instead: string): Verdict {
+function unless(fact: boolean, instead: string): Judgement {
   return fact ? { holds: true } : { holds: false, instead };
 }
 
@@ -94,7 +94,7 @@ function unless(fact: boolean, instead: string): Verdict {
  * Judged by the leaders, once they have applied all that was committed before they led: what their servers knew before a
  * restart is not lost, only not applied yet.
  */
-function judgeSettled(world: World): Verdict {
+function judgeSettled(world: World): Judgement {
   const controller = leadersMachine(world, CONTROLLER_GROUP);
   if (!controller) return { holds: false, instead: 'the shard controller has no leader that’s ready' };
   if (controller.kind === 'kv' && controller.data[NEXT_KEY] !== controller.data[CONFIG_KEY]) {
@@ -123,7 +123,7 @@ function leadersMachine(world: World, gid: GroupId): MachineState | undefined {
   return knowsAll ? leader.machine : undefined;
 }
 
-function judgeBalance(config: ShardConfig, gids: readonly GroupId[]): Verdict {
+function judgeBalance(config: ShardConfig, gids: readonly GroupId[]): Judgement {
   const has = gidsOf(config);
   if (has.length !== gids.length || !gids.every((gid) => has.includes(gid))) {
     return {
@@ -142,7 +142,7 @@ function judgeBalance(config: ShardConfig, gids: readonly GroupId[]): Verdict {
   return unless(isEven, `they have ${listed(counts.map(String))} shards`);
 }
 
-function judgeQueries(world: World): Verdict {
+function judgeQueries(world: World): Judgement {
   const told = new Map<number, string>();
   for (const { op, result, clerk } of toArray(world.operations)) {
     if (op.type !== 'query' || !result?.config) continue;

@@ -8,10 +8,10 @@ import type { Event } from '../../model/event.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { createRun } from '../run.ts';
-import { performByHand, solve, undo } from '../timeline/hands.ts';
 import { jumpForward } from '../timeline/jump.ts';
 import { CHECKED, simulate } from '../timeline/source.ts';
 import { createTimeline, seek } from '../timeline/timeline.ts';
+import { performByHand, solve, undo } from '../timeline/userCommands.ts';
 
 function scenarioOf(text: string): Scenario {
   const parsed = parse(`raft 1\nseed 3\n${text}`);
@@ -111,7 +111,7 @@ describe('a goal', () => {
     expect([ok, told.map((line) => line.replace(/ @.*/, ''))]).toEqual([true, ['goal', 'reached', 'stop']]);
     expect(world.director.handStep).toBeNull();
     // Its commands are those of a reader: with them the text is a run that can be repeated.
-    expect(scenario.hands).toHaveLength(3);
+    expect(scenario.userCommands).toHaveLength(3);
     const read = parse(textOf(scenario));
     const again = read.ok ? runHeadless(read.scenario, { until: null }) : null;
     expect(again?.world.step).toBe(world.step);

@@ -2,10 +2,10 @@
 import type { Selection } from '../../model/command.ts';
 import { type Failure, isGoalOpen, type Stop } from '../../model/director.ts';
 import type { NodeId } from '../../model/ids.ts';
-import type { Focus, HandCommand, StopAction } from '../../model/scenario.ts';
+import type { Focus, StopAction, UserCommand } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
-import { judge, type Verdict } from './conditions.ts';
+import { type Judgement, judge } from './conditions.ts';
 import type { Draft } from './draft.ts';
 import { sceneOf } from './measure.ts';
 import { resolveAll, type Scene } from './selectors.ts';
@@ -51,7 +51,7 @@ function focusIn(scene: Scene, focus: Focus): Stop['about'] {
 }
 
 /** The run shows the answer to the last question: the choice whose condition holds now. There must be exactly one. */
-export function reveal(draft: Draft, line: number): Verdict {
+export function reveal(draft: Draft, line: number): Judgement {
   const { director } = draft.world;
   const { stop } = director;
   if (stop?.action.do !== 'question') return { holds: true };
@@ -83,7 +83,7 @@ export function missedGoal(world: World): Failure | null {
 }
 
 /** The solution of the goal that is open, as commands given by hand from now on; empty where no goal is open. */
-export function solutionAt({ director, now, after }: World): HandCommand[] {
+export function solutionAt({ director, now, after }: World): UserCommand[] {
   const { stop } = director;
   if (stop?.action.do !== 'goal' || !isGoalOpen(director)) return [];
   let tick = now;

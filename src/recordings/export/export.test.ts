@@ -55,8 +55,8 @@ describe('a run that is exported as a trace and opened again', () => {
   };
   const again = (text: string) => {
     const scenario = scenarioOf(text);
-    const { world, hands, violations } = runTrial(scenario, { until: null });
-    const trace = exportRun({ scenario: { ...scenario, hands }, format: 'trace', until: world.step });
+    const { world, userCommands, violations } = runTrial(scenario, { until: null });
+    const trace = exportRun({ scenario: { ...scenario, userCommands }, format: 'trace', until: world.step });
     return { trace, infos: infosOf(trace), broken: violations.map(({ invariant }) => invariant) };
   };
   const preset = (id: string) => PRESETS.find((one) => one.id === id)?.text ?? '';

@@ -5,7 +5,7 @@ import { opBytes } from '../../model/kv.ts';
 import type { Entry, RoleKind } from '../../model/raft.ts';
 import type { Importer } from './importer.ts';
 import { addServer, countOf, timeOf, truthOf } from './loose.ts';
-import type { LogChange, MessageKind, RecordedMessage, StateTold, Told } from './recording.ts';
+import type { LogChange, MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
 import { createTape } from './tape.ts';
 import { type Fields, isFields } from './values.ts';
 
@@ -56,7 +56,7 @@ interface EtcdMessage {
 /** A server while the lines are gone through. `terms`: of its entries after `base`; 0: not known. */
 interface Server {
   life: number;
-  told: StateTold;
+  told: RecordedChange;
   terms: Term[];
   base: LogIndex;
   /** What came from a leader, with the terms that the leader's entries had when it sent them. */
@@ -213,7 +213,7 @@ function createTeller(tape: ReturnType<typeof createTape>): (line: Line) => void
   function look(line: Line): void {
     const server = serverOf(line.node);
     const { told } = server;
-    const is: StateTold = {};
+    const is: RecordedChange = {};
     if (line.term !== told.currentTerm) is.currentTerm = line.term;
     if (line.vote !== told.votedFor) is.votedFor = line.vote;
     if (line.role !== told.role) is.role = line.role;
@@ -274,7 +274,7 @@ function toldBy(
   kind: MessageKind,
   terms: readonly Term[],
   entryOf: (index: LogIndex, term: Term) => Entry,
-): Told {
+): RecordedFields {
   switch (kind) {
     case 'RequestVote':
     case 'PreVote':

@@ -2,13 +2,13 @@
 import type { LogIndex, NodeId, StepIndex, Term, Tick } from '../../model/ids.ts';
 import type { VotingLists } from '../../model/members.ts';
 import type { Entry, RaftMessage, RoleKind } from '../../model/raft.ts';
-import type { FieldMeaning, LabVerdict, RecordingFormat, Remark, Untold } from '../../model/recording.ts';
+import type { FieldMeaning, LabVerdict, Missing, RecordingFormat, Remark } from '../../model/recording.ts';
 
 /** The paper's name of a message. PreVote is the dissertation's (§9.6). Other: an RPC that is none of Raft's. */
 export type MessageKind = RaftMessage['type'] | 'PreVote' | 'PreVoteReply' | 'Other';
 
 /** The fields of a message, as far as they are known. */
-export interface Told {
+export interface RecordedFields {
   readonly term?: Term | undefined;
   readonly lastLogIndex?: LogIndex | undefined;
   readonly lastLogTerm?: Term | undefined;
@@ -34,7 +34,7 @@ export interface RecordedMessage {
   readonly kind: MessageKind;
   /** The author's name for it. */
   readonly name: string;
-  readonly told: Told;
+  readonly told: RecordedFields;
   /** The request that it answers. */
   readonly answers: RecordedMessage | null;
   readonly sentAt: Tick;
@@ -62,7 +62,7 @@ export interface LogChange {
 }
 
 /** Fields of a server that have changed. */
-export interface StateTold {
+export interface RecordedChange {
   currentTerm?: Term;
   votedFor?: NodeId | null;
   role?: RoleKind;
@@ -75,7 +75,7 @@ export interface StateTold {
 }
 
 /** What happened in one step of a recording. */
-export type StepTold =
+export type RecordedAction =
   /** A server starts, for the `life`-th time (from 1). */
   | { readonly kind: 'boot'; readonly node: NodeId; readonly life: number; readonly hasLostDisk?: true }
   /** From now on the server needs a majority of each of these lists. Until then, it needs one of all servers. */
@@ -94,7 +94,7 @@ export type StepTold =
     }
   | { readonly kind: 'sent' | 'arrived'; readonly message: RecordedMessage }
   /** `isSeen`: the recorder has just looked at the server. Otherwise it follows from a message, and its log may be out of date. */
-  | { readonly kind: 'state'; readonly node: NodeId; readonly is: StateTold; readonly isSeen: boolean }
+  | { readonly kind: 'state'; readonly node: NodeId; readonly is: RecordedChange; readonly isSeen: boolean }
   /** The server gave its state to the disk. */
   | { readonly kind: 'saved'; readonly node: NodeId; readonly bytes: number }
   | { readonly kind: 'applied'; readonly node: NodeId; readonly index: LogIndex; readonly value: string }
@@ -114,7 +114,7 @@ export type StepTold =
   /** A line that the program or its tester printed. */
   | { readonly kind: 'printed'; readonly node: NodeId | null; readonly topic: string; readonly text: string };
 
-export type RecordedStep = StepTold & { readonly at: Tick };
+export type RecordedStep = RecordedAction & { readonly at: Tick };
 
 /** A whole recording. Step k of the run is `steps[k - 1]`. */
 export interface Recording {
@@ -125,7 +125,7 @@ export interface Recording {
   readonly steps: readonly RecordedStep[];
   readonly verdict: LabVerdict | null;
   readonly fields: readonly FieldMeaning[];
-  readonly untold: readonly Untold[];
+  readonly untold: readonly Missing[];
   readonly behind: Tick;
   /** The line of the file at which this run begins. */
   readonly line: number;

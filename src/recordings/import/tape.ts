@@ -1,12 +1,12 @@
 // Puts the steps of a recording one behind the other and gives each its instant.
 import type { NodeId, StepIndex, Tick } from '../../model/ids.ts';
-import type { MessageKind, RecordedMessage, RecordedStep, StepTold, Told } from './recording.ts';
+import type { MessageKind, RecordedAction, RecordedFields, RecordedMessage, RecordedStep } from './recording.ts';
 
 /** A recording being written. */
 export interface Tape {
   readonly steps: RecordedStep[];
   /** Adds a step at a recorded time in µs. Returns its number. */
-  readonly add: (us: number, step: StepTold) => StepIndex;
+  readonly add: (us: number, step: RecordedAction) => StepIndex;
   /** Adds a message that leaves. */
   readonly send: (us: number, message: Outgoing) => RecordedMessage;
   /** Adds the arrival of a message. */
@@ -21,7 +21,7 @@ export interface Outgoing {
   readonly to: NodeId;
   readonly kind: MessageKind;
   readonly name: string;
-  readonly told: Told;
+  readonly told: RecordedFields;
   readonly answers?: RecordedMessage | null;
   readonly isUntold?: boolean;
 }
@@ -36,7 +36,7 @@ export function createTape(): Tape {
   let now: Tick = 0;
   let behind: Tick = 0;
 
-  const add = (us: number, step: StepTold, earliest: Tick = 0): StepIndex => {
+  const add = (us: number, step: RecordedAction, earliest: Tick = 0): StepIndex => {
     const recorded = Math.max(0, Math.floor(us / 1000));
     now = Math.max(now, recorded, earliest);
     behind = Math.max(behind, now - recorded);

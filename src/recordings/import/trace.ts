@@ -9,7 +9,7 @@ import { firstIn, type Weighed } from './evidence.ts';
 import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD, withoutFirst } from './heldLog.ts';
 import { addLine, noLines } from './importer.ts';
-import type { MessageKind, RecordedMessage, StateTold, Told } from './recording.ts';
+import type { MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
 import { createRoles } from './roles.ts';
 import type { Tape } from './tape.ts';
 import type { CallId, TraceLine } from './traceLine.ts';
@@ -23,7 +23,7 @@ const numberOf = (id: NodeId) => Number(id.slice(1));
 interface Server {
   fields: Fields;
   log: HeldLog;
-  told: StateTold;
+  told: RecordedChange;
   /** Its commit index by the messages, for servers whose own can't be read. */
   committed: LogIndex | undefined;
   /** The same for its term: the highest that it has sent. */
@@ -86,9 +86,9 @@ export function* tell(
   const baseOf = (fields: Fields) => intAt(fields, own.snapshotIndex) ?? 0;
 
   /** The state as it is now, as far as it differs from what has been told before. */
-  function news(n: number, server: Server): StateTold | null {
+  function news(n: number, server: Server): RecordedChange | null {
     const { fields, told } = server;
-    const is: StateTold = {};
+    const is: RecordedChange = {};
     const term = own.currentTerm ? intAt(fields, own.currentTerm) : server.term;
     if (term !== undefined && term !== told.currentTerm) is.currentTerm = term;
     const vote = own.votedFor ? voteOf(valueAt(fields, own.votedFor), members) : undefined;
@@ -117,7 +117,7 @@ export function* tell(
   }
 
   /** A server without a field for its term sends a message. A PreVote is about a term that hasn't begun. */
-  function sendsTerm(us: number, n: number, kind: MessageKind, { term }: Told): void {
+  function sendsTerm(us: number, n: number, kind: MessageKind, { term }: RecordedFields): void {
     if (own.currentTerm || term === undefined || kind.startsWith('PreVote')) return;
     const server = serverOf(n);
     server.term = Math.max(server.term ?? 0, term);
@@ -128,7 +128,7 @@ export function* tell(
     const fields = chosen(argsOf(m));
     const isTrial = boolAt(args, fields.preVote) === true;
     const kind = isTrial ? 'PreVote' : (kinds.get(m) ?? 'Other');
-    const told = requestTold(args, fields, entryOf);
+    const told = requestFields(args, fields, entryOf);
     if (kind === 'Other') addLine(foreign, line);
     else if (told.term === undefined) addLine(termless, line);
     const isNews = roles.spoke(from, kind, told.term);
@@ -145,7 +145,7 @@ export function* tell(
     const { from, to, name } = request;
     if (request.kind === 'AppendEntries') roles.followed(numberOf(to), request.told.term);
     const kind = replyKind(request.kind);
-    const told = replyTold(is, chosen(replyOf(name)), request);
+    const told = replyFields(is, chosen(replyOf(name)), request);
     sendsTerm(t, numberOf(to), kind, told);
     const { leaderCommit } = request.told;
     if (!own.commitIndex && leaderCommit !== undefined && told.matchIndex !== undefined) {
@@ -303,7 +303,11 @@ function opOf(command: unknown): Op {
   return command === null || command === undefined ? { type: 'noop' } : { type: 'value', value: textOfValue(command) };
 }
 
-function requestTold(args: Fields, fields: Chosen, entryOf: (entry: number, index: LogIndex) => Entry): Told {
+function requestFields(
+  args: Fields,
+  fields: Chosen,
+  entryOf: (entry: number, index: LogIndex) => Entry,
+): RecordedFields {
   const prevLogIndex = intAt(args, fields.prevLogIndex);
   const runs = entriesAt(args, fields.entries);
   const entries: Entry[] = [];
@@ -326,7 +330,7 @@ function requestTold(args: Fields, fields: Chosen, entryOf: (entry: number, inde
   });
 }
 
-function replyTold(is: Fields, fields: Chosen, { told: asked }: RecordedMessage): Told {
+function replyFields(is: Fields, fields: Chosen, { told: asked }: RecordedMessage): RecordedFields {
   const success = boolAt(is, fields.success);
   const { prevLogIndex, entries } = asked;
   const isWhole = success === true && prevLogIndex !== undefined && entries !== undefined;
@@ -341,7 +345,7 @@ function replyTold(is: Fields, fields: Chosen, { told: asked }: RecordedMessage)
 }
 
 /** Without the fields that aren't known. */
-function known(told: Told): Told {
+function known(told: RecordedFields): RecordedFields {
   return Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
 }
 

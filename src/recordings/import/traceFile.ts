@@ -1,5 +1,5 @@
 // Importer of the recorder's own format (docs/trace.md): collects the lines of one run, and finds out what their fields mean.
-import type { LabVerdict, Remark, Untold } from '../../model/recording.ts';
+import type { LabVerdict, Missing, Remark } from '../../model/recording.ts';
 import { RECORDING_LIMITS } from '../../model/recordingLimits.ts';
 import { type Weighed, weigh } from './evidence.ts';
 import { argsOf, type Chosen, chosenIn, ENTRY, methodKinds, replyOf, SERVER, understand } from './fields.ts';
@@ -156,9 +156,9 @@ export function createTraceImporter(): Importer {
   };
 }
 
-function untoldBy(chosen: (name: string) => Chosen, { numbering }: Weighed, lines: readonly TraceLine[]): Untold[] {
+function untoldBy(chosen: (name: string) => Chosen, { numbering }: Weighed, lines: readonly TraceLine[]): Missing[] {
   const { currentTerm, votedFor, log } = chosen(SERVER);
-  const untold: Untold[] = [];
+  const untold: Missing[] = [];
   if (!currentTerm) untold.push('terms');
   if (!votedFor) untold.push('votes');
   // Null: there are entries, and none of their fields is the term.

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { performByHand } from '../../engine/timeline/hands.ts';
 import { jumpForward } from '../../engine/timeline/jump.ts';
 import { createTimeline, seek } from '../../engine/timeline/timeline.ts';
 import { runUntil } from '../../engine/timeline/until.ts';
+import { performByHand } from '../../engine/timeline/userCommands.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { openBytes, smallRun, type TraceWriter } from '../import/trace.fixture.ts';
 import { continueFrom } from './continueFrom.ts';

@@ -13,15 +13,15 @@ import { type LogIndex, NEVER } from '../../model/ids.ts';
 import type { MachineState } from '../../model/kv.ts';
 import { at, emptyList, listOf } from '../../model/list.ts';
 import type { Entry, RaftState, Role } from '../../model/raft.ts';
-import type { HandCommand } from '../../model/scenario.ts';
+import type { UserCommand } from '../../model/scenario.ts';
 import { CLUSTER, DEFAULT_SETUP } from '../../model/setup.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 
 /** The run that begins, at 0 ms, with the state of a recorded world. */
-export function continueFrom(recorded: World, hands: readonly HandCommand[] = []): RunSource {
+export function continueFrom(recorded: World, userCommands: readonly UserCommand[] = []): RunSource {
   const { servers, serverNames = [] } = recorded.setup;
   const setup = { ...DEFAULT_SETUP, servers, serverNames };
-  const fresh = createWorld({ version: 1, title: '', setup, script: [], hands: [] });
+  const fresh = createWorld({ version: 1, title: '', setup, script: [], userCommands: [] });
   const before = serversOf(recorded);
   const nodes = fresh.nodes.map((node) => {
     const old = before.find(({ id }) => id === node.id);
@@ -34,7 +34,7 @@ export function continueFrom(recorded: World, hands: readonly HandCommand[] = []
     links: Object.fromEntries(links),
     ghost: ghostOf(nodes.filter(isServer), recorded.ghost),
   };
-  return { ...CHECKED, start, hands };
+  return { ...CHECKED, start, userCommands };
 }
 
 const isServer = (node: World['nodes'][number]): node is ServerNode => node.kind === 'server';

@@ -3,7 +3,7 @@ import { note } from '../../engine/base/recorder.ts';
 import type { Command, Selection } from '../../model/command.ts';
 import type { NodeId } from '../../model/ids.ts';
 import { linkRule, serversOf } from '../../model/world.ts';
-import type { RecordedStep, StepTold } from '../import/recording.ts';
+import type { RecordedAction, RecordedStep } from '../import/recording.ts';
 import type { Scene } from './scene.ts';
 
 /** The author of what the recorded test did, see CommandPerformed. */
@@ -18,7 +18,7 @@ export function isLastOfBurst(steps: readonly RecordedStep[], step: number): boo
 }
 
 /** Tells how the servers are cut off from one another now, unless that's as it was. */
-export function noteLinks(scene: Scene, { from, to, up }: StepTold & { kind: 'link' }): void {
+export function noteLinks(scene: Scene, { from, to, up }: RecordedAction & { kind: 'link' }): void {
   const { world } = scene.draft;
   const ids = serversOf(world).map(({ id }) => id);
   const isCut = (a: NodeId, b: NodeId) => a !== b && linkRule(world, a, b).cut;

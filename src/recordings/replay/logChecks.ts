@@ -7,7 +7,7 @@ import { majority } from '../../model/quorum.ts';
 import type { Entry, Log, RaftState } from '../../model/raft.ts';
 import { serversOf } from '../../model/world.ts';
 import { opText } from '../../wording/op.ts';
-import type { RecordedMessage, StepTold } from '../import/recording.ts';
+import type { RecordedAction, RecordedMessage } from '../import/recording.ts';
 import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
 import { appendEntries } from './messages.ts';
 import { entryApplied } from './state.ts';
@@ -329,7 +329,7 @@ export function logChecks({
     latestTerm = Math.max(latestTerm, term);
   }
 
-  function state(moment: Moment, { node, is, isSeen }: StepTold & { kind: 'state' }): void {
+  function state(moment: Moment, { node, is, isSeen }: RecordedAction & { kind: 'state' }): void {
     const [old, now] = [serverIn(moment.before, node).raft, serverIn(moment.after, node).raft];
     if (is.log) unverify(node, is.log.keep);
     if (is.log && knowsLog) compare(moment, node, is.log.added);

@@ -1,9 +1,9 @@
 // A run that was recorded elsewhere goes through the same timeline as a simulated one.
 import { describe, expect, it } from 'vitest';
-import { performByHand } from '../../engine/timeline/hands.ts';
 import { jumpBack, jumpForward } from '../../engine/timeline/jump.ts';
 import { createTimeline, seek } from '../../engine/timeline/timeline.ts';
 import { runUntil } from '../../engine/timeline/until.ts';
+import { performByHand } from '../../engine/timeline/userCommands.ts';
 import { why } from '../../engine/timeline/why.ts';
 import type { NodeId } from '../../model/ids.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';

@@ -12,7 +12,7 @@ import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
-import type { RecordedMessage, RecordedStep, Recording, StateTold } from '../import/recording.ts';
+import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
 import { causeFor, NOTHING, openServer, type RecordedWorld, remember, type Scene, type Tells } from './scene.ts';
@@ -45,7 +45,7 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
   };
   return {
     start: startOf(recording),
-    hands: [],
+    userCommands: [],
     nextAt: (world) => steps[world.step]?.at ?? NEVER,
     step(world) {
       const told = steps[world.step];
@@ -78,7 +78,7 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
 /** The world before the first step: all servers are blank, and no timer is known. */
 function startOf({ title, servers }: Recording): World {
   const setup = { ...DEFAULT_SETUP, servers: servers.length, clerks: 0, serverNames: servers };
-  const world = createWorld({ version: 1, title, setup, script: [], hands: [] });
+  const world = createWorld({ version: 1, title, setup, script: [], userCommands: [] });
   const nodes = world.nodes.map((node) => ({ ...node, electionTimer: null, wakeAt: NEVER }));
   const memory = Object.fromEntries(servers.map((id) => [id, NOTHING]));
   return { ...world, nodes, memory, cuts: null } as RecordedWorld;
@@ -182,7 +182,7 @@ function withComingRole(
   { node, is }: RecordedStep & { kind: 'state' },
   steps: readonly RecordedStep[],
   next: number,
-): StateTold {
+): RecordedChange {
   if (is.currentTerm === undefined || is.role !== undefined) return is;
   const coming = steps
     .slice(next, next + NEAR)

@@ -1,7 +1,7 @@
 // What the service gets from a recorded Raft: the same commands everywhere, in order. And signs that something doesn't move on.
 import type { LogIndex, NodeId, Tick } from '../../model/ids.ts';
 import { notLinearizableClaim, twoCommitsClaim } from '../../wording/recordingRules.ts';
-import type { RecordedMessage, Told } from '../import/recording.ts';
+import type { RecordedFields, RecordedMessage } from '../import/recording.ts';
 import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
 import { entryApplied } from './state.ts';
 
@@ -172,7 +172,7 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
 }
 
 /** What a refusal tells the leader to go by. It may be this that is wrong. */
-function whatItSays(id: NodeId, { conflictIndex, conflictTerm }: Told): string {
+function whatItSays(id: NodeId, { conflictIndex, conflictTerm }: RecordedFields): string {
   const values = [
     ...(conflictIndex === undefined ? [] : [`conflictIndex ${conflictIndex}`]),
     ...(conflictTerm === undefined ? [] : [`conflictTerm ${conflictTerm}`]),

@@ -20,7 +20,7 @@ import { majority, voteResult } from '../../model/quorum.ts';
 import type { Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type ServerNode, serversOf } from '../../model/world.ts';
-import type { LogChange, StateTold, StepTold } from '../import/recording.ts';
+import type { LogChange, RecordedAction, RecordedChange } from '../import/recording.ts';
 import { NOTHING, openServer, remember, type Scene, type Tells } from './scene.ts';
 /** What the server's disk holds from now on. */
 export function save(node: ServerNode): void {
@@ -75,7 +75,7 @@ export function followLeader({ memory }: Scene, { id, raft }: ServerNode): void 
   if (raft.role.leaderId !== leaderId) raft.role = { kind: 'follower', leaderId };
 }
 
-export function changed(scene: Scene, id: NodeId, is: StateTold): void {
+export function changed(scene: Scene, id: NodeId, is: RecordedChange): void {
   const { draft, tells } = scene;
   const node = openServer(draft, id);
   const { raft } = node;
@@ -223,7 +223,7 @@ function noteCommit(scene: Scene, { id: node, raft, machine, incarnation }: Serv
   remember(scene, node, { committed: { event: latest(draft), first: was.commitIndex + 1, last: to } });
 }
 
-export function snapshot(scene: Scene, told: StepTold & { kind: 'restored' | 'compacted' }): void {
+export function snapshot(scene: Scene, told: RecordedAction & { kind: 'restored' | 'compacted' }): void {
   const { draft, memory } = scene;
   const node = openServer(draft, told.node);
   const { raft, id } = node;
@@ -264,7 +264,7 @@ export function entryApplied({ log, lastApplied }: RaftState, index: LogIndex, v
 }
 
 /** The log indexes at which each command appears anywhere in a recording. */
-export function placesOf(steps: readonly StepTold[]): Tells['places'] {
+export function placesOf(steps: readonly RecordedAction[]): Tells['places'] {
   const places = new Map<string, Set<LogIndex>>();
   for (const step of steps) {
     for (const { index, term, op } of (step.kind === 'state' && step.is.log?.added) || []) {
@@ -276,7 +276,10 @@ export function placesOf(steps: readonly StepTold[]): Tells['places'] {
 }
 
 /** Where a proposed command stands in the log. As in `entryApplied`, that can be further on than the service was told. */
-export function indexProposed({ places }: Tells, { index, term, value }: StepTold & { kind: 'proposed' }): LogIndex {
+export function indexProposed(
+  { places }: Tells,
+  { index, term, value }: RecordedAction & { kind: 'proposed' },
+): LogIndex {
   const all = places.get(`${term} ${value}`);
   if (all?.has(index)) return index;
   const later = [...(all ?? [])].filter((place) => place >= index);

@@ -5,7 +5,7 @@ import { loadPreset } from '../app/openPage.ts';
 import { notify } from '../session/notices.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { selectUntold } from '../store/selectors.ts';
+import { selectMissing } from '../store/selectors.ts';
 import { type PageState, pageStore, type Theme } from '../store/store.ts';
 import { TABS, type Tab, type TabId } from '../store/tabs.ts';
 import { openDialog, openTab, present, select } from '../store/view.ts';
@@ -24,7 +24,7 @@ const TAB_ACTIONS = TABS.filter((tab: Tab) => !tab.isPanel).map(
       hasContent({
         ...state.scenario.setup,
         isContinued: state.continuedFrom !== null,
-        untold: selectUntold(state),
+        untold: selectMissing(state),
       })
         ? null
         : 'this run has nothing to show there',

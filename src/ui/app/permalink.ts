@@ -15,7 +15,7 @@ import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Futures } from '../session/restore.ts';
 import type { Session } from '../session/session.ts';
 import type { AreaId } from '../store/areas.ts';
-import { selectHands } from '../store/selectors.ts';
+import { selectUserCommands } from '../store/selectors.ts';
 import type { Notice, PageState, PageStore, Selection } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
 
@@ -24,7 +24,7 @@ export function linkOf(state: PageState): Link {
   const stop = currentStop(state);
   return {
     engine: ENGINE_VERSION,
-    ...linkSource({ ...state.scenario, hands: selectHands(state) }, state.preset, state.world?.job),
+    ...linkSource({ ...state.scenario, userCommands: selectUserCommands(state) }, state.preset, state.world?.job),
     cursor: stop === null ? { step: state.step, tick: Math.floor(state.shownAt) } : null,
     ...(stop !== null && { stop }),
     view: { tab: tabWord(state), speed: state.speed, selection: selectionWord(state.selection) },
@@ -44,7 +44,7 @@ export const fullAddress = (link: string): string => `${location.href.replace(/[
 function currentStop(state: PageState): number | null {
   const { area, world, step } = state;
   const stop = world?.director.stop;
-  return area === 'learn' && stop?.step === step && selectHands(state).length === 0 ? stop.number : null;
+  return area === 'learn' && stop?.step === step && selectUserCommands(state).length === 0 ? stop.number : null;
 }
 
 /** What a link says of the place in the page: a tab of the Play area, or a word for another area. In Learn, it says nothing. */

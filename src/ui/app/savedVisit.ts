@@ -22,11 +22,20 @@ export interface Visit {
 
 const Head = { headStep: v.number(), headTick: v.number() };
 
-/** The engine judges the commands of the branches. */
-const FuturesShape = v.looseObject({
-  ...Head,
-  branch: v.number(),
-  branches: v.array(v.looseObject({ ...Head, id: v.number(), hands: v.array(v.looseObject({})) })),
+/** In storage, a branch's user commands are called `hands`. The engine judges them. */
+const SavedBranch = v.pipe(
+  v.looseObject({ ...Head, id: v.number(), hands: v.array(v.looseObject({})) }),
+  v.transform(({ hands, ...branch }) => ({ ...branch, userCommands: hands })),
+);
+
+const SavedFutures = v.pipe(
+  v.looseObject({ ...Head, branch: v.number(), branches: v.array(SavedBranch) }),
+  v.transform((futures) => futures as unknown as Futures),
+);
+
+const toSaved = (futures: Futures): object => ({
+  ...futures,
+  branches: futures.branches.map(({ userCommands, ...branch }) => ({ ...branch, hands: userCommands })),
 });
 
 /** Only the link has to be right. */
@@ -35,7 +44,7 @@ const SavedVisit = v.object({
   area: v.fallback(v.picklist(AREAS.map(({ id }) => id)), 'play'),
   testTab: v.fallback(v.picklist(TEST_TABS.map(({ id }) => id)), TEST_TABS[0].id),
   recordedStep: v.fallback(v.nullable(v.number()), null),
-  futures: v.fallback(v.nullable(v.custom<Futures>((value) => v.is(FuturesShape, value))), null),
+  futures: v.fallback(v.nullable(SavedFutures), null),
 });
 
 /** Null: there's none, or its link is damaged. */
@@ -45,7 +54,10 @@ export function readVisit(slot: Slot): Visit | null {
 }
 
 export function writeVisit(slot: Slot, visit: Visit | null): void {
-  keep(slot, visit && JSON.stringify({ version: SAVED_VERSION, ...visit }));
+  keep(
+    slot,
+    visit && JSON.stringify({ version: SAVED_VERSION, ...visit, futures: visit.futures && toSaved(visit.futures) }),
+  );
 }
 
 /** The first release kept one run, with the fragment of the address that it was opened from. */

@@ -6,7 +6,7 @@ import { read, testSession } from '../session/page.fixture.ts';
 import { goalReachedOwnWay, isSolution, takeSolution } from './ownWay.ts';
 
 const crash = (...ids: string[]): Command => ({ type: 'crash', nodes: ids.map((id) => ({ kind: 'id', id })) });
-const hands = (...commands: Command[]) => commands.map((command) => ({ tick: 0, after: 0, command }));
+const userCommands = (...commands: Command[]) => commands.map((command) => ({ tick: 0, after: 0, command }));
 const solution = (...commands: Command[]) => commands.map((command) => ({ after: 0, command }));
 
 // Nothing plays here: the run jumps from one stop to the next.
@@ -18,13 +18,13 @@ afterEach(() => void vi.unstubAllGlobals());
 
 describe('a goal', () => {
   it('can be reached by the same commands to the servers that the solution means, and no others', () => {
-    expect(isSolution(hands(crash('n1')), solution(crash('n1')))).toBe(true);
-    expect(isSolution(hands(crash('n1'), crash('n2')), solution(crash('n1', 'n2')))).toBe(true);
-    expect(isSolution(hands(crash('n3'), crash('n1')), solution(crash('n1')))).toBe(false);
-    expect(isSolution(hands(crash('n1'), { type: 'heal' }), solution(crash('n1')))).toBe(false);
+    expect(isSolution(userCommands(crash('n1')), solution(crash('n1')))).toBe(true);
+    expect(isSolution(userCommands(crash('n1'), crash('n2')), solution(crash('n1', 'n2')))).toBe(true);
+    expect(isSolution(userCommands(crash('n3'), crash('n1')), solution(crash('n1')))).toBe(false);
+    expect(isSolution(userCommands(crash('n1'), { type: 'heal' }), solution(crash('n1')))).toBe(false);
     const any = solution({ type: 'crash', nodes: [{ kind: 'any', count: 1, of: { kind: 'followers' } }] });
-    expect(isSolution(hands(crash('n4')), any)).toBe(true);
-    expect(isSolution(hands(crash('n4'), crash('n5')), any)).toBe(false);
+    expect(isSolution(userCommands(crash('n4')), any)).toBe(true);
+    expect(isSolution(userCommands(crash('n4'), crash('n5')), any)).toBe(false);
   });
 });
 

@@ -2,9 +2,9 @@
 // way, for example by crashing more servers than asked. Then the lesson goes on from its solution, so that its texts stay true.
 import type { Command, Selector } from '../../model/command.ts';
 import { isGoalOpen, type Stop } from '../../model/director.ts';
-import type { HandCommand, Solving } from '../../model/scenario.ts';
+import type { Solving, UserCommand } from '../../model/scenario.ts';
 import type { Session } from '../session/session.ts';
-import { selectHands } from '../store/selectors.ts';
+import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 
 /** The goal that was reached last, if the reader reached it in another way than its solution does; otherwise null. */
@@ -13,18 +13,18 @@ export function goalReachedOwnWay(state: PageState): Stop | null {
   if (!director?.stop || director.handStep !== null || isGoalOpen(director)) return null;
   const { stop } = director;
   if (stop.action.do !== 'goal') return null;
-  const done = selectHands(state).filter(({ tick }) => tick >= stop.at);
+  const done = selectUserCommands(state).filter(({ tick }) => tick >= stop.at);
   // A server can also run out of time by itself.
   return done.length === 0 || isSolution(done, stop.action.solution) ? null : stop;
 }
 
 /** Whether the commands do the same as a solution: the same kinds of commands, to the processes that it names or leaves open. */
-export function isSolution(done: readonly HandCommand[], solution: readonly Solving[]): boolean {
-  const isAsked = ({ command }: HandCommand) => solution.some((one) => one.command.type === command.type);
+export function isSolution(done: readonly UserCommand[], solution: readonly Solving[]): boolean {
+  const isAsked = ({ command }: UserCommand) => solution.some((one) => one.command.type === command.type);
   return done.every(isAsked) && solution.every(({ command }) => isDone(command, done));
 }
 
-function isDone(asked: Command, done: readonly HandCommand[]): boolean {
+function isDone(asked: Command, done: readonly UserCommand[]): boolean {
   const same = done.flatMap(({ command }) => (command.type === asked.type ? [command] : []));
   if (!('nodes' in asked && asked.nodes)) return same.length === 1;
   const meant = new Set(same.flatMap((command) => ('nodes' in command ? (command.nodes ?? []).map(nameOf) : [])));

@@ -113,7 +113,7 @@ export function createRecordings(
   async function continueFromHere(): Promise<void> {
     const { world, step } = getState();
     if (!world) return;
-    await change({ type: 'continue', hands: [] }, { step, at: world.now });
+    await change({ type: 'continue', userCommands: [] }, { step, at: world.now });
   }
 
   /** Back to the recording, at the moment from which our own Raft has gone on. */
@@ -139,7 +139,7 @@ export function createRecordings(
     if (!continuedFrom || getState().recording === null) return;
     await askSequence(
       (function* () {
-        const restored = yield* restoreRun(lost, null, SLICE, (hands) => ({ type: 'continue', hands }));
+        const restored = yield* restoreRun(lost, null, SLICE, (userCommands) => ({ type: 'continue', userCommands }));
         if (typeof restored !== 'string') setState({ ...restored, continuedFrom });
       })(),
     );

@@ -1,6 +1,6 @@
 // Restores a run in a new worker, with all its branches, from what the page knows about it.
 import type { JobData } from '../../model/mapreduce.ts';
-import type { HandCommand } from '../../model/scenario.ts';
+import type { UserCommand } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { PageState } from '../store/store.ts';
 import type { RemoteReply } from '../workers/remote.ts';
@@ -18,13 +18,13 @@ export function* restoreRun(
   shown: PageState,
   data: JobData | null,
   budgetMs: number,
-  begin?: (hands: readonly HandCommand[]) => Request,
+  begin?: (userCommands: readonly UserCommand[]) => Request,
 ): Generator<Request, Partial<PageState> | string, RemoteReply> {
   const { step, branch, headStep, headTick, undone } = shown;
   const branches = shown.branches.map((known) => (known.id === branch ? { ...known, headStep, headTick } : known));
-  const scenario = { ...shown.scenario, hands: branches.find(({ id }) => id === 0)?.hands ?? [] };
+  const scenario = { ...shown.scenario, userCommands: branches.find(({ id }) => id === 0)?.userCommands ?? [] };
   const requests: readonly Request[] = [
-    begin?.(scenario.hands) ?? { type: 'load', scenario, cursor: { step: 0 }, ...(data && { data }) },
+    begin?.(scenario.userCommands) ?? { type: 'load', scenario, cursor: { step: 0 }, ...(data && { data }) },
     { type: 'regrow', branches, budgetMs },
     { type: 'switch', branch, cursor: { step }, undone },
   ];

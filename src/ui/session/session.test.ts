@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { parseCondition } from '../../language/parse.ts';
 import type { Command } from '../../model/command.ts';
-import { selectHands, selectHeadTick } from '../store/selectors.ts';
+import { selectHeadTick, selectUserCommands } from '../store/selectors.ts';
 import { read, testSession } from './page.fixture.ts';
 
 const scenario = read('raft 1\nseed 7\ntimeout n1\n');
@@ -48,7 +48,7 @@ describe('a command', () => {
   it('is performed at the instant shown', async () => {
     const { session, state } = await open();
     await session.perform(crash('n2'));
-    expect(selectHands(state())).toEqual([{ tick: 350, after: 0, command: crash('n2') }]);
+    expect(selectUserCommands(state())).toEqual([{ tick: 350, after: 0, command: crash('n2') }]);
     expect(state().world?.now).toBe(350);
   });
 
@@ -59,7 +59,7 @@ describe('a command', () => {
     const done = session.perform(crash('n2'));
     release();
     await done;
-    expect(selectHands(state())).toMatchObject([{ tick: 444 }]);
+    expect(selectUserCommands(state())).toMatchObject([{ tick: 444 }]);
   });
 
   it('starts a branch in the past, and says so once', async () => {
@@ -412,7 +412,7 @@ describe('a lost worker', () => {
     expect(state().world).toEqual(world);
     expect(state().notices.at(-1)).toMatchObject({ title: 'The engine was restarted' });
     await session.perform(crash('n4'));
-    expect(selectHands(state()).at(-1)).toMatchObject({ tick: 205, command: crash('n4') });
+    expect(selectUserCommands(state()).at(-1)).toMatchObject({ tick: 205, command: crash('n4') });
   });
 
   it('is given up after three losses in a row, and the run can be started again', async () => {

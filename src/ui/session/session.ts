@@ -11,7 +11,13 @@ import { hasLeftFuture, type MilestoneKind } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
 import type { Figure2Id } from '../../wording/figure2.ts';
-import { selectHands, selectHeadTick, selectIsLesson, selectIsRecording, withHands } from '../store/selectors.ts';
+import {
+  selectHeadTick,
+  selectIsLesson,
+  selectIsRecording,
+  selectUserCommands,
+  withUserCommands,
+} from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabFor } from '../store/tabs.ts';
 import type { Remote, RemoteReply } from '../workers/remote.ts';
@@ -115,7 +121,7 @@ export function createSession({
         const isUntouched = requests.isLatest(id) && mayAutoplay();
         setState((state) => ({
           ...applyFrame({ ...state, world: null, events: [], milestones: [] }, reply),
-          scenario: { ...scenario, hands: [] },
+          scenario: { ...scenario, userCommands: [] },
           recording: null,
           continuedFrom: null,
           preset,
@@ -140,7 +146,7 @@ export function createSession({
   async function restart(): Promise<void> {
     const state = getState();
     if (state.recording) return seek({ step: 0 });
-    await load(withHands(state), { preset: state.preset, autoplay: true, keepsUrl: true });
+    await load(withUserCommands(state), { preset: state.preset, autoplay: true, keepsUrl: true });
   }
 
   /** Moves to a moment of the run, and runs it on if it hasn't got there yet. Of several waiting seeks, only the last counts. */
@@ -307,7 +313,7 @@ export function createSession({
     await ask(
       () => {
         // After a command by hand, the end of the script no longer matters, only what follows from the command.
-        const isScripted = selectHands(getState()).length === 0;
+        const isScripted = selectUserCommands(getState()).length === 0;
         stops = playbackStops(isScripted ? [...stopAt, 'end'] : stopAt, selectIsLesson(getState()));
         return { type: 'seek', cursor: { tick: Math.floor(instant) }, budgetMs: PLAY_BUDGET, stops };
       },
@@ -428,7 +434,7 @@ export function createSession({
     pause();
     const state = getState();
     const { scenario, options } = loading ?? {
-      scenario: withHands(state),
+      scenario: withUserCommands(state),
       options: { preset: state.preset, keepsUrl: true },
     };
     const giveUp = (why: string) => {

@@ -9,7 +9,7 @@ import { applyFrame } from '../session/applyFrame.ts';
 import { background, jobData, session } from '../session/pageSession.ts';
 import { createPlayer, reachedInstant } from '../session/player.ts';
 import { createRequests, SLICE } from '../session/requests.ts';
-import { withHands } from '../store/selectors.ts';
+import { withUserCommands } from '../store/selectors.ts';
 import { createPageStore, pageStore } from '../store/store.ts';
 import { createRemote } from '../workers/remote.ts';
 
@@ -67,7 +67,7 @@ export async function startComparison(): Promise<void> {
   session.pause();
   comparison.setState(NOTHING, true);
   const { headTick } = pageStore.getState();
-  const scenario = withHands(pageStore.getState());
+  const scenario = withUserCommands(pageStore.getState());
   const other = withoutBugs(scenario);
   const found = await background.compare(scenario, other, headTick + HORIZON);
   if (mine !== latest) return;

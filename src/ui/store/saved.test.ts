@@ -215,3 +215,15 @@ describe('a file of saved work', () => {
     fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
+
+it('a run with branches, as the second release kept it, opens whole and is kept in the same form', async () => {
+  const crash = { tick: 400, after: 0, command: { type: 'crash', nodes: [] } };
+  const head = { headStep: 9, headTick: 400 };
+  const futures = { ...head, branch: 1, undone: [], branches: [{ ...head, id: 1, hands: [crash] }] };
+  browserWith({}, { 'raft-playground.visit.0': JSON.stringify({ link: 'v=1', futures }) });
+  const { readVisit, writeVisit, readSaved, SLOTS } = await tab();
+  const visit = readVisit(SLOTS.visit(0));
+  expect(visit?.futures).toEqual({ ...futures, branches: [{ ...head, id: 1, userCommands: [crash] }] });
+  writeVisit(SLOTS.visit(1), visit);
+  expect(readSaved(SLOTS.visit(1)).futures).toEqual(futures);
+});

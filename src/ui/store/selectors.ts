@@ -3,14 +3,14 @@
 
 import { countStops, isGoalOpen } from '../../model/director.ts';
 import { actingLeaders, clusterMembers } from '../../model/group.ts';
-import type { Finding, Untold } from '../../model/recording.ts';
-import type { HandCommand, Scenario } from '../../model/scenario.ts';
+import type { Finding, Missing } from '../../model/recording.ts';
+import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type Node, nodeOf, type ServerNode } from '../../model/world.ts';
 import { hasRun } from './areas.ts';
 import type { PageState } from './store.ts';
 
-const NO_HANDS: readonly HandCommand[] = [];
+const NO_USER_COMMANDS: readonly UserCommand[] = [];
 
 export const selectWorld = (state: PageState) => state.world;
 /** For views that need a run but aren't drawn again with every world. */
@@ -54,13 +54,14 @@ export const selectContinuedFrom = (state: PageState) => state.continuedFrom;
 export const selectIsRecording = ({ recording, continuedFrom }: PageState) =>
   recording !== null && continuedFrom === null;
 
-const ALL_TOLD: readonly Untold[] = [];
+const NOTHING_MISSING: readonly Missing[] = [];
 
 /** What isn't known of the run shown. Of a simulated run, everything is. */
-export const selectUntold = (state: PageState) => (selectIsRecording(state) && state.recording?.untold) || ALL_TOLD;
+export const selectMissing = (state: PageState) =>
+  (selectIsRecording(state) && state.recording?.untold) || NOTHING_MISSING;
 
 /** A recording is shown that says nothing of the servers' terms, roles and logs: only what was printed, or what a test did. */
-export const selectIsStateless = (state: PageState) => selectUntold(state).includes('state');
+export const selectIsStateless = (state: PageState) => selectMissing(state).includes('state');
 
 /** Whether the run is a lesson that is still as it was written. */
 export const selectIsLesson = ({ scenario, world }: PageState) =>
@@ -77,8 +78,8 @@ export const selectDialog = (state: PageState) => state.dialog;
 export const selectContextMenu = (state: PageState) => state.contextMenu;
 
 /** The reader's last command since the last stop of a lesson; undefined: there's none. */
-export const selectLastTry = (state: PageState): HandCommand | undefined =>
-  selectHands(state).findLast(({ tick }) => tick >= (state.world?.director.stop?.at ?? 0));
+export const selectLastTry = (state: PageState): UserCommand | undefined =>
+  selectUserCommands(state).findLast(({ tick }) => tick >= (state.world?.director.stop?.at ?? 0));
 
 /**
  * What the sentence of a lesson is about, for as long as the run stands still there or its goal is open; null: nothing special. Once the
@@ -97,8 +98,8 @@ export const selectIsShown = ({ area, recording }: PageState): boolean =>
   area === 'debug' ? recording !== null : hasRun(area);
 
 /** The commands by hand on the branch shown, in order. */
-export const selectHands = (state: PageState): readonly HandCommand[] =>
-  state.branches.find((branch) => branch.id === state.branch)?.hands ?? NO_HANDS;
+export const selectUserCommands = (state: PageState): readonly UserCommand[] =>
+  state.branches.find((branch) => branch.id === state.branch)?.userCommands ?? NO_USER_COMMANDS;
 
 export const selectSelectedNode = (state: PageState): Node | null =>
   state.world && state.selection?.kind === 'node' ? (nodeOf(state.world, state.selection.id) ?? null) : null;
@@ -121,6 +122,6 @@ export const selectTerm = (state: PageState): number =>
 export const selectMemberCount = ({ world }: PageState): number => (world ? clusterMembers(world).length : 0);
 
 /** The scenario of the branch that is shown: what a link carries and what a reload replays. */
-export function withHands(state: PageState): Scenario {
-  return { ...state.scenario, hands: selectHands(state) };
+export function withUserCommands(state: PageState): Scenario {
+  return { ...state.scenario, userCommands: selectUserCommands(state) };
 }

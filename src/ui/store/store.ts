@@ -157,7 +157,7 @@ export interface PageState {
 }
 
 /** Before the first one is loaded. */
-export const BLANK_SCENARIO: Scenario = { version: 1, title: '', setup: DEFAULT_SETUP, script: [], hands: [] };
+export const BLANK_SCENARIO: Scenario = { version: 1, title: '', setup: DEFAULT_SETUP, script: [], userCommands: [] };
 
 /** Only a session writes what comes from the engine. */
 export const createPageStore = () =>

@@ -1,11 +1,11 @@
 // The table of tabs. The tab bar, the palette, links and new runs use it.
-import type { Untold } from '../../model/recording.ts';
+import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
 type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'serverNames'> & {
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
-  readonly untold?: readonly Untold[];
+  readonly untold?: readonly Missing[];
 };
 
 export interface Tab {
@@ -20,7 +20,7 @@ export interface Tab {
 
 const always = () => true;
 const withServers = ({ servers }: Run) => servers > 0;
-const tells = ({ untold }: Run, what: Untold) => !untold?.includes(what);
+const tells = ({ untold }: Run, what: Missing) => !untold?.includes(what);
 const withState = (run: Run) => withServers(run) && tells(run, 'state');
 /** The run of a recording has neither clients nor a scenario. */
 const isRecorded = ({ serverNames }: Run) => serverNames !== undefined;

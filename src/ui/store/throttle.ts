@@ -8,7 +8,7 @@ import type { Node } from '../../model/world.ts';
 import { type PageState, pageStore } from './store.ts';
 
 /** A part of the page that is updated as a whole. `tab` is whichever bottom tab is open. */
-export type Part = 'words' | 'tab' | 'inspector' | 'events' | 'timeline' | 'clock';
+export type ThrottledView = 'words' | 'tab' | 'inspector' | 'events' | 'timeline' | 'clock';
 
 /** Wall ms between two updates while time runs. */
 const PAUSE = 200;
@@ -72,6 +72,6 @@ pageStore.subscribe((state, before) => {
 });
 
 /** Like `usePage`, but up to a quarter of a second behind while time runs. */
-export function useThrottled<T>(part: Part, selector: (state: PageState) => T): T {
+export function useThrottled<T>(part: ThrottledView, selector: (state: PageState) => T): T {
   return useStore(PARTS[part], selector);
 }

@@ -89,7 +89,7 @@ describe('what a job of the user yields', () => {
     title: '',
     setup: { ...defaultsWith(job), bugs: [] },
     script: [],
-    hands: [],
+    userCommands: [],
   };
   const results = (code: string) => {
     const reply = run(code, text, { splits: 3 });

@@ -16,12 +16,12 @@ export interface Program {
   readonly args: readonly string[];
 }
 
-export type Verdict = 'pass' | 'fail' | 'skip';
+export type TestResult = 'pass' | 'fail' | 'skip';
 
 export interface TestRun {
   readonly test: string;
   readonly seed: number;
-  readonly verdict: Verdict;
+  readonly verdict: TestResult;
   /** Virtual time; null if the program ended within the test. */
   readonly seconds: number | null;
   /** The lines that say most about the verdict. */
@@ -121,14 +121,14 @@ function verdictLine({ verdict, seconds, said }: Result): string {
 
 /** Reads what `go test -v` prints about one test. The reader of raft-trace.go finds the same. */
 function readOutput(text: string): Result {
-  let verdict: Verdict = 'fail';
+  let verdict: TestResult = 'fail';
   let seconds: number | null = null;
   const lines: string[] = [];
   for (const line of text.split('\n')) {
     if (/^(=== .*|PASS|FAIL|\s*)$/.test(line)) continue;
     const found = /^--- (PASS|FAIL|SKIP): \S+ \(([0-9.]+)s\)/.exec(line);
     if (found) {
-      verdict = found[1]?.toLowerCase() as Verdict;
+      verdict = found[1]?.toLowerCase() as TestResult;
       seconds = Number(found[2]);
     }
     lines.push(line);

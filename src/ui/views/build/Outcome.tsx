@@ -1,10 +1,16 @@
 // What the tests say about the code.
 import type { ReactNode } from 'react';
 import { useNewInSight } from '../../widgets/useNewInSight.ts';
-import type { Verdict } from './work.ts';
+import type { ExerciseResult } from './work.ts';
 
 /** `children`: what to do after a success. */
-export function Outcome({ verdict, children }: { readonly verdict: Verdict | null; readonly children?: ReactNode }) {
+export function Outcome({
+  verdict,
+  children,
+}: {
+  readonly verdict: ExerciseResult | null;
+  readonly children?: ReactNode;
+}) {
   const ref = useNewInSight<HTMLDivElement>(verdict);
   return (
     <div ref={ref} className={`task-outcome ${verdict?.kind ?? ''}`} role="status">

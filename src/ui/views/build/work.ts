@@ -22,7 +22,7 @@ const MORE_SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
  * What the tests say about the code. `call`: the one that gave a wrong answer. `line`: of the code, from 1. `run`: a link to the failed
  * run, at the moment it went wrong.
  */
-export type Verdict =
+export type ExerciseResult =
   | { readonly kind: 'running'; readonly text: string }
   | { readonly kind: 'passed'; readonly text: string }
   | {
@@ -39,7 +39,7 @@ interface Work {
   readonly passed: OwnRules;
   /** How many hints are shown, by exercise. One more than there are: the solution, too. */
   readonly hints: Readonly<Partial<Record<OwnRuleId, number>>>;
-  readonly verdict: Verdict | null;
+  readonly verdict: ExerciseResult | null;
 }
 
 const workStore = createStore<Work>()(() => ({ ...readExercises(), hints: {}, verdict: null }));
@@ -82,7 +82,7 @@ export function stopTests(): void {
 /** A run of tests. It's over when the next one begins, and what it says then is ignored. */
 interface TestRun {
   readonly isCurrent: () => boolean;
-  readonly say: (verdict: Verdict) => void;
+  readonly say: (verdict: ExerciseResult) => void;
 }
 
 function beginTests(): TestRun {
@@ -148,7 +148,7 @@ async function runLabs(
   own: OwnRules,
   { isCurrent, say }: TestRun,
   seeds = SEEDS,
-): Promise<Verdict | null> {
+): Promise<ExerciseResult | null> {
   allowCode(...Object.values(own));
   for (const lab of labs) {
     let shortest: { readonly failure: LabFailure; readonly steps: number } | null = null;
@@ -182,7 +182,7 @@ export const isFinished = ({ code, passed }: Pick<Work, 'code' | 'passed'>, rule
 export async function brokenCode(
   { rule, cases }: Pick<Exercise, 'rule' | 'cases'>,
   code: string,
-): Promise<Verdict | null> {
+): Promise<ExerciseResult | null> {
   const [first] = cases;
   const called = await background.callRule(rule, code, first ? [first.args] : []);
   const result = typeof called === 'string' ? { ok: false as const, message: called, line: null } : called[0];

@@ -19,7 +19,13 @@ import { count } from '../../../wording/amounts.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectDraft, selectHands, selectIsWriting, selectScenario, withHands } from '../../store/selectors.ts';
+import {
+  selectDraft,
+  selectIsWriting,
+  selectScenario,
+  selectUserCommands,
+  withUserCommands,
+} from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { write } from '../../store/view.ts';
 import { copyText } from '../../widgets/copy.ts';
@@ -38,7 +44,7 @@ export default function Scenario() {
 }
 
 function Reading({ draft }: { readonly draft: string | null }) {
-  const hands = usePage(selectHands);
+  const userCommands = usePage(selectUserCommands);
   const current = usePage(currentLine);
   const waits = usePage(lineWaitedAt) !== null;
   const text = useRunText();
@@ -46,11 +52,16 @@ function Reading({ draft }: { readonly draft: string | null }) {
   useEffect(() => {
     if (current > 0) list.current?.children[current - 1]?.scrollIntoView({ block: 'nearest' });
   }, [current]);
-  const byHand = hands.length === 0 ? -1 : text.split('\n').findLastIndex((line) => /^\s*by\s+hand\b/i.test(line));
+  const byHand =
+    userCommands.length === 0 ? -1 : text.split('\n').findLastIndex((line) => /^\s*by\s+hand\b/i.test(line));
   return (
     <div className="scenario">
       <div className="scenario-bar">
-        <p>{hands.length === 0 ? 'This run’s scenario' : `This run’s scenario, with what you did (${hands.length})`}</p>
+        <p>
+          {userCommands.length === 0
+            ? 'This run’s scenario'
+            : `This run’s scenario, with what you did (${userCommands.length})`}
+        </p>
         <CopyButton list={list} />
         {draft === null ? (
           <button type="button" className="button small" onClick={() => write(text)}>
@@ -91,8 +102,8 @@ function Reading({ draft }: { readonly draft: string | null }) {
 /** The scenario of the run, with what was done by hand. */
 function useRunText(): string {
   const scenario = usePage(selectScenario);
-  const hands = usePage(selectHands);
-  return useMemo(() => textOf({ ...scenario, hands }), [scenario, hands]);
+  const userCommands = usePage(selectUserCommands);
+  return useMemo(() => textOf({ ...scenario, userCommands }), [scenario, userCommands]);
 }
 
 /** A line with its keywords set off, captions as prose, and comments muted. */
@@ -115,7 +126,7 @@ function styled(line: string): ReactNode {
 function CopyButton({ list }: { readonly list: RefObject<HTMLElement | null> }) {
   const [told, setTold] = useState<string | null>(null);
   const copy = async () => {
-    const copied = await copyText(textOf(withHands(pageStore.getState())));
+    const copied = await copyText(textOf(withUserCommands(pageStore.getState())));
     if (!copied && list.current) getSelection()?.selectAllChildren(list.current);
     setTold(copied ? 'Copied' : `Press ${keyText('$mod+c')}`);
     setTimeout(() => setTold(null), 2500);

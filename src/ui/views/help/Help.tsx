@@ -4,7 +4,7 @@ import type { ActionGroup } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { actionsIn, keyOf } from '../../actions/registry.ts';
 import type { AreaId } from '../../store/areas.ts';
-import { selectArea, withHands } from '../../store/selectors.ts';
+import { selectArea, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog, write } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
@@ -58,7 +58,7 @@ export default function Help() {
 function writeScenario(): void {
   const state = pageStore.getState();
   openDialog(null);
-  write(state.draft ?? textOf(withHands(state)));
+  write(state.draft ?? textOf(withUserCommands(state)));
 }
 
 function keysIn(area: AreaId) {

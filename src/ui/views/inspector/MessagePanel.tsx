@@ -8,7 +8,7 @@ import { type Envelope, type Message, messageId, nodeOf, type World } from '../.
 import { bytes, count, span, until } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { messageName } from '../../../wording/message.ts';
-import { configText, configTold, opText, wordText } from '../../../wording/op.ts';
+import { configInResult, configText, opText, wordText } from '../../../wording/op.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { inFlight } from '../../actions/networkActions.ts';
 import { selectEvents } from '../../store/selectors.ts';
@@ -262,7 +262,7 @@ export function messageFacts(message: Message): Fact[] {
 function resultOf(result: OpResult): string {
   const { ok, value, refusal } = result;
   if (refusal) return 'refused: its group doesn’t serve the shard';
-  const config = configTold(result);
+  const config = configInResult(result);
   if (config) return `configuration ${configText(config)}`;
   return value === null ? (ok ? 'ok' : 'no such key') : wordText(value);
 }

@@ -6,12 +6,12 @@ import { listed } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectContinuedFrom, selectUntold } from '../../store/selectors.ts';
+import { selectContinuedFrom, selectMissing } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 
 export function RecordingPanel() {
   const from = usePage(selectContinuedFrom);
-  const missing = missingState(usePage(selectUntold));
+  const missing = missingState(usePage(selectMissing));
   if (missing.length > 0)
     return (
       <div className="recording-panel">

@@ -12,7 +12,7 @@ import {
   type Snapshot,
 } from '../../../model/raft.ts';
 import { leaseOf, type ReadWait } from '../../../model/reads.ts';
-import type { Untold } from '../../../model/recording.ts';
+import type { Missing } from '../../../model/recording.ts';
 import { memberIds, type Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
@@ -22,7 +22,7 @@ import { span } from '../../../wording/command.ts';
 import { meaningOf } from '../../../wording/glossary.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { heldText, membersText } from '../../../wording/op.ts';
-import { selectMilestones, selectStep, selectUntold } from '../../store/selectors.ts';
+import { selectMilestones, selectMissing, selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
@@ -40,7 +40,7 @@ export function ServerPanel(props: {
   const { server, world, before } = props;
   const milestones = useThrottled('inspector', selectMilestones);
   const step = useThrottled('inspector', selectStep);
-  const untold = usePage(selectUntold);
+  const untold = usePage(selectMissing);
   const factsOf = (one: ServerNode) =>
     asRecorded([...serverFacts(one, world.setup), ...processFacts(one, world.setup)], untold);
   const target = { kind: 'node', id: server.id } as const;
@@ -69,10 +69,10 @@ export function ServerPanel(props: {
 }
 
 /** What a recording has to tell for a field to be known. */
-const FIELD_NEEDS: Readonly<Record<string, Untold>> = { votedFor: 'votes', log: 'logs', lastApplied: 'applied' };
+const FIELD_NEEDS: Readonly<Record<string, Missing>> = { votedFor: 'votes', log: 'logs', lastApplied: 'applied' };
 
 /** A field that isn't recorded still has its first value, which would look real. */
-function asRecorded(facts: readonly Fact[], untold: readonly Untold[]): Fact[] {
+function asRecorded(facts: readonly Fact[], untold: readonly Missing[]): Fact[] {
   return facts.map((one) =>
     untold.some((what) => what === FIELD_NEEDS[one.label])
       ? fact(one.label, 'unknown', 'It isn’t in the recording')

@@ -32,7 +32,7 @@ const passed: TrialReply = {
   failures: [],
   violations: [],
   fault: null,
-  hands: [],
+  userCommands: [],
   stops: [],
   steps: 90,
   endedAt: 400,

@@ -23,7 +23,6 @@ import { goalReachedOwnWay } from '../../lessons/ownWay.ts';
 import { session } from '../../session/pageSession.ts';
 import { noteProgress } from '../../store/progress.ts';
 import {
-  selectHands,
   selectIsPresenting,
   selectLastTry,
   selectMilestones,
@@ -32,6 +31,7 @@ import {
   selectScenario,
   selectSelection,
   selectTab,
+  selectUserCommands,
   selectWorld,
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -153,7 +153,7 @@ function Lesson({ world }: { readonly world: World }) {
   const isOfPage = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
   const seen = isOfPage ? situation(world, world.now) : null;
   const vain = vainTimeout(world, usePage(selectMilestones), world.now);
-  const tries = usePage(selectHands).filter(({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now).length;
+  const tries = usePage(selectUserCommands).filter(({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now).length;
   // The reader has done more than the goal needs, needs help, or what leads to it would have worked by now.
   const isAstray =
     lastTry !== undefined &&

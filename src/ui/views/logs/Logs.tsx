@@ -64,7 +64,7 @@ const distanceTo = (table: DOMRect, view: DOMRect) =>
   table.top < view.top || table.bottom > view.bottom ? table.top - view.top : 0;
 
 /** One cell of the grid. */
-interface Place {
+interface LogsPlace {
   readonly node: NodeId;
   readonly index: LogIndex;
 }
@@ -94,7 +94,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
 
   const before = useRef({ viewWidth: 0, contentWidth: 0 });
   const [scrolled, setScrolled] = useState(0);
-  const [focus, setFocus] = useState<Place | null>(null);
+  const [focus, setFocus] = useState<LogsPlace | null>(null);
   // The view stays with the newest entries as they come, unless the reader had scrolled back.
   useLayoutEffect(() => {
     const element = scroller.current;
@@ -134,7 +134,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
     if (pickedIndex !== undefined) scrollTo(pickedIndex);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
   }, [pickedIndex]);
-  const reveal = (place: Place) => {
+  const reveal = (place: LogsPlace) => {
     const element = scroller.current;
     scrollTo(place.index);
     setFocus(place);
@@ -269,15 +269,15 @@ function Ground({ indexes, torn, columnWidth, width }: GroundProps) {
 }
 
 /** Where Tab enters the grid: the newest entry of the first server that has one. */
-function homeOf(servers: readonly ServerNode[]): Place | null {
+function homeOf(servers: readonly ServerNode[]): LogsPlace | null {
   const server = servers.find(({ raft }) => raft.log.entries.size > 0);
   return server ? { node: server.id, index: server.raft.log.base + server.raft.log.entries.size } : null;
 }
 
 /** The nearest entry in the direction of a key; null: the key is none of ours, or there is nothing that way. */
-function step(servers: readonly ServerNode[], { node, index }: Place, key: string): Place | null {
+function step(servers: readonly ServerNode[], { node, index }: LogsPlace, key: string): LogsPlace | null {
   const row = servers.findIndex(({ id }) => id === node);
-  const within = (server: ServerNode | undefined, wanted: LogIndex): Place | null => {
+  const within = (server: ServerNode | undefined, wanted: LogIndex): LogsPlace | null => {
     if (!server || server.raft.log.entries.size === 0) return null;
     const { base, entries } = server.raft.log;
     return { node: server.id, index: Math.max(base + 1, Math.min(base + entries.size, wanted)) };
@@ -294,22 +294,22 @@ function step(servers: readonly ServerNode[], { node, index }: Place, key: strin
     case 'ArrowUp':
       return servers
         .slice(0, Math.max(0, row))
-        .reduceRight<Place | null>((found, s) => found ?? within(s, index), null);
+        .reduceRight<LogsPlace | null>((found, s) => found ?? within(s, index), null);
     case 'ArrowDown':
-      return servers.slice(row + 1).reduce<Place | null>((found, s) => found ?? within(s, index), null);
+      return servers.slice(row + 1).reduce<LogsPlace | null>((found, s) => found ?? within(s, index), null);
     default:
       return null;
   }
 }
 
 /** The entry that an element stands for. */
-function placeOf(target: EventTarget | null): Place | null {
+function placeOf(target: EventTarget | null): LogsPlace | null {
   const marked = target instanceof Element ? target.closest<HTMLElement>('[data-entry]') : null;
   const [node, index] = marked?.dataset.entry?.split('@') ?? [];
   return node && index ? { node, index: Number(index) } : null;
 }
 
-function cellOf(root: HTMLElement | null, { node, index }: Place): HTMLElement | null {
+function cellOf(root: HTMLElement | null, { node, index }: LogsPlace): HTMLElement | null {
   return root?.querySelector<HTMLElement>(`[data-entry="${node}@${index}"]`) ?? null;
 }
 

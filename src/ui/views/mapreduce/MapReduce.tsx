@@ -10,7 +10,7 @@ import type { SandboxError } from '../../../userCode/quickjs/protocol.ts';
 import { sizeText } from '../../../wording/amounts.ts';
 import { addText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectWorld, withHands } from '../../store/selectors.ts';
+import { selectWorld, withUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
@@ -104,7 +104,7 @@ function OwnCode({ job, missing }: { readonly job: JobSetup; readonly missing: s
   const run = async () => {
     setRunning(true);
     setWrong(null);
-    const { texts } = await jobDataFor(withHands(pageStore.getState()));
+    const { texts } = await jobDataFor(withUserCommands(pageStore.getState()));
     const reply = await runOwnCode(job, texts);
     if (reply.ok) {
       await session.restart();

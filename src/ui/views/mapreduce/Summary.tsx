@@ -78,7 +78,7 @@ function Bar({ kind, tasks }: { readonly kind: 'map' | 'reduce'; readonly tasks:
 // The verdict about the output, in words.
 
 /** `correct: same as a simple loop`, or where it differs. */
-function OutputVerdict({ verdict }: { readonly verdict: Verdict }) {
+function OutputVerdict({ verdict }: { readonly verdict: JobResult }) {
   return (
     <p className={`job-verdict ${verdict.equal ? 'equal' : 'differs'}`} role="status" title={verdict.text}>
       {verdict.equal ? <Check aria-hidden="true" /> : <TriangleAlert aria-hidden="true" />}
@@ -90,17 +90,17 @@ function OutputVerdict({ verdict }: { readonly verdict: Verdict }) {
 // Whether the output is what one loop over the whole input yields: asked of the engine once the job is done.
 
 /** A verdict about the output. */
-interface Verdict {
+interface JobResult {
   readonly equal: boolean;
   /** What is found, as a sentence without a full stop. */
   readonly text: string;
 }
 
 /** Verdicts by the files that they are about: these stay the same objects while nothing is written. */
-const known = new WeakMap<JobFiles, Verdict>();
+const known = new WeakMap<JobFiles, JobResult>();
 
 /** The verdict; null: the job is not done, or it is still compared. */
-function useVerdict(world: World, files: JobFiles): Verdict | null {
+function useVerdict(world: World, files: JobFiles): JobResult | null {
   const isDone = world.tally.doneAt !== null;
   const [, setAsked] = useState(0);
   useEffect(() => {
@@ -118,7 +118,7 @@ function useVerdict(world: World, files: JobFiles): Verdict | null {
   return isDone ? (known.get(files) ?? null) : null;
 }
 
-function verdictOf(answer: { readonly instead: string | null }): Verdict {
+function verdictOf(answer: { readonly instead: string | null }): JobResult {
   return answer.instead === null
     ? { equal: true, text: 'correct: same as a simple loop' }
     : { equal: false, text: `wrong: ${answer.instead}` };

@@ -118,7 +118,7 @@ export function readJobDraft(
   const seed = whole('seed', SETUP_OPTIONS.seed.bounds);
   if (Object.keys(errors).length > 0) return { ok: false, errors };
   const setup = { ...defaultsWith(job), seed };
-  return { ok: true, scenario: { version: 1, title: jobTitle(job), setup, script: [], hands: [] } };
+  return { ok: true, scenario: { version: 1, title: jobTitle(job), setup, script: [], userCommands: [] } };
 }
 
 function readInput(

@@ -23,7 +23,7 @@ import {
   useBugSearch,
 } from '../../sideRuns/bugSearch.ts';
 import { AREAS } from '../../store/areas.ts';
-import { selectScenario, selectStep, selectWorld, withHands } from '../../store/selectors.ts';
+import { selectScenario, selectStep, selectWorld, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { ConditionExamples, ConditionField, selectError } from '../../widgets/condition/ConditionField.tsx';
 import { examplesFor } from '../../widgets/condition/examples.ts';
@@ -63,7 +63,7 @@ export default function BugSearch() {
   const area = usePage(areaOfRun);
   const place = AREAS.find(({ id }) => id === area)?.label;
   const isSearchable = area !== 'debug' && setup.job === null && setup.shards === 0 && setup.network === 'plain';
-  const hasOwnRules = ownRulesIn(withHands(pageStore.getState())).length > 0;
+  const hasOwnRules = ownRulesIn(withUserCommands(pageStore.getState())).length > 0;
   const rules = hasOwnRules ? ', with your rules' : setup.bugs.length > 0 ? ', with its bugs' : '';
   // A lesson has no way to go through a run step by step.
   const hasMoment = isSearchable && area === 'play';
@@ -78,8 +78,8 @@ export default function BugSearch() {
       return;
     }
     const from: Scenario = isPlain
-      ? { version: 1, title: '', setup: searched, script: [], hands: [] }
-      : withHands(pageStore.getState());
+      ? { version: 1, title: '', setup: searched, script: [], userCommands: [] }
+      : withUserCommands(pageStore.getState());
     const isMoment = start === 'moment';
     void startSearch(isMoment ? from : { ...from, setup: searched }, isMoment ? step : null, read?.condition ?? null);
   };

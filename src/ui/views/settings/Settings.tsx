@@ -5,7 +5,7 @@ import { BUG_IDS, DEFAULT_SETUP, type Setup, serverIds } from '../../../model/se
 import { count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectHands, selectScenario, selectWorld } from '../../store/selectors.ts';
+import { selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
@@ -103,8 +103,8 @@ function Foot(props: {
 }) {
   const { running, next, withScript, setWithScript, close } = props;
   const scenario = usePage(selectScenario);
-  const hands = usePage(selectHands);
-  const isScripts = withScript && hands.length === 0;
+  const userCommands = usePage(selectUserCommands);
+  const isScripts = withScript && userCommands.length === 0;
   const again =
     next && scenarioWith(scenario, isScripts ? beforeScript(scenario.setup, running, next) : next, withScript);
   const fixed = next ? newRunChanges(running, next) : [];
@@ -141,8 +141,8 @@ function Foot(props: {
         {notAgain ??
           (fixed.length > 0
             ? notLive
-            : hands.length > 0
-              ? `A new run drops your ${count(hands.length, 'command')}.`
+            : userCommands.length > 0
+              ? `A new run drops your ${count(userCommands.length, 'command')}.`
               : '')}
       </p>
       <button

@@ -74,7 +74,7 @@ export function scenarioWith(
   withScript: boolean,
 ): { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly reason: string } {
   const told = withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '' };
-  const read = readAgain({ ...told, setup, hands: [] });
+  const read = readAgain({ ...told, setup, userCommands: [] });
   if (read.ok) return read;
   const [error] = read.errors;
   return { ok: false, reason: error ? error.message : 'It can’t be read.' };

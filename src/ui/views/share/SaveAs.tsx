@@ -5,7 +5,7 @@ import { groupIds } from '../../../model/setup.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
 import { linkOf } from '../../app/permalink.ts';
 import { background } from '../../session/pageSession.ts';
-import { withHands } from '../../store/selectors.ts';
+import { withUserCommands } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
 import { saveFile } from '../../widgets/copy.ts';
 import { animation } from './animation.ts';
@@ -22,7 +22,7 @@ interface FileKind {
 }
 
 const text = (format: ExportFormat) => async (state: PageState) => {
-  const made = await background.exported(withHands(state), format, state.step);
+  const made = await background.exported(withUserCommands(state), format, state.step);
   if (made === null) throw new Error('The engine couldn’t write this file. Try again.');
   return made;
 };

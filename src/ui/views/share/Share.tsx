@@ -6,7 +6,7 @@ import { count } from '../../../wording/amounts.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { addressOf, linkOf } from '../../app/permalink.ts';
 import { session } from '../../session/pageSession.ts';
-import { withHands } from '../../store/selectors.ts';
+import { withUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { copyText, saveFile } from '../../widgets/copy.ts';
@@ -27,13 +27,13 @@ export default function Share() {
 function Shared({ state }: { readonly state: PageState }) {
   const link = linkOf(state);
   const address = addressOf(state);
-  const scenario = withHands(state);
+  const scenario = withUserCommands(state);
   const text = textOf(scenario);
   const parts = contents({
     title: scenario.title,
     preset: link.preset,
     lines: lineCount(text),
-    hands: scenario.hands.length,
+    userCommands: scenario.userCommands.length,
     at: state.shownAt,
     step: state.step,
     fingerprint: state.fingerprint,
@@ -164,17 +164,17 @@ export function contents(moment: {
   readonly title: string;
   readonly preset: string | null;
   readonly lines: number;
-  readonly hands: number;
+  readonly userCommands: number;
   readonly at: number;
   readonly step: number;
   readonly fingerprint: string | null;
 }): readonly { readonly name: string; readonly text: string }[] {
-  const { title, preset, lines, hands, at, step, fingerprint } = moment;
+  const { title, preset, lines, userCommands, at, step, fingerprint } = moment;
   const scenario =
     preset !== null ? `“${title || preset}”` : `${title ? `“${title}”, ` : ''}${count(lines, 'line')} of text`;
   return [
     { name: 'Scenario', text: scenario },
-    { name: 'Your commands', text: hands === 0 ? 'none' : count(hands, 'command') },
+    { name: 'Your commands', text: userCommands === 0 ? 'none' : count(userCommands, 'command') },
     { name: 'Moment', text: `${secondsText(at)} s, step ${countText(step)}` },
     {
       name: 'Fingerprint',

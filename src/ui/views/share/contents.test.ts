@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { contents, fileName, lineCount } from './Share.tsx';
 
-const moment = { title: 'Split vote', preset: null, lines: 9, hands: 0, at: 2164, step: 1318, fingerprint: null };
+const moment = {
+  title: 'Split vote',
+  preset: null,
+  lines: 9,
+  userCommands: 0,
+  at: 2164,
+  step: 1318,
+  fingerprint: null,
+};
 
 describe('what is shared', () => {
   it('is told part by part', () => {
@@ -13,9 +21,9 @@ describe('what is shared', () => {
     ]);
   });
   it('says when a preset travels by its name alone', () => {
-    const [scenario, hands] = contents({ ...moment, preset: 'split-vote', hands: 1 });
+    const [scenario, userCommands] = contents({ ...moment, preset: 'split-vote', userCommands: 1 });
     expect(scenario?.text).toBe('“Split vote”');
-    expect(hands?.text).toBe('1 command');
+    expect(userCommands?.text).toBe('1 command');
   });
   it('becomes a file named after its title', () => {
     expect(fileName('Put the leader in a minority!')).toBe('put-the-leader-in-a-minority.raft');

@@ -29,7 +29,7 @@ import './caption.css';
 const selectShownTick = (state: PageState) => Math.floor(state.shownAt);
 
 /** What is said of a moment. `caption`: the scenario's own, as one text; null: the page says it. */
-interface Told extends Situation {
+interface Headline extends Situation {
   readonly caption: string | null;
 }
 
@@ -39,7 +39,7 @@ const NO_STATE: Situation = {
   detail: 'It has no terms, roles or logs. What it does have is in the events.',
 };
 
-function useTold(world: World): Told {
+function useHeadline(world: World): Headline {
   const tick = useThrottled('words', selectShownTick);
   const caption = scriptCaption(world);
   const finding = usePage(selectFinding);
@@ -56,7 +56,7 @@ function useTold(world: World): Told {
 }
 
 interface CaptionProps {
-  readonly told: Told;
+  readonly told: Headline;
   /** What room the words have, and how much of its height the verdicts take. */
   readonly room: Box;
   readonly taken: number;
@@ -226,7 +226,7 @@ export const Words = memo(function Words(props: { readonly layout: StageLayout; 
 });
 
 function WordsOf({ layout, unit, world }: Parameters<typeof Words>[0] & { readonly world: World }) {
-  const told = useTold(world);
+  const told = useHeadline(world);
   const [verdict, { height: taken }] = useSize<HTMLDivElement>();
   const { x, y, width, height } = layout.words;
   const room = {

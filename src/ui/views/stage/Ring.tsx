@@ -1,4 +1,4 @@
-// The picture: servers, clerks and messages at the instant shown, and the hands that act upon them.
+// The picture: servers, clerks and messages at the instant shown, and the gestures that act on them.
 import { type FocusEvent, type KeyboardEvent, memo, type ReactNode, useMemo, useState } from 'react';
 import { membersInUse } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
@@ -9,7 +9,7 @@ import { Paints } from '../../figures/Gradients.tsx';
 import { cubicPath } from '../../figures/geometry.ts';
 import { messageLook } from '../../figures/messageLook.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
-import { selectAbout, selectArea, selectSelection, selectUntold } from '../../store/selectors.ts';
+import { selectAbout, selectArea, selectMissing, selectSelection } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { groupLine } from '../../theme/groupColor.ts';
 import { Words } from './Caption.tsx';
@@ -55,7 +55,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   const selection = usePage(selectSelection);
   const isSilent = usePage(selectArea) === 'learn';
   const about = usePage(selectAbout);
-  const untold = usePage(selectUntold);
+  const untold = usePage(selectMissing);
   // `nodeIndex` names the processes in order and stays the same object for the whole run.
   const ids = useMemo(() => idsOf(nodeIndex, setup), [nodeIndex, setup]);
   const near = usePage(selectGroupInFocus);

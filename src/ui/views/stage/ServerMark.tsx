@@ -2,7 +2,7 @@
 
 import { type CSSProperties, memo } from 'react';
 import { everyVoter, type Part } from '../../../model/members.ts';
-import type { Untold } from '../../../model/recording.ts';
+import type { Missing } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { direction, moved, type Point, round } from '../../figures/geometry.ts';
@@ -27,7 +27,7 @@ interface Props {
   /** It leads a term that others have left behind. */
   readonly stale: boolean;
   /** The run is a recording that doesn't tell terms and roles. */
-  readonly untold: readonly Untold[];
+  readonly untold: readonly Missing[];
   /** It had a part in a broken invariant. */
   readonly alarmed: boolean;
   readonly selected: boolean;

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import {
   selectBusy,
-  selectHands,
   selectIsRecording,
   selectNextAt,
   selectSearching,
   selectShownAt,
   selectStep,
+  selectUserCommands,
   selectWorld,
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -65,7 +65,7 @@ function Next() {
   const busy = useThrottled('clock', selectBusy);
   const isRecording = usePage(selectIsRecording);
   const searching = useThrottled('clock', selectSearching);
-  const hands = useThrottled('clock', selectHands);
+  const userCommands = useThrottled('clock', selectUserCommands);
   if (searching !== null) {
     return (
       <p className="readout-next">
@@ -73,7 +73,7 @@ function Next() {
       </p>
     );
   }
-  const next = world && !busy ? nextEvent(world, nextAt, hands, isRecording) : null;
+  const next = world && !busy ? nextEvent(world, nextAt, userCommands, isRecording) : null;
   const nothingNext = isRecording ? 'the recording ends here' : 'nothing left to happen';
   return (
     <p className="readout-next" title={next?.text}>

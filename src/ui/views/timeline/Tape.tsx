@@ -17,10 +17,10 @@ import { session } from '../../session/pageSession.ts';
 import {
   selectBranch,
   selectBranches,
-  selectHands,
   selectHeadTick,
   selectMilestones,
   selectScenario,
+  selectUserCommands,
 } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -69,12 +69,12 @@ export function Tape() {
 
   const others = useMemo(() => otherBranches(branches, branch), [branches, branch]);
   const lanes = useMemo(() => lanesOf(milestones, setup, picked), [milestones, setup, picked]);
-  const hands = useThrottled('timeline', selectHands);
+  const userCommands = useThrottled('timeline', selectUserCommands);
   const headTick = useThrottled('timeline', selectHeadTick);
   const coming = useThrottled('timeline', selectComing);
   const marks = useMemo(
-    () => marksIn([...shownIn(lanes, milestones, setup), ...toCome(hands, coming)], window, width, headTick),
-    [lanes, milestones, setup, hands, coming, window, width, headTick],
+    () => marksIn([...shownIn(lanes, milestones, setup), ...toCome(userCommands, coming)], window, width, headTick),
+    [lanes, milestones, setup, userCommands, coming, window, width, headTick],
   );
   const room = others.length > 0 ? width - BRANCHES_WIDTH : width;
   const flags = useMemo(() => flagsFor(marks, room), [marks, room]);
@@ -295,13 +295,13 @@ function Scrubber() {
 
 /** How many commands given by hand lie beyond the end of what has been run. */
 const selectComing = (state: PageState): number => {
-  const hands = selectHands(state);
-  return hands.length - hands.findLastIndex(({ tick }) => tick <= selectHeadTick(state)) - 1;
+  const userCommands = selectUserCommands(state);
+  return userCommands.length - userCommands.findLastIndex(({ tick }) => tick <= selectHeadTick(state)) - 1;
 };
 
 /** Where the whole view ends: beyond the playhead, every branch, and the commands to come. */
 export const selectEnd = (state: PageState): number =>
-  wholeWindow(Math.max(selectHeadTick(state), selectHands(state).at(-1)?.tick ?? 0)).to;
+  wholeWindow(Math.max(selectHeadTick(state), selectUserCommands(state).at(-1)?.tick ?? 0)).to;
 
 /** The window, and what can be done with it. */
 function useTimeWindow() {

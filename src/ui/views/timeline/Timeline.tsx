@@ -142,7 +142,7 @@ function Branches() {
   const id = useId();
   const others = otherBranches(branches, current);
   if (others.length === 0) return null;
-  const did = branches.find((branch) => branch.id === current)?.hands ?? [];
+  const did = branches.find((branch) => branch.id === current)?.userCommands ?? [];
   const name = `${others.length} other ${others.length === 1 ? 'branch' : 'branches'}`;
   return (
     <>

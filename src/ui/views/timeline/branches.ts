@@ -1,7 +1,7 @@
 // The other branches of a run: which ones to list, where they differ from the one shown, and what they’re called.
 
 import type { StepIndex, Tick } from '../../../model/ids.ts';
-import type { HandCommand } from '../../../model/scenario.ts';
+import type { UserCommand } from '../../../model/scenario.ts';
 import type { BranchInfo } from '../../../model/timeline.ts';
 import { commandSentence } from '../../../wording/command.ts';
 import { uncapital } from '../../../wording/richText.ts';
@@ -13,7 +13,7 @@ export interface OtherBranch {
   readonly from: Tick;
   readonly to: Tick;
   /** What the user has done on it since then. If that’s nothing, everything the user has done on it. Empty: the original run. */
-  readonly did: readonly HandCommand[];
+  readonly did: readonly UserCommand[];
 }
 
 /** A place up to which two futures are the same. */
@@ -47,11 +47,11 @@ function sharedWith(byId: ReadonlyMap<number, BranchInfo>, current: number): Rea
  * after all that has been run here. Undo leaves such futures behind.
  */
 function standIns(all: readonly BranchInfo[], current: number): ReadonlyMap<number, number> {
-  const texts = new Map(all.map(({ id, hands }) => [id, hands.map((hand) => JSON.stringify(hand))]));
+  const texts = new Map(all.map(({ id, userCommands }) => [id, userCommands.map((hand) => JSON.stringify(hand))]));
   const holds = (whole: BranchInfo, part: BranchInfo): boolean => {
     const [more = [], few = []] = [texts.get(whole.id), texts.get(part.id)];
     if (more.length < few.length || few.some((hand, i) => hand !== more[i])) return false;
-    const next = whole.hands[few.length];
+    const next = whole.userCommands[few.length];
     return next ? part.headTick <= next.tick : part.headStep <= whole.headStep;
   };
   const found = new Map<number, number>();
@@ -71,12 +71,12 @@ export function otherBranches(all: readonly BranchInfo[], current: number): Othe
   const others = all.filter(({ id }) => id !== current && !hidden.has(id)).toSorted((a, b) => a.id - b.id);
   return others.map((branch) => {
     const from = (shared.get(branch.id) ?? forkOf(branch)).tick;
-    const since = branch.hands.filter((hand) => hand.tick >= from);
+    const since = branch.userCommands.filter((hand) => hand.tick >= from);
     return {
       id: branch.id,
       from,
       to: Math.max(branch.headTick, from),
-      did: since.length > 0 ? since : branch.hands,
+      did: since.length > 0 ? since : branch.userCommands,
     };
   });
 }

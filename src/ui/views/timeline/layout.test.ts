@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { milestonesOf } from '../../../engine/timeline/milestones.ts';
 import type { Command, Selector } from '../../../model/command.ts';
 import type { Event } from '../../../model/event.ts';
-import type { HandCommand } from '../../../model/scenario.ts';
+import type { UserCommand } from '../../../model/scenario.ts';
 import type { BranchInfo, Milestone } from '../../../model/timeline.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
 import { followed, rulerMarks, tickAt, wholeWindow, xOf, zoomed } from '../../figures/timeWindow.ts';
@@ -31,14 +31,14 @@ const branch = (over: Partial<BranchInfo>): BranchInfo => ({
   forkTick: 0,
   headStep: 100,
   headTick: 1000,
-  hands: [],
+  userCommands: [],
   ...over,
 });
 
 const id = (name: string): Selector => ({ kind: 'id', id: name });
 
 /** A crash by hand at an instant. */
-const hand = (tick: number): HandCommand => ({
+const hand = (tick: number): UserCommand => ({
   tick,
   after: 0,
   command: { type: 'crash', nodes: [{ kind: 'id', id: 'n1' }] },
@@ -328,14 +328,14 @@ describe('the marks', () => {
 
 describe('other futures', () => {
   const root = branch({ id: 0, headTick: 3000 });
-  const first = branch({ id: 1, parent: 0, forkStep: 50, forkTick: 1000, headTick: 2000, hands: [hand(1000)] });
+  const first = branch({ id: 1, parent: 0, forkStep: 50, forkTick: 1000, headTick: 2000, userCommands: [hand(1000)] });
   const second = branch({
     id: 2,
     parent: 1,
     forkStep: 80,
     forkTick: 1500,
     headTick: 2500,
-    hands: [hand(1000), hand(1500)],
+    userCommands: [hand(1000), hand(1500)],
   });
 
   it('differ from the future that is shown from the first fork between the two', () => {
@@ -351,7 +351,7 @@ describe('other futures', () => {
       [1, 1500],
     ]);
     // The shown future left its parent before that parent had left the first one.
-    const early = branch({ id: 2, parent: 1, forkStep: 20, forkTick: 400, hands: [hand(400)] });
+    const early = branch({ id: 2, parent: 1, forkStep: 20, forkTick: 400, userCommands: [hand(400)] });
     expect(placesFrom([root, first, early], 2)).toEqual([
       [0, 400],
       [1, 400],
@@ -359,8 +359,8 @@ describe('other futures', () => {
   });
 
   it('leaves out what has nothing of its own, as undo leaves it behind', () => {
-    const hands = [hand(100), hand(200), hand(300)];
-    const done = branch({ id: 0, headTick: 300, hands });
+    const userCommands = [hand(100), hand(200), hand(300)];
+    const done = branch({ id: 0, headTick: 300, userCommands });
     const undone = [2, 1, 0].map((count, i) =>
       branch({
         id: i + 1,
@@ -368,14 +368,14 @@ describe('other futures', () => {
         forkStep: count,
         forkTick: (count + 1) * 100,
         headTick: (count + 1) * 100,
-        hands: hands.slice(0, count),
+        userCommands: userCommands.slice(0, count),
       }),
     );
     expect(otherBranches([done, ...undone], 0)).toEqual([]);
-    expect(otherBranches([done, ...undone], 3).map(({ id, did }) => [id, did])).toEqual([[0, hands]]);
+    expect(otherBranches([done, ...undone], 3).map(({ id, did }) => [id, did])).toEqual([[0, userCommands]]);
     const gone = undone.map((one) => (one.id === 2 ? { ...one, headTick: 900 } : one));
     expect(otherBranches([done, ...gone], 0).map(({ id, from, did }) => [id, from, did])).toEqual([
-      [2, 200, hands.slice(0, 1)],
+      [2, 200, userCommands.slice(0, 1)],
     ]);
   });
 
@@ -383,8 +383,8 @@ describe('other futures', () => {
     const [one, two] = [hand(100), hand(200)];
     const all = [
       branch({ id: 0, headTick: 900 }),
-      branch({ id: 1, parent: 0, forkStep: 1, forkTick: 100, headTick: 800, hands: [one, two] }),
-      branch({ id: 2, parent: 1, forkStep: 2, forkTick: 200, headTick: 900, hands: [one] }),
+      branch({ id: 1, parent: 0, forkStep: 1, forkTick: 100, headTick: 800, userCommands: [one, two] }),
+      branch({ id: 2, parent: 1, forkStep: 2, forkTick: 200, headTick: 900, userCommands: [one] }),
     ];
     const names = (current: number) => otherBranches(all, current).map(branchText);
     expect(names(0)).toEqual(['Crash n1, then crash n1', 'Crash n1']);
@@ -402,8 +402,8 @@ describe('other futures', () => {
 
 describe('commands that are still to come', () => {
   it('are marked at their time, and a click on one leads to that time, not to a step', () => {
-    const hands = [100, 700].map((tick): HandCommand => ({ tick, after: 0, command: { type: 'heal' } }));
-    const marks = marksIn(toCome(hands, 1), { from: 0, to: 1000 }, 1000);
+    const userCommands = [100, 700].map((tick): UserCommand => ({ tick, after: 0, command: { type: 'heal' } }));
+    const marks = marksIn(toCome(userCommands, 1), { from: 0, to: 1000 }, 1000);
     expect(marks).toMatchObject([{ at: 700, text: 'the network is repaired (to come)' }]);
     expect(marks[0]?.step).toBeLessThan(0);
   });

@@ -3,7 +3,7 @@
 import { firstWhere } from '../../../model/firstWhere.ts';
 import type { StepIndex, Tick } from '../../../model/ids.ts';
 import { bySeverity } from '../../../model/invariants.ts';
-import type { HandCommand } from '../../../model/scenario.ts';
+import type { UserCommand } from '../../../model/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
@@ -65,8 +65,8 @@ const ROOM = 9;
 const APART = 5;
 
 /** The last commands given by hand, as milestones that are still to come: in a run from a link, or after going back in time. */
-export function toCome(hands: readonly HandCommand[], count: number): Milestone[] {
-  return hands.slice(hands.length - count).map(({ tick: at, command }, i) => {
+export function toCome(userCommands: readonly UserCommand[], count: number): Milestone[] {
+  return userCommands.slice(userCommands.length - count).map(({ tick: at, command }, i) => {
     const text = `${commandEvent(command)} (to come)`;
     return { kind: 'fault', step: -1 - i, at, node: null, term: 0, text, by: 'hand' };
   });

@@ -8,7 +8,7 @@ import { endsAtCut } from '../../../model/labrpc.ts';
 import { taskName } from '../../../model/mapreduce.ts';
 import { withNodes, withoutNames } from '../../../model/meant.ts';
 import { kindOf } from '../../../model/messageTraits.ts';
-import type { Action, HandCommand } from '../../../model/scenario.ts';
+import type { Action, UserCommand } from '../../../model/scenario.ts';
 import {
   type Envelope,
   linkRule,
@@ -67,11 +67,11 @@ const IN_SHORT: { readonly [T in Command['type']]?: string } = {
 export function nextEvent(
   world: World,
   nextAt: Tick,
-  hands: readonly HandCommand[] = [],
+  userCommands: readonly UserCommand[] = [],
   isRecording = false,
 ): Next | null {
   if (nextAt === NEVER) return null;
-  const hand = handNext(world, nextAt, hands);
+  const hand = handNext(world, nextAt, userCommands);
   if (hand) return commandNext(world, hand.command, nextAt);
   const { nemesis, bus, nodes, now } = world;
   const due = Math.min(nemesis?.nextAt ?? NEVER, bus[0]?.deliverAt ?? NEVER, ...nodes.map(({ wakeAt }) => wakeAt));
@@ -129,8 +129,8 @@ function isInVain(world: World, command: Command, names: World['director']['name
 }
 
 /** After going back, or in a run from a link. A command's place: engine/timeline/walk.ts. */
-function handNext({ now, after }: World, nextAt: Tick, hands: readonly HandCommand[]): HandCommand | null {
-  const hand = hands.find(({ tick, after: place }) => tick > now || (tick === now && place >= after));
+function handNext({ now, after }: World, nextAt: Tick, userCommands: readonly UserCommand[]): UserCommand | null {
+  const hand = userCommands.find(({ tick, after: place }) => tick > now || (tick === now && place >= after));
   return hand && hand.tick <= nextAt && hand.after === (hand.tick === now ? after : 0) ? hand : null;
 }
 

@@ -11,7 +11,7 @@ import { scenarioLanguage } from './scenarioLanguage.ts';
 import './codeEditor.css';
 
 /** A stretch of the text. Lines and columns count from 1. */
-export interface Place {
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
   readonly length: number;
@@ -21,7 +21,7 @@ export interface Place {
 export interface CodeField {
   focus(): void;
   /** Selects a stretch of the text, and shows it. */
-  select(place: Place): void;
+  select(place: TextPosition): void;
 }
 
 interface Props {
@@ -33,7 +33,7 @@ interface Props {
   readonly label: string;
   /** JavaScript only: names to suggest, each with its meaning. */
   readonly names?: readonly (readonly [name: string, meaning: string])[];
-  readonly problems: readonly (Place & { readonly message: string })[];
+  readonly problems: readonly (TextPosition & { readonly message: string })[];
   /** The line that runs now. It stays in view unless somebody is writing. */
   readonly activeLine?: number | null;
   readonly readOnly?: boolean;
@@ -166,7 +166,7 @@ const typingOver = EditorView.domEventHandlers({
 });
 
 /** The text may have changed since its problems were found, so a place can be outside of it. */
-function rangeOf(doc: Text, { line, column, length }: Place): { from: number; to: number } {
+function rangeOf(doc: Text, { line, column, length }: TextPosition): { from: number; to: number } {
   const { from: start, to: end } = doc.line(Math.min(line, doc.lines));
   const from = Math.min(start + column - 1, end);
   return { from, to: Math.min(from + length, end) };

@@ -3,7 +3,7 @@ import type { Command } from '../../model/command.ts';
 import type { Tick } from '../../model/ids.ts';
 import type { Cursor } from '../../model/scenario.ts';
 import { solutionAt } from '../world/stops.ts';
-import { type Branch, fork, hasHands, isEnd, moveHead } from './branch.ts';
+import { type Branch, fork, hasUserCommands, isEnd, moveHead } from './branch.ts';
 import { arrive, goTo, seek, type Timeline } from './timeline.ts';
 import { nextTick } from './walk.ts';
 
@@ -12,7 +12,7 @@ export const MOST_BRANCHES = 50;
 
 /** What a command at the cursor would do, and why it makes no sense there; null: it does. */
 function tryOut({ branch, place, source }: Timeline, command: Command, tick: Tick) {
-  const at = Math.max(place.world.now, Math.min(tick, nextTick(place, branch.hands, source)));
+  const at = Math.max(place.world.now, Math.min(tick, nextTick(place, branch.userCommands, source)));
   const { world, events } = source.perform(place.world, command, at, 0);
   const ignored = events.find((e) => e.type === 'CommandIgnored');
   const isDone = events.some((e) => e.type === 'CommandPerformed');
@@ -34,7 +34,10 @@ export function performByHand(timeline: Timeline, command: Command, tick: Tick):
   const { at, world, events, refusal } = tryOut(timeline, command, tick);
   if (refusal !== null) return refusal;
   if (!isEnd(branch, place)) timeline.branch = addFork(timeline, at);
-  timeline.branch.hands = [...timeline.branch.hands, { tick: at, after: at === now ? after : 0, command }];
+  timeline.branch.userCommands = [
+    ...timeline.branch.userCommands,
+    { tick: at, after: at === now ? after : 0, command },
+  ];
   timeline.undone = [];
   timeline.revision += 1;
   arrive(timeline, moveHead(timeline.branch, { world, events, done: place.done + 1 }));
@@ -50,7 +53,7 @@ export function solve(timeline: Timeline): boolean {
   const solution = solutionAt(place.world);
   if (solution.length === 0) return false;
   if (!isEnd(branch, place)) timeline.branch = addFork(timeline, timeline.tick);
-  timeline.branch.hands = [...timeline.branch.hands, ...solution];
+  timeline.branch.userCommands = [...timeline.branch.userCommands, ...solution];
   timeline.undone = [];
   timeline.revision += 1;
   return true;
@@ -62,17 +65,18 @@ export function solve(timeline: Timeline): boolean {
  */
 export function undo(timeline: Timeline): boolean {
   const { branch } = timeline;
-  const hand = branch.hands.at(-1);
+  const hand = branch.userCommands.at(-1);
   if (!hand) return false;
-  const hands = branch.hands.slice(0, -1);
-  const performedOn = branch.handSteps[hands.length];
+  const userCommands = branch.userCommands.slice(0, -1);
+  const performedOn = branch.userCommandSteps[userCommands.length];
   if (performedOn !== undefined) seek(timeline, { step: performedOn });
   const { step, now } = timeline.place.world;
   const tick = performedOn === undefined ? timeline.tick : Math.max(now, hand.tick);
-  let target = replacedBy(timeline, hands.length) ?? timeline.branches.find((b) => hasHands(b, hands));
+  let target =
+    replacedBy(timeline, userCommands.length) ?? timeline.branches.find((b) => hasUserCommands(b, userCommands));
   if (!target) {
     target = addFork(timeline, tick);
-    target.hands = hands;
+    target.userCommands = userCommands;
   }
   timeline.undone.push({ branch: branch.id, step: performedOn === undefined ? step : step + 1 });
   enter(timeline, target, { step });
@@ -85,10 +89,12 @@ export function undo(timeline: Timeline): boolean {
  * hand was given at the same place isn't one: that hand had been taken back before.
  */
 function replacedBy({ branches, branch }: Timeline, number: number): Branch | undefined {
-  if (branch.forkStep !== branch.handSteps[number]) return undefined;
+  if (branch.forkStep !== branch.userCommandSteps[number]) return undefined;
   const parent = branches.find(({ id }) => id === branch.parent);
-  const isLater = (parent?.handSteps[number] ?? Number.POSITIVE_INFINITY) > branch.forkStep;
-  return isLater && branch.hands.slice(0, number).every((hand, i) => parent?.hands[i] === hand) ? parent : undefined;
+  const isLater = (parent?.userCommandSteps[number] ?? Number.POSITIVE_INFINITY) > branch.forkStep;
+  return isLater && branch.userCommands.slice(0, number).every((hand, i) => parent?.userCommands[i] === hand)
+    ? parent
+    : undefined;
 }
 
 /** Gives back what was last taken: the branch that has it, just after it. False: nothing was taken. */
