@@ -6,7 +6,7 @@ import { BLANK_SCENARIO, type PageState, type PageStore } from '../store/store.t
 import type { RemoteReply } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
 import { notify } from './notices.ts';
-import { type createRequests, SLICE } from './requests.ts';
+import { type Requests, SLICE } from './requests.ts';
 import { restoreRun } from './restore.ts';
 
 /** The part of a `File` that is needed. */
@@ -27,7 +27,7 @@ export type Recordings = ReturnType<typeof createRecordings>;
 
 export function createRecordings(
   store: PageStore,
-  { ask, askSequence, begin, refuse }: ReturnType<typeof createRequests>,
+  { ask, askSequence, begin, refuse }: Requests,
   pause: () => void,
   onOpened: () => void,
 ) {

@@ -16,6 +16,8 @@ export const PLAY_BUDGET = 8;
 /** After this time, in ms of wall time, the user is told that the engine is working. */
 const PATIENCE = 400;
 
+export type Requests = ReturnType<typeof createRequests>;
+
 export function createRequests(store: PageStore, remote: Remote) {
   const { getState, setState } = store;
   let latest = 0;

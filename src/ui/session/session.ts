@@ -1,36 +1,27 @@
-// A session: one run in the engine, controlled by one page. Loads, seeks, plays, performs commands, and restores the run if the
-// engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
+// A session: one run in the engine, controlled by one page. It loads the run, performs commands in it, and restores it
+// if the engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
 import type { Command } from '../../model/command.ts';
 import { countStops, isGoalOpen } from '../../model/director.ts';
-import type { Event, EventRef } from '../../model/event.ts';
-import { NEVER, type Tick } from '../../model/ids.ts';
+import { NEVER } from '../../model/ids.ts';
 import type { JobData } from '../../model/mapreduce.ts';
 import type { Corrections } from '../../model/recording.ts';
-import type { Condition, Cursor, Scenario } from '../../model/scenario.ts';
-import { hasLeftFuture, type MilestoneKind } from '../../model/timeline.ts';
+import type { Cursor, Scenario } from '../../model/scenario.ts';
+import { hasLeftFuture } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
-import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
-import type { Figure2Id } from '../../wording/figure2.ts';
-import {
-  selectHeadTick,
-  selectIsLesson,
-  selectIsRecording,
-  selectUserCommands,
-  withUserCommands,
-} from '../store/selectors.ts';
+import { selectIsLesson, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabFor } from '../store/tabs.ts';
-import type { Remote, RemoteReply } from '../workers/remote.ts';
+import type { Remote } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
-import { haltBetween, playbackStops } from './halts.ts';
+import { createNavigation } from './navigation.ts';
 import * as notices from './notices.ts';
-import { clampSpeed, createPlayer, lessonSpeed, reachedInstant, speedOnLoad } from './player.ts';
+import { createPlayback } from './playback.ts';
+import { speedOnLoad } from './player.ts';
+import { createQuestions } from './questions.ts';
 import type { OpenOptions, RecordingFile, Recordings } from './recordings.ts';
-import { createRequests, momentShown, PLAY_BUDGET, SLICE } from './requests.ts';
+import { createRequests, SLICE } from './requests.ts';
 import { type Futures, restoreRun } from './restore.ts';
 
-/** How far a search runs on, in virtual ms. */
-const HORIZON = 60_000;
 /** After so many lost workers in a row, the page stops trying. */
 const MAX_LOSSES = 3;
 
@@ -69,6 +60,10 @@ export function createSession({
   const requests = createRequests(store, remote);
   const { ask } = requests;
   const notify = (notice: notices.NewNotice | null) => notices.notify(store, notice);
+  const playback = createPlayback(store, remote, requests);
+  const navigation = createNavigation(store, requests, playback);
+  const { play, pause } = playback;
+  const { seek, switchBranch } = navigation;
 
   /** Recordings of other people's Raft. Most visits have none, so this is loaded with the first one. */
   let recordings: Recordings | null = null;
@@ -149,189 +144,6 @@ export function createSession({
     await load(withUserCommands(state), { preset: state.preset, autoplay: true, keepsUrl: true });
   }
 
-  /** Moves to a moment of the run, and runs it on if it hasn't got there yet. Of several waiting seeks, only the last counts. */
-  function seek(cursor: Cursor): Promise<void> {
-    pause();
-    return requests.seek(cursor);
-  }
-
-  /** Moves one step forward. Twice is two steps, even if the first one takes long. */
-  function step(): Promise<void> {
-    pause();
-    return requests.seekTo(({ step, headStep, nextAt }) => ({
-      step: nextAt === NEVER && step >= headStep ? step : step + 1,
-    }));
-  }
-
-  /** Moves to the beginning of this step if time has moved on since, otherwise to the step before. */
-  function stepBack(): Promise<void> {
-    pause();
-    return requests.seekTo(({ step, world, shownAt }) => {
-      const hasMoved = world !== null && shownAt > world.now;
-      return { step: Math.max(0, hasMoved ? step : step - 1) };
-    });
-  }
-
-  /** The fingerprint of the moment shown. Pauses if the engine has to be asked for it. */
-  async function fingerprint(): Promise<string | null> {
-    if (getState().fingerprint === null) {
-      pause();
-      await requests.seekTo(momentShown);
-    }
-    return getState().fingerprint;
-  }
-
-  /** Moves to the next (or previous) milestone of one of these kinds. */
-  function jump(kinds: readonly MilestoneKind[], forward: boolean): Promise<void> {
-    return jumpBy({ type: 'jump', kinds, forward, horizon: HORIZON }, forward);
-  }
-
-  /** Moves to the next step in which this line of Figure 2 applies. */
-  function jumpToLine(line: Figure2Id): Promise<void> {
-    return jumpBy({ type: 'jumpToLine', line, horizon: HORIZON }, true);
-  }
-
-  async function jumpBy(request: Request, forward: boolean): Promise<void> {
-    pause();
-    requests.begin();
-    await ask(
-      () => request,
-      (reply) => {
-        requests.showOrRefuse(reply, forward ? 'Nothing more found' : 'Nothing earlier found', 'info');
-        if (forward) notify(notices.endReached(getState(), play));
-      },
-    );
-  }
-
-  /** Runs on to the step at which a condition becomes true, or comes back if there is none. `label` is the condition in words. */
-  async function runUntil(condition: Condition, label: string): Promise<void> {
-    pause();
-    const id = requests.begin();
-    setState({ searching: label });
-    const search: { from?: Cursor; limit: Tick; refusal?: string } = { limit: 0 };
-    const request = (): Request => {
-      const goesOn = search.from !== undefined;
-      if (!goesOn) {
-        const state = getState();
-        search.from = momentShown(state);
-        search.limit = (selectIsRecording(state) && state.recording?.endsAt) || selectHeadTick(state) + HORIZON;
-      }
-      return { type: 'until', condition, limit: search.limit, budgetMs: SLICE, goesOn };
-    };
-    const receive = (reply: RemoteReply) => {
-      if (reply.type === 'frame') return requests.show(reply);
-      if (reply.type === 'failed') search.refusal = reply.message;
-      return true;
-    };
-    let isDone = false;
-    while (!isDone && requests.isLatest(id)) isDone = await ask(request, receive);
-    if (!requests.isLatest(id)) return;
-    requests.stopSearching();
-    if (search.refusal === undefined) {
-      notify(notices.conditionFound(label, getState(), () => void runUntil(condition, label)));
-      return;
-    }
-    const bug = condition.kind === 'violation' ? getState().scenario.setup.bugs[0]?.bug : undefined;
-    notify(notices.conditionNotFound(label, search.refusal, bug));
-    if (search.from) await seek(search.from);
-  }
-
-  /** Shows another branch: at `cursor`, or at the instant shown, or at its end if it hasn't got that far. */
-  async function switchBranch(branch: number, cursor?: Cursor): Promise<void> {
-    const { branches, shownAt } = getState();
-    const known = branches.find(({ id }) => id === branch);
-    if (!known) return;
-    const target = cursor ?? { tick: Math.min(Math.floor(shownAt), known.headTick) };
-    pause();
-    const id = requests.begin();
-    const isReached = await ask(
-      () => ({ type: 'switch', branch, cursor: target }),
-      (reply) => requests.showOrRefuse(reply, 'Couldn’t show that branch'),
-    );
-    if (!isReached) await requests.seekTo(() => target, id);
-  }
-
-  // ---- playing
-
-  /** Where playback stops next, besides its usual stops. */
-  let stopAt: readonly MilestoneKind[] = [];
-
-  /** Where playback began. */
-  let playedFrom: number = 0;
-
-  const player = createPlayer({
-    head: () => {
-      const { shownAt, nextAt, speed, world } = getState();
-      const isTelling = selectIsLesson(getState()) && !(world && isGoalOpen(world.director));
-      return { shownAt, nextAt, speed: isTelling ? lessonSpeed(speed, shownAt - playedFrom) : speed };
-    },
-    isIdle: remote.isIdle,
-    show: (shownAt) => setState({ shownAt }),
-    runTo: playTo,
-  });
-
-  function play(): void {
-    const { playing, nextAt, step, headStep, world } = getState();
-    if (playing || world === null) return;
-    if (nextAt === NEVER && step >= headStep && remote.isIdle())
-      return notify(selectIsRecording(getState()) ? notices.RECORDING_ENDS : notices.NOTHING_LEFT);
-    requests.begin();
-    playedFrom = getState().shownAt;
-    setState({ playing: true });
-    player.start();
-  }
-
-  /** Plays up to the next milestone of one of these kinds. */
-  function playUntil(kinds: readonly MilestoneKind[]): void {
-    pause();
-    stopAt = kinds;
-    play();
-  }
-
-  function pause(): void {
-    player.stop();
-    stopAt = [];
-    if (getState().playing) setState({ playing: false, hasArrived: true });
-  }
-
-  /** Plays or pauses. If a search is under way, it ends where it is. */
-  function togglePlay(): void {
-    const { playing, searching } = getState();
-    if (searching !== null) requests.begin();
-    else if (playing) pause();
-    else play();
-  }
-
-  /** Sets the speed in virtual ms per wall ms, from 1 to 1/1000. */
-  function setSpeed(speed: number): void {
-    setState({ speed: clampSpeed(speed) });
-  }
-
-  /** The player's request: runs to an instant, or to a milestone on the way at which playback stops. */
-  async function playTo(instant: number): Promise<void> {
-    let stops: readonly MilestoneKind[] = [];
-    await ask(
-      () => {
-        // After a command by hand, the end of the script no longer matters, only what follows from the command.
-        const isScripted = selectUserCommands(getState()).length === 0;
-        stops = playbackStops(isScripted ? [...stopAt, 'end'] : stopAt, selectIsLesson(getState()));
-        return { type: 'seek', cursor: { tick: Math.floor(instant) }, budgetMs: PLAY_BUDGET, stops };
-      },
-      (reply) => {
-        if (reply.type !== 'frame') {
-          pause();
-          return requests.refuse(reply, 'The run can’t continue');
-        }
-        const { playing, step: from } = getState();
-        requests.show(reply, reachedInstant(instant, reply));
-        if (!playing) return;
-        const stop = haltBetween(getState().milestones, stops, from, reply.step);
-        if (stop || reply.nextAt === NEVER) pause();
-        if (stop?.kind === 'end' && getState().area !== 'learn') notify(notices.scenarioFinished(getState(), play));
-      },
-    );
-  }
-
   // ---- commands
 
   /** Performs a command at the instant shown. In the past, this starts a new branch. */
@@ -393,37 +205,6 @@ export function createSession({
     });
   }
 
-  // ---- questions about the run, which change nothing
-
-  /** The causes of an event, the event itself first. Empty if it's no longer part of this run. */
-  function why(event: EventRef): Promise<readonly Event[]> {
-    return ask(
-      () => ({ type: 'why', event }),
-      (reply) => (reply.type === 'chain' ? reply.events : []),
-    );
-  }
-
-  /** What happened in a part of the branch shown; null if the engine can't tell. */
-  function segmentAfter(request: Omit<SegmentRequest, 'type'>): Promise<RunSegment | null> {
-    return ask(
-      () => ({ type: 'segment', ...request }),
-      (reply) => (reply.type === 'segment' ? reply.segment : null),
-    );
-  }
-
-  /** What the engine says of the moment shown. `instead`: as a clause, why not; null: yes. Null: the run has moved on meanwhile. */
-  const judge = (request: () => Request) =>
-    ask(request, (reply): { readonly instead: string | null } | null =>
-      reply.type === 'judgedHere' && reply.step === getState().step ? reply : null,
-    );
-
-  /** Whether a condition is true now. */
-  const holds = (condition: Condition) => judge(() => ({ type: 'holds', condition }));
-
-  /** Whether a command can be carried out now. */
-  const accepts = (command: Command) =>
-    judge(() => ({ type: 'accepts', command, tick: Math.floor(getState().shownAt) }));
-
   // ---- a lost worker
 
   /** Workers lost in a row, with no run loaded or restored in between. */
@@ -468,32 +249,18 @@ export function createSession({
     requests.askSequence(restore({ ...getState(), ...futures }, (all) => typeof all !== 'string' && setState(all)));
 
   return {
+    ...playback,
+    ...navigation,
+    ...createQuestions(store, requests),
     store,
     load,
     regrow,
     restart,
-    seek,
-    step,
-    stepBack,
-    jump,
-    jumpToLine,
-    runUntil,
-    switchBranch,
-    play,
-    playUntil,
-    pause,
-    togglePlay,
-    setSpeed,
     perform,
     performAndPlay,
     undo,
     redo,
     solve,
-    fingerprint,
-    why,
-    segmentAfter,
-    holds,
-    accepts,
     openRecording,
     cancelOpening,
     restoreRecording: async (left: PageState) => recordings?.restore(left),

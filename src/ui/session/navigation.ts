@@ -1,0 +1,135 @@
+// Going to another moment of a run: steps, jumps, searches for a condition, and other branches. Each pauses the run.
+import { NEVER, type Tick } from '../../model/ids.ts';
+import type { Condition, Cursor } from '../../model/scenario.ts';
+import type { MilestoneKind } from '../../model/timeline.ts';
+import type { Request } from '../../wire/protocol.ts';
+import type { Figure2Id } from '../../wording/figure2.ts';
+import { selectHeadTick, selectIsRecording } from '../store/selectors.ts';
+import type { PageStore } from '../store/store.ts';
+import type { RemoteReply } from '../workers/remote.ts';
+import * as notices from './notices.ts';
+import type { Playback } from './playback.ts';
+import { momentShown, type Requests, SLICE } from './requests.ts';
+
+/** How far a search runs on, in virtual ms. */
+const HORIZON = 60_000;
+export interface Navigation {
+  seek(cursor: Cursor): Promise<void>;
+  step(): Promise<void>;
+  stepBack(): Promise<void>;
+  fingerprint(): Promise<string | null>;
+  jump(kinds: readonly MilestoneKind[], forward: boolean): Promise<void>;
+  jumpToLine(line: Figure2Id): Promise<void>;
+  runUntil(condition: Condition, label: string): Promise<void>;
+  switchBranch(branch: number, cursor?: Cursor): Promise<void>;
+}
+
+export function createNavigation(store: PageStore, requests: Requests, { play, pause }: Playback): Navigation {
+  const { getState, setState } = store;
+  const { ask } = requests;
+  const notify = (notice: notices.NewNotice | null): void => notices.notify(store, notice);
+
+  /** Moves to a moment of the run, and runs it on if it hasn't got there yet. Of several waiting seeks, only the last counts. */
+  function seek(cursor: Cursor): Promise<void> {
+    pause();
+    return requests.seek(cursor);
+  }
+
+  /** Moves one step forward. Twice is two steps, even if the first one takes long. */
+  function step(): Promise<void> {
+    pause();
+    return requests.seekTo(({ step, headStep, nextAt }) => ({
+      step: nextAt === NEVER && step >= headStep ? step : step + 1,
+    }));
+  }
+
+  /** Moves to the beginning of this step if time has moved on since, otherwise to the step before. */
+  function stepBack(): Promise<void> {
+    pause();
+    return requests.seekTo(({ step, world, shownAt }) => {
+      const hasMoved = world !== null && shownAt > world.now;
+      return { step: Math.max(0, hasMoved ? step : step - 1) };
+    });
+  }
+
+  /** The fingerprint of the moment shown. Pauses if the engine has to be asked for it. */
+  async function fingerprint(): Promise<string | null> {
+    if (getState().fingerprint === null) {
+      pause();
+      await requests.seekTo(momentShown);
+    }
+    return getState().fingerprint;
+  }
+
+  /** Moves to the next (or previous) milestone of one of these kinds. */
+  function jump(kinds: readonly MilestoneKind[], forward: boolean): Promise<void> {
+    return jumpBy({ type: 'jump', kinds, forward, horizon: HORIZON }, forward);
+  }
+
+  /** Moves to the next step in which this line of Figure 2 applies. */
+  function jumpToLine(line: Figure2Id): Promise<void> {
+    return jumpBy({ type: 'jumpToLine', line, horizon: HORIZON }, true);
+  }
+
+  async function jumpBy(request: Request, forward: boolean): Promise<void> {
+    pause();
+    requests.begin();
+    await ask(
+      () => request,
+      (reply) => {
+        requests.showOrRefuse(reply, forward ? 'Nothing more found' : 'Nothing earlier found', 'info');
+        if (forward) notify(notices.endReached(getState(), play));
+      },
+    );
+  }
+
+  /** Runs on to the step at which a condition becomes true, or comes back if there is none. `label` is the condition in words. */
+  async function runUntil(condition: Condition, label: string): Promise<void> {
+    pause();
+    const id = requests.begin();
+    setState({ searching: label });
+    const search: { from?: Cursor; limit: Tick; refusal?: string } = { limit: 0 };
+    const request = (): Request => {
+      const goesOn = search.from !== undefined;
+      if (!goesOn) {
+        const state = getState();
+        search.from = momentShown(state);
+        search.limit = (selectIsRecording(state) && state.recording?.endsAt) || selectHeadTick(state) + HORIZON;
+      }
+      return { type: 'until', condition, limit: search.limit, budgetMs: SLICE, goesOn };
+    };
+    const receive = (reply: RemoteReply) => {
+      if (reply.type === 'frame') return requests.show(reply);
+      if (reply.type === 'failed') search.refusal = reply.message;
+      return true;
+    };
+    let isDone = false;
+    while (!isDone && requests.isLatest(id)) isDone = await ask(request, receive);
+    if (!requests.isLatest(id)) return;
+    requests.stopSearching();
+    if (search.refusal === undefined) {
+      notify(notices.conditionFound(label, getState(), () => void runUntil(condition, label)));
+      return;
+    }
+    const bug = condition.kind === 'violation' ? getState().scenario.setup.bugs[0]?.bug : undefined;
+    notify(notices.conditionNotFound(label, search.refusal, bug));
+    if (search.from) await seek(search.from);
+  }
+
+  /** Shows another branch: at `cursor`, or at the instant shown, or at its end if it hasn't got that far. */
+  async function switchBranch(branch: number, cursor?: Cursor): Promise<void> {
+    const { branches, shownAt } = getState();
+    const known = branches.find(({ id }) => id === branch);
+    if (!known) return;
+    const target = cursor ?? { tick: Math.min(Math.floor(shownAt), known.headTick) };
+    pause();
+    const id = requests.begin();
+    const isReached = await ask(
+      () => ({ type: 'switch', branch, cursor: target }),
+      (reply) => requests.showOrRefuse(reply, 'Couldn’t show that branch'),
+    );
+    if (!isReached) await requests.seekTo(() => target, id);
+  }
+
+  return { seek, step, stepBack, fingerprint, jump, jumpToLine, runUntil, switchBranch };
+}

@@ -1,0 +1,51 @@
+// Questions about a run. They change nothing.
+import type { Command } from '../../model/command.ts';
+import type { Event, EventRef } from '../../model/event.ts';
+import type { Condition } from '../../model/scenario.ts';
+import type { Request } from '../../wire/protocol.ts';
+import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
+import type { PageStore } from '../store/store.ts';
+import type { Requests } from './requests.ts';
+
+/** `instead` says why not; null: yes. */
+type Judgement = { readonly instead: string | null };
+
+export interface Questions {
+  why(event: EventRef): Promise<readonly Event[]>;
+  segmentAfter(request: Omit<SegmentRequest, 'type'>): Promise<RunSegment | null>;
+  holds(condition: Condition): Promise<Judgement | null>;
+  accepts(command: Command): Promise<Judgement | null>;
+}
+
+export function createQuestions({ getState }: PageStore, { ask }: Requests): Questions {
+  /** The causes of an event, the event itself first. Empty if it's no longer part of this run. */
+  function why(event: EventRef): Promise<readonly Event[]> {
+    return ask(
+      () => ({ type: 'why', event }),
+      (reply) => (reply.type === 'chain' ? reply.events : []),
+    );
+  }
+
+  /** What happened in a part of the branch shown; null if the engine can't tell. */
+  function segmentAfter(request: Omit<SegmentRequest, 'type'>): Promise<RunSegment | null> {
+    return ask(
+      () => ({ type: 'segment', ...request }),
+      (reply) => (reply.type === 'segment' ? reply.segment : null),
+    );
+  }
+
+  /** What the engine says of the moment shown. Null: the run has moved on meanwhile. */
+  const judge = (request: () => Request) =>
+    ask(request, (reply): Judgement | null =>
+      reply.type === 'judgedHere' && reply.step === getState().step ? reply : null,
+    );
+
+  /** Whether a condition is true now. */
+  const holds = (condition: Condition) => judge(() => ({ type: 'holds', condition }));
+
+  /** Whether a command can be carried out now. */
+  const accepts = (command: Command) =>
+    judge(() => ({ type: 'accepts', command, tick: Math.floor(getState().shownAt) }));
+
+  return { why, segmentAfter, holds, accepts };
+}
