@@ -1,5 +1,6 @@
 // The stage: the ground, its size, and the picture that fits the run.
 import { lazy, Suspense } from 'react';
+import type { Hidden } from '../../../model/hidden.ts';
 import { clamp, type Size } from '../../figures/geometry.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -21,13 +22,13 @@ function stageUnit({ width, height }: Size): number {
   return unit * clamp(grown, 1, LARGEST);
 }
 
-/** The stage; empty until a run is loaded. */
-export default function Stage() {
+/** The stage; empty until a run is loaded. `hides`: what a lesson hasn't introduced yet. */
+export default function Stage({ hides = [] }: { readonly hides?: readonly Hidden[] }) {
   const world = usePage(selectWorld);
   const [ground, size] = useSize<HTMLElement>();
   const unit = stageUnit(size);
   return (
-    <section className="stage" ref={ground} aria-label="The cluster">
+    <section className="stage" data-hides={hides.join(' ')} ref={ground} aria-label="The cluster">
       {world === null || size.width === 0 ? null : world.setup.job === null ? (
         <Ring world={world} {...size} unit={unit} job={null} />
       ) : (
