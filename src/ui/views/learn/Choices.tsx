@@ -1,0 +1,60 @@
+// The choices of a question, and the hints for a goal.
+
+import { Check, X } from 'lucide-react';
+import type { Stop } from '../../../model/director.ts';
+import type { Choice } from '../../../model/scenario.ts';
+import { answer, selectHelp } from '../../lessons/lessonControl.ts';
+import { usePage } from '../../store/store.ts';
+import { Explained } from '../../widgets/Explained.tsx';
+import { useNewInSight } from '../../widgets/useNewInSight.ts';
+
+/** The choices of a question. Once the run has shown the answer, the right one and the reader's own say why. */
+export function Choices({ stop, choices }: { readonly stop: Stop; readonly choices: readonly Choice[] }) {
+  const { choice: picked } = usePage(selectHelp);
+  const { right } = stop;
+  const reason = useNewInSight<HTMLLIElement>(right);
+  return (
+    <ul className="lesson-choices" aria-label="Answers">
+      {choices.map(({ text, because }, i) => {
+        const isRight = i === right;
+        const isPicked = i === picked;
+        const verdict = right === null ? null : isRight ? 'right' : isPicked ? 'wrong' : 'other';
+        return (
+          <li key={text} ref={isRight ? reason : undefined}>
+            <button
+              type="button"
+              className={`lesson-choice ${verdict ?? ''}`}
+              aria-pressed={isPicked}
+              disabled={right !== null}
+              onClick={() => answer(i)}
+            >
+              {verdict === 'right' && <Check aria-label="Right" />}
+              {verdict === 'wrong' && <X aria-label="Not quite" />}
+              <span>{text}</span>
+            </button>
+            {(verdict === 'right' || (verdict === 'wrong' && because !== choices[right ?? i]?.because)) && (
+              <p className="lesson-because">
+                <Explained text={because} />
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The hints that the reader has asked for. */
+export function Hints({ hints }: { readonly hints: readonly string[] }) {
+  const { hints: shown } = usePage(selectHelp);
+  const list = useNewInSight<HTMLOListElement>(shown);
+  return (
+    <ol ref={list} className="lesson-hints" aria-live="polite">
+      {hints.slice(0, shown).map((hint) => (
+        <li key={hint}>
+          <Explained text={hint} />
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,96 @@
+// The buttons that lead through a lesson.
+import { ArrowLeft, ArrowRight, Pause } from 'lucide-react';
+import { isGoalOpen } from '../../../model/director.ts';
+import { hasCuts, type World } from '../../../model/world.ts';
+import { forwardLabel, type LessonState } from '../../lessons/lesson.ts';
+import {
+  goBack,
+  goForward,
+  goForwardOrPause,
+  returnToScenario,
+  selectHelp,
+  showStop,
+} from '../../lessons/lessonControl.ts';
+import { session } from '../../session/pageSession.ts';
+import { selectPlaying } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+
+/** Always in the same place, whatever the text says. */
+export function Controls({ state, world }: { readonly state: LessonState; readonly world: World }) {
+  const { hints } = usePage(selectHelp);
+  const playing = usePage(selectPlaying);
+  const { phase, stop, total } = state;
+  const isFirst = usePage(({ step, shownAt }) =>
+    phase === 'free' ? shownAt === 0 : phase !== 'left' && stop?.number === 1 && step <= stop.step,
+  );
+  return (
+    <footer className="lesson-controls">
+      <ol className="lesson-dots" aria-label="Steps of this lesson">
+        {Array.from({ length: total }, (_, i) => {
+          const number = i + 1;
+          const isHere = number === (stop?.number ?? 0);
+          return (
+            <li key={number}>
+              <button
+                type="button"
+                aria-label={`Step ${number} of ${total}`}
+                aria-current={isHere ? 'step' : undefined}
+                className={number <= (stop?.number ?? 0) ? 'seen' : ''}
+                onClick={() => void showStop(number)}
+              />
+            </li>
+          );
+        })}
+      </ol>
+      <div className="lesson-repairs">
+        {phase === 'free' && <BackToScenario world={world} />}
+        <Repair world={world} />
+      </div>
+      <div className="lesson-buttons">
+        <button
+          type="button"
+          className="button bare lesson-back"
+          aria-label="Back"
+          disabled={isFirst}
+          onClick={() => void goBack()}
+        >
+          <ArrowLeft aria-hidden /> <span>Back</span>
+        </button>
+        {phase === 'free' && playing && (
+          <button type="button" className="button lesson-pause" onClick={() => void goForwardOrPause()}>
+            <Pause aria-hidden /> Pause
+          </button>
+        )}
+        <button
+          type="button"
+          className={`button lesson-forward ${phase === 'act' || playing ? '' : 'solid'}`}
+          onClick={() => void goForward()}
+        >
+          {forwardLabel(state, hints, playing)} <ArrowRight aria-hidden />
+        </button>
+      </div>
+    </footer>
+  );
+}
+
+/** Where the reader may act, a network that is cut can be repaired with one click. */
+function Repair({ world }: { readonly world: World }) {
+  const mayAct = isGoalOpen(world.director) || world.director.handStep !== null;
+  if (!mayAct || !hasCuts(world)) return null;
+  return (
+    <button type="button" className="button small lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>
+      Repair the network
+    </button>
+  );
+}
+
+/** After the user's own commands, a presented scenario has no more captions. This is the way back to them. */
+function BackToScenario({ world: { director, script } }: { readonly world: World }) {
+  const canUndo = usePage((page) => page.canUndo);
+  if (director.handStep === null || !canUndo || !script.some(({ action }) => action.do === 'note')) return null;
+  return (
+    <button type="button" className="button small lesson-repair" onClick={() => void returnToScenario()}>
+      Back to the scenario
+    </button>
+  );
+}

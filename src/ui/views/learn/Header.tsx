@@ -1,0 +1,42 @@
+// The head of the lesson's column.
+import { ChevronDown, X } from 'lucide-react';
+import { lazy } from 'react';
+import { countStops } from '../../../model/director.ts';
+import { loadScenarioMenu, ScenarioMenu } from '../../LazyViews.tsx';
+import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { present } from '../../store/view.ts';
+import { LazyMenu } from '../../widgets/LazyMenu.tsx';
+
+const loadChapters = () => import('./Chapters.tsx');
+const Chapters = lazy(loadChapters);
+
+/** The title of the lesson, or of the scenario that's presented, and the way to all others. */
+export function Header() {
+  const { title, script } = usePage(selectScenario);
+  const isPresenting = usePage(selectIsPresenting);
+  const isScenario = isPresenting && countStops(script) === 0;
+  const look = (
+    <>
+      <span>{isScenario ? 'Scenarios' : 'Lessons'}</span> <ChevronDown aria-hidden />
+    </>
+  );
+  const [menu, load] = isScenario ? [ScenarioMenu, loadScenarioMenu] : [Chapters, loadChapters];
+  return (
+    <header className="lesson-header">
+      <h2 className="lesson-title">{title}</h2>
+      <LazyMenu key={`${isScenario}`} menu={menu} load={load} className="button bare lesson-list" look={look} />
+      {isPresenting && (
+        <button
+          type="button"
+          className="button bare icon"
+          aria-label="Leave the presentation"
+          title="Leave the presentation  Esc"
+          onClick={() => present(false)}
+        >
+          <X aria-hidden />
+        </button>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,146 @@
+// What the lesson says and asks at this moment, and the buttons that lead on.
+import { lazy, Suspense, useEffect, useLayoutEffect } from 'react';
+import { countStops } from '../../../model/director.ts';
+import type { World } from '../../../model/world.ts';
+import { unitsKept } from '../../../wording/amounts.ts';
+import { scriptCaption, situation } from '../../../wording/caption.ts';
+import { vainTimeout } from '../../../wording/vainTimeout.ts';
+import { isBetweenStops, type LessonState, lessonState, type Phase } from '../../lessons/lesson.ts';
+import { selectHelp } from '../../lessons/lessonControl.ts';
+import { goalReachedOwnWay } from '../../lessons/ownWay.ts';
+import { session } from '../../session/pageSession.ts';
+import { noteProgress } from '../../store/progress.ts';
+import {
+  selectLastTry,
+  selectMilestones,
+  selectPlaying,
+  selectPreset,
+  selectScenario,
+  selectUserCommands,
+} from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { focusMover } from '../../widgets/focusMover.ts';
+import { Sentences, sentencesOf, showWhole } from '../../widgets/Sentences.tsx';
+import { useSize } from '../../widgets/useSize.ts';
+import { Choices, Hints } from './Choices.tsx';
+import { Controls } from './Controls.tsx';
+import { Sentence } from './Sentence.tsx';
+import './lesson.css';
+
+const Happened = lazy(() => import('./Happened.tsx'));
+
+/** What leads to a goal usually does so within this time, in virtual ms. Until then, the page doesn't suggest starting again. */
+const PATIENCE = 600;
+
+export function Lesson({ world }: { readonly world: World }) {
+  const { script, title } = usePage(selectScenario);
+  const playing = usePage(selectPlaying);
+  const state = lessonState(world, countStops(script));
+  const { phase, stop } = state;
+  const lesson = usePage(selectPreset);
+  const number = stop?.number ?? 0;
+  useEffect(() => {
+    if (lesson !== null && number > 0) noteProgress(lesson, number, state.isOver);
+  }, [lesson, number, state.isOver]);
+  // After a key, the server that was clicked last would get a ring, as if the next text were about it.
+  useEffect(() => {
+    const focused = document.activeElement;
+    if (playing && focusMover() === 'pointer' && focused instanceof SVGElement) focused.blur();
+  }, [playing]);
+  const lastTry = usePage(selectLastTry);
+  const { choice: picked, hints } = usePage(selectHelp);
+  const isOwnWay = usePage((page) => phase === 'reached' && !playing && goalReachedOwnWay(page) !== null);
+  const isLive = phase === 'free' || phase === 'left';
+  // What was said at the last stop is over as soon as the run goes on.
+  const isPast = playing && (phase === 'read' || phase === 'answered' || phase === 'reached');
+  const isBetween = !playing && isBetweenStops(state, world);
+  const isOfPage = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
+  const seen = isOfPage ? situation(world, world.now) : null;
+  const vain = vainTimeout(world, usePage(selectMilestones), world.now);
+  const tries = usePage(selectUserCommands).filter(({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now).length;
+  // The reader has done more than the goal needs, needs help, or what leads to it would have worked by now.
+  const isAstray =
+    lastTry !== undefined &&
+    (world.now > lastTry.tick + PATIENCE ||
+      (hints > 0 && !playing) ||
+      (stop?.action.do === 'goal' && tries > stop.action.solution.length));
+  return (
+    <>
+      <div className="lesson-body more-below">
+        {/* Always there, so that the text keeps its place. */}
+        <p className="lesson-kind">
+          {phase === 'free' && seen && !state.isOver ? (
+            <Suspense fallback={null}>{playing ? '\u00a0' : <Happened />}</Suspense>
+          ) : (
+            kindOf(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
+          )}
+        </p>
+        <Sentence text={seen ? seen.title : textAt(world, state, title)} isPast={isPast} isLive={isLive} />
+        {stop?.action.do === 'question' && phase !== 'left' && !isPast && (
+          <Choices stop={stop} choices={stop.action.choices} />
+        )}
+        {stop?.action.do === 'goal' && phase === 'act' && <Hints hints={stop.action.hints} />}
+        {phase === 'act' && lastTry && stop && world.step > stop.step && (
+          <p className="lesson-note">
+            {situation(world, world.now).title}{' '}
+            {isAstray && (
+              <>
+                The task isn’t done yet. You can go on, or take back what you’ve tried:{' '}
+                <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
+                  Start again
+                </button>
+              </>
+            )}
+          </p>
+        )}
+        {isOwnWay && (
+          <p className="lesson-note">When you continue, the lesson uses its own solution, so the picture may change.</p>
+        )}
+        {seen && <Detail text={vain || (playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail)} />}
+        {phase === 'left' && (
+          <p className="lesson-note lesson-left">This is your own run now. The lesson waits where you left it.</p>
+        )}
+      </div>
+      <Controls state={state} world={world} />
+    </>
+  );
+}
+
+function kindOf({ phase, isOver, stop }: LessonState, playing: boolean, picked: number | null): string {
+  if (phase === 'free') return isOver ? 'The end of the scenario' : '';
+  // On a small screen, the reader's own choice may be out of sight.
+  if (phase === 'answered' && !playing && picked !== null) return picked === stop?.right ? 'Right!' : 'Not quite';
+  return playing && phase !== 'left' && phase !== 'act' ? 'Watch the picture' : KINDS[phase];
+}
+
+/** What is asked of the reader. */
+const KINDS: Readonly<Record<Exclude<Phase, 'free'>, string>> = {
+  intro: '',
+  read: '',
+  ask: 'What do you think?',
+  answered: 'The answer',
+  act: 'Your turn',
+  reached: 'Done!',
+  left: 'What you see',
+};
+
+/** What else the page says of a situation, as far as there is room. */
+function Detail({ text }: { readonly text: string }) {
+  const [room, { width, height }] = useSize<HTMLParagraphElement>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text and the room decide how much can be seen
+  useLayoutEffect(() => {
+    if (room.current) showWhole(room.current, 0);
+  }, [room, text, width, height]);
+  return (
+    <p className="lesson-note lesson-detail" ref={room}>
+      <Sentences text={unitsKept(text)} />
+    </p>
+  );
+}
+
+/** The sentence of the lesson: a question stays until it's answered, everything else gives way to the newest caption. */
+function textAt(world: World, { phase, stop }: LessonState, title: string): string {
+  if (phase === 'free') return scriptCaption(world) ?? title;
+  if (stop?.action.do === 'question') return stop.action.text;
+  return world.director.caption ?? title;
+}
