@@ -1,7 +1,9 @@
 // The options of the setup that every random run draws, in a single cluster and in a sharded store.
+
 import { between, rand } from '../engine/base/rand.ts';
 import type { Command } from '../model/command.ts';
-import { DEFAULT_SETUP, type Setup, serverIds } from '../model/setup.ts';
+import { serverIds } from '../model/processes.ts';
+import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
 
 /** The labs' network, which has its own delays and losses. */
 const LABS = ['labrpc', 'labrpc unreliable', 'labrpc long-delays', 'labrpc unreliable long-delays'] as const;

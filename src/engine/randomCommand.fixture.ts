@@ -1,6 +1,7 @@
 // For tests: what somebody may do who clicks around without a plan.
+
 import type { Command, ControlCall, Selector } from '../model/command.ts';
-import { groupIds } from '../model/setup.ts';
+import { groupIds } from '../model/processes.ts';
 import { CONTROLLER_GROUP } from '../model/shard.ts';
 import { clerksOf, serversOf, type World } from '../model/world.ts';
 import { rand } from './base/rand.ts';
@@ -41,7 +42,7 @@ export function randomCommand(world: World, draw: Draw): Command {
 /** Another configuration of a sharded store, asked for by a client. */
 function randomChange(world: World, draw: Draw): Command {
   const clerks = clerksOf(world);
-  const gids = groupIds(world.setup).filter((gid) => gid !== CONTROLLER_GROUP);
+  const gids = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP);
   const gid = gids[draw('group', gids.length)] ?? 100;
   const call: ControlCall =
     draw('change', 2) === 0 ? { type: 'join', groups: [{ gid, servers: null }] } : { type: 'leave', gids: [gid] };

@@ -1,4 +1,5 @@
 // Random scenarios for property tests: every form that the types of model/ allow and the language can say.
+
 import fc from 'fast-check';
 import { CHANGEABLE, SWITCHES } from '../model/changeable.ts';
 import {
@@ -14,6 +15,7 @@ import {
 import { CHECKED_INVARIANTS } from '../model/invariants.ts';
 import { JOB_LIMITS, JOB_NAMES, type JobInput, type JobSetup } from '../model/mapreduce.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
+import { groupIds, idsOfKind, processesOf, serverIds } from '../model/processes.ts';
 import {
   type Action,
   type Amount,
@@ -29,18 +31,7 @@ import {
   type UserCommand,
   VIEW_FIELDS,
 } from '../model/scenario.ts';
-import {
-  BUG_IDS,
-  clerkIds,
-  groupIds,
-  LIMITS,
-  SETUP_FIELDS,
-  SETUP_OPTIONS,
-  type Setup,
-  type SetupField,
-  serverIds,
-  workerIds,
-} from '../model/setup.ts';
+import { BUG_IDS, LIMITS, SETUP_FIELDS, SETUP_OPTIONS, type Setup, type SetupField } from '../model/setup.ts';
 import type { OptionValue, Order, ValueOf } from '../model/setupOption.ts';
 import { messageId } from '../model/world.ts';
 import { BOUNDS, DEFAULT_LOAD, DEFAULT_NEMESIS, DEFAULT_WITHIN } from './bounds.ts';
@@ -131,8 +122,11 @@ export const jobArbitrary: fc.Arbitrary<JobSetup> = record({
 /** The processes that a scenario of this setup can name: there is always one. */
 function processIds(setup: Setup): string[] {
   const { job } = setup;
-  const own = job === null ? [] : [...workerIds(setup), 'f1', ...(job.coordinator === 'replicated' ? [] : ['m1'])];
-  return [...serverIds(setup), ...clerkIds(setup), ...own];
+  const own =
+    job === null
+      ? []
+      : [...idsOfKind(processesOf(setup), 'worker'), 'f1', ...(job.coordinator === 'replicated' ? [] : ['m1'])];
+  return [...serverIds(setup), ...idsOfKind(processesOf(setup), 'clerk'), ...own];
 }
 
 /** What is said of a number of servers, of which there must be one. */
@@ -395,7 +389,7 @@ function selectorArbitrary(setup: Setup): fc.Arbitrary<Selector> {
       : [
           record({
             kind: fc.constant('of' as const),
-            group: fc.constantFrom(...groupIds(setup)),
+            group: fc.constantFrom(...groupIds(processesOf(setup))),
             of: fc.constantFrom(...GROUPS).map((kind) => ({ kind })),
           }),
         ]),
@@ -587,7 +581,9 @@ function controlCalls({ shards }: Setup): fc.Arbitrary<ControlCall>[] {
 function shardAt(setup: Setup): fc.Arbitrary<Condition>[] {
   if (setup.shards === 0) return [];
   const shard = whole([0, setup.shards - 1]);
-  return [record({ kind: fc.constant('shard' as const), shard, gid: fc.constantFrom(...groupIds(setup)) })];
+  return [
+    record({ kind: fc.constant('shard' as const), shard, gid: fc.constantFrom(...groupIds(processesOf(setup))) }),
+  ];
 }
 
 function handArbitrary(setup: Setup): fc.Arbitrary<UserCommand> {

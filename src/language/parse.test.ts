@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { groupOfServers } from '../model/processes.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { BUG_IDS, DEFAULT_SETUP, LIMITS } from '../model/setup.ts';
 import { BOUNDS, DEFAULT_LOAD } from './bounds.ts';
@@ -407,7 +408,7 @@ describe('a command or condition alone', () => {
     expect(parseCommand('heal\nheal', DEFAULT_SETUP)).toMatchObject({ ok: false });
     expect(parseCondition('any follower.commitIndex >= 5', DEFAULT_SETUP)).toMatchObject({ ok: true });
     expect(parseCondition('leader within 5', DEFAULT_SETUP)).toMatchObject({ ok: false });
-    const recorded = { ...DEFAULT_SETUP, servers: 3, serverNames: ['n0', 'n1', 'n2'] };
+    const recorded = { ...DEFAULT_SETUP, servers: 3, processes: groupOfServers(1, ['n0', 'n1', 'n2']) };
     expect(parseCondition('n0.commitIndex >= 5', recorded)).toMatchObject({ ok: true });
     expect(parseCondition('n3.commitIndex >= 5', recorded)).toMatchObject({
       ok: false,

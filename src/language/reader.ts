@@ -1,6 +1,8 @@
 // Reading a scenario from left to right: the place in the text, the errors so far, and the few ways in which every line
 // is read (a keyword, a word, a mark). What is wrong is thrown as a Problem, caught where reading can go on.
+
 import { printable } from '../files/printable.ts';
+import { idsOfKind } from '../model/processes.ts';
 import { LIMITS, type Setup } from '../model/setup.ts';
 import { plainCharacters, wordIn } from './spelling.ts';
 import { didYouMean } from './synonyms.ts';
@@ -29,11 +31,11 @@ export interface Counts {
   readonly coordinators: number;
   readonly stores: number;
   /** What the servers of a recording are called; undefined: n1, n2 and so on. */
-  readonly serverNames: Setup['serverNames'];
+  readonly serverNames: readonly string[] | undefined;
 }
 
 /** The counts of a setup. */
-export function countsOf({ servers, spares, clerks, controllers, groups, shards, job, serverNames }: Setup): Counts {
+export function countsOf({ servers, spares, clerks, controllers, groups, shards, job, processes }: Setup): Counts {
   const isSharded = shards > 0;
   return {
     servers: isSharded ? servers * groups : servers + spares,
@@ -44,7 +46,7 @@ export function countsOf({ servers, spares, clerks, controllers, groups, shards,
     workers: job?.workers ?? 0,
     coordinators: job === null || job.coordinator === 'replicated' ? 0 : 1,
     stores: job === null ? 0 : 1,
-    serverNames,
+    serverNames: processes && idsOfKind(processes, 'server'),
   };
 }
 

@@ -1,8 +1,10 @@
 // Scenarios as people type and paste them: each gives the same scenario as the clean text, or a message at the right place.
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText } from '../files/decodeText.ts';
 import { printable } from '../files/printable.ts';
+import { groupOfServers } from '../model/processes.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
 import { parse, parseCondition } from './parse.ts';
 import { print } from './print.ts';
@@ -123,7 +125,7 @@ describe('what the writer has chosen stays as it is', () => {
   });
 
   it('the names of a recording’s servers', () => {
-    const setup = { ...DEFAULT_SETUP, servers: 2, serverNames: ['S0', 'S1'] };
+    const setup = { ...DEFAULT_SETUP, servers: 2, processes: groupOfServers(1, ['S0', 'S1']) };
     expect(parseCondition('S1.currentTerm > 1', setup)).toMatchObject({ ok: true });
   });
 });

@@ -1,7 +1,7 @@
 // Events: everything that can happen, with the values that decided it and its cause.
 import type { Command } from './command.ts';
 import type { Violation } from './ghost.ts';
-import type { LogIndex, NodeId, StepIndex, Term, Tick } from './ids.ts';
+import type { LogIndex, NodeId, ProcessKind, StepIndex, Term, Tick } from './ids.ts';
 import type { JobHappening } from './jobEvent.ts';
 import type { OpResult } from './kv.ts';
 import type { CallHappening } from './labrpc.ts';
@@ -421,7 +421,9 @@ export type Happening =
   // the user and the script
   | {
       readonly type: 'NodeCrashed';
-      readonly node: NodeId /** Entries that were in memory and not on the disk; null: not known. */;
+      readonly node: NodeId;
+      readonly nodeKind?: ProcessKind; // Missing: a server.
+      /** Entries that were in memory and not on the disk; null: not known. */
       readonly lostEntries: number | null;
       /** Entries that it had deleted and that are back, because the deletion wasn't on the disk. */
       readonly undeleted?: number;
@@ -431,6 +433,7 @@ export type Happening =
   | {
       readonly type: 'NodeRestarted';
       readonly node: NodeId;
+      readonly nodeKind?: ProcessKind; // Missing: a server.
       readonly term: Term /** null: what it found on its disk isn't known. */;
       readonly lastIndex: LogIndex | null;
     }

@@ -1,6 +1,6 @@
 // The units of everything else. Plain aliases: the name carries the unit.
 
-/** A process on the bus: `n1` a server, `s1` a server of the shard controller, `c1` a clerk. Starts with a letter, so that objects keep insertion order. */
+/** The name of a process, such as `n1`. It says nothing about its kind. It starts with a letter, so that objects keep insertion order. */
 export type NodeId = string;
 /** A Raft group. 1 is the cluster that is not sharded, 0 the shard controller, 100 and up the groups of a sharded store. */
 export type GroupId = number;
@@ -24,3 +24,10 @@ export const NEVER: Tick = 2 ** 30 - 1;
 export function linkId(from: NodeId, to: NodeId): LinkId {
   return `${from}>${to}`;
 }
+
+/** What never changes about a process. A spare server runs, but is no member of its group at the start. */
+export type Process =
+  | { readonly id: NodeId; readonly kind: 'server'; readonly group: GroupId; readonly isSpare?: true }
+  | { readonly id: NodeId; readonly kind: 'clerk' | 'coordinator' | 'worker' | 'store'; readonly group: null };
+
+export type ProcessKind = Process['kind'];

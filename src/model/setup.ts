@@ -1,9 +1,8 @@
 // What a world is created with. The command `switch` can change some of it later.
 import { CARRIER_BUGS, FLOW_BUGS, MEMBER_BUGS, READ_BUGS, SHARD_BUGS } from './bugGroups.ts';
-import type { GroupId, NodeId } from './ids.ts';
+import type { GroupId, NodeId, Process } from './ids.ts';
 import { JOB_BUG_IDS, type JobSetup } from './mapreduce.ts';
 import { MAX_TICK, type SetupOption, type ValueOf } from './setupOption.ts';
-import { CONTROLLER_GROUP, FIRST_GROUP } from './shard.ts';
 
 /** The names of the replaced rules; each is one known bug (see engine/raft/bugs.ts for what it does and where it happened). */
 export const BUG_IDS = [
@@ -314,8 +313,10 @@ export interface Setup extends Options {
   readonly job: JobSetup | null;
   /** Replaced rules, for every server (key '*') or for one. */
   readonly bugs: readonly { readonly bug: BugId; readonly node: NodeId | '*' }[];
-  /** The servers of a recorded run under their own names. Absent: `n1`, `n2` and so on. */
-  readonly serverNames?: readonly NodeId[];
+  /** Processes with names of their own. Absent: the options say how many there are, and `processesOf` names them. */
+  readonly processes?: readonly Process[];
+  /** The run is a recording of another program, or goes on from one. */
+  readonly isRecorded?: true;
 }
 
 /** All options, in the order of the table. */
@@ -358,49 +359,5 @@ export const LIMITS = {
   repeat: 100_000,
 } as const;
 
-/** The groups of a setup: the cluster, or the shard controller and the groups of a sharded store. */
-export function groupIds({ shards, groups }: Setup): GroupId[] {
-  if (shards === 0) return [CLUSTER];
-  return [...Array.from({ length: groups }, (_, i) => FIRST_GROUP + i), CONTROLLER_GROUP];
-}
-
 /** The group of a cluster that is not sharded. */
 export const CLUSTER: GroupId = 1;
-
-/** The ids of the servers of a group, in order, spare ones last; none for a group that the setup does not have. */
-export function memberIds(setup: Setup, gid: GroupId): NodeId[] {
-  const { shards, groups, servers, spares, controllers, serverNames } = setup;
-  if (shards === 0) return gid === CLUSTER ? [...(serverNames ?? numbered('n', 0, servers + spares))] : [];
-  if (gid === CONTROLLER_GROUP) return numbered('s', 0, controllers);
-  const place = gid - FIRST_GROUP;
-  return place >= 0 && place < groups ? numbered('n', place * servers, servers) : [];
-}
-
-/** Whether a server is one of the shard controller's, by its name. */
-export const isControllerId = (id: NodeId): boolean => id.startsWith('s');
-
-/** Those of a group's servers that are its members at the start. */
-export function firstMembers({ shards, spares, servers }: Setup, ids: readonly NodeId[]): readonly NodeId[] {
-  return spares === 0 || shards > 0 ? ids : ids.slice(0, servers);
-}
-
-/** Ids, as names of fields: such texts are compared at a glance, others letter by letter. */
-function numbered(letter: string, before: number, count: number): NodeId[] {
-  const ids = Array.from({ length: count }, (_, i) => `${letter}${before + i + 1}`);
-  return Object.keys(Object.fromEntries(ids.map((id) => [id, true])));
-}
-
-/** The ids of all servers of a setup, in order, the shard controller's last. */
-export function serverIds(setup: Setup): NodeId[] {
-  return groupIds(setup).flatMap((gid) => memberIds(setup, gid));
-}
-
-/** The ids of the clerks of a setup, in order. */
-export function clerkIds(setup: Setup): NodeId[] {
-  return numbered('c', 0, setup.clerks);
-}
-
-/** The ids of the workers of a setup's job, in order. */
-export function workerIds({ job }: Pick<Setup, 'job'>): NodeId[] {
-  return numbered('w', 0, job?.workers ?? 0);
-}

@@ -3,7 +3,7 @@ import type { LinkRule, Load, MessageCommand, MessageKind, Nemesis } from './com
 import type { Director } from './director.ts';
 import type { EventRef } from './event.ts';
 import type { Ghost } from './ghost.ts';
-import type { GroupId, LinkId, MessageId, NodeId, StepIndex, Term, Tick } from './ids.ts';
+import type { GroupId, LinkId, MessageId, NodeId, Process, StepIndex, Term, Tick } from './ids.ts';
 import type { JobNode, TaskTimers } from './jobNodes.ts';
 import { type ClientOp, isKvOp, type KvOp, type KvState, type MachineState, type OpResult } from './kv.ts';
 import type { Labrpc } from './labrpc.ts';
@@ -358,7 +358,9 @@ export interface World {
   /** Messages in flight, ordered by (deliverAt, seq). There is no second list of them. */
   readonly bus: readonly Envelope[];
   readonly nextSeq: number;
-  /** The processes, servers first; `places` maps an id to its offset here. */
+  /** Who takes part. The same list in all worlds of a run. */
+  readonly processes: readonly Process[];
+  /** The state of each process, in the same order. `nodeIndex` maps an id to its offset. */
   readonly nodes: readonly Node[];
   readonly nodeIndex: Readonly<Record<NodeId, number>>;
   /** Rule of every link that no entry of `links` names. */
@@ -425,15 +427,16 @@ export function isCut(world: Parameters<typeof linkRule>[0], a: NodeId, b: NodeI
   return linkRule(world, a, b).cut || linkRule(world, b, a).cut;
 }
 
-/** Two clients, or two workers, never send each other anything. */
-const UNUSED_LINK = /^([cw])\d+>\1\d+$/;
-
-/** The directions of links that are cut, as `n1>n2`, without those that nobody uses. */
-export function cutWays({ links }: Pick<World, 'links'>): string[] {
-  return Object.keys(links).filter((way) => links[way]?.cut && !UNUSED_LINK.test(way));
+/** The directions of links that are cut, as `n1>n2`. Two clients, or two workers, never send each other anything, so theirs don't count. */
+export function cutWays(world: Pick<World, 'links' | 'nodes' | 'nodeIndex'>): LinkId[] {
+  return Object.keys(world.links).filter((way) => {
+    if (!world.links[way]?.cut) return false;
+    const [from, to] = way.split('>').map((id) => nodeOf(world, id)?.kind);
+    return from !== to || (from !== 'clerk' && from !== 'worker');
+  });
 }
 
 /** Whether any message can't get through because of a cut, so that there is something to repair. */
-export function hasCuts({ link, links, unplugged }: Pick<World, 'link' | 'links' | 'unplugged'>): boolean {
-  return unplugged.length > 0 || link.cut || cutWays({ links }).length > 0;
+export function hasCuts(world: Pick<World, 'link' | 'links' | 'unplugged' | 'nodes' | 'nodeIndex'>): boolean {
+  return world.unplugged.length > 0 || world.link.cut || cutWays(world).length > 0;
 }

@@ -1,5 +1,6 @@
 // For tests of the views: a small sharded store made by hand, in the middle of a hand-over.
-import { DEFAULT_SETUP, memberIds, type Setup } from '../model/setup.ts';
+import { memberIds, processesOf } from '../model/processes.ts';
+import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
 import { firstConfig, type Shard, type ShardConfig, type ShardKvState } from '../model/shard.ts';
 import type { Node, ServerNode, World } from '../model/world.ts';
 import { clerk, server, worldOf } from './sampleWorld.fixture.ts';
@@ -45,7 +46,7 @@ export const NEXT: ShardKvState = {
 
 /** The servers of a group, the first of them its leader in term 1; what is given is put in the place of that. */
 export function members(group: number, machine: ServerNode['machine'], rest: Partial<ServerNode> = {}): ServerNode[] {
-  return memberIds(STORE_SETUP, group).map((id, i, ids) => {
+  return memberIds(processesOf(STORE_SETUP), group).map((id, i, ids) => {
     const role = i === 0 ? { kind: 'leader', peers: [] } : { kind: 'follower', leaderId: ids[0] ?? null };
     const raft = { currentTerm: 1, lastApplied: 5, commitIndex: 5, role: role as ServerNode['raft']['role'] };
     return server(id, raft, { group, machine, ...rest });

@@ -1,11 +1,13 @@
 // For tests of the views: small worlds made by hand, so that what is shown is known field by field.
+
 import { EMPTY_GHOST } from '../model/ghost.ts';
 import { NEVER } from '../model/ids.ts';
 import type { KvOp, Op } from '../model/kv.ts';
 import { emptyList, listOf } from '../model/list.ts';
 import { NO_TALLY } from '../model/mapreduce.ts';
+import { idsOfKind, processesOf, serverIds } from '../model/processes.ts';
 import type { Entry, Log, RaftState } from '../model/raft.ts';
-import { clerkIds, DEFAULT_SETUP, type Setup, serverIds } from '../model/setup.ts';
+import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
 import {
   type ClerkNode,
   type Envelope,
@@ -126,7 +128,9 @@ export function envelope(from: string, to: string, sentAt: number, message: Mess
 export function worldOf(nodes: readonly Node[] = [], rest: Partial<World> = {}): World {
   const setup: Setup = { ...DEFAULT_SETUP, servers: 3, ...rest.setup };
   const all =
-    nodes.length > 0 ? nodes : [...serverIds(setup).map((id) => server(id)), ...clerkIds(setup).map((id) => clerk(id))];
+    nodes.length > 0
+      ? nodes
+      : [...serverIds(setup).map((id) => server(id)), ...idsOfKind(processesOf(setup), 'clerk').map((id) => clerk(id))];
   const { loss, duplicate, latency } = setup;
   return {
     script: [],
@@ -163,6 +167,7 @@ export function worldOf(nodes: readonly Node[] = [], rest: Partial<World> = {}):
     ghost: EMPTY_GHOST,
     ...rest,
     setup,
+    processes: processesOf(setup),
     nodes: all,
     nodeIndex: Object.fromEntries(all.map((node, i) => [node.id, i])),
   };

@@ -64,7 +64,7 @@ export function busSentence(event: BusEvent): Sentence {
 
 /** `n4→n3: a heartbeat (term 3, commit index 5)`. */
 function named(envelope: Envelope): readonly TextSpan[] {
-  return write`${{ message: messageId(envelope) }}: ${messageText(envelope.message, envelope.from).detail}`;
+  return write`${{ message: messageId(envelope) }}: ${messageText(envelope.message).detail}`;
 }
 
 function lost({ reason, envelope }: EventOf<'MessageLost'>): readonly TextSpan[] {

@@ -244,7 +244,7 @@ function refusing(world: World, candidate: ServerNode): NodeId[] {
 
 /** Whether a server is sure to follow the paper: it has no bug, runs no rules of the user's, and isn't one of a recording. */
 export function isByTheBook({ setup }: World, { bugs, ownRules }: ServerNode): boolean {
-  return bugs.length === 0 && !ownRules && setup.serverNames === undefined;
+  return bugs.length === 0 && !ownRules && !setup.isRecorded;
 }
 
 /** Why a candidate doesn't get the other votes, in one sentence for each reason. */

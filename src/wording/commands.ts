@@ -1,6 +1,6 @@
 // What the user, the scenario and random faults did, and what the checks found, in sentences.
 import type { EventOf } from '../model/event.ts';
-import type { NodeId } from '../model/ids.ts';
+import type { ProcessKind } from '../model/ids.ts';
 import { onlyMeant, withNodes } from '../model/meant.ts';
 import { commandSentence } from './command.ts';
 import { invariantOf } from './invariants.ts';
@@ -86,10 +86,10 @@ export function commandEventSentence(event: CommandEvent): Sentence {
   }
 }
 
-function crashed({ node, lostEntries: lost, undeleted = 0, unkept }: EventOf<'NodeCrashed'>): Sentence {
-  const job = JOB_PROCESSES[node.charAt(0)];
+function crashed({ node, nodeKind, lostEntries: lost, undeleted = 0, unkept }: EventOf<'NodeCrashed'>): Sentence {
+  const job = nodeKind && JOB_PROCESSES[nodeKind];
   if (job) return report(write`${{ node }} ${{ strong: 'crashes' }}. ${job.crash}.`);
-  if (isClerk(node))
+  if (nodeKind === 'clerk')
     return report(write`${{ node }} ${{ strong: 'crashes' }}. If it was waiting for an answer, it won’t get it.`);
   if (lost === null) return report(write`${{ node }} ${{ strong: 'crashes' }}. It loses its memory.`);
   if (unkept !== undefined) {
@@ -107,10 +107,10 @@ function crashed({ node, lostEntries: lost, undeleted = 0, unkept }: EventOf<'No
   return report(write`${{ node }} ${{ strong: 'crashes' }}. ${memory}.${undeleted === 0 ? '' : ` ${back}.`}`);
 }
 
-function restarted({ node, term, lastIndex }: EventOf<'NodeRestarted'>): Sentence {
-  const job = JOB_PROCESSES[node.charAt(0)];
+function restarted({ node, nodeKind, term, lastIndex }: EventOf<'NodeRestarted'>): Sentence {
+  const job = nodeKind && JOB_PROCESSES[nodeKind];
   if (job) return report(write`${{ node }} ${{ strong: 'restarts' }}. ${job.restart}.`);
-  if (isClerk(node)) {
+  if (nodeKind === 'clerk') {
     return report(write`${{ node }} ${{ strong: 'restarts' }}. Its request numbers continue where they left off.`);
   }
   if (lastIndex === null) return report(write`${{ node }} ${{ strong: 'restarts' }} as a follower.`);
@@ -121,23 +121,18 @@ function restarted({ node, term, lastIndex }: EventOf<'NodeRestarted'>): Sentenc
   return decision(text, 'recallState', WHY.recallState);
 }
 
-/** What the crash and the restart of a job's processes mean, by the first letter of their ids (model/jobNodes.ts). */
-const JOB_PROCESSES: Readonly<Record<string, { readonly crash: string; readonly restart: string }>> = {
-  w: { crash: 'It forgets everything, and nobody is told', restart: 'It has no task and asks for one' },
-  m: {
+/** What the crash and the restart of a job's processes mean. */
+const JOB_PROCESSES: Partial<Record<ProcessKind, { readonly crash: string; readonly restart: string }>> = {
+  worker: { crash: 'It forgets everything, and nobody is told', restart: 'It has no task and asks for one' },
+  coordinator: {
     crash: 'Its list of tasks was only in memory and is lost',
     restart: 'It starts the job over. The files written so far are still there',
   },
-  f: {
+  store: {
     crash: 'Its files are safe, but a write in progress stays unfinished',
     restart: 'It still has its files',
   },
 };
-
-/** The ids of clerks begin with c (model/ids.ts). */
-function isClerk(node: NodeId): boolean {
-  return node.startsWith('c');
-}
 
 /** Who gave a command. */
 function by(line: number): string {

@@ -1,7 +1,6 @@
 // A message in words: its name in the paper, a short label for the picture, and a phrase with all details.
-import type { NodeId, Term } from '../model/ids.ts';
+import type { Term } from '../model/ids.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVote, RequestVoteReply } from '../model/raft.ts';
-import { isControllerId } from '../model/setup.ts';
 import type { ClerkReply, ForeignMessage, Message } from '../model/world.ts';
 import { keysText } from './groupWords.ts';
 import { jobMessageText, redirect } from './jobMessage.ts';
@@ -21,8 +20,8 @@ export function messageName(message: Message): string {
   return message.type === 'ForeignMessage' ? message.name : message.type.replace(/^Clerk/, 'Client');
 }
 
-/** The texts of a message. `from` matters only for the label of an answer to a clerk. */
-export function messageText(message: Message, from: NodeId = ''): MessageText {
+/** The texts of a message. */
+export function messageText(message: Message): MessageText {
   switch (message.type) {
     case 'RequestVote': {
       const wish = message.isTransfer ? ', as the leader wishes' : '';
@@ -92,7 +91,7 @@ export function messageText(message: Message, from: NodeId = ''): MessageText {
     case 'ClerkRequest':
       return { short: opText(message.op), detail: `request ${message.op.requestId} (${opPhrase(message.op)})` };
     case 'ClerkReply':
-      return clerkReply(message, from);
+      return clerkReply(message);
     case 'InstallShard':
       return {
         short: `shard ${message.shard}`,
@@ -162,7 +161,7 @@ function appendReply(message: AppendEntriesReply): string {
   return `a refusal (entry ${prevLogIndex} is from term ${conflictTerm}, which starts at entry ${conflictIndex})`;
 }
 
-function clerkReply({ requestId, result, leaderId }: ClerkReply, from: NodeId): MessageText {
+function clerkReply({ requestId, result, leaderId }: ClerkReply): MessageText {
   if (result === null) {
     return {
       short: leaderId === null ? 'not me' : `ask ${leaderId}`,
@@ -183,8 +182,7 @@ function clerkReply({ requestId, result, leaderId }: ClerkReply, from: NodeId): 
       short: 'wrong group',
       detail: `a refusal of request ${requestId} (this group doesn’t serve the shard)`,
     };
-  // The shard controller has no keys. There, no value means that nothing has changed.
-  const isMissing = (result.value === null && !isControllerId(from)) || result.value === 'nokey';
+  const isMissing = (result.value === null && !result.isUnchanged) || result.value === 'nokey';
   const outcome = result.ok ? 'ok' : isMissing ? 'no such key' : 'not done';
   const value = result.value === null || isMissing ? '' : `, returned ${clip(wordText(result.value))}`;
   return {

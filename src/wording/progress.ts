@@ -1,12 +1,13 @@
 // Signs that a cluster makes no progress although it could. No rule is broken: Raft is safe, and it’s getting nowhere.
+
 import { type GroupHistory, voteOf } from '../model/ghost.ts';
 import { leaderOf, membersInUse } from '../model/group.ts';
 import type { GroupId, LogIndex, NodeId } from '../model/ids.ts';
 import { at, emptyList, last } from '../model/list.ts';
 import { everyVoter, votingLists } from '../model/members.ts';
+import { groupIds } from '../model/processes.ts';
 import { committedIndex, majority } from '../model/quorum.ts';
 import { progressOf } from '../model/raft.ts';
-import { groupIds } from '../model/setup.ts';
 import {
   clerksOf,
   type Envelope,
@@ -30,7 +31,7 @@ const NO_HISTORY: History = { terms: emptyList(), committed: emptyList(), reinst
 
 /** The warnings about the moment that a world is, each in a sentence or two. Healthy runs have none. */
 export function progressWarnings(world: World): readonly string[] {
-  const ids = groupIds(world.setup);
+  const ids = groupIds(world.processes);
   return ids.flatMap((id) => {
     const history = world.ghost.groups[id] ?? NO_HISTORY;
     const leader = leaderOf(world, id);

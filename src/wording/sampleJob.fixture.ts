@@ -107,9 +107,15 @@ const OTHERS: readonly Happening[] = [
   ...(['gone', 'task', 'worn', 'no task'] as const).map((reason) => ({ ...ONE.ProcessEnded, reason })),
   { ...ONE.FileRenamed, names: ['mr-out-0'], replaced: 1 },
   { type: 'TimerFired', node: 'w1', timer: 'ask', armedAt: 300, after: null },
-  ...['w1', 'm1', 'f1'].flatMap((node): Happening[] => [
-    { type: 'NodeCrashed', node, lostEntries: 0 },
-    { type: 'NodeRestarted', node, term: 0, lastIndex: 0 },
+  ...(
+    [
+      ['w1', 'worker'],
+      ['m1', 'coordinator'],
+      ['f1', 'store'],
+    ] as const
+  ).flatMap(([node, nodeKind]): Happening[] => [
+    { type: 'NodeCrashed', node, nodeKind, lostEntries: 0 },
+    { type: 'NodeRestarted', node, nodeKind, term: 0, lastIndex: 0 },
   ]),
   ...JOB_MESSAGES.map((message): Happening => ({ type: 'MessageDelivered', envelope: envelope('w1', 'm1', message) })),
 ];

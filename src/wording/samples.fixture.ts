@@ -445,10 +445,10 @@ const OTHERS: readonly Happening[] = [
   { ...ONE.NodeCrashed, lostEntries: null },
   { ...ONE.ClusterRecovered, voters: ['n3'], kept: 5 },
   { ...ONE.NodeRestarted, lastIndex: null },
-  { ...ONE.NodeCrashed, node: 'c1', lostEntries: 0 },
+  { ...ONE.NodeCrashed, node: 'c1', nodeKind: 'clerk', lostEntries: 0 },
   { ...ONE.NodeRestarted, term: 0, lastIndex: 0 },
   { ...ONE.NodeRestarted, term: 2, lastIndex: 0 },
-  { ...ONE.NodeRestarted, node: 'c1', term: 0, lastIndex: 0 },
+  { ...ONE.NodeRestarted, node: 'c1', nodeKind: 'clerk', term: 0, lastIndex: 0 },
   { ...ONE.CommandPerformed, command: { type: 'crash', nodes: N3 }, nodes: ['n3'], line: 0 },
   {
     ...ONE.CommandPerformed,

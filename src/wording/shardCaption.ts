@@ -1,8 +1,9 @@
 // The situation of a sharded store in words: which group can't work, which shards are moving, who owns what.
+
 import { nextStatement } from '../model/director.ts';
 import { announcedConfig, configsOf, hasRunningMajority } from '../model/group.ts';
 import type { GroupId, NodeId } from '../model/ids.ts';
-import { groupIds } from '../model/setup.ts';
+import { groupIds } from '../model/processes.ts';
 import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../model/shard.ts';
 import { clerksOf, type Reconfiguration, type World } from '../model/world.ts';
 import type { Situation } from './caption.ts';
@@ -44,7 +45,7 @@ export function shardSituation(world: World): Situation {
 
 /** A group that can't commit, if anything depends on it. Those without a majority come first: they don't recover by themselves. */
 function idleGroup(world: World, config: ShardConfig, moves: readonly Move[]): Situation | null {
-  const gids = groupIds(world.setup);
+  const gids = groupIds(world.processes);
   const lost = gids.flatMap((gid) => {
     const detail = hasRunningMajority(world, gid) ? null : whatIsLost(world, config, moves, gid);
     const voters = votersOf(world, gid);
@@ -326,7 +327,7 @@ function owners(world: World, config: ShardConfig): Situation {
       };
     // Where clerks hand shards over, one announces the change that it was asked for.
     const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
-    const gids = groupIds(world.setup).filter((gid) => gid !== CONTROLLER_GROUP);
+    const gids = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP);
     const isScripted = world.director.handStep === null && nextStatement(world.director, world.script) !== undefined;
     const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
     const but = dead.length === 0 ? '' : `, but ${groupsText(dead)} ${dead.length === 1 ? 'has' : 'have'} no majority`;

@@ -1,5 +1,6 @@
 // What each group of a sharded store has, and which shards are moving, for captions and pictures. A group counts by its most
 // advanced log, even if its servers have crashed.
+
 import {
   actingLeaders,
   configsOf,
@@ -14,7 +15,7 @@ import {
 import type { GroupId, NodeId } from '../model/ids.ts';
 import type { KvState } from '../model/kv.ts';
 import { at } from '../model/list.ts';
-import { groupIds } from '../model/setup.ts';
+import { groupIds } from '../model/processes.ts';
 import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig, type ShardId, type ShardPhase } from '../model/shard.ts';
 import { type ClerkNode, clerksOf, isCut, type ServerNode, type World } from '../model/world.ts';
 
@@ -25,7 +26,7 @@ export interface Holding {
   readonly kv: KvState;
 }
 
-type Seen = Pick<World, 'nodes' | 'ghost' | 'setup'>;
+type Seen = Pick<World, 'processes' | 'nodes' | 'ghost' | 'setup'>;
 type Linked = Seen & Pick<World, 'link' | 'links' | 'unplugged'>;
 
 /** What a group has, serving or not, in the order of the shards; the shard controller has none. */
@@ -71,7 +72,7 @@ export interface Move {
 export function movesIn(world: Seen): Move[] {
   const configs = configsOf(world);
   const moves = new Map<ShardId, Move>();
-  for (const gid of groupIds(world.setup)) {
+  for (const gid of groupIds(world.processes)) {
     const machine = groupMachine(world, gid);
     if (machine?.kind !== 'shardKv') continue;
     const { num, shards } = groupConfig(world, machine);
@@ -100,7 +101,7 @@ export function holderOf(world: Seen, { from, shard }: Move): GroupId {
 export function isGone(world: Seen & Pick<World, 'bus'>, { shard }: Pick<Move, 'shard'>): boolean {
   if (!world.ghost.violations.some(({ invariant }) => invariant === 'I35')) return false;
   if (world.bus.some(({ message }) => message.type === 'InstallShard' && message.shard === shard)) return false;
-  return groupIds(world.setup).every(
+  return groupIds(world.processes).every(
     (gid) =>
       holdingsOf(world, gid).every((one) => one.shard !== shard || one.phase === 'arriving') &&
       !pendingIn(leaderOf(world, gid), 'installShard').has(shard),
@@ -183,7 +184,7 @@ export function separated(world: Linked, gids: readonly GroupId[]): Cut | null {
  */
 export function keptShards(world: Linked): ShardId[] {
   if (world.setup.handover === 'clerk') return [];
-  const working = groupIds(world.setup).filter((gid) => whyIdle(world, gid) === null);
+  const working = groupIds(world.processes).filter((gid) => whyIdle(world, gid) === null);
   return (configsOf(world).at(-1)?.shards ?? []).flatMap((owner, shard) =>
     !serves(world, owner, shard) && working.some((gid) => gid !== owner && serves(world, gid, shard)) ? [shard] : [],
   );
@@ -221,7 +222,7 @@ export function hasChangeQueued(world: Pick<World, 'nodes'>): boolean {
 
 /** The groups that haven't switched to a configuration yet. */
 export function groupsBehind(world: Seen, { num }: Pick<ShardConfig, 'num'>): GroupId[] {
-  return groupIds(world.setup).filter((gid) => {
+  return groupIds(world.processes).filter((gid) => {
     const machine = groupMachine(world, gid);
     return machine?.kind === 'shardKv' && groupConfig(world, machine).num < num;
   });

@@ -89,7 +89,7 @@ describe('other entries of a sharded store', () => {
     ]);
     expect([opShort(write), opCell(write)]).toEqual(['next@1=(config 2)', 'next #2']);
     const answer = { type: 'ClerkReply', requestId: 3, result: held, leaderId: 's1' } as const;
-    expect(messageText(answer, 's1')).toMatchObject({
+    expect(messageText(answer)).toMatchObject({
       short: 'config 2',
       detail: 'configuration 2: 100 has 2 shards, 101 has 3 shards',
     });

@@ -91,7 +91,7 @@ function withoutWords(
  * setup and its input, and whether the input is named with its digest changes nothing.
  */
 export function worldFingerprint(world: World): string {
-  const { script: _script, ghost: _ghost, job: _plan, ...rest } = withoutWords(world);
+  const { script: _script, ghost: _ghost, job: _plan, processes: _processes, ...rest } = withoutWords(world);
   const { job } = rest.setup;
   if (job?.input.kind !== 'named') return fingerprint(rest);
   return fingerprint({ ...rest, setup: { ...rest.setup, job: { ...job, input: { ...job.input, digest: null } } } });

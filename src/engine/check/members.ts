@@ -1,9 +1,9 @@
 // Changes of the members: one at a time, old and new majorities that share a server, and a leader that has already committed.
-import { groupMembers } from '../../model/group.ts';
+
 import type { NodeId } from '../../model/ids.ts';
 import { everyVoter, type Members, votingLists } from '../../model/members.ts';
+import { firstMembers } from '../../model/processes.ts';
 import { majority } from '../../model/quorum.ts';
-import { firstMembers } from '../../model/setup.ts';
 import { entryAt, lastIndex, latestMembers, termAt } from '../raft/log.ts';
 import { rulesWith } from '../raft/rulesOf.ts';
 import { alarm, type Change, listed } from './scene.ts';
@@ -40,8 +40,7 @@ function checkFollowsLog(change: Change): void {
 /** I27. */
 function checkOverlap(change: Change, members: Members): void {
   const { raft, id, group } = change.is;
-  const servers = groupMembers(change.world, group).map((server) => server.id);
-  const before = latestMembers(raft, firstMembers(change.world.setup, servers), members.index - 1);
+  const before = latestMembers(raft, firstMembers(change.world.processes, group), members.index - 1);
   const lists = votingLists(members);
   if (votingLists(before).some((old) => lists.some((now) => alwaysOverlap(old, now)))) return;
   alarm(change, 'I27', members.index, [id], members.index, () => {

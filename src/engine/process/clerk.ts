@@ -289,13 +289,13 @@ export function crashClerk(node: ClerkNode, ctx: ProcessContext): void {
   node.config = null;
   node.retryTimer = null;
   node.loadTimer = null;
-  note(ctx, { type: 'NodeCrashed', node: node.id, lostEntries: 0 });
+  note(ctx, { type: 'NodeCrashed', node: node.id, nodeKind: node.kind, lostEntries: 0 });
 }
 
 /** A clerk starts again, with new request ids; its load goes on. */
 export function restartClerk(node: ClerkNode, ctx: ProcessContext): void {
   node.health = 'up';
-  note(ctx, { type: 'NodeRestarted', node: node.id, term: 0, lastIndex: 0 });
+  note(ctx, { type: 'NodeRestarted', node: node.id, nodeKind: node.kind, term: 0, lastIndex: 0 });
   scheduleLoad(node, ctx);
 }
 

@@ -1,10 +1,12 @@
 // What a process may look at while it acts, and what it asks for. A process schedules nothing itself; the world
 // settles its wishes afterwards.
+
 import type { EventRef, Happening } from '../../model/event.ts';
-import type { GroupId, NodeId, Tick } from '../../model/ids.ts';
+import type { GroupId, NodeId, Process, Tick } from '../../model/ids.ts';
 import type { List } from '../../model/list.ts';
 import type { JobPlan, JobTally } from '../../model/mapreduce.ts';
-import { firstMembers, type Setup } from '../../model/setup.ts';
+import { firstMembers } from '../../model/processes.ts';
+import type { Setup } from '../../model/setup.ts';
 import type { Counters, Message, Operation, Timer } from '../../model/world.ts';
 import { between, rand } from '../base/rand.ts';
 import { note, type Recorder } from '../base/recorder.ts';
@@ -18,6 +20,7 @@ export interface Send {
 
 /** What all processes share, of the world that is being made: the job that workers are busy with, and what is kept of the run. */
 export interface Shared {
+  readonly processes: readonly Process[];
   readonly job: JobPlan | null;
   tally: JobTally;
   operations: List<Operation>;
@@ -50,7 +53,7 @@ export function membersOf(ctx: ProcessContext, group: GroupId): readonly NodeId[
 
 /** The members of a group before any configuration entry. */
 export function bootstrapOf(ctx: ProcessContext, group: GroupId): readonly NodeId[] {
-  return firstMembers(ctx.setup, membersOf(ctx, group));
+  return ctx.setup.spares === 0 ? membersOf(ctx, group) : firstMembers(ctx.world.processes, group);
 }
 
 const NOBODY_THERE: readonly NodeId[] = [];

@@ -173,7 +173,7 @@ export function crashCoordinator(node: CoordinatorNode, ctx: ProcessContext): vo
   node.inbox = [];
   node.watches = [];
   node.endTimer = null;
-  note(ctx, { type: 'NodeCrashed', node: node.id, lostEntries: 0 });
+  note(ctx, { type: 'NodeCrashed', node: node.id, nodeKind: node.kind, lostEntries: 0 });
 }
 
 /** A coordinator starts again, and with it the job. */
@@ -184,7 +184,7 @@ export function restartCoordinator(node: CoordinatorNode, ctx: ProcessContext): 
   node.ended = false;
   node.incarnation += 1;
   node.job = newTable(plan?.splits.length ?? 0, plan?.missing ? 0 : (setup.job?.reduces ?? 0));
-  note(ctx, { type: 'NodeRestarted', node: node.id, term: 0, lastIndex: 0 });
+  note(ctx, { type: 'NodeRestarted', node: node.id, nodeKind: node.kind, term: 0, lastIndex: 0 });
   node.endTimer = refusalTimer(plan?.missing ?? null, ctx.now);
 }
 

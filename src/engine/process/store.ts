@@ -112,13 +112,13 @@ export function crashStore(node: StoreNode, ctx: ProcessContext): void {
   node.health = 'down';
   node.work = [];
   node.inbox = [];
-  record(ctx, { type: 'NodeCrashed', node: node.id, lostEntries: 0 });
+  record(ctx, { type: 'NodeCrashed', node: node.id, nodeKind: node.kind, lostEntries: 0 });
 }
 
 /** The store is back with the files that it had. */
 export function restartStore(node: StoreNode, ctx: ProcessContext): void {
   node.health = 'up';
-  note(ctx, { type: 'NodeRestarted', node: node.id, term: 0, lastIndex: 0 });
+  note(ctx, { type: 'NodeRestarted', node: node.id, nodeKind: node.kind, term: 0, lastIndex: 0 });
 }
 
 /** When the next request is done. */

@@ -1,9 +1,11 @@
 // A worker of a MapReduce job: gets a task, reads its input, runs it, writes the output under temporary names, changes those to
 // the lasting ones, reports, and gets the next. Whatever it asks for it asks for again until there is an answer.
+
 import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import type { StoredFile } from '../../model/jobFiles.ts';
 import type { WorkerNode, WorkerRequest } from '../../model/jobNodes.ts';
 import type { Assignment, JobMessage, JobSetup } from '../../model/mapreduce.ts';
+import { COORDINATOR, STORE } from '../../model/processes.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import type { Envelope } from '../../model/world.ts';
 import { between, rand } from '../base/rand.ts';
@@ -289,7 +291,7 @@ function leave(node: WorkerNode, phase: 'ended' | 'crashed'): void {
 export function crashWorker(node: WorkerNode, ctx: ProcessContext): void {
   leave(node, 'crashed');
   ctx.world.tally = stopped(ctx.world.tally, node.id);
-  note(ctx, { type: 'NodeCrashed', node: node.id, lostEntries: 0 });
+  note(ctx, { type: 'NodeCrashed', node: node.id, nodeKind: node.kind, lostEntries: 0 });
 }
 
 /** A worker starts, and asks for a task. */
@@ -297,7 +299,7 @@ export function restartWorker(node: WorkerNode, ctx: ProcessContext): void {
   node.health = 'up';
   node.incarnation += 1;
   node.heardAt = ctx.now;
-  note(ctx, { type: 'NodeRestarted', node: node.id, term: 0, lastIndex: 0 });
+  note(ctx, { type: 'NodeRestarted', node: node.id, nodeKind: node.kind, term: 0, lastIndex: 0 });
   askForTask(node, ctx);
 }
 
@@ -306,11 +308,6 @@ export function workerWakeAt(node: WorkerNode): Tick {
   if (node.health !== 'up') return NEVER;
   return sooner(sooner(NEVER, node.runTimer), node.retryTimer);
 }
-
-/** The store. */
-export const STORE: NodeId = 'f1';
-/** The one coordinator. */
-export const COORDINATOR: NodeId = 'm1';
 
 /** Whoever has answered last, or anybody that can be asked. */
 export function firstCoordinator(node: WorkerNode, ctx: ProcessContext): NodeId {

@@ -76,7 +76,7 @@ export function moveHead(branch: Branch, arrival: Arrival): Arrival {
   branch.head = arrival;
   branch.headTick = Math.max(branch.headTick, arrival.world.now);
   branch.checkpoints = keep(branch.checkpoints, branch.head);
-  collect(branch.milestones, arrival.events);
+  collect(branch.milestones, arrival.events, branch.head.world.processes);
   return arrival;
 }
 

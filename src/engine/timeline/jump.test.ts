@@ -39,7 +39,10 @@ function stepsOf(timeline: Timeline, kind: MilestoneKind): number[] {
   const { branch } = timeline;
   const [zero] = branch.checkpoints;
   if (!zero) return [];
-  const all = milestonesOf(eventsUpTo(zero, branch.head.world.step, branch.userCommands, BARE));
+  const all = milestonesOf(
+    eventsUpTo(zero, branch.head.world.step, branch.userCommands, BARE),
+    branch.head.world.processes,
+  );
   return [...new Set(all.filter((m) => m.kind === kind).map((m) => m.step))];
 }
 
@@ -147,7 +150,7 @@ describe('thinning', () => {
       },
       { type: 'NodeCrashed', node: 'n1', lostEntries: 0, at: step, step, n: 1, cause: null },
     ];
-    for (let step = 1; step <= 3 * MOST; step++) collect(milestones, crash(step, step % 100 === 0 ? 0 : -1));
+    for (let step = 1; step <= 3 * MOST; step++) collect(milestones, crash(step, step % 100 === 0 ? 0 : -1), []);
     const generated = milestones.list.filter((m) => m.by === 'nemesis').map((m) => m.step);
     expect(milestones.list.filter((m) => m.by === 'hand')).toHaveLength((3 * MOST) / 100);
     expect(generated.length).toBeLessThanOrEqual(MOST);

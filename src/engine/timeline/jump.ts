@@ -24,7 +24,8 @@ export function jumpForward(timeline: Timeline, kinds: readonly MilestoneKind[],
     if (known) return seek(timeline, { step: known.step });
     seek(timeline, { step: branch.head.world.step });
   }
-  const isWanted = (events: readonly Event[]) => milestonesOf(events).some((m) => kinds.includes(m.kind));
+  const isWanted = (events: readonly Event[]) =>
+    milestonesOf(events, place.world.processes).some((m) => kinds.includes(m.kind));
   return runTo(timeline, isWanted, limit) || goBack();
 }
 
@@ -62,7 +63,7 @@ function stepBefore({ branch, place, source }: Timeline, kinds: readonly Milesto
   }
   for (let last = step - 1; last > 0; ) {
     const from = lastBefore(branch.checkpoints, { step: last - 1 });
-    const segment = milestonesOf(eventsUpTo(from, last, branch.userCommands, source));
+    const segment = milestonesOf(eventsUpTo(from, last, branch.userCommands, source), from.world.processes);
     const found = segment.findLast((m) => kinds.includes(m.kind));
     if (found) return found.step;
     last = from.world.step;

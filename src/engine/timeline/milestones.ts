@@ -1,11 +1,13 @@
 // The places of a run worth jumping to, collected once, while the run is made.
+
 import type { Command } from '../../model/command.ts';
 import type { Event } from '../../model/event.ts';
 import { leadersOf } from '../../model/group.ts';
-import type { NodeId, StepIndex } from '../../model/ids.ts';
+import type { NodeId, Process, StepIndex } from '../../model/ids.ts';
 import { taskName } from '../../model/mapreduce.ts';
 import { onlyMeant } from '../../model/meant.ts';
-import { isControllerId } from '../../model/setup.ts';
+import { groupOfProcess } from '../../model/processes.ts';
+import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
 import { opText } from '../../wording/op.ts';
@@ -46,8 +48,8 @@ export function isComplete({ thinning }: Milestones, kinds: readonly MilestoneKi
 }
 
 /** Adds the milestones of one more step. When there are too many of a kind, every second one of them goes. */
-export function collect(milestones: Milestones, events: readonly Event[]): void {
-  for (const milestone of milestonesOf(events)) {
+export function collect(milestones: Milestones, events: readonly Event[], processes: readonly Process[]): void {
+  for (const milestone of milestonesOf(events, processes)) {
     if (isPlentiful(milestone)) {
       milestones.thinning[milestone.kind] ??= { seen: 0, stride: 1, kept: 0 };
       const thinning = milestones.thinning[milestone.kind] as Thinning;
@@ -88,13 +90,13 @@ export function milestonesAtStart({ nodes, step, now }: Pick<World, 'nodes' | 's
 }
 
 /** The milestones among some events. */
-export function milestonesOf(events: readonly Event[]): readonly Milestone[] {
+export function milestonesOf(events: readonly Event[], processes: readonly Process[]): readonly Milestone[] {
   let found: Milestone[] | null = null; // most steps have none, and there are a million of them
   let by: Milestone['by'] = 'world';
   for (const event of events) {
     if (event.n === 0) by = 'world'; // a new step
     if (event.type === 'CommandPerformed') by = author(event.line);
-    const what = describe(event);
+    const what = describe(event, processes);
     if (!what) continue;
     found ??= [];
     found.push({ step: event.step, at: event.at, node: null, term: 0, text: '', by, ...what });
@@ -108,7 +110,7 @@ function author(line: number): Milestone['by'] {
 
 type Described = Pick<Milestone, 'kind'> & Partial<Milestone>;
 
-function describe(event: Event): Described | null {
+function describe(event: Event, processes: readonly Process[]): Described | null {
   switch (event.type) {
     case 'BecameCandidate':
       return { kind: 'candidate', node: event.node, term: event.term, text: `term ${event.term}` };
@@ -128,7 +130,7 @@ function describe(event: Event): Described | null {
     case 'TaskTimedOut':
       return { kind: 'late', node: event.worker, text: `${taskName(event.task)} is late` };
     case 'CommitAdvanced': // A follower only hears of it, and the shard controller commits questions all the time.
-      return event.holders.length > 0 && !isControllerId(event.node)
+      return event.holders.length > 0 && groupOfProcess(processes, event.node) !== CONTROLLER_GROUP
         ? { kind: 'commit', node: event.node, text: `index ${event.to}` }
         : null;
     case 'NodeCrashed':

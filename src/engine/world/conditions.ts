@@ -1,4 +1,5 @@
 // Decides whether a condition of a scenario holds in a world, and if not, says why.
+
 import type { MemberList, Selection } from '../../model/command.ts';
 import { committedAt } from '../../model/ghost.ts';
 import { membersInUse } from '../../model/group.ts';
@@ -7,9 +8,10 @@ import { bySeverity } from '../../model/invariants.ts';
 import { dataOf, type Op } from '../../model/kv.ts';
 import { at, toArray } from '../../model/list.ts';
 import { everyone } from '../../model/members.ts';
+import { groupIds, memberIds } from '../../model/processes.ts';
 import { knownLeader } from '../../model/raft.ts';
 import type { Comparison, Condition, ViewField } from '../../model/scenario.ts';
-import { CLUSTER, groupIds, memberIds } from '../../model/setup.ts';
+import { CLUSTER } from '../../model/setup.ts';
 import { clerksOf, nodeOf, type Operation, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { opText } from '../../wording/op.ts';
 import { listed } from '../../wording/richText.ts';
@@ -42,7 +44,7 @@ export function judge(world: World, condition: Condition): Judgement {
       return judgeLeaders(world, ids);
     }
     case 'no leader': {
-      const leader = groupIds(world.setup).reduce<ServerNode | null>(
+      const leader = groupIds(world.processes).reduce<ServerNode | null>(
         (found, gid) => found ?? runningLeader(world, gid),
         null,
       );
@@ -155,8 +157,8 @@ function runningLeader(world: World, gid: GroupId): ServerNode | null {
 
 /** Does one of these servers lead its group? With null: does each group have a leader? */
 function judgeLeaders(world: World, ids: readonly NodeId[] | null): Judgement {
-  const asked = groupIds(world.setup).filter(
-    (gid) => ids === null || memberIds(world.setup, gid).some((id) => ids.includes(id)),
+  const asked = groupIds(world.processes).filter(
+    (gid) => ids === null || memberIds(world.processes, gid).some((id) => ids.includes(id)),
   );
   const leaders = asked.map((gid) => ({ gid, leader: runningLeader(world, gid) }));
   const isGood = ({ leader }: { leader: ServerNode | null }) =>

@@ -1,12 +1,15 @@
 // A scenario's world before anything has happened.
+
 import { EMPTY_GHOST } from '../../model/ghost.ts';
-import { type GroupId, NEVER, type NodeId } from '../../model/ids.ts';
+import { type GroupId, NEVER, type NodeId, type Process } from '../../model/ids.ts';
 import { emptyList } from '../../model/list.ts';
 import { type JobData, NO_JOB_DATA, NO_TALLY } from '../../model/mapreduce.ts';
+import { firstMembers, processesOf } from '../../model/processes.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { clerkIds, firstMembers, groupIds, memberIds, type Setup } from '../../model/setup.ts';
+import type { Setup } from '../../model/setup.ts';
 import { FIRST_GROUP } from '../../model/shard.ts';
 import { type ClerkNode, NO_LINKS, NO_TRAFFIC, type Node, type ServerNode, type World } from '../../model/world.ts';
+import { found } from '../base/assert.ts';
 import { between, rand } from '../base/rand.ts';
 import { initialMachine } from '../machine/machine.ts';
 import { IDLE_MOVER } from '../process/mover.ts';
@@ -19,13 +22,19 @@ import { startDirector } from './director.ts';
 /** The world at step 0: every server a follower of term 0 with its election timer running. `data` is what its job, if it has one, is handed. */
 export function createWorld(scenario: Scenario, data: JobData = NO_JOB_DATA): World {
   const { setup, script } = scenario;
+  const processes = processesOf(setup);
   const job = setup.job && createJob(setup, setup.job, data);
+  const create = ({ id, kind, group }: Process): Node => {
+    if (kind === 'server') return createServer(id, group, setup, firstMembers(processes, group));
+    return kind === 'clerk'
+      ? createClerk(id)
+      : found(
+          job?.nodes.find((node) => node.id === id),
+          id,
+        );
+  };
   // Opened once, so that their fields are in the same order as in every later world. Otherwise, code that reads them is slower.
-  const nodes = [
-    ...groupIds(setup).flatMap((group) => createGroup(setup, group)),
-    ...clerkIds(setup).map((id) => createClerk(id)),
-    ...(job?.nodes ?? []),
-  ].map((node: Node) => open(node));
+  const nodes = processes.map((process) => open(create(process)));
   return {
     setup,
     script,
@@ -34,6 +43,7 @@ export function createWorld(scenario: Scenario, data: JobData = NO_JOB_DATA): Wo
     after: 0,
     bus: [],
     nextSeq: 0,
+    processes,
     nodes,
     nodeIndex: Object.fromEntries(nodes.map((node, place) => [node.id, place])),
     link: { cut: false, loss: setup.loss, duplicate: setup.duplicate, latency: setup.latency },
@@ -48,11 +58,6 @@ export function createWorld(scenario: Scenario, data: JobData = NO_JOB_DATA): Wo
     tally: NO_TALLY,
     ghost: EMPTY_GHOST,
   };
-}
-
-function createGroup(setup: Setup, group: GroupId): ServerNode[] {
-  const members = memberIds(setup, group);
-  return members.map((id) => createServer(id, group, setup, firstMembers(setup, members)));
 }
 
 function createLabrpc(network: Setup['network']): World['labrpc'] {

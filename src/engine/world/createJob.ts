@@ -5,12 +5,12 @@ import { withFiles } from '../../model/jobFiles.ts';
 import type { CoordinatorNode, JobNode, StoreNode, WorkerNode } from '../../model/jobNodes.ts';
 import { newTable } from '../../model/jobTable.ts';
 import type { JobData, JobPlan, JobSetup } from '../../model/mapreduce.ts';
-import { type Setup, workerIds } from '../../model/setup.ts';
+import { COORDINATOR, idsOfKind, processesOf, STORE } from '../../model/processes.ts';
+import type { Setup } from '../../model/setup.ts';
 import { NO_TRAFFIC } from '../../model/world.ts';
 import { type PlannedJob, planJob } from '../mapreduce/plan.ts';
 import { refusalTimer } from '../process/coordinator.ts';
 import { wakeAtOf } from '../process/process.ts';
-import { COORDINATOR, STORE } from '../process/worker.ts';
 
 /** A job: its plan, and its processes in their order: the coordinator unless it is replicated, the workers, the store. */
 export interface CreatedJob {
@@ -23,7 +23,7 @@ export function createJob(setup: Setup, job: JobSetup, data: JobData): CreatedJo
   const planned = planJob(job, data);
   const nodes: JobNode[] = [
     ...(job.coordinator === 'replicated' ? [] : [createCoordinator(setup, job, planned.plan)]),
-    ...workerIds(setup).map((id) => createWorker(id, setup)),
+    ...idsOfKind(processesOf(setup), 'worker').map((id) => createWorker(id, setup)),
     createStore(job, planned),
   ];
   for (const node of nodes) node.wakeAt = wakeAtOf(node);

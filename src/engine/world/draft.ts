@@ -5,7 +5,7 @@ import type { Event, EventRef } from '../../model/event.ts';
 import type { GroupId, NodeId, Tick } from '../../model/ids.ts';
 import { isRequest } from '../../model/messageTraits.ts';
 import { withFields } from '../../model/withFields.ts';
-import { type Envelope, linkRule, type Message, type Node, serversOf, type World } from '../../model/world.ts';
+import { type Envelope, linkRule, type Message, type Node, type World } from '../../model/world.ts';
 import { found } from '../base/assert.ts';
 import { record, recordMessage } from '../base/recorder.ts';
 import { NO_SENDS, type ProcessContext, type Send } from '../process/context.ts';
@@ -59,24 +59,23 @@ export interface Transition {
 
 type Groups = ProcessContext['groups'];
 
-/** The servers of each run: they are the same in all its worlds, as its `nodeIndex` is. `latest` is the run that was asked about last. */
-const groupsByRun = new WeakMap<World['nodeIndex'], Groups>();
-let latest: { readonly nodeIndex: World['nodeIndex']; readonly groups: Groups } = { nodeIndex: {}, groups: {} };
+/** The servers of each run. `latest` is the run that was asked about last. */
+const groupsByRun = new WeakMap<World['processes'], Groups>();
+let latest: { readonly processes: World['processes']; readonly groups: Groups } = { processes: [], groups: {} };
 
 /** The ids of the servers of each group, in order. The record is the same for all worlds of a run. */
-export function groupsIn(world: World): Groups {
-  const { nodeIndex } = world;
-  if (latest.nodeIndex !== nodeIndex) {
-    const groups = groupsByRun.get(nodeIndex) ?? groupServers(world);
-    groupsByRun.set(nodeIndex, groups);
-    latest = { nodeIndex, groups };
+export function groupsIn({ processes }: World): Groups {
+  if (latest.processes !== processes) {
+    const groups = groupsByRun.get(processes) ?? groupServers(processes);
+    groupsByRun.set(processes, groups);
+    latest = { processes, groups };
   }
   return latest.groups;
 }
 
-function groupServers(world: World): Groups {
+function groupServers(processes: World['processes']): Groups {
   const groups: Record<GroupId, NodeId[]> = {};
-  for (const { id, group } of serversOf(world)) groups[group] = [...(groups[group] ?? []), id];
+  for (const { id, group } of processes) if (group !== null) groups[group] = [...(groups[group] ?? []), id];
   return groups;
 }
 
@@ -96,6 +95,7 @@ export function beginDraft(before: World, now: Tick, cause: EventRef | null, tak
       after,
       bus: before.bus,
       nextSeq: before.nextSeq,
+      processes: before.processes,
       nodes: before.nodes,
       nodeIndex: before.nodeIndex,
       link: before.link,

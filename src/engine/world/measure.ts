@@ -1,11 +1,12 @@
 // Amounts that a scenario names: counted or read off a world.
+
 import type { NodeId } from '../../model/ids.ts';
 import { countCompleted, jobTable } from '../../model/jobTable.ts';
 import { dataOf, type KvState } from '../../model/kv.ts';
 import { toArray } from '../../model/list.ts';
+import { groupIds } from '../../model/processes.ts';
 import { persistedBytes, progressOf } from '../../model/raft.ts';
 import type { Amount, Comparison, Quantity, ServerField } from '../../model/scenario.ts';
-import { groupIds } from '../../model/setup.ts';
 import { CONTROLLER_GROUP, configNumber } from '../../model/shard.ts';
 import {
   NO_TRAFFIC,
@@ -56,7 +57,7 @@ export function fieldOf(server: ServerNode, field: ServerField): number | string
 /** All that is stored under keys, wherever it is served: what a reader of every key would see. */
 export function storedData(world: World): KvState['data'] {
   const data: Record<string, string> = {};
-  for (const gid of groupIds(world.setup)) {
+  for (const gid of groupIds(world.processes)) {
     const machine = gid === CONTROLLER_GROUP ? undefined : newestMachine(world, gid);
     if (machine?.kind === 'kv') Object.assign(data, dataOf(machine));
     if (machine?.kind !== 'shardKv') continue;

@@ -1,9 +1,10 @@
 // What a scenario awaits, expects and counts of the sharded store, judged on a world.
+
 import type { GroupId } from '../../model/ids.ts';
 import type { MachineState } from '../../model/kv.ts';
 import { toArray } from '../../model/list.ts';
+import { groupIds } from '../../model/processes.ts';
 import type { Condition, Quantity } from '../../model/scenario.ts';
-import { groupIds } from '../../model/setup.ts';
 import {
   CONFIG_KEY,
   CONTROLLER_GROUP,
@@ -101,7 +102,7 @@ function judgeSettled(world: World): Judgement {
     return { holds: false, instead: 'a client has started a configuration change and not finished it' };
   }
   const num = configNumber(controller);
-  for (const gid of groupIds(world.setup)) {
+  for (const gid of groupIds(world.processes)) {
     if (gid === CONTROLLER_GROUP) continue;
     const machine = leadersMachine(world, gid);
     if (machine?.kind !== 'shardKv') return { holds: false, instead: `group ${gid} has no leader that’s ready` };

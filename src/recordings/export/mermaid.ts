@@ -35,7 +35,7 @@ function lineOf(event: Event): string | null {
   if (event.type === 'MessageDelivered' || event.type === 'MessageLost') {
     const { from, to, message } = event.envelope;
     const arrow = event.type === 'MessageLost' ? '-x' : '->>';
-    return `${from}${arrow}${to}: ${plain(messageText(message, from).short)}`;
+    return `${from}${arrow}${to}: ${plain(messageText(message).short)}`;
   }
   const key = keyEvent(event);
   return key && `Note over ${key.node}: ${plain(key.text)}`;

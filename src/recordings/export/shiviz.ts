@@ -31,7 +31,7 @@ export function shivizExporter(): Exporter {
     if (event.type === 'MessageSent' || event.type === 'MessageDelivered') {
       const { from, to, message } = event.envelope;
       const id = messageId({ ...event.envelope, copy: 0 });
-      const { short } = messageText(message, from);
+      const { short } = messageText(message);
       if (event.type === 'MessageSent') sent.set(id, add(from, `to ${to}: ${short}`));
       else add(to, `from ${from}: ${short}`, sent.get(id));
       return;

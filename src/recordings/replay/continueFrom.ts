@@ -1,5 +1,6 @@
 // Our own Raft goes on from a moment of a recording: with the same terms, votes, logs and commit indexes, and the same servers up and
 // connected. Messages on their way are lost, because they were another program's.
+
 import { machineDigest } from '../../engine/check/machineDigest.ts';
 import { machineBytes } from '../../engine/machine/machine.ts';
 import { wakeAtOf } from '../../engine/process/process.ts';
@@ -12,15 +13,18 @@ import { type Committed, EMPTY_GHOST, type Ghost, makeHistory } from '../../mode
 import { type LogIndex, NEVER } from '../../model/ids.ts';
 import type { MachineState } from '../../model/kv.ts';
 import { at, emptyList, listOf } from '../../model/list.ts';
+import { processesOf } from '../../model/processes.ts';
 import type { Entry, RaftState, Role } from '../../model/raft.ts';
 import type { UserCommand } from '../../model/scenario.ts';
-import { CLUSTER, DEFAULT_SETUP } from '../../model/setup.ts';
+import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 
 /** The run that begins, at 0 ms, with the state of a recorded world. */
 export function continueFrom(recorded: World, userCommands: readonly UserCommand[] = []): RunSource {
-  const { servers, serverNames = [] } = recorded.setup;
-  const setup = { ...DEFAULT_SETUP, servers, serverNames };
+  // Users need a client to send requests from.
+  const hasClerk = recorded.processes.some(({ kind }) => kind === 'clerk');
+  const processes = [...recorded.processes, ...(hasClerk ? [] : processesOf({ ...DEFAULT_SETUP, servers: 0 }))];
+  const setup: Setup = { ...DEFAULT_SETUP, servers: recorded.setup.servers, processes, isRecorded: true };
   const fresh = createWorld({ version: 1, title: '', setup, script: [], userCommands: [] });
   const before = serversOf(recorded);
   const nodes = fresh.nodes.map((node) => {

@@ -1,4 +1,5 @@
 // A recording as a run: each of its steps turns one world into the next, so that the timeline treats it like a simulated one.
+
 import { latest, note, recordMessage } from '../../engine/base/recorder.ts';
 import { lastIndex, lastTerm, termAt } from '../../engine/raft/log.ts';
 import { startRaft } from '../../engine/raft/raft.ts';
@@ -8,9 +9,10 @@ import { createWorld } from '../../engine/world/create.ts';
 import { beginDraft, closeDraft, type Draft, post } from '../../engine/world/draft.ts';
 import type { LossReason } from '../../model/event.ts';
 import { linkId, NEVER, type NodeId } from '../../model/ids.ts';
+import { groupOfServers } from '../../model/processes.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
-import { DEFAULT_SETUP } from '../../model/setup.ts';
+import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
@@ -77,7 +79,8 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
 
 /** The world before the first step: all servers are blank, and no timer is known. */
 function startOf({ title, servers }: Recording): World {
-  const setup = { ...DEFAULT_SETUP, servers: servers.length, clerks: 0, serverNames: servers };
+  const processes = groupOfServers(CLUSTER, servers);
+  const setup: Setup = { ...DEFAULT_SETUP, servers: servers.length, clerks: 0, processes, isRecorded: true };
   const world = createWorld({ version: 1, title, setup, script: [], userCommands: [] });
   const nodes = world.nodes.map((node) => ({ ...node, electionTimer: null, wakeAt: NEVER }));
   const memory = Object.fromEntries(servers.map((id) => [id, NOTHING]));

@@ -104,8 +104,8 @@ function countText(count: number): string {
 }
 
 /** The few characters beside a message. */
-export function messageLabel({ message, from }: Pick<Envelope, 'message' | 'from'>): string {
-  return messageText(message, from).short;
+export function messageLabel({ message }: Pick<Envelope, 'message'>): string {
+  return messageText(message).short;
 }
 
 /**
@@ -114,7 +114,7 @@ export function messageLabel({ message, from }: Pick<Envelope, 'message' | 'from
  */
 export function messageName({ from, to, deliverAt, message }: Envelope, isCut: boolean): string {
   const end = isCut ? 'will be lost at the cut link' : 'arrives';
-  return `From ${from} to ${to}, ${end} at ${secondsText(deliverAt)} s: ${messageText(message, from).detail}`;
+  return `From ${from} to ${to}, ${end} at ${secondsText(deliverAt)} s: ${messageText(message).detail}`;
 }
 
 // How the messages of a MapReduce job are drawn: a task travels as its tile, files as a sheet, and all else is a dot.

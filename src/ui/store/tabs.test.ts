@@ -4,18 +4,18 @@ import { DEFAULT_SETUP, defaultsWith, type Setup } from '../../model/setup.ts';
 import { type TabId, tabFor, tabsOn } from './tabs.ts';
 
 it('shows what is wrong in a recording only with the recording, not with what our own Raft makes of it', () => {
-  const recorded = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'] };
+  const recorded = { ...DEFAULT_SETUP, isRecorded: true as const };
   const ids = (isContinued: boolean) => tabsOn(false, { ...recorded, isContinued }).map(({ id }) => id);
   expect(ids(false)).toEqual(['findings', ...ids(true)]);
 });
 
 it('shows nothing of the servers’ state where a recording has none', () => {
-  const run = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'], untold: ['state'] as const };
+  const run = { ...DEFAULT_SETUP, isRecorded: true as const, untold: ['state'] as const };
   expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime']);
 });
 
 it('shows no empty logs for a recording that doesn’t have them', () => {
-  const run = { ...DEFAULT_SETUP, serverNames: ['n0', 'n1'], untold: ['logs'] as const };
+  const run = { ...DEFAULT_SETUP, isRecorded: true as const, untold: ['logs'] as const };
   expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime', 'checks', 'figure2']);
 });
 

@@ -2,7 +2,7 @@
 import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
-type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'serverNames'> & {
+type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'isRecorded'> & {
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
   readonly untold?: readonly Missing[];
@@ -23,7 +23,7 @@ const withServers = ({ servers }: Run) => servers > 0;
 const tells = ({ untold }: Run, what: Missing) => !untold?.includes(what);
 const withState = (run: Run) => withServers(run) && tells(run, 'state');
 /** The run of a recording has neither clients nor a scenario. */
-const isRecorded = ({ serverNames }: Run) => serverNames !== undefined;
+const isRecorded = (run: Run) => run.isRecorded === true;
 const withClients = (run: Run) => withServers(run) && !isRecorded(run);
 
 /** In the order of the tab bar. */

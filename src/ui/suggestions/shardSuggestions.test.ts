@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { newestConfig } from '../../model/group.ts';
 import type { GroupId } from '../../model/ids.ts';
-import { groupIds } from '../../model/setup.ts';
+import { groupIds } from '../../model/processes.ts';
 import type { World } from '../../model/world.ts';
 import { holdingsOf, movesIn, usableShards, whyIdle } from '../../wording/shardSummary.ts';
 import { brokenPromises } from './promises.fixture.ts';
 import { shardSuggestions } from './shardSuggestions.ts';
 
-const idleGroups = (world: World) => groupIds(world.setup).filter((gid) => whyIdle(world, gid) !== null);
+const idleGroups = (world: World) => groupIds(world.processes).filter((gid) => whyIdle(world, gid) !== null);
 const hasNewLeader = (is: World, was: World) => idleGroups(is).length < idleGroups(was).length;
 const servedBy = (world: World, gid: GroupId) =>
   holdingsOf(world, gid).filter(({ phase }) => phase === 'serving').length;

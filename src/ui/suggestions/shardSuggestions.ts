@@ -1,10 +1,11 @@
 // What to try with a sharded store: give the groups shards, then break something while clients work. While a client is changing
 // the configuration, no second change is suggested.
+
 import { DEFAULT_LOAD } from '../../language/bounds.ts';
 import type { ControlCall } from '../../model/command.ts';
 import { actingLeaders, announcedConfig, groupMembers, newestConfig } from '../../model/group.ts';
 import type { GroupId } from '../../model/ids.ts';
-import { groupIds } from '../../model/setup.ts';
+import { groupIds } from '../../model/processes.ts';
 import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig } from '../../model/shard.ts';
 import { type ClerkNode, clerksOf, hasCuts, type ServerNode, type World } from '../../model/world.ts';
 import { canElect } from '../../wording/clusterSummary.ts';
@@ -43,7 +44,7 @@ export function shardSuggestions(world: World): Suggestion[] {
 }
 
 function electing(world: World): Suggestion | null {
-  const waits = groupIds(world.setup).filter((gid) => !actingLeaders(world, gid)[0] && canElect(world, null, gid));
+  const waits = groupIds(world.processes).filter((gid) => !actingLeaders(world, gid)[0] && canElect(world, null, gid));
   if (waits.length === 0) return null;
   const about = waits.includes(CONTROLLER_GROUP)
     ? 'The shard controller and each group elect their own.'
@@ -96,7 +97,7 @@ function changing(world: World): (Suggestion | null)[] {
 
 /** At the beginning all groups join, later one more. */
 function joining(world: World, config: ShardConfig): Suggestion | null {
-  const out = groupIds(world.setup).filter((gid) => gid !== CONTROLLER_GROUP && !Object.hasOwn(config.groups, gid));
+  const out = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP && !Object.hasOwn(config.groups, gid));
   const isFirst = gidsOf(config).length === 0;
   const gids = isFirst ? out : out.slice(0, 1);
   if (gids.length === 0 || changersOf(world).length > 0 || hasChangeQueued(world)) return null;

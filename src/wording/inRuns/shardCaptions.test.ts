@@ -1,4 +1,5 @@
 // What is said of a sharded store holds: the shards that work do answer, and those that don't are told of.
+
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { drawsOf, randomCommand } from '../../engine/randomCommand.fixture.ts';
@@ -8,7 +9,7 @@ import type { Command } from '../../model/command.ts';
 import { configsOf } from '../../model/group.ts';
 import { NEVER } from '../../model/ids.ts';
 import { last } from '../../model/list.ts';
-import { groupIds } from '../../model/setup.ts';
+import { groupIds } from '../../model/processes.ts';
 import { CONTROLLER_GROUP, NOBODY, type ShardId } from '../../model/shard.ts';
 import { clerksOf, type World } from '../../model/world.ts';
 import { situation } from '../caption.ts';
@@ -54,13 +55,13 @@ it.each(ofShards)('shards that are said to work do answer, in $id', ({ id, text 
     }
     // Nothing hides an outage.
     const isOut = (gid: number) => whyIdle(world, gid) !== null && heldBack(world, gid).length > 0;
-    if (groupIds(world.setup).some(isOut))
+    if (groupIds(world.processes).some(isOut))
       expect(title, `${world.now} ms: ${detail}`).toMatch(/^(?:Group \d+|The shard controller) has |^Broken rule/);
     // A client has to ask the controller first who owns what.
     const idle = clerksOf(world).find(({ pending, health }) => pending === null && health === 'up');
     if (!idle || draw('look', 40) !== 0 || whyIdle(world, CONTROLLER_GROUP) !== null) continue;
     // The next configuration may take shards from their groups, and not all may arrive.
-    if (changersOf(world).length > 0 || separated(world, groupIds(world.setup))) continue;
+    if (changersOf(world).length > 0 || separated(world, groupIds(world.processes))) continue;
     const silent = [...usable].filter((shard) => !answers(world, idle.id, shard));
     expect(silent, `${world.now} ms: ${title} ${detail}`).toEqual([]);
     checked += usable.size;

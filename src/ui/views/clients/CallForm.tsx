@@ -1,9 +1,11 @@
 // One line to send a call: which clerk, which op, to whom. Enter sends.
+
 import { CornerDownLeft } from 'lucide-react';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import { parseCommand } from '../../../language/parse.ts';
 import type { Command, ControlCall, KvCall } from '../../../model/command.ts';
-import { groupIds, LIMITS, type Setup } from '../../../model/setup.ts';
+import { groupIds } from '../../../model/processes.ts';
+import { LIMITS, type Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP } from '../../../model/shard.ts';
 import { type ClerkNode, clerksOf, serversOf, type World } from '../../../model/world.ts';
 import { session } from '../../session/pageSession.ts';
@@ -294,7 +296,7 @@ export function ControlForm({ world }: { readonly world: World }) {
         />
       ))}
       <datalist id={groups}>
-        {groupIds(world.setup).map((gid) => (gid === CONTROLLER_GROUP ? null : <option key={gid}>{gid}</option>))}
+        {groupIds(world.processes).map((gid) => (gid === CONTROLLER_GROUP ? null : <option key={gid}>{gid}</option>))}
       </datalist>
     </CallLine>
   );

@@ -4,7 +4,7 @@ import { actingLeaders, leaderOf } from '../../../model/group.ts';
 import type { GroupId } from '../../../model/ids.ts';
 import { countCompleted } from '../../../model/jobTable.ts';
 import { dataOf, type MachineState } from '../../../model/kv.ts';
-import { groupIds } from '../../../model/setup.ts';
+import { groupIds } from '../../../model/processes.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import { configText, heldText, wordText } from '../../../wording/op.ts';
 import { selectWorld } from '../../store/selectors.ts';
@@ -38,7 +38,7 @@ export default function Clients() {
 function Machines({ world }: { readonly world: World }) {
   return (
     <div className="machines">
-      {groupIds(world.setup).map((gid) => (
+      {groupIds(world.processes).map((gid) => (
         <Machine key={gid} world={world} gid={gid} />
       ))}
     </div>

@@ -180,9 +180,9 @@ export const FIRST_TOPICS: readonly Topic[] = [
 export function topicsIn({
   shards,
   job,
-  serverNames,
-}: Pick<Setup, 'shards' | 'job' | 'serverNames'>): (typeof TOPICS)[number][] {
-  const isIn = { shards: shards > 0, tasks: job !== null, printed: serverNames !== undefined };
+  isRecorded,
+}: Pick<Setup, 'shards' | 'job' | 'isRecorded'>): (typeof TOPICS)[number][] {
+  const isIn = { shards: shards > 0, tasks: job !== null, printed: isRecorded === true };
   return TOPICS.filter(({ id }) => !(id in isIn) || isIn[id as keyof typeof isIn]);
 }
 

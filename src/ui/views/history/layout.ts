@@ -51,7 +51,7 @@ export interface HistoryLayout {
 /** Lays out a history, its operations in the order of their calls. `unit`: how many CSS px the page's unit has now. */
 export function layoutHistory(operations: readonly Operation[], unit = 1): HistoryLayout {
   const size = operations.length;
-  const lanes = [...new Set(operations.map(({ clerk }) => clerk))].sort(byNumber);
+  const lanes = [...new Set(operations.map(({ clerk }) => clerk))].sort(byName);
   const laneOf = new Map(lanes.map((clerk, lane) => [clerk, lane]));
   const keys = new Set(operations.map(({ op }) => keyOf(op)));
   const toneOf = new Map([...keys].map((key, i) => [key, i % TONES]));
@@ -151,9 +151,8 @@ function eachPlace(
   }
 }
 
-function byNumber(a: NodeId, b: NodeId): number {
-  return Number(a.slice(1)) - Number(b.slice(1));
-}
+/** Sorts names as people expect: c2 before c10. */
+const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /** The bars of which some part lies between two places of the axis. */
 export function visibleBars({ bars, reach }: HistoryLayout, from: number, to: number): Bar[] {

@@ -3,6 +3,7 @@
 import { groupMembers, partsOf } from '../../../model/group.ts';
 import { type JobState, taskName } from '../../../model/mapreduce.ts';
 import { indexOnDisk, mayLoseWrites } from '../../../model/onDisk.ts';
+import { memberIds, processesOf } from '../../../model/processes.ts';
 import {
   type Log,
   type Persisted,
@@ -13,7 +14,7 @@ import {
 } from '../../../model/raft.ts';
 import { leaseOf, type ReadWait } from '../../../model/reads.ts';
 import type { Missing } from '../../../model/recording.ts';
-import { memberIds, type Setup } from '../../../model/setup.ts';
+import type { Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
@@ -304,7 +305,7 @@ export function processFacts(server: ServerNode, setup: Setup): Fact[] {
   }
   if (incarnation > 1) facts.push(fact('started', `${incarnation} times`, 'How often it has been started'));
   const { members } = raft;
-  if (members.index > 0 || members.voters.length !== memberIds(setup, server.group).length)
+  if (members.index > 0 || members.voters.length !== memberIds(processesOf(setup), server.group).length)
     facts.push(fact('members', membersText(members), `Named by entry ${members.index}`));
   return facts;
 }

@@ -388,7 +388,9 @@ describe('the overview', () => {
   it('counts a cut link once, as it is drawn, whichever directions are cut', () => {
     const cut = { cut: true, loss: 0, duplicate: 0, latency: [10, 30] as const };
     const links = { 'n1>n2': cut, 'n2>n1': cut, 'n3>n1': cut, 'n2>n3': { ...cut, cut: false }, 'c1>c2': cut };
-    expect(textsOf(overviewFacts(worldOf([], { links })))).toMatchObject({ 'cut links': '2' });
+    expect(textsOf(overviewFacts(worldOf([], { links, setup: { ...worldOf().setup, clerks: 2 } })))).toMatchObject({
+      'cut links': '2',
+    });
   });
   it('says that the script waits, once the user has taken the run another way', () => {
     const { ask, perform, state } = pageOf(read('raft 1\nawait value x=1 on servers\nend'));

@@ -1,8 +1,10 @@
 // Facts about the cluster, shown while nothing is selected.
+
 import { nextStatement, waitingLine } from '../../../model/director.ts';
 import { actingLeaders, clusterMembers, groupMembers, leadersOf } from '../../../model/group.ts';
 import { NEVER, type Term } from '../../../model/ids.ts';
-import { CLUSTER, groupIds } from '../../../model/setup.ts';
+import { groupIds } from '../../../model/processes.ts';
+import { CLUSTER } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { clerksOf, cutWays, type World } from '../../../model/world.ts';
 import { count, unitsKept } from '../../../wording/amounts.ts';
@@ -73,9 +75,10 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the Scenario tab`)];
 }
 
-function linkFacts({ links, unplugged }: World): Fact[] {
+function linkFacts(world: World): Fact[] {
+  const { unplugged } = world;
   // On the stage, both directions are one line.
-  const cut = cutWays({ links }).map((way) => way.split('>').sort().join());
+  const cut = cutWays(world).map((way) => way.split('>').sort().join());
   return [
     ...(cut.length > 0 ? [fact('cut links', new Set(cut).size)] : []),
     ...(unplugged.length > 0 ? [fact('disconnected', unplugged.join(', '))] : []),
@@ -89,7 +92,7 @@ export function overviewTitle({ setup }: World): string {
 
 /** For each group, its leader and term. */
 function groupFacts(world: World): Fact[] {
-  return groupIds(world.setup).map((gid) => {
+  return groupIds(world.processes).map((gid) => {
     const [leader] = actingLeaders(world, gid);
     const said = leader ? `${leader.id} leads, term ${leader.raft.currentTerm}` : 'no leader';
     return fact(gid === CONTROLLER_GROUP ? 'controller' : `group ${gid}`, said);

@@ -1,12 +1,14 @@
 // What the log table shows of each server: its entries and how far each has come, and what the leaders believe of it.
+
 import { actingLeaders, groupMachine, groupMembers } from '../../../model/group.ts';
 import type { GroupId, LogIndex, NodeId, Term } from '../../../model/ids.ts';
 import type { MachineState } from '../../../model/kv.ts';
 import { at, slice } from '../../../model/list.ts';
 import { indexOnDisk, mayLoseWrites } from '../../../model/onDisk.ts';
+import { firstMembers, processesOf } from '../../../model/processes.ts';
 import { type Entry, progressOf, snapshotEnd } from '../../../model/raft.ts';
 import { sameEntry } from '../../../model/sameEntry.ts';
-import { firstMembers, memberIds, type Setup } from '../../../model/setup.ts';
+import type { Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import { membersChangeTexts, opCell, opText } from '../../../wording/op.ts';
@@ -60,7 +62,7 @@ export function membersChange(
     const op = at(log.entries, i - log.base - 1)?.op;
     if (op?.type === 'config') return membersChangeTexts(op, entry.op);
   }
-  const first = { voters: firstMembers(setup, memberIds(setup, group)) };
+  const first = { voters: firstMembers(processesOf(setup), group) };
   return membersChangeTexts(snapshot?.members ?? first, entry.op);
 }
 

@@ -1,11 +1,13 @@
 // What the palette shows for a text: commands of the scenario language, actions and scenarios.
+
 import { PRESETS } from '../../../content/presets/presets.ts';
 import { parseCommand, parseCondition } from '../../../language/parse.ts';
 import { printCommand } from '../../../language/printCommand.ts';
 import { printCondition } from '../../../language/printCondition.ts';
 import { synonymsOf } from '../../../language/synonyms.ts';
 import type { Command } from '../../../model/command.ts';
-import { groupIds, type Setup } from '../../../model/setup.ts';
+import { groupIds } from '../../../model/processes.ts';
+import type { Setup } from '../../../model/setup.ts';
 import type { Action } from '../../actions/action.ts';
 import { actionsIn, keyOf } from '../../actions/registry.ts';
 import { menuFor, type Target, targetName } from '../../actions/targets.ts';
@@ -112,7 +114,7 @@ function typedCommand(typed: string, setup: Setup): PaletteEntry[] {
 function targetEntries(state: PageState): PaletteEntry[] {
   const { world, selection } = state;
   if (!world) return [];
-  const groups = world.setup.shards > 0 ? groupIds(world.setup) : [];
+  const groups = world.setup.shards > 0 ? groupIds(world.processes) : [];
   const targets: Target[] = [
     ...(selection ? [selection] : []),
     ...groups.map((group) => ({ kind: 'group', group }) as const),

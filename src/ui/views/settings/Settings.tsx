@@ -1,7 +1,9 @@
 // The setup of the cluster: what a new run is built from, and what of it can be changed while the cluster runs.
+
 import { useEffect, useState } from 'react';
+import { serverIds } from '../../../model/processes.ts';
 import { runningSetup } from '../../../model/runningSetup.ts';
-import { BUG_IDS, DEFAULT_SETUP, type Setup, serverIds } from '../../../model/setup.ts';
+import { BUG_IDS, DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
 import { count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
 import { session } from '../../session/pageSession.ts';

@@ -1,5 +1,7 @@
 // The settings as they are typed: texts from a setup, and back to a setup or to what is wrong with them.
+
 import type { NodeId, Tick } from '../../../model/ids.ts';
+import { serverIds } from '../../../model/processes.ts';
 import {
   type BugId,
   defaultsWith,
@@ -8,7 +10,6 @@ import {
   SETUP_OPTIONS,
   type Setup,
   type SetupField,
-  serverIds,
 } from '../../../model/setup.ts';
 import type { Bounds, OptionValue, Order, ValueOf } from '../../../model/setupOption.ts';
 

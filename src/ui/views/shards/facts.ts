@@ -1,5 +1,6 @@
 // What the Shards tab shows, computed from a world: who has which shard in which phase, how large it is, what has changed from
 // configuration to configuration.
+
 import type { Violation } from '../../../model/ghost.ts';
 import {
   actingLeaders,
@@ -11,7 +12,7 @@ import {
 } from '../../../model/group.ts';
 import type { GroupId, NodeId } from '../../../model/ids.ts';
 import { kvBytes } from '../../../model/kv.ts';
-import { groupIds } from '../../../model/setup.ts';
+import { groupIds } from '../../../model/processes.ts';
 import { firstConfig, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../../../model/shard.ts';
 import type { World } from '../../../model/world.ts';
 import { type Holding, holdingsOf, whyIdle } from '../../../wording/shardSummary.ts';
@@ -53,7 +54,7 @@ export function ownersOf(config: ShardConfig): { readonly shard: ShardId; readon
 /** The groups of the store, in order. */
 export function groupRows(world: World): GroupRow[] {
   const { groups } = comingConfig(world);
-  return groupIds(world.setup).flatMap((gid) => {
+  return groupIds(world.processes).flatMap((gid) => {
     const machine = groupMachine(world, gid);
     if (machine?.kind !== 'shardKv') return [];
     const members = groupMembers(world, gid);

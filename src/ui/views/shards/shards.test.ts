@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { configsOf } from '../../../model/group.ts';
 import { listOf } from '../../../model/list.ts';
+import { groupIds, memberIds, processesOf } from '../../../model/processes.ts';
 import type { RaftState } from '../../../model/raft.ts';
-import { DEFAULT_SETUP, groupIds, memberIds } from '../../../model/setup.ts';
+import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { firstConfig, type ShardConfig, type ShardKvState } from '../../../model/shard.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { adminOf, controlCommand, groupCommand } from '../../actions/groupActions.ts';
@@ -19,7 +20,7 @@ const CONFIGS: readonly ShardConfig[] = [
 ];
 
 function member(gid: number, rest: Partial<ServerNode>, raft: Partial<RaftState> = {}): ServerNode {
-  const [id = ''] = memberIds(SETUP, gid);
+  const [id = ''] = memberIds(processesOf(SETUP), gid);
   return server(id, raft, { group: gid, ...rest });
 }
 
@@ -50,7 +51,7 @@ function store(raft: Partial<RaftState> = {}): World {
 
 describe('the table of shards', () => {
   it('has a row for each group of the store, with what it has of each shard', () => {
-    expect(groupIds(SETUP)).toEqual([100, 101, 0]);
+    expect(groupIds(processesOf(SETUP))).toEqual([100, 101, 0]);
     const [first, second] = groupRows(store());
     expect(first).toMatchObject({ gid: 100, num: 2, isIn: true, up: 1, servers: 1 });
     expect(first?.cells.map(({ cell }) => cell?.phase)).toEqual(['serving', 'serving', 'leaving', 'leaving']);

@@ -1,7 +1,8 @@
 // The run and its picture as files for other programs.
+
 import { useState } from 'react';
 import { encodeLink } from '../../../links/link.ts';
-import { groupIds } from '../../../model/setup.ts';
+import { groupIds, processesOf } from '../../../model/processes.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
 import { linkOf } from '../../app/permalink.ts';
 import { background } from '../../session/pageSession.ts';
@@ -30,7 +31,9 @@ const text = (format: ExportFormat) => async (state: PageState) => {
 const isOwnRun = ({ recording }: PageState) => (recording === null ? null : 'this run is a recording');
 const hasOneGroup = (state: PageState) => {
   const { setup } = state.scenario;
-  return setup.job === null && groupIds(setup).length === 1 ? isOwnRun(state) : 'a trace has only one group of servers';
+  return setup.job === null && groupIds(processesOf(setup)).length === 1
+    ? isOwnRun(state)
+    : 'a trace has only one group of servers';
 };
 
 const FILES: readonly FileKind[] = [

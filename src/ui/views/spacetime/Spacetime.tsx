@@ -308,7 +308,7 @@ function itemText(item: Item): string {
   const { from, to, sentAt, endAt, dueAt, fate, message } = flight;
   const end = fate === 'on its way' ? `due at ${at(dueAt)}` : `${ENDS[fate]} at ${at(endAt ?? dueAt)}`;
   const more = such > 1 ? ` It represents ${such} similar messages.` : '';
-  return `${from} to ${to}, sent at ${at(sentAt)}, ${end}: ${messageText(message, from).detail}.${more}`;
+  return `${from} to ${to}, sent at ${at(sentAt)}, ${end}: ${messageText(message).detail}.${more}`;
 }
 
 /** All of the picture, for who does not see it: how much there is of each, and of what goes wrong. */

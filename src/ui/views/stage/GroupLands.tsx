@@ -141,7 +141,7 @@ interface LandFacts {
 }
 
 /** What the land of a group shows; of the shard controller the newest configuration. */
-export function landFacts(world: Pick<World, 'nodes' | 'ghost'> & Wiring, group: GroupId): LandFacts {
+export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & Wiring, group: GroupId): LandFacts {
   const newest = configsOf(world).at(-1) as ShardConfig;
   const members = groupMembers(world, group);
   const isLost = !hasRunningMajority(world, group);

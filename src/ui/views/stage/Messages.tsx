@@ -110,7 +110,7 @@ function spokesmenOf(bus: readonly Envelope[], playing: boolean): ReadonlyMap<Me
   const chosen = new Map<MessageId, string>();
   for (const envelope of bus) {
     const { from, to, sentAt, message } = envelope;
-    const said = `${from}@${sentAt} ${messageLabel({ message, from })}`;
+    const said = `${from}@${sentAt} ${messageLabel({ message })}`;
     if (playing) {
       if (messageLook(message).light || taken.has(said) || taken.has(linkId(from, to))) continue;
       taken.add(said).add(linkId(from, to));

@@ -1,9 +1,11 @@
 // The picture: servers, clerks and messages at the instant shown, and the gestures that act on them.
+
 import { type FocusEvent, type KeyboardEvent, memo, type ReactNode, useMemo, useState } from 'react';
 import { membersInUse } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { workersOf } from '../../../model/jobNodes.ts';
-import { CLUSTER, groupIds, memberIds } from '../../../model/setup.ts';
+import { groupIds, idsOfKind, memberIds } from '../../../model/processes.ts';
+import { CLUSTER } from '../../../model/setup.ts';
 import { clerksOf, isCut, messageId, nodeOf, serversOf, type World } from '../../../model/world.ts';
 import { Paints } from '../../figures/Gradients.tsx';
 import { cubicPath } from '../../figures/geometry.ts';
@@ -51,13 +53,12 @@ export interface RingProps {
 
 /** The picture of a run. `job`: null where there is none. */
 export function Ring({ world, width, height, unit, job }: RingProps & { readonly job: JobPicture | null }) {
-  const { setup, nodeIndex, link, links, unplugged, bus, nodes } = world;
+  const { setup, processes, link, links, unplugged, bus, nodes } = world;
   const selection = usePage(selectSelection);
   const isSilent = usePage(selectArea) === 'learn';
   const about = usePage(selectAbout);
   const untold = usePage(selectMissing);
-  // `nodeIndex` names the processes in order and stays the same object for the whole run.
-  const ids = useMemo(() => idsOf(nodeIndex, setup), [nodeIndex, setup]);
+  const ids = useMemo(() => idsOf(processes), [processes]);
   const near = usePage(selectGroupInFocus);
   const layout = useMemo(() => {
     const size = { width: width / unit, height: height / unit, isSilent };
@@ -235,12 +236,19 @@ function pointedAt(about: About): ReadonlySet<NodeId> | null {
 const linkOf = (about: About | null) => (about?.kind === 'link' ? `${about.from[0]}>${about.to[0]}` : null);
 
 /** The processes, in order: servers by their groups, and clerks. */
-function idsOf(nodeIndex: World['nodeIndex'], setup: World['setup']) {
-  const groups = groupIds(setup).map((group) => ({ group, ids: memberIds(setup, group) }));
-  const named = (letter: string) => Object.keys(nodeIndex).filter((id) => id.startsWith(letter));
-  const [coordinator = null, store = null] = [named('m')[0], named('f')[0]];
+function idsOf(processes: World['processes']) {
+  const groups = groupIds(processes).map((group) => ({ group, ids: memberIds(processes, group) }));
+  const [coordinator = null] = idsOfKind(processes, 'coordinator');
+  const [store = null] = idsOfKind(processes, 'store');
   const servers = groups.flatMap(({ ids }) => ids);
-  return { servers, groups, clerks: named('c'), coordinator, workers: named('w'), store };
+  return {
+    servers,
+    groups,
+    clerks: idsOfKind(processes, 'clerk'),
+    coordinator,
+    workers: idsOfKind(processes, 'worker'),
+    store,
+  };
 }
 
 /** Who waits for a server's answer: clerks, and workers whose coordinator is replicated. */

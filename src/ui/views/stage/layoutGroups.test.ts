@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clerkIds, DEFAULT_SETUP, groupIds, LIMITS, memberIds, SETUP_OPTIONS } from '../../../model/setup.ts';
+import { groupIds, idsOfKind, memberIds, processesOf } from '../../../model/processes.ts';
+import { DEFAULT_SETUP, LIMITS, SETUP_OPTIONS } from '../../../model/setup.ts';
 import { distance, onCubic } from '../../figures/geometry.ts';
 import { isNumbered, squaresOn } from './GroupLands.tsx';
 import { type Box, orbitPath } from './layoutGroups.ts';
@@ -15,8 +16,8 @@ function storeOf(
   focus: number | null = null,
 ) {
   const setup = { ...DEFAULT_SETUP, shards: 10, groups, servers, clerks };
-  const all = groupIds(setup).map((group) => ({ group, ids: memberIds(setup, group) }));
-  return layoutStage(all, clerkIds(setup), { width, height }, focus);
+  const all = groupIds(processesOf(setup)).map((group) => ({ group, ids: memberIds(processesOf(setup), group) }));
+  return layoutStage(all, idsOfKind(processesOf(setup), 'clerk'), { width, height }, focus);
 }
 
 type Stage = ReturnType<typeof storeOf>;

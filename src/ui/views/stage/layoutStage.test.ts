@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clerkIds, DEFAULT_SETUP, serverIds } from '../../../model/setup.ts';
+import { idsOfKind, processesOf, serverIds } from '../../../model/processes.ts';
+import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { distance, onCubic } from '../../figures/geometry.ts';
 import { extent, labelBox } from './layoutRing.ts';
 import { channel, layoutStage, namesOn, type StageLayout, serverPlace } from './layoutStage.ts';
 
 function stageOf(servers: number, clerks: number, width: number, height: number) {
   const setup = { ...DEFAULT_SETUP, servers, clerks };
-  return layoutStage([{ group: 1, ids: serverIds(setup) }], clerkIds(setup), { width, height });
+  return layoutStage([{ group: 1, ids: serverIds(setup) }], idsOfKind(processesOf(setup), 'clerk'), { width, height });
 }
 
 /** What the servers reach with their labels. */
@@ -241,7 +242,7 @@ describe('the way of a message', () => {
     const behind = (servers: number, clerks: number) => {
       const setup = { ...DEFAULT_SETUP, servers, clerks };
       const size = { width: 345, height: 360, isSilent: true };
-      const layout = layoutStage([{ group: 1, ids: serverIds(setup) }], clerkIds(setup), size);
+      const layout = layoutStage([{ group: 1, ids: serverIds(setup) }], idsOfKind(processesOf(setup), 'clerk'), size);
       return layout.cards.flatMap((card) =>
         layout.servers.flatMap(({ id }) => {
           const way = channel(layout, card.id, id);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clerkIds, DEFAULT_SETUP, serverIds } from '../../../model/setup.ts';
+import { idsOfKind, processesOf, serverIds } from '../../../model/processes.ts';
+import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import type { Envelope } from '../../../model/world.ts';
 import { labelBox } from './layoutRing.ts';
 import { layoutStage, messageScale } from './layoutStage.ts';
@@ -12,8 +13,11 @@ const TEXTS = ['heartbeat', 'vote ✓', '1 entry', 'put x 1', 'append x a-long-v
 /** Messages between random processes, anywhere on their ways. */
 function scene(servers: number, clerks: number, [width, height]: readonly [number, number], picks: readonly number[]) {
   const setup = { ...DEFAULT_SETUP, servers, clerks };
-  const layout = layoutStage([{ group: 1, ids: serverIds(setup) }], clerkIds(setup), { width, height });
-  const ids = [...serverIds(setup), ...clerkIds(setup)];
+  const layout = layoutStage([{ group: 1, ids: serverIds(setup) }], idsOfKind(processesOf(setup), 'clerk'), {
+    width,
+    height,
+  });
+  const ids = [...serverIds(setup), ...idsOfKind(processesOf(setup), 'clerk')];
   const sayings = picks.flatMap((pick, i): Saying[] => {
     const [from, to] = [ids[pick % ids.length], ids[(pick >> 5) % ids.length]];
     const way = from && to && from !== to ? waysOf(layout)({ from, to }) : null;

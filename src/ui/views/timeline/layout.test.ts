@@ -228,7 +228,7 @@ describe('the marks', () => {
     ];
     for (const [command, words] of done) {
       const event: Event = { type: 'CommandPerformed', command, nodes: [], line: 0, at: 5, step: 1, n: 0, cause: null };
-      expect(milestonesOf([event]).map(milestoneText)).toEqual([words]);
+      expect(milestonesOf([event], []).map(milestoneText)).toEqual([words]);
     }
   });
 

@@ -1,7 +1,8 @@
 // The term tape: who led when, read off the milestones. Pure arithmetic; times in ms.
 
 import type { GroupId, NodeId, Term, Tick } from '../../../model/ids.ts';
-import { groupIds, memberIds, type Setup } from '../../../model/setup.ts';
+import { groupIds, memberIds, processesOf } from '../../../model/processes.ts';
+import type { Setup } from '../../../model/setup.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { clamp } from '../../figures/geometry.ts';
@@ -151,7 +152,7 @@ const GAP = 1;
 
 /** The lanes of a run, one below the other; of a server that is picked, its group's alone. */
 export function lanesOf(milestones: readonly Milestone[], setup: Setup, picked: NodeId | null): Lane[] {
-  const groups = groupIds(setup).map((group) => ({ group, ids: memberIds(setup, group) }));
+  const groups = groupIds(processesOf(setup)).map((group) => ({ group, ids: memberIds(processesOf(setup), group) }));
   const own = groups.filter(({ ids }) => picked !== null && ids.includes(picked));
   const shown = own.length > 0 ? own : groups;
   const each = (ROWS.tapeHeight + GAP) / Math.max(1, shown.length);
@@ -168,9 +169,9 @@ const OF_ONE_SERVER: ReadonlySet<MilestoneKind> = new Set(['candidate', 'leader'
 
 /** What has happened in the groups that have a lane. */
 export function shownIn(lanes: readonly Lane[], milestones: readonly Milestone[], setup: Setup): readonly Milestone[] {
-  const hidden = groupIds(setup).filter((id) => lanes.every(({ group }) => group !== id));
+  const hidden = groupIds(processesOf(setup)).filter((id) => lanes.every(({ group }) => group !== id));
   if (hidden.length === 0) return milestones;
-  const elsewhere = new Set(hidden.flatMap((group) => memberIds(setup, group)));
+  const elsewhere = new Set(hidden.flatMap((group) => memberIds(processesOf(setup), group)));
   return milestones.filter(({ kind, node }) => node === null || !elsewhere.has(node) || !OF_ONE_SERVER.has(kind));
 }
 

@@ -1,6 +1,7 @@
 // Conditions worth waiting for or searching for.
+import { serverIds } from '../../../model/processes.ts';
 import { majority } from '../../../model/quorum.ts';
-import { type Setup, serverIds } from '../../../model/setup.ts';
+import type { Setup } from '../../../model/setup.ts';
 
 /** What a condition means in words, and how a scenario writes it. */
 export interface Example {
