@@ -35,7 +35,7 @@ test('every area', { tag: '@phone' }, async ({ playground }) => {
   await playground.area('Debug my Raft');
   await expect(page.getByRole('main')).not.toBeEmpty();
   await test.step('Debug my Raft', async () => expect(await findings(playground)).toEqual([]));
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await test.step('Test', async () => expect(await findings(playground)).toEqual([]));
 });

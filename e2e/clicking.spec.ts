@@ -20,7 +20,7 @@ const SCREENS = [
 ];
 
 /** What would leave the page, need a file or the clipboard, or compute for minutes. */
-const AVOIDED = /download|save|open a|file|copy|full screen|present|run all|search|find|^test$|^build$|^debug/i;
+const AVOIDED = /download|save|open a|file|copy|full screen|present|run all|search|find|^build$|^debug/i;
 
 /** The middles of all that can be clicked and isn't covered, each with its name. */
 function targets(page: Page): Promise<{ x: number; y: number; name: string }[]> {

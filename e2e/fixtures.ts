@@ -38,7 +38,7 @@ export interface Playground {
   drawn(): Promise<readonly string[]>;
   /** Types a line into the palette, by keyboard alone: a command as in a scenario, or the label of an action. */
   command(line: string): Promise<void>;
-  /** Goes to an area of the page by its name, `Test`: by the top bar, or on a phone by the menu. */
+  /** Goes to an area of the page by its name, `Build`: by the top bar, or on a phone by the menu. */
   area(name: string): Promise<void>;
   /** Picks a line of the menu at the end of the top bar. */
   menu(item: string | RegExp): Promise<void>;

@@ -145,7 +145,7 @@ test('keys do nothing to a run that another area hides', async ({ playground }) 
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=60.452');
   await playground.command('crash n3');
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await page.keyboard.press('u');
   await page.keyboard.press('Shift+R');

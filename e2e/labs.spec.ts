@@ -1,10 +1,10 @@
-// The area Test: a lab is run on some seeds in the background, with the paper's rules and with a broken one, and watched.
+// The area Find bugs: a lab is run on some seeds in the background, with the paper's rules and with a broken one, and watched.
 import { expect, test } from './fixtures.ts';
 
 test('runs a lab on two seeds, and both pass', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('button', { name: 'Run InitialElection' }).click();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toContainText('2 passed');
@@ -14,7 +14,7 @@ test('runs a lab on two seeds, and both pass', { tag: '@phone' }, async ({ playg
 test('a failed run leads to the step at which it failed', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('commit-old-term');
   await page.getByRole('button', { name: /^Raft: more tests/ }).click();
@@ -30,7 +30,7 @@ test('a failed run leads to the step at which it failed', async ({ playground })
 test('a bug is shown by its shortest run, and by a test that finds it', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('half-quorum');
   await page.getByRole('button', { name: 'Show me' }).click();
   await playground.atStep(0);
@@ -39,7 +39,7 @@ test('a bug is shown by its shortest run, and by a test that finds it', async ({
     page.getByText('n1 became the leader of term 1 with the votes of 2 of 4 servers.').first(),
   ).toBeVisible();
 
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('button', { name: 'Show where it fails' }).first().click();
   await expect(page.getByText(/^Broken rule: Elected by a Majority/).first()).toBeVisible();
 });
@@ -47,7 +47,7 @@ test('a bug is shown by its shortest run, and by a test that finds it', async ({
 test('a failed line is told with its text and has its number in the tab Scenario', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('answer-by-index');
   await page.getByRole('button', { name: /^Raft: more tests/ }).click();
@@ -68,7 +68,7 @@ test('labs are found by what they catch, only those are run, and nothing moves u
 }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   const table = page.getByRole('table', { name: /^Tests of/ });
   await page.getByRole('searchbox', { name: 'Search tests' }).fill('figure 8 truncated');
   await expect(page.getByText('No test matches your search.')).toBeVisible();
@@ -85,7 +85,7 @@ test('labs are found by what they catch, only those are run, and nothing moves u
 test('who is in another area when the labs are done is told so, and led back', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('100');
   await page.getByRole('button', { name: 'Run Raft 2A (3A since 2024)' }).click();
   await playground.area('Play');
@@ -98,7 +98,7 @@ test('who is in another area when the labs are done is told so, and led back', a
 test('all labs can be started and stopped again, and one can be watched', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('button', { name: /^Run all/ }).click();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toContainText('passed');
   await page.getByRole('button', { name: 'Stop Raft 2A (3A since 2024)' }).click();

@@ -18,7 +18,7 @@ for (const [width, height] of [
       await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
       expect(await unreadable(page), name).toEqual({ small: [], cut: [] });
     }
-    await playground.area('Test');
+    await playground.area('Find bugs');
     await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
     expect(await unreadable(page), 'Test').toEqual({ small: [], cut: [] });
     await page.keyboard.press('?');

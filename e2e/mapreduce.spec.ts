@@ -116,10 +116,10 @@ test('the job outlives its coordinator, where Raft replicates it', { tag: '@phon
   await expect(job(playground)).toContainText('correct: same as a simple loop', { timeout: 60_000 });
 });
 
-test('its labs run in the area Test', async ({ playground }) => {
+test('its labs run in the area Find bugs', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('button', { name: /^MapReduce 1(?! \()/ }).click();
   for (const lab of ['Wc', 'Crash']) {

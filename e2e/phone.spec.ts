@@ -191,7 +191,7 @@ test('the open tab is whole, also after the phone has been turned', { tag: '@pho
 test('no text reaches over the right edge', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('half-quorum');
   await page.getByRole('button', { name: 'Run InitialElection' }).tap();
@@ -298,7 +298,7 @@ test('a tap on what isn’t available tells why', { tag: '@phone-only' }, async 
 test('the results of a suite leave room for what it has', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('vote-twice');
   await page.getByRole('button', { name: 'Run InitialElection' }).tap();

@@ -1,4 +1,4 @@
-// The area Test: the search for bugs finds a run, and the page opens it where it goes wrong.
+// The area Find bugs: the search for bugs finds a run, and the page opens it where it goes wrong.
 import { expect, test } from './fixtures.ts';
 
 test('finds a bug, and opens a short run at the moment at which a rule breaks', {
@@ -6,7 +6,7 @@ test('finds a bug, and opens a short run at the moment at which a rule breaks', 
 }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('vote-twice');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
@@ -24,7 +24,7 @@ test('finds a bug, and opens a short run at the moment at which a rule breaks', 
 test('searches for a condition, and says what is wrong with it', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   await page.getByRole('combobox', { name: 'Search for' }).selectOption('condition');
   const field = page.getByRole('textbox', { name: 'Condition' });
@@ -42,7 +42,7 @@ test('searches the cluster as it is now, and keeps the choice for the way back',
   const { page } = playground;
   await playground.open('raft 1\nnodes 3\nawait leader\n');
   await playground.command('bug on vote-twice');
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   const start = page.getByRole('combobox', { name: 'Start with' });
   await start.selectOption('the cluster in Play, with its bugs');
@@ -50,6 +50,6 @@ test('searches the cluster as it is now, and keeps the choice for the way back',
   const card = page.getByRole('listitem').filter({ hasText: 'One Vote per Term' });
   await card.getByRole('link', { name: 'Show the last step' }).click();
   await expect(page.getByText(/voted twice in term 1/).first()).toBeVisible();
-  await playground.area('Test');
+  await playground.area('Find bugs');
   await expect(start).toHaveValue('setup');
 });

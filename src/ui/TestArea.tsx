@@ -1,4 +1,4 @@
-// The Test area: the labs' tests, and the search for bugs.
+// The area Find bugs: the labs' tests, and the search for bugs.
 import { lazy } from 'react';
 import { Slot } from './LazyViews.tsx';
 import { TEST_TABS } from './store/areas.ts';

@@ -14,7 +14,7 @@ export const AREAS = [
   { id: 'play', label: 'Play', about: 'A free cluster and many scenarios to break' },
   { id: 'build', label: 'Build', about: 'Write Raft yourself, rule by rule', hasRun: false },
   { id: 'debug', label: 'Debug my Raft', about: 'Open a recording of your own Raft' },
-  { id: 'test', label: 'Test', about: 'The lab tests, and a search for bugs', hasRun: false },
+  { id: 'test', label: 'Find bugs', about: 'Run MIT’s lab tests, or search for a run that goes wrong', hasRun: false },
 ] as const satisfies readonly Area[];
 
 /** The name of an area in the page's state, in links and in the browser's memory. */
@@ -26,9 +26,9 @@ export const hasRun = (area: AreaId): boolean => !AREAS.some((one) => one.id ===
 /** Whether a word, from a link say, names an area. */
 export const isArea = (word: unknown): word is AreaId => AREAS.some(({ id }) => id === word);
 
-/** What the Test area shows. `command`: what the palette calls it. */
+/** What the area Find bugs shows. `command`: what the palette calls it. */
 export const TEST_TABS = [
-  { id: 'labs', label: 'Lab tests', command: 'Show the lab tests' },
+  { id: 'labs', label: 'MIT’s lab tests', command: 'Show the lab tests' },
   { id: 'search', label: 'Search for bugs', command: 'Search for bugs' },
 ] as const;
 

@@ -139,7 +139,7 @@ export interface PageState {
   /** The area that the reader returns to after the presentation; null: nothing is being presented. */
   readonly presenting: AreaId | null;
   readonly tab: TabId;
-  /** Of the Test area. */
+  /** Of the area Find bugs. */
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
   /** The text of a scenario that the user has written but not run. */
