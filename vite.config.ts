@@ -52,7 +52,7 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs'],
+    include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs', 'recorder/singleFile.test.ts'],
     // The files under test are pure: a worker of its own for each test file would only cost time.
     isolate: false,
     // Vitest would leave one processor idle, which is half of a small machine.

@@ -4,6 +4,8 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['recorder/**/*.test.ts'],
+    // It needs no Go, and runs with the unit tests.
+    exclude: ['recorder/singleFile.test.ts'],
     // The first one compiles Go's own library.
     testTimeout: 600_000,
     hookTimeout: 600_000,

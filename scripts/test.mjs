@@ -63,7 +63,7 @@ function labs() {
   );
 }
 
-/** Records our own small Rafts, written in Go. */
+/** Checks the recorder's Go files, and records our own small Rafts with it. */
 async function go() {
   const version = await ensureGo();
   if (!version) {

@@ -1,0 +1,80 @@
+// Wraps functions of the lab so that they call the package rafttrace.
+
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"strconv"
+	"strings"
+)
+
+// hooks are new bodies for functions of the lab and of the student. CALL is the old function. Its parameters are called
+// p0, p1 and so on, and its receiver self.
+var hooks = map[string]string{
+	"MakeNetwork":            "rafttrace.Open(); return CALL",
+	"Network.MakeEnd":        "end := CALL; rafttrace.End(p0, end); return end",
+	"Network.Connect":        "rafttrace.Connect(p0, p1); CALL",
+	"Network.Enable":         "rafttrace.Enable(p0, p1); CALL",
+	"Network.DeleteServer":   "rafttrace.Crash(p0); CALL",
+	"Network.Reliable":       `rafttrace.Setting("Reliable", p0); CALL`,
+	"Network.LongDelays":     `rafttrace.Setting("LongDelays", p0); CALL`,
+	"Network.LongReordering": `rafttrace.Setting("LongReordering", p0); CALL`,
+	"Network.Cleanup":        "rafttrace.Close(); CALL",
+	"ClientEnd.Call":         "return rafttrace.Call(self, p0, p1, func(p0 string) bool { return CALL })",
+	// Each message gets its own copy of the service, because Dispatch replaces its table of methods.
+	"Service.dispatch": "copied := *self; self = &copied; p0, p1.svcMeth, self.methods = rafttrace.Dispatch(p0, p1.svcMeth, self.methods); return CALL",
+
+	"Make":          "rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
+	"Raft.Start":    "index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
+	"Raft.GetState": "term, leads := CALL; rafttrace.GetState(self, term, leads); return term, leads",
+	"Raft.Snapshot": "rafttrace.Snapshot(self, p0, len(p1)); CALL",
+
+	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
+	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
+	"Persister.SaveRaftState":        "rafttrace.Save(self, p0, nil); CALL",
+}
+
+// requiredHooks lists the functions that every supported lab has. Without one of them, a trace would be empty.
+var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch", "Make"}
+
+// addHooks renames each function F that has a hook to tracedF, and adds a new F with the hook as its body.
+// It marks the hooks that it has added in used.
+func (s *source) addHooks(used map[string]bool) {
+	for _, d := range s.tree.Decls {
+		f, ok := d.(*ast.FuncDecl)
+		if !ok || f.Body == nil {
+			continue
+		}
+		name, self, call := f.Name.Name, "", "traced"+f.Name.Name
+		if f.Recv != nil && len(f.Recv.List) == 1 {
+			receiver := s.text(f.Recv.List[0].Type)
+			name = strings.TrimPrefix(receiver, "*") + "." + name
+			self, call = "(self "+receiver+") ", "self."+call
+		}
+		body, ok := hooks[name]
+		if !ok || name == "Make" && f.Type.Params.NumFields() != 4 {
+			continue
+		}
+		var parameters, names, results []string
+		for _, field := range f.Type.Params.List {
+			for i := 0; i == 0 || i < len(field.Names); i++ {
+				p := "p" + strconv.Itoa(len(names))
+				names = append(names, p)
+				parameters = append(parameters, p+" "+s.text(field.Type))
+			}
+		}
+		if f.Type.Results != nil {
+			for _, field := range f.Type.Results.List {
+				for i := 0; i == 0 || i < len(field.Names); i++ {
+					results = append(results, s.text(field.Type))
+				}
+			}
+		}
+		call += "(" + strings.Join(names, ", ") + ")"
+		s.insert(f.Type.Func, fmt.Sprintf("func %s%s(%s) (%s) { %s }; ", self, f.Name.Name,
+			strings.Join(parameters, ", "), strings.Join(results, ", "), strings.Replace(body, "CALL", call, 1)))
+		s.replace(f.Name, "traced"+f.Name.Name)
+		used[name] = true
+	}
+}

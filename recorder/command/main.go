@@ -1,0 +1,60 @@
+// raft-trace records what your Raft does while the tests of MIT's 6.824 or 6.5840 run. It doesn't change your files.
+//
+//	cd src/raft                                     the folder with your Raft (since 2025: src/raft1)
+//	go run raft-trace.go -run 3B                    runs these tests and writes one trace for each
+//	go run raft-trace.go -fast 100 -run 3C          the same on virtual time, with 100 seeds, until a test fails
+//	go run raft-trace.go -wasm                      writes one file with your tests that can run in the page
+//
+// Drop a trace on the page of Raft Playground to see it. docs/trace.md describes the format.
+//
+// How it works: `go test -overlay` compiles changed copies of a few files. The copies call the package rafttrace, which the
+// overlay adds to the lab. All code must compile as Go 1.13, because it follows the go.mod of the folder where it runs.
+package main
+
+import (
+	"fmt"
+	"io/ioutil"
+	"os"
+	"path/filepath"
+)
+
+func main() {
+	o := readOptions(os.Args[1:])
+	compiler := findToolchain()
+	compiler.check(o)
+	folder, err := ioutil.TempDir("", "raft-trace-")
+	must(err)
+	code := record(folder, compiler, o)
+	os.RemoveAll(folder)
+	os.Exit(code)
+}
+
+// record compiles the tests in a temporary folder and runs them. It returns the exit code.
+func record(folder string, compiler toolchain, o options) int {
+	packages := listPackages()
+	overlay := writeOverlay(packages, folder, compiler, o)
+	program := filepath.Join(folder, "raft.test")
+	if !build(program, overlay, o) {
+		return 2
+	}
+	must(os.MkdirAll(o.outFolder, 0755))
+	if o.wasm {
+		return writeWasm(program, packages, compiler, o)
+	}
+	if o.seeds > 0 {
+		return trySeeds(program, folder, packages, o)
+	}
+	return runInRealTime(program, packages, o)
+}
+
+// fatalf ends the program with a message that says what to do.
+func fatalf(format string, values ...interface{}) {
+	fmt.Fprintf(os.Stderr, "\nraft-trace: "+format+"\n", values...)
+	os.Exit(2)
+}
+
+func must(err error) {
+	if err != nil {
+		fatalf("%v", err)
+	}
+}

@@ -1,0 +1,123 @@
+// The command line.
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+const usage = `Run it in the folder with your Raft and its tests (src/raft, since 2025 src/raft1):
+
+  go run raft-trace.go [-run 3B] [-race] ...       record the tests in real time
+  go run raft-trace.go -fast 100 [-run 3C] ...     record on virtual time, with 100 seeds, until a test fails
+  go run raft-trace.go -wasm                       write the tests as one file for the page
+
+  -fast N    how many seeds to try
+  -seed N    the first seed (default 1)
+  -o FOLDER  where to write (default raft-traces)
+
+It also takes the usual options of go test: -run, -skip, -count, -timeout, -short, -race, -tags.`
+
+type options struct {
+	outFolder   string // the folder for the traces
+	seeds       int    // how many seeds to try on virtual time; 0: real time
+	seed        int    // the first seed
+	wasm        bool
+	buildFlags  []string // options for the compiler
+	testFlags   []string // options for the compiled tests
+	testPattern string   // the regular expression of -run
+	repeatFlags []string // the options as shell words, without -fast, -seed and -run, for the command that repeats a run
+}
+
+// virtual says whether the tests run on virtual time.
+func (o options) virtual() bool { return o.seeds > 0 || o.wasm }
+
+// The options of go test that are passed on. True means that the option takes a value.
+var runOptions = map[string]bool{"run": true, "skip": true, "count": true, "timeout": true, "short": false, "failfast": false, "v": false}
+var buildOptions = map[string]bool{"race": false, "tags": true, "gcflags": true, "ldflags": true, "mod": true}
+
+func readOptions(args []string) options {
+	o := options{outFolder: "raft-traces", seed: 1}
+	for len(args) > 0 {
+		name := strings.TrimLeft(args[0], "-")
+		if name == args[0] {
+			fatalf("what does %q mean? Go to the folder of your Raft first (cd), and give only options.\n\n%s", args[0], usage)
+		}
+		args = args[1:]
+		given := strings.SplitN(name, "=", 2)
+		value := func() string {
+			if len(given) == 2 {
+				return given[1]
+			}
+			if len(args) == 0 {
+				fatalf("-%s needs a value.\n\n%s", given[0], usage)
+			}
+			next := args[0]
+			args = args[1:]
+			return next
+		}
+		number := func() int {
+			text := value()
+			n, err := strconv.Atoi(text)
+			if err != nil || n < 0 {
+				fatalf("-%s needs a number, not %q.", given[0], text)
+			}
+			return n
+		}
+		switch name := given[0]; name {
+		case "fast":
+			o.seeds = number()
+		case "seed":
+			o.seed = number()
+		case "wasm":
+			o.wasm = true
+		case "o":
+			o.outFolder = value()
+			o.repeatFlags = append(o.repeatFlags, "-o", shellQuote(o.outFolder))
+		case "h", "help":
+			fmt.Println(usage)
+			os.Exit(0)
+		default:
+			hasValue, forRun := runOptions[name]
+			if !forRun {
+				var known bool
+				if hasValue, known = buildOptions[name]; !known {
+					fatalf("there is no option -%s.\n\n%s", name, usage)
+				}
+			}
+			option := "-" + name
+			if hasValue {
+				option += "=" + value()
+			} else if len(given) == 2 {
+				option += "=" + given[1]
+			}
+			if name == "run" {
+				o.testPattern = strings.TrimPrefix(option, "-run=")
+			} else {
+				o.repeatFlags = append(o.repeatFlags, shellQuote(option))
+			}
+			if forRun {
+				o.testFlags = append(o.testFlags, "-test."+option[1:])
+			} else {
+				o.buildFlags = append(o.buildFlags, option)
+			}
+		}
+	}
+	var err error
+	o.outFolder, err = filepath.Abs(o.outFolder)
+	must(err)
+	return o
+}
+
+// shellQuote quotes a text so that a shell reads it as one word.
+func shellQuote(text string) string {
+	if regexp.MustCompile(`^[\w./=,:-]*$`).MatchString(text) {
+		return text
+	}
+	return "'" + strings.Replace(text, "'", `'\''`, -1) + "'"
+}

@@ -1,0 +1,116 @@
+// Edits inside functions: printing, reading applyCh, and loops on virtual time.
+
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"regexp"
+	"strings"
+)
+
+// tracePrints copies what the program prints into the trace.
+func (s *source) tracePrints() {
+	s.calls(func(name string, call *ast.CallExpr) {
+		switch name {
+		case "fmt.Print", "fmt.Printf", "fmt.Println":
+			s.replace(call.Fun, strings.Replace(name, "Print", "Fprint", 1))
+			first := "rafttrace.Stdout"
+			if len(call.Args) > 0 {
+				first += ", "
+			}
+			s.insert(call.Lparen+1, first)
+		case "fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln", "log.New", "log.SetOutput":
+			if len(call.Args) == 0 {
+				return
+			}
+			to := s.text(call.Args[0])
+			if strings.HasPrefix(name, "log.") || to == "os.Stdout" || to == "os.Stderr" {
+				s.replace(call.Args[0], "rafttrace.WithNotes("+to+")")
+			}
+		}
+	})
+}
+
+// traceApplyCh records each message that the tester or the student's service takes from applyCh.
+func (s *source) traceApplyCh() {
+	isApplyCh := func(x ast.Expr) bool { return strings.HasSuffix(strings.ToLower(s.text(x)), "applych") }
+	usable := func(x ast.Expr) bool {
+		name, ok := x.(*ast.Ident)
+		return ok && name.Name != "_"
+	}
+	// received returns the two sides of m := <-applyCh.
+	received := func(n ast.Node) (message, channel ast.Expr) {
+		if a, ok := n.(*ast.AssignStmt); ok && len(a.Rhs) == 1 && usable(a.Lhs[0]) {
+			if u, ok := a.Rhs[0].(*ast.UnaryExpr); ok && u.Op == token.ARROW && isApplyCh(u.X) {
+				return a.Lhs[0], u.X
+			}
+		}
+		return nil, nil
+	}
+	inSelect := map[ast.Node]bool{}
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.RangeStmt:
+			if n.Key != nil && usable(n.Key) && isApplyCh(n.X) {
+				s.insert(n.Body.Lbrace+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(n.X), s.text(n.Key)))
+			}
+		case *ast.CommClause:
+			inSelect[n.Comm] = true
+			if message, channel := received(n.Comm); message != nil {
+				s.insert(n.Colon+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(channel), s.text(message)))
+			}
+		case *ast.AssignStmt:
+			if message, channel := received(n); message != nil && !inSelect[n] {
+				s.insert(n.End(), fmt.Sprintf("; rafttrace.Apply(%s, %s)", s.text(channel), s.text(message)))
+			}
+		}
+		return true
+	})
+}
+
+var roleName = regexp.MustCompile(`(?i)leader$|candidate$|follower$`)
+
+// registerRoles tells the recorder what the constants for leader, candidate and follower are called.
+func (s *source) registerRoles() {
+	var calls []string
+	for _, d := range s.tree.Decls {
+		group, ok := d.(*ast.GenDecl)
+		if !ok || group.Tok != token.CONST {
+			continue
+		}
+		for _, spec := range group.Specs {
+			for _, name := range spec.(*ast.ValueSpec).Names {
+				if roleName.MatchString(name.Name) {
+					calls = append(calls, fmt.Sprintf("rafttrace.Role(%s, %q)", name.Name, name.Name))
+				}
+			}
+		}
+	}
+	if len(calls) > 0 {
+		end := s.files.File(s.tree.Pos())
+		s.insert(token.Pos(end.Base()+end.Size()), "\nfunc init() { "+strings.Join(calls, "; ")+" }\n")
+	}
+}
+
+// adaptToVirtualTime changes code that would stop the virtual clock, which advances only while all goroutines wait.
+func (s *source) adaptToVirtualTime() {
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ForStmt: // A loop may poll for something without sleeping.
+			s.insert(n.Body.Lbrace+1, " rafttrace.LoopIteration(); ")
+		case *ast.ExprStmt: // A thread that waits for Ctrl+C counts as busy.
+			if strings.HasPrefix(s.text(n), "signal.Notify(") {
+				s.insert(n.Pos(), "if false { ")
+				s.insert(n.End(), " }")
+			}
+		}
+		return true
+	})
+	s.calls(func(name string, call *ast.CallExpr) {
+		if name == "runtime.GOMAXPROCS" && len(call.Args) == 1 {
+			s.replace(call.Args[0], "1")
+		}
+	})
+}

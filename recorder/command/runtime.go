@@ -1,0 +1,95 @@
+// Patches Go's runtime so that the same seed gives the same run.
+
+package main
+
+import (
+	"io/ioutil"
+	"path/filepath"
+	"strings"
+)
+
+// runtimeChanges are text replacements in GOROOT/src/runtime. Virtual time needs none of them: the build tag faketime gives it.
+var runtimeChanges = []struct{ file, old, new string }{
+	// All of the runtime's random numbers come from one stream, which starts from the seed.
+	{"rand.go", "globalRand.state.Init(*seed)", "seedStream(seed); globalRand.state.Init(*seed)"},
+	{"rand.go", "mp := getg().m", "mp := randomM()"},
+	// WebAssembly has a generator of its own, and would run the same seed differently.
+	{"rand.go", "goarch.IsAmd64|", "goarch.IsWasm|goarch.IsAmd64|"},
+	// The sysmon thread preempts goroutines by real time, which would make runs differ. One processor doesn't need it.
+	{"proc.go", `haveSysmon = GOARCH != "wasm"`, "haveSysmon = false"},
+	// WebAssembly can't sleep in notesleep, having one thread. The virtual clock has already sent the wake-up, so return.
+	{"lock_wasip1.go", "func notesleep(n *note) {", "func notesleep(n *note) {\n\tif n.key != 0 {\n\t\treturn\n\t}"},
+}
+
+// runtimeSeed is added to the runtime's rand.go. Go keeps a random generator in each thread (an m), and which thread runs a
+// goroutine varies. So all goroutines share the generator of streamM, which belongs to no thread. seedStream runs before
+// os.Getenv works, so it reads the environment from the memory after argv.
+const runtimeSeed = `
+var (
+	streamM     m
+	streamSeed  [32]byte
+	streamState chacha8rand.State
+	streamReady bool
+)
+
+//go:nosplit
+func randomM() *m {
+	gp := getg()
+	if streamReady && gp != gp.m.g0 && gp != gp.m.gsignal {
+		return &streamM
+	}
+	return gp.m
+}
+
+func seedStream(seed *[32]byte) {
+	if GOARCH != "wasm" { // In WebAssembly, the page supplies the seed as random bytes.
+		const name = "RAFT_SEED="
+		for i := argc + 1; argv_index(argv, i) != nil; i++ {
+			if s := gostringnocopy(argv_index(argv, i)); len(s) > len(name) && s[:len(name)] == name {
+				clear(seed[:])
+				copy(seed[:], s[len(name):])
+			}
+		}
+	}
+	startupRand = nil // Newer versions of Go would keep using the system's random bytes.
+	streamSeed = *seed
+	startStream()
+}
+
+//go:linkname startStream
+func startStream() {
+	streamM = m{}
+	streamState.Init(streamSeed)
+	var first [4]uint64
+	for i := range first {
+		first[i], _ = streamState.Next()
+	}
+	streamM.chacha8.Init64(first)
+	cheap, _ := streamState.Next()
+	setNumber(&streamM.cheaprand, cheap)
+	streamReady = true
+}
+
+// The type of this field depends on the version of Go.
+func setNumber[T uint32 | uint64](to *T, n uint64) { *to = T(n) }
+`
+
+func patchRuntime(compiler toolchain, addFile func(original string, text []byte)) {
+	folder := filepath.Join(compiler.GOROOT, "src", "runtime")
+	changed := map[string]string{}
+	for _, c := range runtimeChanges {
+		if changed[c.file] == "" {
+			text, err := ioutil.ReadFile(filepath.Join(folder, c.file))
+			must(err)
+			changed[c.file] = string(text)
+		}
+		if !strings.Contains(changed[c.file], c.old) {
+			fatalf("virtual time doesn't know %s yet. It works with Go 1.22 to 1.26. In real time, you can record with any version.", compiler.GOVERSION)
+		}
+		changed[c.file] = strings.Replace(changed[c.file], c.old, c.new, -1)
+	}
+	changed["rand.go"] += runtimeSeed
+	for file, text := range changed {
+		addFile(filepath.Join(folder, file), []byte(text))
+	}
+}

@@ -1,0 +1,73 @@
+// Edits a Go file as text, at positions from its syntax tree.
+
+package main
+
+import (
+	"bytes"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"sort"
+)
+
+type edit struct {
+	from, to int // offsets in the file
+	text     string
+}
+
+// A source is a file to be changed. Nothing may add or remove a line: the student's line numbers have to stay right.
+type source struct {
+	original []byte
+	files    *token.FileSet
+	tree     *ast.File
+	edits    []edit
+}
+
+func parse(path string, text []byte) (*source, error) {
+	s := &source{original: text, files: token.NewFileSet()}
+	var err error
+	s.tree, err = parser.ParseFile(s.files, path, text, 0)
+	return s, err
+}
+
+func (s *source) offset(p token.Pos) int { return s.files.Position(p).Offset }
+
+func (s *source) text(n ast.Node) string {
+	return string(s.original[s.offset(n.Pos()):s.offset(n.End())])
+}
+
+func (s *source) insert(at token.Pos, text string) {
+	s.edits = append(s.edits, edit{s.offset(at), s.offset(at), text})
+}
+
+func (s *source) replace(n ast.Node, text string) {
+	s.edits = append(s.edits, edit{s.offset(n.Pos()), s.offset(n.End()), text})
+}
+
+// applyEdits returns the text of the file with all edits made.
+func (s *source) applyEdits() []byte {
+	sort.SliceStable(s.edits, func(i, j int) bool { return s.edits[i].from < s.edits[j].from })
+	var b bytes.Buffer
+	at := 0
+	for _, e := range s.edits {
+		b.Write(s.original[at:e.from])
+		b.WriteString(e.text)
+		at = e.to
+	}
+	b.Write(s.original[at:])
+	return b.Bytes()
+}
+
+// calls visits every call of a package's function, such as fmt.Println.
+func (s *source) calls(visit func(name string, call *ast.CallExpr)) {
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		if call, ok := n.(*ast.CallExpr); ok {
+			if f, ok := call.Fun.(*ast.SelectorExpr); ok {
+				if p, ok := f.X.(*ast.Ident); ok && p.Obj == nil {
+					visit(p.Name+"."+f.Sel.Name, call)
+				}
+			}
+		}
+		return true
+	})
+}

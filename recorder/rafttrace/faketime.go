@@ -1,0 +1,12 @@
+//go:build faketime
+
+// Connects to the patched runtime, which exists only on virtual time. See command/runtime.go.
+
+package rafttrace
+
+import _ "unsafe" // for go:linkname
+
+//go:linkname startStream runtime.startStream
+func startStream()
+
+func init() { restartRandom = startStream }

@@ -1,0 +1,57 @@
+// Builds the JSON of one line of the trace.
+
+package rafttrace
+
+import (
+	"fmt"
+	"hash/fnv"
+	"strconv"
+)
+
+// A line is the part of a trace's line that follows the time and the kind of event.
+type line []byte
+
+func (l line) key(key string) line { return append(append(append(l, `,"`...), key...), `":`...) }
+
+func (l line) number(key string, n int) line { return strconv.AppendInt(l.key(key), int64(n), 10) }
+
+func (l line) boolean(key string, b bool) line { return strconv.AppendBool(l.key(key), b) }
+
+func (l line) json(key, json string) line { return append(l.key(key), json...) }
+
+func (l line) text(key, s string) line { return appendString(l.key(key), s) }
+
+func appendObject(b []byte, fields line) []byte {
+	b = append(b, '{')
+	if len(fields) > 0 {
+		b = append(b, fields[1:]...)
+	}
+	return append(b, '}')
+}
+
+// appendString shortens a long text, and adds its length and a hash so that different texts stay different.
+func appendString(b []byte, s string) []byte {
+	const maxLength = 60
+	if len(s) > maxLength {
+		h := fnv.New32a()
+		h.Write([]byte(s))
+		s = fmt.Sprintf("%s…%d#%x", s[:maxLength/2], len(s), h.Sum32())
+	}
+	return appendQuoted(b, s)
+}
+
+// appendQuoted appends a text as JSON.
+func appendQuoted(b []byte, s string) []byte {
+	b = append(b, '"')
+	for _, r := range s {
+		switch {
+		case r == '"' || r == '\\':
+			b = append(b, '\\', byte(r))
+		case r < ' ':
+			b = append(b, fmt.Sprintf("\\u%04x", r)...)
+		default:
+			b = append(b, string(r)...)
+		}
+	}
+	return append(b, '"')
+}

@@ -1,0 +1,41 @@
+// Records what the program prints.
+
+package rafttrace
+
+import (
+	"io"
+	"io/ioutil"
+	"log"
+	"os"
+	"strings"
+)
+
+// Stdout writes to os.Stdout and to the trace.
+var Stdout = WithNotes(os.Stdout)
+
+func init() { log.SetOutput(WithNotes(os.Stderr)) }
+
+type noteWriter struct{ to io.Writer }
+
+// WithNotes returns a writer that also writes each text to the trace, as a note.
+func WithNotes(to io.Writer) io.Writer {
+	if to == ioutil.Discard {
+		return to // The user has turned this output off.
+	}
+	if _, ok := to.(noteWriter); ok {
+		return to
+	}
+	return noteWriter{to}
+}
+
+func (n noteWriter) Write(b []byte) (int, error) {
+	if t := currentRecording(); t != nil {
+		if text := strings.TrimSpace(string(b)); text != "" {
+			if len(text) > 300 {
+				text = text[:300] + "…"
+			}
+			t.write("note", line{}.json("text", string(appendQuoted(nil, text))))
+		}
+	}
+	return n.to.Write(b)
+}

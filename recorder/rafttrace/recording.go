@@ -1,0 +1,113 @@
+// Package rafttrace writes the traces. The command compiles it into the lab's tests, and its hooks call the exported functions.
+// docs/trace.md describes the format.
+package rafttrace
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// maxTraceBytes is the size at which a trace ends, in bytes. Lab 3 needs 5 MB at most.
+const maxTraceBytes = 64 << 20
+
+// A recording is the trace of one test.
+type recording struct {
+	mu               sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
+	file             *os.File
+	began            time.Time
+	size             int
+	closed           bool
+	calls            int                             // how many RPCs have been recorded
+	callsAfterCrash  int                             // how many RPCs servers have sent after their crash
+	ends             map[interface{}]*end            // by name, and by the *ClientEnd itself
+	servers          map[interface{}]*server         // the newest life of each server, by the name that the network knows
+	owners           map[interface{}]*server         // the server of each applyCh (by address), persister and *Raft
+	links            map[[2]int]bool                 // whether the link from one server to another is up, as last written
+	entryIDs         map[string]int                  // the id of each log entry, by its JSON
+	entryIDsByMemory map[reflect.Type]map[string]int // the same ids by the entry's bytes in memory, which saves encoding it again
+	keepAlive        []interface{}                   // copies of these entries, so that the addresses in them aren't reused
+}
+
+// current is the recording of the test that runs.
+var current atomic.Value
+
+// currentRecording returns nil until a test has made a network.
+func currentRecording() *recording {
+	t, _ := current.Load().(*recording)
+	return t
+}
+
+// Open starts the trace of a test. It's called when the test makes its network.
+func Open() {
+	restartRandom()
+	test := "unnamed"
+	callers := make([]uintptr, 64)
+	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers)])
+	for more := true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		for _, name := range strings.Split(f.Function, ".") { // 6.5840/raft1.TestBackup3B.func1
+			if strings.HasPrefix(name, "Test") {
+				test = name
+			}
+		}
+	}
+	t := &recording{began: time.Now(), ends: map[interface{}]*end{}, servers: map[interface{}]*server{}, owners: map[interface{}]*server{},
+		links: map[[2]int]bool{}, entryIDs: map[string]int{}, entryIDsByMemory: map[reflect.Type]map[string]int{}}
+	var err error
+	if t.file, err = os.Create(filepath.Join(os.Getenv("RAFT_TRACE_FOLDER"), test+".ndjson")); err != nil {
+		fmt.Fprintln(os.Stderr, "raft-trace:", err)
+		t.closed = true
+	}
+	current.Store(t)
+	head := line{}.number("version", 1).text("test", test).text("go", runtime.Version())
+	if virtual {
+		head = head.json("seed", seed)
+	}
+	t.write("trace", head)
+}
+
+// Close ends the trace when the test has closed its network.
+func Close() {
+	if t := currentRecording(); t != nil {
+		t.write("end", line{}.number("late", t.callsAfterCrash))
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if !t.closed {
+			t.closed = true
+			t.file.Close()
+		}
+	}
+}
+
+func (t *recording) write(event string, l line) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.writeLocked(event, l)
+}
+
+func (t *recording) writeLocked(event string, l line) {
+	at := strconv.FormatInt(int64(time.Since(t.began)/time.Microsecond), 10)
+	t.writeRaw(`{"t":` + at + `,"e":"` + event + `"` + string(l) + "}\n")
+	if t.size > maxTraceBytes && !t.closed {
+		t.size = 0
+		t.writeRaw(`{"t":` + at + `,"e":"full"}` + "\n")
+		t.closed = true
+		t.file.Close()
+	}
+}
+
+func (t *recording) writeRaw(line string) {
+	if !t.closed {
+		t.size += len(line)
+		t.file.WriteString(line)
+	}
+}

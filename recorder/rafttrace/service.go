@@ -1,0 +1,94 @@
+// Records what passes between a Raft and its service or persister.
+
+package rafttrace
+
+import (
+	"reflect"
+	"strconv"
+)
+
+// Save is called before a persister saves.
+func Save(persister interface{}, state, snapshot []byte) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	s := t.owner(persister)
+	if s == nil {
+		return
+	}
+	if !t.tryRecordState(s) {
+		t.recordState(s) // Its lock is held, most likely by whoever is saving.
+	}
+	l := line{}.number("n", s.n).number("size", len(state))
+	if snapshot != nil {
+		l = l.number("snapshot", len(snapshot))
+	}
+	t.write("save", l)
+}
+
+// Apply is called with what a service has taken from applyCh.
+func Apply(applyCh, message interface{}) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	s := t.owner(reflect.ValueOf(applyCh).Pointer())
+	m := reflect.Indirect(reflect.ValueOf(message))
+	if s == nil || m.Kind() != reflect.Struct {
+		return
+	}
+	t.tryRecordState(s)
+	is := func(field string) bool { f := m.FieldByName(field); return f.Kind() == reflect.Bool && f.Bool() }
+	number := func(field string) int { return int(m.FieldByName(field).Int()) }
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if is("SnapshotValid") {
+		t.writeLocked("restore", line{}.number("n", s.n).number("index", number("SnapshotIndex")))
+	} else if is("CommandValid") {
+		command := t.appendValue(nil, m.FieldByName("Command"), 0)
+		t.writeLocked("apply", line{}.number("n", s.n).number("index", number("CommandIndex")).json("command", string(command)))
+	}
+}
+
+// Start is called when a server has been given a command.
+func Start(raft, command interface{}, index, term int, leads bool) {
+	t := currentRecording()
+	if t == nil || !leads {
+		return
+	}
+	if s := t.owner(raft); s != nil {
+		t.tryRecordState(s)
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		text := t.appendValue(nil, reflect.ValueOf(command), 0)
+		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)))
+	}
+}
+
+// GetState is called when a server has been asked whether it leads. Only an answer that differs from the last one is written.
+func GetState(raft interface{}, term int, leads bool) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	if s := t.owner(raft); s != nil {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if answer := strconv.Itoa(term) + strconv.FormatBool(leads); s.lastGetState != answer {
+			s.lastGetState = answer
+			t.writeLocked("says", line{}.number("n", s.n).number("term", term).boolean("leader", leads))
+		}
+	}
+}
+
+// Snapshot is called when a service gives its server a snapshot.
+func Snapshot(raft interface{}, index, size int) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	if s := t.owner(raft); s != nil {
+		t.write("snapshot", line{}.number("n", s.n).number("index", index).number("size", size))
+	}
+}
