@@ -1,13 +1,13 @@
 // The end-to-end tests: the built page in a real Chromium, on a desktop and on a phone. browsers.spec.ts adds Firefox and WebKit.
-import { existsSync } from 'node:fs';
+
 import { defineConfig } from '@playwright/test';
+import { findChromium } from './scripts/setup.mjs';
 
 const port = Number(process.env.E2E_PORT ?? 4173);
 const address = `http://127.0.0.1:${port}/`;
 const preview = `npx vite preview --host 127.0.0.1 --port ${port} --strictPort`;
 
-// CHROME_PATH, else the system's Chromium, else Playwright's own.
-const chromium = process.env.CHROME_PATH ?? (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
+const chromium = findChromium();
 
 /**
  * Chromium's address bar is made of two web pages, which cost more for each test than ours. The others are what Playwright switches
@@ -53,7 +53,7 @@ export default defineConfig({
     // Nothing plays until a test says so.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
-      ...(chromium === undefined ? {} : { executablePath: chromium }),
+      ...(chromium === null ? {} : { executablePath: chromium }),
       args: [
         '--no-sandbox',
         '--disable-gpu',

@@ -1,15 +1,16 @@
 // The built page in a real Chromium, for what is measured there.
-import { existsSync } from 'node:fs';
+
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
+import { findChromium } from '../scripts/setup.mjs';
 import { built } from './dist.ts';
 
-const CHROMIUM = process.env.CHROME_PATH ?? (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
+const CHROMIUM = findChromium();
 
 /** Starts Chromium, hands it to what measures, and ends it whatever comes of it. */
 export async function inChromium<T>(measure: (browser: Browser) => Promise<T>): Promise<T> {
   const browser = await chromium.launch({
-    ...(CHROMIUM === undefined ? {} : { executablePath: CHROMIUM }),
+    ...(CHROMIUM === null ? {} : { executablePath: CHROMIUM }),
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
   });
   try {

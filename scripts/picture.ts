@@ -1,5 +1,5 @@
 // `npm run picture`: takes the pictures of the README and of shared links, from the built page at an exact moment.
-import { existsSync } from 'node:fs';
+
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
@@ -8,10 +8,11 @@ import { createWorld } from '../src/engine/world/create.ts';
 import { nextAt, step } from '../src/engine/world/step.ts';
 import { parse } from '../src/language/parse.ts';
 import type { World } from '../src/model/world.ts';
+import { findChromium } from './setup.mjs';
 
 const ROOT = join(import.meta.dirname, '..');
 const PRESET = 'leader-in-minority';
-const CHROMIUM = process.env.CHROME_PATH ?? (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
+const CHROMIUM = findChromium();
 
 /** So long after a caption has come up, in virtual ms. */
 function momentAfter(caption: string, ticks: number): World {
@@ -49,7 +50,7 @@ async function shootDebug(page: Page, address: string, file: string): Promise<vo
 
 const server = await preview({ root: ROOT, logLevel: 'silent', preview: { port: 5391, host: '127.0.0.1' } });
 const browser = await chromium.launch({
-  ...(CHROMIUM === undefined ? {} : { executablePath: CHROMIUM }),
+  ...(CHROMIUM === null ? {} : { executablePath: CHROMIUM }),
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
 });
 try {

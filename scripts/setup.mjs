@@ -82,6 +82,9 @@ export async function prepare() {
   if (code !== 0) throw new SetupError('npm ci failed. Is the network reachable? What npm said stands above.');
 }
 
+/** Chromium without its windows and menus. The end-to-end tests take a third less time in it. */
+const HEADLESS_SHELL = 'chromium-headless-shell';
+
 /** A Chromium that is already here: CHROME_PATH, the system's, or Playwright's own. Null when there is none. */
 export function findChromium() {
   const named = process.env.CHROME_PATH;
@@ -89,7 +92,7 @@ export function findChromium() {
     if (existsSync(named)) return named;
     throw new SetupError(`CHROME_PATH names ${named}, and there is no such file.`);
   }
-  for (const name of ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) {
+  for (const name of [HEADLESS_SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) {
     for (const folder of ['/usr/bin', '/usr/local/bin', '/snap/bin', '/opt/google/chrome']) {
       if (existsSync(join(folder, name))) return join(folder, name);
     }
@@ -118,6 +121,8 @@ async function installPackages(names, ...options) {
 
 /** The Chromium to test with, fetched when there is none. Says what it does; throws when it cannot be had. */
 export async function ensureChromium() {
+  const lacksShell = !process.env.CHROME_PATH && !findChromium()?.endsWith(HEADLESS_SHELL);
+  if (lacksShell && isDebian() && canInstall()) await installPackages([HEADLESS_SHELL]);
   const here = findChromium();
   if (here) return here;
   if (canInstall()) {
@@ -142,7 +147,7 @@ export function findFirefox() {
   return usual.find((path) => existsSync(path)) ?? null;
 }
 
-/** Only Debian has the package `firefox-esr`: elsewhere a Firefox is used if there is one. */
+/** The names of the browsers' packages are Debian's. Elsewhere, a browser is used if there is one. */
 const isDebian = () => existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
 
 /** The Firefox to test with, installed where that is possible: there it must work. Null elsewhere: its tests are skipped. */
