@@ -38,7 +38,7 @@ export function momentAfter(text: string, ...kinds: readonly MilestoneKind[]): M
 export function momentUntil(text: string, condition: string, times = 1): Moment {
   const scenario = scenarioIn({ preset: null, text });
   const read = parseCondition(condition, scenario.setup);
-  if (!read.ok) throw new Error(read.error.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.error));
   const run = createRun();
   let frame = frameOf(run.handle({ type: 'load', scenario, cursor: { step: 0 } }));
   for (let i = 0; i < times; i++) {
@@ -94,7 +94,7 @@ export function blank(text: string): Link {
 
 function scenarioIn(source: Pick<Link, 'preset' | 'text'>): Scenario {
   const read = scenarioOfLink(source);
-  if (!read.ok) throw new Error(read.errors[0]?.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.errors));
   return read.scenario;
 }
 

@@ -80,7 +80,7 @@ export function addTexts(linked: LinkedTexts, today: readonly Named[]): { linked
 
 function stopWords(text: string): string[] {
   const read = parse(text);
-  if (!read.ok) throw new Error(`${read.errors[0]?.message}\n\n${text}`);
+  if (!read.ok) throw new Error(`${JSON.stringify(read.errors)}\n\n${text}`);
   return read.scenario.script.flatMap((line) =>
     countStops([line]) > 0 && 'text' in line.action ? line.action.text : [],
   );

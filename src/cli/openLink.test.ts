@@ -11,7 +11,7 @@ async function open(word: string) {
   const warnings = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const link = readLink(word);
   const read = scenarioOfLink(link);
-  if (!read.ok) throw new Error(read.errors[0]?.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.errors));
   await allowRules(read.scenario, true);
   const { world } = runLink(link, read.scenario, { until: null, data: await booksFor(read.scenario.setup) }, true);
   return { world, warning: warnings.mock.calls.map(([text]) => text).join('') };

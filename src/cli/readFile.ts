@@ -1,4 +1,5 @@
 // Reads the files that a command line names. What is wrong with one becomes a UsageError that names it.
+
 import { closeSync, openSync, readSync } from 'node:fs';
 import { decodeText } from '../files/decodeText.ts';
 import { printable } from '../files/printable.ts';
@@ -6,6 +7,8 @@ import { BOUNDS } from '../language/bounds.ts';
 import { parse } from '../language/parse.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
+import { errorHint, errorText } from '../wording/scenario/errors.ts';
+import { paragraph } from '../wording/scenario/lists.ts';
 import { UsageError } from './program.ts';
 
 /** The largest file of a kind, and a sentence that says so. */
@@ -72,8 +75,7 @@ export function scenarioIn(name: string, text: string): Scenario {
   const parsed = parse(text);
   if (parsed.ok) return parsed.scenario;
   const errors = parsed.errors.map(
-    ({ line, column, message, expected }) =>
-      `${name}:${line}:${column}: ${message}${expected === undefined ? '' : ` You can write: ${expected}`}`,
+    (error) => `${name}:${error.line}:${error.column}: ${paragraph(errorText(error), errorHint(error))}`,
   );
   throw new UsageError(errors.map(printable).join('\n'));
 }

@@ -117,7 +117,7 @@ export function contradictionLines({ history }: Outcome): string[] {
 export function findingLines(finding: Finding, goal: Condition | null = null): string[] {
   const text = print(toScenario(finding, goal));
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${parsed.errors[0]?.message}\n\n${text}`);
+  if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${JSON.stringify(parsed.errors)}\n\n${text}`);
   const steps = finding.run.length;
   const outcome = runHeadless(parsed.scenario, { until: null });
   return [

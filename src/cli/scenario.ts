@@ -1,9 +1,10 @@
 // `npm run -s scenario`: scenarios from a shell, for continuous integration and for courses.
+
 import { existsSync } from 'node:fs';
 import { LABS, labOf } from '../content/labs/labs.ts';
 import { PRESETS, presetOf } from '../content/presets/presets.ts';
 import { printable, printableJson } from '../files/printable.ts';
-import { didYouMean } from '../language/synonyms.ts';
+import { wordsMeant } from '../language/synonyms.ts';
 import { readAgain } from '../language/text.ts';
 import { type Link, textOfLink } from '../links/link.ts';
 import { looksLikeLink } from '../links/linkRepair.ts';
@@ -11,6 +12,8 @@ import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { eventLine } from '../wording/line.ts';
+import { errorText } from '../wording/scenario/errors.ts';
+import { didYouMean, paragraph } from '../wording/scenario/lists.ts';
 import { readArguments, type ScenarioArguments, USAGE } from './arguments.ts';
 import { type Outcome, runHeadless } from './headless.ts';
 import { dataFor, readJobTexts } from './jobTexts.ts';
@@ -42,15 +45,15 @@ function read(name: string): Source {
 function presetsAndLabs(name: string): string {
   const presets = PRESETS.map(({ id }) => id);
   const labs = LABS.map(({ id }) => id);
-  const hint = didYouMean(name, [...presets, ...labs]);
-  return ` It isn't a preset or a lab either.${hint}\nPresets: ${presets.join(', ')}.\nLabs: ${labs.join(', ')}.`;
+  const hint = didYouMean(wordsMeant(name, [...presets, ...labs]));
+  return ` ${paragraph("It isn't a preset or a lab either.", hint)}\nPresets: ${presets.join(', ')}.\nLabs: ${labs.join(', ')}.`;
 }
 
 /** The scenario on another seed. Its text says so, too: lines are looked up there, and links carry it. */
 function seeded(scenario: Scenario, seed: number | null): Scenario {
   if (seed === null) return scenario;
   const read = readAgain({ ...scenario, setup: { ...scenario.setup, seed } });
-  if (!read.ok) throw new UsageError(`This scenario can’t run with another seed. ${read.errors[0]?.message}`);
+  if (!read.ok) throw new UsageError(`This scenario can’t run with another seed. ${errorText(read.errors[0])}`);
   return read.scenario;
 }
 

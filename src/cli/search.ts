@@ -1,4 +1,5 @@
 // `npm run -s search`: looks for runs in which something goes wrong, and prints the shortest as scenarios.
+
 import { parseArgs } from 'node:util';
 import { findBugs, type Progress, startsOf } from '../engine/search/findBugs.ts';
 import { judge } from '../engine/world/conditions.ts';
@@ -7,6 +8,7 @@ import { ownRulesIn } from '../model/ownRule.ts';
 import type { Condition } from '../model/scenario.ts';
 import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
 import type { World } from '../model/world.ts';
+import { errorText } from '../wording/scenario/errors.ts';
 import { seenText } from '../wording/seen.ts';
 import { readBugs, readWhole } from './arguments.ts';
 import { searchSetups } from './mixed/plan.ts';
@@ -79,7 +81,7 @@ function goalOf(text: string): Condition {
   const parsed = parse(`raft 1\nawait ${text}`);
   const action = parsed.ok ? parsed.scenario.script[0]?.action : undefined;
   if (action?.do !== 'await')
-    throw new UsageError(`--until needs a condition: ${parsed.ok ? text : parsed.errors[0]?.message}`);
+    throw new UsageError(`--until needs a condition: ${parsed.ok ? text : errorText(parsed.errors[0])}`);
   return action.condition;
 }
 

@@ -1,4 +1,5 @@
 // Finds out whether a word on the command line is a link, a scenario's file or a recording.
+
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { decodeText } from '../files/decodeText.ts';
@@ -8,6 +9,7 @@ import { parse } from '../language/parse.ts';
 import { decodeLink, encodeLink } from '../links/link.ts';
 import { looksLikeLink } from '../links/linkRepair.ts';
 import { ENGINE_VERSION } from '../model/version.ts';
+import { errorText } from '../wording/scenario/errors.ts';
 import type { Shown } from './pageServer.ts';
 import { UsageError } from './program.ts';
 
@@ -51,5 +53,5 @@ function scenarioIn(name: string): Shown | null {
   if (parsed.ok)
     return { link: encodeLink({ engine: ENGINE_VERSION, preset: null, text, cursor: null, view, fingerprint: null }) };
   if (!hasItsName && !/^\s*raft +\d+\s*$/im.test(text)) return null;
-  throw refusal(parsed.errors.map(({ line, column, message }) => `${name}:${line}:${column}: ${message}`).join('\n'));
+  throw refusal(parsed.errors.map((error) => `${name}:${error.line}:${error.column}: ${errorText(error)}`).join('\n'));
 }

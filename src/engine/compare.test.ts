@@ -8,7 +8,7 @@ import { firstDifference } from './compare.ts';
 
 function differenceIn(text: string): Difference | null {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   return firstDifference({ scenario: parsed.scenario, other: withoutBugs(parsed.scenario), until: 3000 });
 }
 
@@ -68,7 +68,7 @@ describe('a scenario without its bugs', () => {
   it('follows the original rules wherever a rule was replaced', () => {
     const text = `${TWO_CANDIDATES}bug vote-twice on n1\nrepeat 2 {\n  bug on no-dedup\n}\nif leader {\n  bug on half-quorum\n}\n`;
     const parsed = parse(text);
-    if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
     const { userCommands } = {
       userCommands: [{ tick: 5, after: 0, command: { type: 'rule', rule: 'vote', code: 'x' } as never }],
     };

@@ -137,7 +137,7 @@ repeat 8 {
   if count of down > 1 { restore any down; restart down }
 }
 end`);
-    if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
     const { violations } = runTrial(parsed.scenario, { until: null });
     expect(violations.filter(({ invariant }) => invariant === 'I22')).toEqual([]);
   }

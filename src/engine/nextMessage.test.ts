@@ -1,6 +1,7 @@
 // A script acts on messages that it cannot name yet: the next AppendEntries from one server to another.
+
 import { expect, it } from 'vitest';
-import { parse } from '../language/parse.ts';
+import { errorsOf } from '../language/errors.fixture.ts';
 import { faults } from './faults.fixture.ts';
 
 /** n1 leads, and nothing is on its way but heartbeats. */
@@ -92,6 +93,5 @@ it.each([
   ['drop n1 > n3', 'write "next message n1 > n3"'],
   ['expect n1.nextIndex = 3', 'Expected "for", but found "=".'],
 ])('a mistake in “%s” is explained', (line, message) => {
-  const parsed = parse(`raft 1\n${line}`);
-  expect(parsed.ok ? '' : parsed.errors[0]?.message).toContain(message);
+  expect(errorsOf(`raft 1\n${line}`)[0]?.message).toContain(message);
 });

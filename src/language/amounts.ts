@@ -1,56 +1,58 @@
 // Numbers as the language writes them: whole numbers, ranges of ms (`10..30`), chances and rates (`0.5%` is 5 thousandths).
+
 import type { NodeId, Tick } from '../model/ids.ts';
 import { LIMITS } from '../model/setup.ts';
 import type { Bounds, Choice, OptionValue, Order, ValueOf } from '../model/setupOption.ts';
 import { printOrder, printPercent, printRange } from './printValues.ts';
-import { accept, acceptMark, listed, oneOf, peek, problemAt, type Reader, shown, take, unexpected } from './reader.ts';
+import { accept, acceptMark, keywords, oneOf, peek, problemAt, type Reader, take, unexpected } from './reader.ts';
 import type { Token } from './tokens.ts';
+import type { NumberUse, WantedName, WantedNumber } from './wanted.ts';
 
-/** Reads a whole number within bounds. `what` begins the error: "A seed". */
-export function readWhole(reader: Reader, what: string, [low, high]: Bounds): number {
+/** Reads a whole number within bounds. `use` is for the error. */
+export function readWhole(reader: Reader, use: NumberUse, [low, high]: Bounds): number {
   const token = peek(reader);
-  const expected = `a whole number from ${low} to ${high}`;
-  if (token.kind !== 'word') throw unexpected(reader, expected);
+  const wanted = { kind: 'whole', low, high } as const;
+  if (token.kind !== 'word') throw unexpected(reader, wanted);
   const number = wholeNumber(token.text);
-  if (number === null || number < low || number > high) throw wrongAmount(reader, token, what, expected);
+  if (number === null || number < low || number > high) throw wrongAmount(reader, token, use, wanted);
   take(reader);
   return number;
 }
 
 /** Reads an instant or a duration in ms. */
-export function readTicks(reader: Reader, what: string, low = 0): Tick {
-  return readWhole(reader, what, [low, LIMITS.tick]);
+export function readTicks(reader: Reader, use: NumberUse, low = 0): Tick {
+  return readWhole(reader, use, [low, LIMITS.tick]);
 }
 
 /** Reads `10..30`, or `20` for 20..20: a range of ms of which `low` is the least. */
-export function readRange(reader: Reader, what: string, low = 0): readonly [Tick, Tick] {
+export function readRange(reader: Reader, use: NumberUse, low = 0): readonly [Tick, Tick] {
   const token = peek(reader);
-  const expected = `a time in ms such as 20 or 10..30${low > 0 ? `, at least ${low}` : ''}`;
-  if (token.kind !== 'word') throw unexpected(reader, expected);
+  const wanted = { kind: 'range', low, high: LIMITS.tick } as const;
+  if (token.kind !== 'word') throw unexpected(reader, wanted);
   const parts = token.text.split('..').map(wholeNumber);
   const from = parts[0] ?? null;
   const to = parts.length === 1 ? from : (parts[1] ?? null);
   if (from === null || to === null || parts.length > 2 || from < low) {
-    throw wrongAmount(reader, token, what, expected);
+    throw wrongAmount(reader, token, use, wanted);
   }
-  if (Math.max(from, to) > LIMITS.tick) throw problemAt(reader, token, `Times can be at most ${LIMITS.tick} ms`);
-  if (from > to) throw problemAt(reader, token, `A range starts with the smaller number. Write ${to}..${from}`);
+  if (Math.max(from, to) > LIMITS.tick) throw problemAt(reader, token, { code: 'large-time', most: LIMITS.tick });
+  if (from > to) throw problemAt(reader, token, { code: 'reversed-range', from, to });
   take(reader);
   const next = peek(reader);
   if (parts.length === 1 && next.kind === 'word' && wholeNumber(next.text) !== null) {
-    throw problemAt(reader, next, `To write a range, put two dots between its numbers: ${from}..${next.text}`);
+    throw problemAt(reader, next, { code: 'range-without-dots', from, to: Number(next.text) });
   }
   return [from, to];
 }
 
 /** Reads `12.5%` as thousandths (125). */
-export function readPercent(reader: Reader, what: string, [low, high]: Bounds = [0, 1000]): number {
+export function readPercent(reader: Reader, use: NumberUse, [low, high]: Bounds = [0, 1000]): number {
   const token = peek(reader);
-  const expected = `a percentage from ${printPercent(low)} to ${printPercent(high)}, with at most one decimal`;
-  if (token.kind !== 'word') throw unexpected(reader, expected);
+  const wanted = { kind: 'percent', low, high } as const;
+  if (token.kind !== 'word') throw unexpected(reader, wanted);
   const match = /^(\d{1,6})(?:\.(\d))?%$/.exec(token.text);
   const thousandths = match ? Number(match[1]) * 10 + Number(match[2] ?? 0) : null;
-  if (thousandths === null || thousandths < low || thousandths > high) throw wrongAmount(reader, token, what, expected);
+  if (thousandths === null || thousandths < low || thousandths > high) throw wrongAmount(reader, token, use, wanted);
   take(reader);
   return thousandths;
 }
@@ -67,13 +69,13 @@ export interface NamedEarly {
 }
 
 /** Reads `n3, n1`, and adds the servers to `named`. `letters`: what their names can begin with. */
-export function readServers(reader: Reader, named: NamedEarly[], letters: string, expected: string): NodeId[] {
+export function readServers(reader: Reader, named: NamedEarly[], letters: string, wanted: WantedName): NodeId[] {
   const ids: NodeId[] = [];
   do {
     const token = peek(reader);
     const { text: id } = token;
     if (token.kind !== 'word' || !letters.includes(id.charAt(0)) || !/^.\d+$/.test(id))
-      throw unexpected(reader, expected);
+      throw unexpected(reader, wanted);
     take(reader);
     named.push({ token, id });
     ids.push(id);
@@ -87,16 +89,16 @@ export function readOption(
   option: OptionValue & { readonly keyword: string },
   named: NamedEarly[],
 ): ValueOf<OptionValue> {
-  const what = `The value of "${option.keyword}"`;
+  const use = { kind: 'option', word: option.keyword } as const;
   switch (option.kind) {
     case 'number':
-      return readWhole(reader, what, option.bounds);
+      return readWhole(reader, use, option.bounds);
     case 'percent':
-      return readPercent(reader, what);
+      return readPercent(reader, use);
     case 'range':
-      return readRange(reader, what, option.least);
+      return readRange(reader, use, option.least);
     case 'switch':
-      return oneOf(reader, ['on', 'off'], '"on" or "off"') === 'on';
+      return oneOf(reader, ['on', 'off']) === 'on';
     case 'order':
       if (accept(reader, 'on')) return true;
       if (accept(reader, 'off')) return false;
@@ -108,17 +110,16 @@ export function readOption(
 
 /** Reads `n3, n1`. People also try `n3 = n1` and `n3 n1`. */
 function readOrder(reader: Reader, named: NamedEarly[]): NodeId[] {
-  const ids = readServers(reader, named, 'ns', '"on", "off" or servers such as n3, n1');
+  const ids = readServers(reader, named, 'ns', 'priorities');
   const next = peek(reader);
-  if (/^(=|[ns]\d+)$/.test(next.text))
-    throw problemAt(reader, next, 'List the servers with commas, such as n3, n1. No two have the same priority');
+  if (/^(=|[ns]\d+)$/.test(next.text)) throw problemAt(reader, next, { code: 'order-without-commas' });
   return [...new Set(ids)];
 }
 
 /** Reads one of these choices. Some have several words, of which the first ones are a choice as well: `labrpc unreliable`. */
 function readChoice(reader: Reader, { choices, aliases = {} }: Choice): string {
   const first = choices.filter((choice) => !choice.includes(' '));
-  const word = oneOf(reader, [...first, ...Object.keys(aliases)], listed(first.map((word) => `"${word}"`)));
+  const word = oneOf(reader, [...first, ...Object.keys(aliases)], keywords(first));
   let read = aliases[word] ?? word;
   for (;;) {
     const longer = choices.filter((choice) => choice.startsWith(`${read} `));
@@ -144,6 +145,6 @@ export function printOption(option: OptionValue, value: ValueOf<OptionValue>): s
   }
 }
 
-function wrongAmount(reader: Reader, token: Token, what: string, expected: string) {
-  return problemAt(reader, token, `${what} must be ${expected}, not "${shown(token.text)}"`);
+function wrongAmount(reader: Reader, token: Token, use: NumberUse, wanted: WantedNumber) {
+  return problemAt(reader, token, { code: 'bad-number', use, wanted, found: token.text });
 }

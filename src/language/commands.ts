@@ -27,7 +27,6 @@ import {
   expectWord,
   isAtEnd,
   isNext,
-  listed,
   oneOf,
   type Problem,
   peek,
@@ -42,7 +41,7 @@ import { CONTROL_WORDS, readControlCall } from './shards.ts';
 /** How the rest of each command is read once its word has been. */
 const READ: { readonly [T in CommandType]: (reader: Reader) => Command } = {
   call: readCall,
-  start: (reader) => ({ type: 'start', nodes: readSelection(reader, 'demanded'), value: anyText(reader, 'a value') }),
+  start: (reader) => ({ type: 'start', nodes: readSelection(reader, 'demanded'), value: anyText(reader, 'value') }),
   workload: readWorkload,
   nemesis: readNemesis,
   crash: (reader) => ({ type: 'crash', nodes: readSelection(reader) }),
@@ -69,7 +68,7 @@ const READ: { readonly [T in CommandType]: (reader: Reader) => Command } = {
   clock: (reader) => ({
     type: 'clock',
     nodes: readSelection(reader),
-    rate: readPercent(reader, 'The rate of a clock', BOUNDS.rate),
+    rate: readPercent(reader, 'clock-rate', BOUNDS.rate),
   }),
   cut: (reader) => ({ type: 'cut', ...readDirections(reader) }),
   mend: (reader) => ({ type: 'mend', ...readDirections(reader) }),
@@ -82,7 +81,7 @@ const READ: { readonly [T in CommandType]: (reader: Reader) => Command } = {
   drop: (reader) => ({ type: 'drop', message: readMessage(reader) }),
   duplicate: (reader) => ({ type: 'duplicate', message: readMessage(reader) }),
   deliver: (reader) => ({ type: 'deliver', message: readMessage(reader) }),
-  delay: (reader) => ({ type: 'delay', message: readMessage(reader), by: readTicks(reader, 'A delay', 1) }),
+  delay: (reader) => ({ type: 'delay', message: readMessage(reader), by: readTicks(reader, 'delay', 1) }),
   bug: readBug,
   rule: readRule,
 };
@@ -97,21 +96,20 @@ const KV_WORDS = ['get', 'put', 'append', 'cas', 'vput'] as const;
 export function readCommand(reader: Reader): Command {
   const misplaced = callWithoutClient(reader);
   if (misplaced) throw misplaced;
-  const word = oneOf(reader, COMMAND_WORDS, 'a command');
+  const word = oneOf(reader, COMMAND_WORDS, 'command');
   return READ[word](reader);
 }
 
-/** What to say of `put x 1`, which one writes before one knows that somebody has to ask for it; null where that is not next. */
+/** What is wrong with `put x 1`, which one writes before one knows that somebody has to ask for it; null where that is not next. */
 export function callWithoutClient(reader: Reader): Problem | null {
   const token = peek(reader);
   const word = [...KV_WORDS, ...CONTROL_WORDS].find((word) => token.kind === 'word' && token.text === word);
   if (!word) return null;
   if (word === 'recover') {
     if (reader.counts.shards === 0) return null;
-    const why = 'A group of a sharded store can’t be recovered by force. To let a client finish a change of the shards';
-    return problemAt(reader, token, `${why}, write "call c1 recover"`);
+    return problemAt(reader, token, { code: 'recover-with-shards' });
   }
-  return problemAt(reader, token, `Only a client can ask for "${word}". Write "call c1 ${word} ..."`);
+  return problemAt(reader, token, { code: 'no-client', word });
 }
 
 function readCall(reader: Reader): Command {
@@ -125,31 +123,26 @@ function readClientCall(reader: Reader): ClientCall {
   if (!control) return readKvCall(reader);
   const token = take(reader);
   if (reader.counts.shards > 0) return readControlCall(reader, control);
-  const force = control === 'recover' ? '. To recover a cluster by force, name its survivors: "recover n1"' : '';
-  throw problemAt(
-    reader,
-    token,
-    `"${control}" needs a sharded store. Add the setup line "shards 10" to get one${force}`,
-  );
+  if (control === 'recover') throw problemAt(reader, token, { code: 'recover-without-shards' });
+  throw problemAt(reader, token, { code: 'no-shards', word: control });
 }
 
 function readKvCall(reader: Reader): KvCall {
-  const words = 'a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query)';
-  const type = oneOf(reader, KV_WORDS, words);
-  const key = anyText(reader, 'a key');
+  const type = oneOf(reader, KV_WORDS, 'request');
+  const key = anyText(reader, 'key');
   if (type === 'get') return { type, key, value: '', expected: null };
   if (type === 'vput') {
-    return { type, key, value: anyText(reader, 'a value'), expected: null, version: readVersion(reader) };
+    return { type, key, value: anyText(reader, 'value'), expected: null, version: readVersion(reader) };
   }
-  if (type !== 'cas') return { type, key, value: anyText(reader, 'a value'), expected: null };
-  const expected = anyTextOrNone(reader, 'the value that must be there now, or none');
-  return { type, key, value: anyText(reader, 'the new value'), expected };
+  if (type !== 'cas') return { type, key, value: anyText(reader, 'value'), expected: null };
+  const expected = anyTextOrNone(reader, 'old-value');
+  return { type, key, value: anyText(reader, 'new-value'), expected };
 }
 
 /** Reads the version that a key must have: a number, or what a line above keeps under a name. */
 function readVersion(reader: Reader): number | string {
   const token = peek(reader);
-  if (token.kind !== 'word' || !token.text.startsWith('$')) return readWhole(reader, 'A version', BOUNDS.version);
+  if (token.kind !== 'word' || !token.text.startsWith('$')) return readWhole(reader, 'version', BOUNDS.version);
   const name = knownName(reader, token);
   take(reader);
   return name;
@@ -163,19 +156,18 @@ function readWorkload(reader: Reader): Command {
   let mixAt = peek(reader);
   while (!isAtEnd(reader)) {
     const at = peek(reader);
-    const word = oneOf(reader, words, `"off" or one of ${listed(words)}`);
+    const word = oneOf(reader, words, 'off-or-one-of');
     if (word === 'keys') {
-      load = { ...load, keys: accept(reader, 'own') ? 'own' : readWhole(reader, 'The number of keys', BOUNDS.keys) };
-    } else if (word === 'gap') load = { ...load, gap: readRange(reader, 'The time between two calls', 1) };
-    else if (word === 'until') load = { ...load, until: readTicks(reader, 'The end of a workload') };
+      load = { ...load, keys: accept(reader, 'own') ? 'own' : readWhole(reader, 'keys', BOUNDS.keys) };
+    } else if (word === 'gap') load = { ...load, gap: readRange(reader, 'call-gap', 1) };
+    else if (word === 'until') load = { ...load, until: readTicks(reader, 'workload-end') };
     else {
       mixAt = at;
-      load = { ...load, mix: { ...load.mix, [word]: readWhole(reader, `The share of ${word}`, BOUNDS.share) } };
+      load = { ...load, mix: { ...load.mix, [word]: readWhole(reader, { kind: 'share', word }, BOUNDS.share) } };
     }
   }
   const { get, put, append, cas, vput = 0 } = load.mix;
-  if (get + put + append + cas + vput === 0)
-    throw problemAt(reader, mixAt, 'At least one of get, put, append, cas and vput needs a share above 0');
+  if (get + put + append + cas + vput === 0) throw problemAt(reader, mixAt, { code: 'no-shares' });
   return { type: 'workload', clerks, load };
 }
 
@@ -186,10 +178,10 @@ function readNemesis(reader: Reader): Command {
   let nemesis: Nemesis = DEFAULT_NEMESIS;
   while (!isAtEnd(reader)) {
     const at = peek(reader);
-    const word = oneOf(reader, words, `"off" or one of ${listed(words)}`);
-    if (word === 'every') nemesis = { ...nemesis, every: readRange(reader, 'The time between two faults', 1) };
-    else if (word === 'until') nemesis = { ...nemesis, until: readTicks(reader, 'The end of the faults') };
-    else if (kinds.includes(word)) throw problemAt(reader, at, `"${word}" is in this list twice`);
+    const word = oneOf(reader, words, 'off-or-one-of');
+    if (word === 'every') nemesis = { ...nemesis, every: readRange(reader, 'fault-gap', 1) };
+    else if (word === 'until') nemesis = { ...nemesis, until: readTicks(reader, 'faults-end') };
+    else if (kinds.includes(word)) throw problemAt(reader, at, { code: 'listed-twice', word });
     else {
       kinds.push(word);
       acceptMark(reader, ',');
@@ -203,8 +195,8 @@ function readDisk(reader: Reader): Command {
   const nodes = readSelection(reader);
   const token = peek(reader);
   const isTime = token.kind === 'word' && /^\d/.test(token.text);
-  if (isTime) return { type: 'disk', nodes, delay: readRange(reader, 'The time of a disk write') };
-  const health = oneOf(reader, DISK_HEALTHS, `the time of a disk write, ${listed(DISK_HEALTHS)}`);
+  if (isTime) return { type: 'disk', nodes, delay: readRange(reader, 'disk-write') };
+  const health = oneOf(reader, DISK_HEALTHS, 'disk-state');
   return { type: 'disk', nodes, health };
 }
 
@@ -212,7 +204,7 @@ function readDisk(reader: Reader): Command {
 function readDirections(reader: Reader): { from: Selection; to: Selection; both: boolean } {
   const from = readSelection(reader);
   const both = acceptMark(reader, '<>');
-  if (!both) expectMark(reader, '>', '">" (one direction) or "<>" (both)');
+  if (!both) expectMark(reader, '>', 'direction');
   return { from, to: readSelection(reader), both };
 }
 
@@ -220,7 +212,7 @@ function readLink(reader: Reader): Command {
   const from = readSelection(reader);
   const both = acceptMark(reader, '<>');
   const isEvery = !both && from.length === 1 && from[0]?.kind === 'all' && peek(reader).kind === 'word';
-  if (!both && !isEvery) expectMark(reader, '>', '">" (one direction) or "<>" (both)');
+  if (!both && !isEvery) expectMark(reader, '>', 'direction');
   const to = isEvery ? from : readSelection(reader);
   const words = ['loss', 'duplicate', 'latency'] as const;
   let figures: Pick<Extract<Command, { type: 'link' }>, (typeof words)[number]> = {
@@ -229,9 +221,9 @@ function readLink(reader: Reader): Command {
     latency: null,
   };
   do {
-    const word = oneOf(reader, words, listed(words));
-    if (word === 'latency') figures = { ...figures, latency: readRange(reader, 'A latency', 1) };
-    else figures = { ...figures, [word]: readPercent(reader, `The chance of ${word}`) };
+    const word = oneOf(reader, words, 'one-of');
+    if (word === 'latency') figures = { ...figures, latency: readRange(reader, 'latency', 1) };
+    else figures = { ...figures, [word]: readPercent(reader, { kind: 'link-chance', word }) };
   } while (!isAtEnd(reader));
   return { type: 'link', from, to, both, ...figures };
 }
@@ -257,7 +249,7 @@ function readNetworkChange(reader: Reader): Command {
     longDelays: null,
   };
   do {
-    const word = oneOf(reader, NETWORK_CHANGES, listed(NETWORK_CHANGES));
+    const word = oneOf(reader, NETWORK_CHANGES, 'one-of');
     if (word === 'reliable' || word === 'unreliable') change.unreliable = word === 'unreliable';
     else if (word === 'ordered' || word === 'reordering') change.reordering = word === 'reordering';
     else change.longDelays = word === 'long-delays';
@@ -275,7 +267,7 @@ function readPartition(reader: Reader): Command {
 function readAdd(reader: Reader): Command {
   const nodes = readSelection(reader);
   const isPlain = !accept(reader, 'as');
-  return { type: 'add', nodes, as: isPlain ? 'voter' : oneOf(reader, PARTS, listed(PARTS)) };
+  return { type: 'add', nodes, as: isPlain ? 'voter' : oneOf(reader, PARTS, 'one-of') };
 }
 
 const PARTS = ['voter', 'learner', 'witness'] as const;
@@ -290,7 +282,7 @@ function readReplace(reader: Reader): Command {
 /** Reads `switch prevote on` or `switch priorities n3, n1`. */
 function readSwitch(reader: Reader): Command {
   const words = SWITCHES.map((option) => SETUP_OPTIONS[option].keyword);
-  const word = oneOf(reader, words, listed(words));
+  const word = oneOf(reader, words, 'one-of');
   const option = SWITCHES[words.indexOf(word)] as ChangedBySwitch;
   const named: NamedEarly[] = [];
   const on = readOption(reader, SETUP_OPTIONS[option], named) as Order;
@@ -301,33 +293,29 @@ function readSwitch(reader: Reader): Command {
 /** Reads `change window 8`. */
 function readChange(reader: Reader): Command {
   const words = CHANGEABLE.map((option) => SETUP_OPTIONS[option].keyword);
-  const word = oneOf(reader, words, listed(words));
+  const word = oneOf(reader, words, 'one-of');
   const option = CHANGEABLE[words.indexOf(word)] as ChangedByChange;
   const { keyword, bounds } = SETUP_OPTIONS[option];
-  return { type: 'change', option, value: readWhole(reader, `The value of "${keyword}"`, bounds) };
+  return { type: 'change', option, value: readWhole(reader, { kind: 'option', word: keyword }, bounds) };
 }
 
 function readBug(reader: Reader): Command {
   const next = peek(reader);
   if (BUG_IDS.some((id) => id === next.text))
-    throw problemAt(reader, next, `To switch a bug on during the run, write "bug on ${next.text}"`);
-  const on = oneOf(reader, ['on', 'off'], '"on" or "off", then the name of the bug') === 'on';
-  const bug = oneOf(reader, BUG_IDS, 'the name of a bug');
+    throw problemAt(reader, next, { code: 'bug-without-on', word: next.text });
+  const on = oneOf(reader, ['on', 'off'], 'bug-switch') === 'on';
+  const bug = oneOf(reader, BUG_IDS, 'bug');
   if (isAtEnd(reader)) return { type: 'bug', bug, nodes: null, on };
   expectWord(reader, 'on');
   return { type: 'bug', bug, nodes: readSelection(reader), on };
 }
 
 function readRule(reader: Reader): Command {
-  const rule = oneOf(reader, OWN_RULE_IDS, 'the name of a rule');
+  const rule = oneOf(reader, OWN_RULE_IDS, 'rule');
   if (accept(reader, 'paper')) return { type: 'rule', rule, code: null };
   const brace = peek(reader);
-  expectMark(reader, '{', '"{" and the code on the next lines, or "paper" for the paper\'s rule');
+  expectMark(reader, '{', 'code-or-paper');
   const code = takeCode(reader, brace);
   if (code.length <= MOST_CODE) return { type: 'rule', rule, code };
-  throw problemAt(
-    reader,
-    brace,
-    `The code of a rule can have at most ${MOST_CODE} characters. This one has ${code.length}`,
-  );
+  throw problemAt(reader, brace, { code: 'long-code', most: MOST_CODE, count: code.length });
 }

@@ -14,7 +14,6 @@ import {
   expectWord,
   isAtEnd,
   isNext,
-  listed,
   oneOf,
   peek,
   problemAt,
@@ -49,43 +48,6 @@ export const CONDITION_WORDS = [
 ] as const;
 
 const COMPARISONS: readonly Comparison[] = ['=', '!=', '<', '<=', '>', '>='];
-const PLAIN_EXAMPLES = [
-  'leader',
-  'no leader',
-  'committed x=1 on 3',
-  'applied 4 on 3',
-  'value x=1 on n2',
-  'n3.commitIndex >= 5',
-  'leader.nextIndex for n3 = 5',
-  'messages <= 42',
-  'answered',
-  'answer c1 = 5',
-  'no violation',
-  'violation',
-  'linearizable',
-  'not linearizable',
-  'terms agree',
-  'voters = n1, n2, n4',
-  'learners = n3',
-  'witnesses = none',
-  'n3.voters = n1, n2',
-  'n3.leader = n1',
-  'joint',
-  'appends once',
-];
-const SHARD_EXAMPLES = [
-  'shard 3 at 100',
-  'settled',
-  'balanced 100',
-  'members 100 = n1 n2',
-  'moved least',
-  'queries agree',
-];
-const JOB_EXAMPLES = ['job done', 'output matches'];
-const EXPECTED = `${PLAIN_EXAMPLES.join(', ')}, or of a sharded store ${listed(SHARD_EXAMPLES, 'and')}, or of a job ${listed(JOB_EXAMPLES, 'and')}`;
-
-/** Conditions as they are written. */
-export const CONDITION_EXAMPLES: readonly string[] = [...PLAIN_EXAMPLES, ...SHARD_EXAMPLES, ...JOB_EXAMPLES];
 
 /** Whether the word after the next one is this. */
 function isSecond(reader: Reader, word: string): boolean {
@@ -102,14 +64,14 @@ export function readCondition(reader: Reader): Condition {
   const word = CONDITION_WORDS.find((known) => token.kind === 'word' && known === token.text && !isAmount);
   if (word === undefined) {
     if (isAmountStart(reader)) return readComparison(reader);
-    throw unexpected(reader, 'a condition', [...CONDITION_WORDS, ...QUANTITY_WORDS], EXPECTED);
+    throw unexpected(reader, 'condition', [...CONDITION_WORDS, ...QUANTITY_WORDS]);
   }
   take(reader);
   switch (word) {
     case 'leader':
       return { kind: 'leader', nodes: readOptionalSelection(reader) };
     case 'no':
-      return { kind: `no ${oneOf(reader, ['leader', 'violation'], '"leader" or "violation"')}` };
+      return { kind: `no ${oneOf(reader, ['leader', 'violation'])}` };
     case 'committed':
       return readCommitted(reader);
     case 'applied':
@@ -121,14 +83,14 @@ export function readCondition(reader: Reader): Condition {
     case 'answer': {
       const clerk = readSelector(reader);
       expectMark(reader, '=');
-      return { kind: 'answer', clerk, value: anyTextOrNone(reader, 'the answer, or none') };
+      return { kind: 'answer', clerk, value: anyTextOrNone(reader, 'answer-or-none') };
     }
     case 'violation':
       return { kind: 'violation', invariant: readInvariant(reader) };
     case 'linearizable':
       return { kind: 'linearizable' };
     case 'not':
-      oneOf(reader, ['linearizable'], '"linearizable" (for other conditions, use "no" or "!=")');
+      oneOf(reader, ['linearizable'], 'linearizable');
       return { kind: 'not linearizable' };
     case 'terms':
       expectWord(reader, 'agree');
@@ -159,7 +121,7 @@ function readView(reader: Reader): Condition {
   const { node, field } = readNodeField(reader, VIEW_FIELDS);
   const token = peek(reader);
   const op = readOperator(reader);
-  if (op !== '=' && op !== '!=') throw problemAt(reader, token, `"${field}" names servers. Compare it with = or !=`);
+  if (op !== '=' && op !== '!=') throw problemAt(reader, token, { code: 'servers-ordered', field });
   return { kind: 'view', node, field, op, nodes: readSelectionOrNone(reader) };
 }
 
@@ -168,15 +130,13 @@ function readSelectionOrNone(reader: Reader): Selection {
 }
 
 function readCommitted(reader: Reader): Condition {
-  const first = anyText(reader, 'a key and its value (x=1), or an opaque value');
-  const pair = acceptMark(reader, '=')
-    ? { key: first, value: anyText(reader, 'a value') }
-    : { key: null, value: first };
+  const first = anyText(reader, 'committed');
+  const pair = acceptMark(reader, '=') ? { key: first, value: anyText(reader, 'value') } : { key: null, value: first };
   expectWord(reader, 'on');
   return {
     kind: 'committed',
     ...pair,
-    servers: readWhole(reader, 'The number of servers', [1, serverCount(reader.counts)]),
+    servers: readWhole(reader, 'servers', [1, serverCount(reader.counts)]),
   };
 }
 
@@ -187,15 +147,15 @@ function readApplied(reader: Reader): Condition {
   return {
     kind: 'applied',
     index,
-    servers: readWhole(reader, 'The number of servers', [0, serverCount(reader.counts)]),
+    servers: readWhole(reader, 'servers', [0, serverCount(reader.counts)]),
     exactly,
   };
 }
 
 function readValue(reader: Reader): Condition {
-  const key = anyText(reader, 'a key');
+  const key = anyText(reader, 'key');
   expectMark(reader, '=');
-  const value = anyTextOrNone(reader, 'a value, or none');
+  const value = anyTextOrNone(reader, 'value-or-none');
   expectWord(reader, 'on');
   return { kind: 'value', nodes: readSelection(reader), key, value };
 }
@@ -205,7 +165,7 @@ function readInvariant(reader: Reader): string | null {
   const opensBlock = token.kind === 'mark' && token.text === '{';
   if (isAtEnd(reader) || opensBlock || isNext(reader, 'within')) return null;
   const id = token.kind === 'word' ? wordIn(CHECKED_INVARIANTS, token.text) : undefined;
-  if (id === undefined) throw unexpected(reader, 'the id of a rule', [], listed(CHECKED_INVARIANTS));
+  if (id === undefined) throw unexpected(reader, 'invariant');
   take(reader);
   return id;
 }
@@ -227,18 +187,18 @@ function readComparison(reader: Reader): Condition {
 function readOperator(reader: Reader): Comparison {
   const token = peek(reader);
   const op = COMPARISONS.find((known) => token.kind === 'mark' && known === token.text);
-  if (op === undefined) throw unexpected(reader, `a comparison: ${listed(COMPARISONS)}`);
+  if (op === undefined) throw unexpected(reader, 'comparison', COMPARISONS);
   take(reader);
   const next = peek(reader);
   if (next.kind === 'mark') {
-    throw problemAt(reader, token, `"${op}${next.text}" isn’t a comparison. Use ${listed(COMPARISONS)}`);
+    throw problemAt(reader, token, { code: 'bad-comparison', found: op + next.text, words: COMPARISONS });
   }
   return op;
 }
 
 function equality(reader: Reader, op: Comparison, field: string): '=' | '!=' {
   if (op === '=' || op === '!=') return op;
-  throw problemAt(reader, peek(reader), `${field} is a word. Compare it with = or !=`);
+  throw problemAt(reader, peek(reader), { code: 'word-ordered', field });
 }
 
 function loneQuantity(amount: Amount) {
@@ -246,9 +206,9 @@ function loneQuantity(amount: Amount) {
 }
 
 function readFieldWord(reader: Reader, field: string): string {
-  if (field === 'role') return oneOf(reader, ROLE_WORDS, `a role: ${listed(ROLE_WORDS)}`);
+  if (field === 'role') return oneOf(reader, ROLE_WORDS, 'role');
   const token = peek(reader);
-  if (token.kind !== 'word') throw unexpected(reader, 'a server, or none');
+  if (token.kind !== 'word') throw unexpected(reader, 'server-or-none');
   if (accept(reader, 'none')) return 'none';
   knownId(reader, token, token.text);
   return take(reader).text;

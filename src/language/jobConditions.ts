@@ -26,5 +26,5 @@ export function readJobQuantity(reader: Reader): Quantity {
   expectWord(reader, 'of');
   if (word === 'tasks') return { kind: 'tasks', nodes: readSelection(reader) };
   const kind = OF_TASKS.find((known) => known === word) ?? 'attempts';
-  return { kind, task: oneOf(reader, KINDS, '"map" or "reduce"') };
+  return { kind, task: oneOf(reader, KINDS) };
 }

@@ -1,5 +1,6 @@
 // The setup line of a MapReduce job: `job wordcount input moby-dick splits 8 reduces 10 workers 3`. What follows the job's name
 // are its own words, in any order; what is not said has the value of DEFAULT_JOB.
+
 import {
   DEFAULT_JOB,
   JOB_LIMITS,
@@ -14,6 +15,7 @@ import { printPercent, printRange } from './printValues.ts';
 import { quote } from './quote.ts';
 import { isAtEnd, oneOf, peek, peekValue, problemAt, type Reader, take, takeValue } from './reader.ts';
 import { tokenAt } from './tokens.ts';
+import type { WantedName } from './wanted.ts';
 
 /** One word of a job: how its value is read and how it is printed. */
 interface JobWord {
@@ -42,33 +44,23 @@ const onOff = ['on', 'off'] as const;
 /** In the order in which they are printed. */
 const WORDS: readonly JobWord[] = [
   jobWord('input', 'input', readInput, printInput),
-  jobWord('splits', 'splits', (r) => readWhole(r, 'The number of splits', JOB_LIMITS.splits), String),
-  jobWord('reduces', 'reduces', (r) => readWhole(r, 'The number of reduces', JOB_LIMITS.reduces), String),
-  jobWord('workers', 'workers', (r) => readWhole(r, 'The number of workers', JOB_LIMITS.workers), String),
-  jobWord(
-    'coordinator',
-    'coordinator',
-    (r) => oneOf(r, ['pull', 'push', 'replicated'], '"pull", "push" or "replicated"'),
-    String,
-  ),
+  jobWord('splits', 'splits', (r) => readWhole(r, 'splits', JOB_LIMITS.splits), String),
+  jobWord('reduces', 'reduces', (r) => readWhole(r, 'reduces', JOB_LIMITS.reduces), String),
+  jobWord('workers', 'workers', (r) => readWhole(r, 'workers', JOB_LIMITS.workers), String),
+  jobWord('coordinator', 'coordinator', (r) => oneOf(r, ['pull', 'push', 'replicated']), String),
   jobWord(
     'backups',
     'backups',
-    (r) => oneOf(r, onOff, '"on" or "off"') === 'on',
+    (r) => oneOf(r, onOff) === 'on',
     (on) => (on ? 'on' : 'off'),
   ),
-  jobWord('task-timeout', 'taskTimeout', (r) => readTicks(r, 'The time a worker gets for a task', 1), String),
-  jobWord('speed', 'speed', (r) => readWhole(r, 'The number of bytes read in a millisecond', JOB_LIMITS.speed), String),
-  jobWord('store', 'store', (r) => readRange(r, 'The time a file access takes'), printRange),
+  jobWord('task-timeout', 'taskTimeout', (r) => readTicks(r, 'task-timeout', 1), String),
+  jobWord('speed', 'speed', (r) => readWhole(r, 'speed', JOB_LIMITS.speed), String),
+  jobWord('store', 'store', (r) => readRange(r, 'file-access'), printRange),
   jobWord('map-sleep', 'mapSleep', readSleep, printSleep),
   jobWord('reduce-sleep', 'reduceSleep', readSleep, printSleep),
-  jobWord('exit', 'exit', (r) => readPercent(r, 'The chance that a worker exits during a task'), printPercent),
-  jobWord(
-    'lifetime',
-    'lifetime',
-    (r) => readWhole(r, 'The number of tasks a worker does before it exits', JOB_LIMITS.lifetime),
-    String,
-  ),
+  jobWord('exit', 'exit', (r) => readPercent(r, 'exit-chance'), printPercent),
+  jobWord('lifetime', 'lifetime', (r) => readWhole(r, 'lifetime', JOB_LIMITS.lifetime), String),
 ];
 
 /** The words that may follow a job's name. */
@@ -76,18 +68,16 @@ export const JOB_WORDS: readonly string[] = WORDS.map(({ word }) => word);
 
 /** Reads the rest of a `job` line after its first word: the name, and as many of the job's words as follow. */
 export function readJob(reader: Reader): JobSetup {
-  const name: JobName = oneOf(reader, JOB_NAMES, 'the name of a job');
+  const name: JobName = oneOf(reader, JOB_NAMES, 'job');
   let job: JobSetup = { ...DEFAULT_JOB, name };
-  if (name === 'grep') job = { ...job, pattern: readText(reader, 'the text to look for', 1_000) };
-  if (name === 'custom')
-    job = { ...job, code: readText(reader, 'the code with map and reduce, in quotes', JOB_LIMITS.code) };
+  if (name === 'grep') job = { ...job, pattern: readText(reader, 'job-pattern', 1_000) };
+  if (name === 'custom') job = { ...job, code: readText(reader, 'job-code', JOB_LIMITS.code) };
   const seen = new Set<string>();
   while (!isAtEnd(reader)) {
     const token = peek(reader);
     const found = WORDS.find(({ word }) => token.kind === 'word' && word === token.text);
     if (!found) return job; // a word of the setup may share the line
-    if (seen.has(found.word))
-      throw problemAt(reader, token, `"${found.word}" is already set on this line. Set it only once`);
+    if (seen.has(found.word)) throw problemAt(reader, token, { code: 'set-twice-on-line', word: found.word });
     seen.add(found.word);
     take(reader);
     job = { ...job, ...found.read(reader) };
@@ -112,13 +102,13 @@ function readInput(reader: Reader): JobInput {
   const isKeyword = first.kind === 'word' && (hasValue || peekValue(reader).text === first.text);
   if (isKeyword && first.text === 'text') {
     take(reader);
-    return { kind: 'text', text: readText(reader, 'the text of the input', JOB_LIMITS.text) };
+    return { kind: 'text', text: readText(reader, 'job-text', JOB_LIMITS.text) };
   }
   if (isKeyword && first.text === 'numbers') {
     take(reader);
-    return { kind: 'numbers', count: readWhole(reader, 'The number of numbers', JOB_LIMITS.numbers) };
+    return { kind: 'numbers', count: readWhole(reader, 'numbers', JOB_LIMITS.numbers) };
   }
-  const name = readText(reader, 'the name of a text, "text" or "numbers"', 100);
+  const name = readText(reader, 'job-input', 100);
   const next = peek(reader);
   if (next.kind !== 'word' || !/^[0-9a-f]{16}$/i.test(next.text)) return { kind: 'named', name, digest: null };
   return { kind: 'named', name, digest: take(reader).text.toLowerCase() };
@@ -132,10 +122,10 @@ function printInput(input: JobInput): string {
   return input.digest === null ? name : `${name} ${input.digest}`;
 }
 
-function readText(reader: Reader, what: string, most: number): string {
+function readText(reader: Reader, what: WantedName, most: number): string {
   const token = takeValue(reader, what);
   if (token.text.length > most) {
-    throw problemAt(reader, token, `At most ${most} characters fit here. These are ${token.text.length}`);
+    throw problemAt(reader, token, { code: 'long-job-text', most, count: token.text.length });
   }
   return token.text;
 }
@@ -147,8 +137,8 @@ function readSleep(reader: Reader): Sleep | null {
     take(reader);
     return null;
   }
-  const chance = token.text.endsWith('%') ? readPercent(reader, 'The chance of a sleep', [1, 1000]) : 1000;
-  return { chance, time: readRange(reader, 'The length of a sleep') };
+  const chance = token.text.endsWith('%') ? readPercent(reader, 'sleep-chance', [1, 1000]) : 1000;
+  return { chance, time: readRange(reader, 'sleep-time') };
 }
 
 function printSleep(sleep: Sleep | null): string {

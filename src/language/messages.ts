@@ -9,25 +9,20 @@ import { knownId, readSelection } from './selectors.ts';
 export function readMessage(reader: Reader): MessageId | NextMessage {
   if (accept(reader, 'next')) return readNext(reader);
   const fromToken = peek(reader);
-  const what = 'a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending)';
-  if (fromToken.kind !== 'word') throw unexpected(reader, what);
+  if (fromToken.kind !== 'word') throw unexpected(reader, 'message');
   const from = knownId(reader, fromToken, take(reader).text);
-  expectMark(reader, '>', `">" and the receiver, as in n1>n3@1000`);
+  expectMark(reader, '>', 'receiver');
   const token = peek(reader);
   const match = token.kind === 'word' ? /^([^@]+)@(\d{1,10})(?:\.(\d{1,6}))?(?:\*(\d{1,6}))?$/.exec(token.text) : null;
-  if (!match) {
-    const place =
-      'the receiver and the time of sending, as in n1>n3@1000. Without a time, write "next message n1 > n3"';
-    throw unexpected(reader, place);
-  }
+  if (!match) throw unexpected(reader, 'receiver-and-time');
   const to = knownId(reader, token, match[1] as string);
   take(reader);
   return messageId({ from, to, sentAt: Number(match[2]), n: Number(match[3] ?? 1), copy: Number(match[4] ?? 0) });
 }
 
 function readNext(reader: Reader): NextMessage {
-  const next = oneOf(reader, MESSAGE_KINDS, 'the kind of message');
+  const next = oneOf(reader, MESSAGE_KINDS, 'message-kind');
   const from = readSelection(reader);
-  expectMark(reader, '>', '">" and the receiver, as in next AppendEntries n1 > n3');
+  expectMark(reader, '>', 'next-receiver');
   return { next, from, to: readSelection(reader) };
 }

@@ -5,7 +5,8 @@ import type { Scenario } from '../model/scenario.ts';
 import { BUG_IDS, DEFAULT_SETUP, LIMITS } from '../model/setup.ts';
 import { BOUNDS, DEFAULT_LOAD } from './bounds.ts';
 import { CONDITION_WORDS } from './conditions.ts';
-import { parse, parseCommand, parseCondition, type ScenarioError } from './parse.ts';
+import { errorsOf, worded } from './errors.fixture.ts';
+import { parse, parseCommand, parseCondition } from './parse.ts';
 import { SETUP_WORDS } from './setupLines.ts';
 import { SCRIPT_WORDS } from './statements.ts';
 
@@ -15,14 +16,9 @@ function parsed(text: string): Scenario {
   return result.scenario;
 }
 
-function errors(text: string): readonly ScenarioError[] {
-  const result = parse(text);
-  return result.ok ? [] : result.errors;
-}
-
 /** The errors as `line:column message`, which is how a shell shows them. */
 function lines(text: string): string[] {
-  return errors(text).map(({ line, column, message }) => `${line}:${column} ${message}`);
+  return errorsOf(text).map(({ line, column, message }) => `${line}:${column} ${message}`);
 }
 
 /** The one action of a text of one line. */
@@ -163,8 +159,7 @@ describe('the parser', () => {
     ['rule adoptTrem {\n}', 2, /Did you mean "adoptTerm"/],
     [`rule adoptTerm {\n  ${'x'.repeat(4001)}\n}`, 2, /at most 4000 characters/],
   ])('says what is wrong with the code of %j', (text, line, message) => {
-    const parsed = parse(`raft 1\n${text}`);
-    expect(parsed.ok ? null : parsed.errors[0]).toMatchObject({ line, message: expect.stringMatching(message) });
+    expect(errorsOf(`raft 1\n${text}`)[0]).toMatchObject({ line, message: expect.stringMatching(message) });
   });
 
   it('tells the absent key from the text "none"', () => {
@@ -202,7 +197,7 @@ describe('the parser', () => {
 
 describe('errors of the parser', () => {
   it('name the line, the column, the length and the likely word', () => {
-    expect(errors('raft 1\nawait leader\n+20 crahs n1')).toEqual([
+    expect(errorsOf('raft 1\nawait leader\n+20 crahs n1')).toEqual([
       expect.objectContaining({
         line: 3,
         column: 5,
@@ -221,7 +216,8 @@ describe('errors of the parser', () => {
   it('say who has to ask for what only a client can', () => {
     const told = 'Only a client can ask for "put". Write "call c1 put ...".';
     expect(lines('raft 1\nawait leader\nput x 1')).toEqual([`3:1 ${told}`]);
-    expect(parseCommand('put x 1', DEFAULT_SETUP)).toMatchObject({ ok: false, error: { column: 1, message: told } });
+    const alone = parseCommand('put x 1', DEFAULT_SETUP);
+    expect(alone.ok || worded(alone.error)).toMatchObject({ column: 1, message: told });
     expect(lines('raft 1\njoin 100')[0]).toContain('"call c1 join ..."');
   });
 
@@ -243,7 +239,7 @@ describe('errors of the parser', () => {
     const words = [...SETUP_WORDS, ...SCRIPT_WORDS, ...CONDITION_WORDS, ...BUG_IDS];
     for (const word of words) {
       for (const line of [word, `nodes 3  ${word}`, `heal\n${word}`, `bug ${word}`, `crash ${word}`, `await ${word}`]) {
-        for (const { message } of errors(`raft 1\n${line}`)) {
+        for (const { message } of errorsOf(`raft 1\n${line}`)) {
           const [, found] = /found "([^"]*)"/.exec(message) ?? [];
           if (found) expect(message.replace(/^.*Did you mean/, '')).not.toContain(` "${found}"?`);
         }
@@ -252,11 +248,11 @@ describe('errors of the parser', () => {
   });
 
   it('list what there is where nothing is near', () => {
-    expect(errors('raft 1\nbug banana')[0]).toMatchObject({
+    expect(errorsOf('raft 1\nbug banana')[0]).toMatchObject({
       message: 'Expected the name of a bug, but found "banana".',
-      expected: expect.stringContaining('vote-twice, vote-cleared'),
+      hint: expect.stringContaining('vote-twice, vote-cleared'),
     });
-    expect(errors('raft 1\njob banana')[0]?.expected).toContain('wordcount');
+    expect(errorsOf('raft 1\njob banana')[0]?.hint).toContain('wordcount');
   });
 
   it('are all reported, and one bad line does not spoil the next', () => {
@@ -282,9 +278,9 @@ describe('errors of the parser', () => {
 
   it('list the rules where one is expected that there is none of', () => {
     for (const id of ['I99', 'I33', 'banana']) {
-      expect(errors(`raft 1\nexpect violation ${id}`)[0]).toMatchObject({
+      expect(errorsOf(`raft 1\nexpect violation ${id}`)[0]).toMatchObject({
         message: `Expected the id of a rule, but found "${id}".`,
-        expected: expect.stringContaining('I1, I2, I3'),
+        hint: expect.stringContaining('I1, I2, I3'),
       });
     }
   });
@@ -340,7 +336,7 @@ describe('errors of the parser', () => {
 
   it('hold a scenario to its limits', () => {
     const nested = (n: number) => `raft 1\n${'repeat 1 {\n'.repeat(n)}heal\n${'}\n'.repeat(n)}`;
-    expect(errors(nested(BOUNDS.depth))).toEqual([]);
+    expect(errorsOf(nested(BOUNDS.depth))).toEqual([]);
     expect(lines(nested(BOUNDS.depth + 1))[0]).toContain('nested');
     expect(lines('raft 1\nrepeat 1000 { repeat 101 { heal } }')[0]).toContain('The limit is 100000');
     expect(lines(`raft 1\nnote ${'a'.repeat(LIMITS.word + 1)}`)[0]).toContain('at most 1000 characters');
@@ -348,8 +344,8 @@ describe('errors of the parser', () => {
     expect(lines(`raft 1\n@${LIMITS.tick + 1} heal`)).toHaveLength(1);
     expect(lines(`raft 1\n${'#'.repeat(LIMITS.text)}`)[0]).toContain('at most 100000 characters');
     expect(lines(`raft 1${'\n'.repeat(BOUNDS.lines)}`)[0]).toContain('lines');
-    expect(errors(`raft 1\n${'foo\n'.repeat(1_000)}`)).toHaveLength(BOUNDS.errors);
-    expect(errors(`raft 1\nheal\n${'foo {\n'.repeat(9_000)}`).length).toBeLessThanOrEqual(BOUNDS.errors);
+    expect(errorsOf(`raft 1\n${'foo\n'.repeat(1_000)}`)).toHaveLength(BOUNDS.errors);
+    expect(errorsOf(`raft 1\nheal\n${'foo {\n'.repeat(9_000)}`).length).toBeLessThanOrEqual(BOUNDS.errors);
   });
 
   it('are all that a bad text can cause: the parser never throws', () => {
@@ -365,7 +361,7 @@ describe('errors of the parser', () => {
           fc.string({ unit: 'binary' }),
         ),
         (text) => {
-          for (const error of errors(text)) {
+          for (const error of errorsOf(text)) {
             const line = text.split(/\r\n?|\n/)[error.line - 1];
             expect(line).toBeDefined();
             expect(error.column).toBeGreaterThanOrEqual(1);
@@ -395,7 +391,7 @@ describe('errors of the parser', () => {
     ]) {
       for (const before of ['', 'crash ', 'heal\n', 'await ', 'by hand\n']) {
         const text = `raft 1\n${before}${`${word} `.repeat(Math.floor(90_000 / (word.length + 1)))}`;
-        expect(errors(text).length).toBeLessThanOrEqual(BOUNDS.errors);
+        expect(errorsOf(text).length).toBeLessThanOrEqual(BOUNDS.errors);
       }
     }
   });
@@ -410,9 +406,9 @@ describe('a command or condition alone', () => {
     expect(parseCondition('leader within 5', DEFAULT_SETUP)).toMatchObject({ ok: false });
     const recorded = { ...DEFAULT_SETUP, servers: 3, processes: groupOfServers(1, ['n0', 'n1', 'n2']) };
     expect(parseCondition('n0.commitIndex >= 5', recorded)).toMatchObject({ ok: true });
-    expect(parseCondition('n3.commitIndex >= 5', recorded)).toMatchObject({
-      ok: false,
-      error: { message: 'There is no server called "n3". This run has n0, n1 and n2.' },
+    const unknown = parseCondition('n3.commitIndex >= 5', recorded);
+    expect(unknown.ok || worded(unknown.error)).toMatchObject({
+      message: 'There is no server called "n3". This run has n0, n1 and n2.',
     });
   });
 });

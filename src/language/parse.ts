@@ -1,4 +1,5 @@
 // From text to scenario: the header, the setup, the script and what was done by hand. Never throws.
+
 import { withLineFeeds } from '../files/decodeText.ts';
 import type { Command } from '../model/command.ts';
 import type { Condition, Scenario, UserCommand } from '../model/scenario.ts';
@@ -6,6 +7,7 @@ import { DEFAULT_SETUP, defaultsWith, LIMITS, SETUP_FIELDS, SETUP_OPTIONS, type 
 import { BOUNDS } from './bounds.ts';
 import { COMMAND_WORDS, NETWORK_CHANGES, readCommand } from './commands.ts';
 import { readCondition } from './conditions.ts';
+import type { ScenarioError } from './errors.ts';
 import { JOB_WORDS } from './jobLines.ts';
 import { fencedBlocks } from './markdown.ts';
 import {
@@ -20,8 +22,6 @@ import {
   peek,
   problemAt,
   type Reader,
-  type ScenarioError,
-  shown,
   startReading,
   type TextPart,
   take,
@@ -33,12 +33,15 @@ import { plainCharacters } from './spelling.ts';
 import { attempt, expectEnd, readStatements, SCRIPT_WORDS, skipEmptyLines, unknownLine } from './statements.ts';
 import { type Token, tokenAt } from './tokens.ts';
 
-export type { ScenarioError } from './reader.ts';
+export type { ScenarioError };
+
+/** At least one. */
+type Errors = readonly [ScenarioError, ...ScenarioError[]];
 
 /** What became of a text: a scenario, or everything that is wrong with it (in the order of the text, at most 30 errors). */
 export type Parsed =
   | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly errors: readonly ScenarioError[] };
+  | { readonly ok: false; readonly errors: Errors };
 
 /** Reads a scenario. Lines in its statements are numbered from 1; default values are filled in. */
 export function parse(text: string): Parsed {
@@ -55,7 +58,7 @@ export function parseWithParts(
   const text = sizeError(whole) ?? scenarioIn(whole);
   if (typeof text !== 'string') return { ok: false, errors: [text] };
   const reader = startReading(text, countsOf(DEFAULT_SETUP), SCRIPT_WORDS, lastWords);
-  if (!readHeader(reader)) return { ok: false, errors: reader.errors };
+  if (!readHeader(reader)) return refusal(reader);
   const { title, setup } = readSetup(reader);
   const scriptFrom = peek(reader);
   const script = readStatements(reader, 0, 1);
@@ -68,8 +71,12 @@ export function parseWithParts(
       parts: reader.parts,
     };
   }
-  const errors = reader.errors.toSorted((a, b) => a.line - b.line || a.column - b.column).slice(0, BOUNDS.errors);
-  return { ok: false, errors };
+  return refusal(reader);
+}
+
+function refusal({ errors }: Reader): Extract<Parsed, { ok: false }> {
+  const [first, ...others] = errors.toSorted((a, b) => a.line - b.line || a.column - b.column).slice(0, BOUNDS.errors);
+  return { ok: false, errors: [first as ScenarioError, ...others] };
 }
 
 /** The words that can follow a text: those that the parser looks for there. None where any text can stand. */
@@ -108,7 +115,7 @@ function readAlone<T>(
   reader.names = null;
   try {
     const value = read(reader);
-    if (peek(reader).kind !== 'end') throw unexpected(reader, 'nothing more');
+    if (peek(reader).kind !== 'end') throw unexpected(reader, 'end-of-text');
     return { ok: true, value };
   } catch (problem) {
     if (problem instanceof Problem) return { ok: false, error: problem.error };
@@ -131,8 +138,7 @@ function scenarioIn(text: string): string | ScenarioError {
   const [first = blocks[0], second] = blocks.filter(({ lines }) => hasHeader(lines.join('\n')));
   if (!first) return text;
   if (!second) return `${'\n'.repeat(first.line)}${first.lines.join('\n')}`;
-  const message = `A second scenario begins here, after the one at line ${first.line}. Keep only one of them in the text.`;
-  return { line: second.line, column: 1, length: 3, message };
+  return { line: second.line, column: 1, length: 3, code: 'second-scenario', firstLine: first.line };
 }
 
 /** Whether the first statement is `raft` and a number. Prose may begin with "Raft", too. */
@@ -146,12 +152,10 @@ function hasHeader(text: string): boolean {
 function sizeError(text: string): ScenarioError | null {
   const first = { line: 1, column: 1, length: 1 };
   if (text.length > LIMITS.text) {
-    return { ...first, message: `A scenario can have at most ${LIMITS.text} characters. This one has ${text.length}.` };
+    return { ...first, code: 'long-scenario', most: LIMITS.text, count: text.length };
   }
   const lines = text.split('\n').length;
-  return lines > BOUNDS.lines
-    ? { ...first, message: `A scenario can have at most ${BOUNDS.lines} lines. This one has ${lines}.` }
-    : null;
+  return lines > BOUNDS.lines ? { ...first, code: 'many-lines', most: BOUNDS.lines, count: lines } : null;
 }
 
 /** The first line names the version of the format: `raft 1`. False when it is a later one, of which nothing can be said. */
@@ -159,24 +163,18 @@ function readHeader(reader: Reader): boolean {
   skipEmptyLines(reader);
   const token = peek(reader);
   if (!accept(reader, 'raft')) {
-    const found = token.kind === 'end' ? '' : `, but this one starts with "${shown(token.text)}"`;
-    note(reader, problemAt(reader, token, `A scenario starts with the line "raft 1"${found}`));
+    note(reader, problemAt(reader, token, { code: 'no-header', found: token.kind === 'end' ? null : token.text }));
     return true; // the line may still be good for something else
   }
   let isKnown = true;
   attempt(reader, () => {
     const place = peek(reader);
-    const version = plainCharacters(anyText(reader, 'the version of the format: raft 1'));
+    const version = plainCharacters(anyText(reader, 'version'));
     isKnown = !/^\d{1,6}$/.test(version) || Number(version) <= 1;
     if (!isKnown) {
-      throw problemAt(
-        reader,
-        place,
-        `This scenario uses format ${version}, which is newer than this page. Reload the page, or use format 1`,
-      );
+      throw problemAt(reader, place, { code: 'newer-format', found: version });
     }
-    if (version !== '1')
-      throw problemAt(reader, place, `There is no format "${shown(version)}". The first line is "raft 1"`);
+    if (version !== '1') throw problemAt(reader, place, { code: 'unknown-format', found: version });
     notePart(reader, 'raft', token);
     expectEnd(reader);
   });
@@ -194,7 +192,7 @@ function readSetup(reader: Reader): { title: string; setup: Setup } {
     if (token.kind === 'end' || isScriptLine(reader, token) || reader.errors.length >= BOUNDS.errors) break;
     attempt(reader, () => {
       if (token.kind !== 'word' || ![...SETUP_WORDS, ...JOB_WORDS].includes(token.text)) {
-        const problem = unknownLine(reader, SETUP_WORDS);
+        const problem = unknownLine(reader, 'setup');
         take(reader);
         throw problem;
       }
@@ -203,8 +201,7 @@ function readSetup(reader: Reader): { title: string; setup: Setup } {
       if (setup.servers === 0 && setup.job === null && seen.has('nodes') && !seen.has('job')) noServers ??= token;
       const most = LIMITS.allServers;
       const { servers } = countsOf(setup);
-      if (servers > most)
-        throw problemAt(reader, token, `All groups together can have at most ${most} servers. These have ${servers}`);
+      if (servers > most) throw problemAt(reader, token, { code: 'many-servers', most, count: servers });
       expectEnd(reader);
     });
   }
@@ -214,7 +211,7 @@ function readSetup(reader: Reader): { title: string; setup: Setup } {
     attempt(
       reader,
       () => {
-        throw problemAt(reader, place, 'Without a job there must be at least one server', 'nodes 1');
+        throw problemAt(reader, place, { code: 'no-servers' });
       },
       'stay',
     );
@@ -256,13 +253,7 @@ function readUserCommands(reader: Reader): UserCommand[] {
     const place = peek(reader);
     attempt(reader, () => {
       const { tick, after } = readPlace(reader, last);
-      if (!isCommand(reader))
-        throw unexpected(
-          reader,
-          'a command (only commands can follow "by hand")',
-          COMMAND_WORDS,
-          COMMAND_WORDS.join(', '),
-        );
+      if (!isCommand(reader)) throw unexpected(reader, 'user-command', COMMAND_WORDS);
       last = { tick, after, command: readCommand(reader) };
       userCommands.push(last);
       notePart(reader, 'hand', place);
@@ -277,16 +268,12 @@ function readPlace(reader: Reader, last: UserCommand | undefined): { tick: numbe
   const match = token.kind === 'word' ? /^@(\d{1,10})(?:\.(\d{1,10}))?$/.exec(token.text) : null;
   const place = { tick: Number(match?.[1] ?? 0), after: Number(match?.[2] ?? 0) };
   if (!match || place.tick > LIMITS.tick || place.after > LIMITS.tick) {
-    const problem = unexpected(reader, 'a time such as @400 or @400.2');
+    const problem = unexpected(reader, 'user-command-time');
     take(reader);
     throw problem;
   }
   if (last && (place.tick < last.tick || (place.tick === last.tick && place.after < last.after))) {
-    throw problemAt(
-      reader,
-      token,
-      `The lines after "by hand" must be in order of time, but ${token.text} is earlier than the line above it`,
-    );
+    throw problemAt(reader, token, { code: 'time-goes-back', found: token.text });
   }
   take(reader);
   return place;

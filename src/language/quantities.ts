@@ -10,7 +10,7 @@ import {
 } from '../model/scenario.ts';
 import { wholeNumber } from './amounts.ts';
 import { JOB_QUANTITY_WORDS, readJobQuantity } from './jobConditions.ts';
-import { accept, expectWord, isNext, listed, peek, problemAt, type Reader, shown, take, unexpected } from './reader.ts';
+import { accept, expectWord, isNext, peek, problemAt, type Reader, take, unexpected } from './reader.ts';
 import { drawnFrom, knownName, namedSelector, readDraws, readSelection, readSelector } from './selectors.ts';
 import { knownGroup, readShardQuantity, SHARD_QUANTITY_WORDS } from './shards.ts';
 import { wordIn } from './spelling.ts';
@@ -49,14 +49,14 @@ export function readAmount(reader: Reader, loneWord = false): Amount {
   let sign = accept(reader, '-') ? -1 : 1;
   for (;;) {
     const token = peek(reader);
-    if (amount.length === MOST_TERMS) throw problemAt(reader, token, `A sum can have at most ${MOST_TERMS} parts`);
+    if (amount.length === MOST_TERMS) throw problemAt(reader, token, { code: 'long-sum', most: MOST_TERMS });
     const term = readTerm(reader, sign);
     amount.push(term);
     const more = isNext(reader, '+') || isNext(reader, '-');
     const isLone = amount.length === 1 && term.factor === 1 && !more && loneWord;
     const { quantity } = term;
     if (quantity.kind === 'field' && WORD_FIELDS.includes(quantity.field) && !isLone) {
-      throw problemAt(reader, token, `${quantity.field} is a word, so it can’t be part of a sum`);
+      throw problemAt(reader, token, { code: 'word-in-sum', field: quantity.field });
     }
     if (!more) return amount;
     sign = take(reader).text === '-' ? -1 : 1;
@@ -66,7 +66,7 @@ export function readAmount(reader: Reader, loneWord = false): Amount {
 function readTerm(reader: Reader, sign: number): Amount[number] {
   const quantity = readQuantity(reader);
   if (quantity.kind !== 'number' || !isNext(reader, 'times')) return { factor: sign, quantity };
-  if (quantity.value === 0) throw problemAt(reader, peek(reader), 'The number before "times" must be above 0');
+  if (quantity.value === 0) throw problemAt(reader, peek(reader), { code: 'zero-times' });
   take(reader);
   return { factor: sign * quantity.value, quantity: readQuantity(reader) };
 }
@@ -76,7 +76,7 @@ function readQuantity(reader: Reader): Quantity {
   const token = peek(reader);
   if (token.kind !== 'word') throw notAnAmount(reader, token);
   const number = wholeNumber(token.text);
-  if (number !== null && number > MOST) throw problemAt(reader, token, `Numbers here can be at most ${MOST}`);
+  if (number !== null && number > MOST) throw problemAt(reader, token, { code: 'large-number', most: MOST });
   if (number !== null) return { kind: 'number', value: wordOf(reader, number) };
   if (token.text.startsWith('$')) return { kind: 'name', name: wordOf(reader, knownName(reader, token)) };
   const total = TOTALS.find((word) => word === token.text);
@@ -109,11 +109,10 @@ function wordOf<T>(reader: Reader, meaning: T): T {
 }
 
 function notAnAmount(reader: Reader, token: Token) {
-  const expected = `a number, a field such as n3.commitIndex, a name such as $old, or ${listed(QUANTITY_WORDS)}`;
   if (token.kind === 'word' && /^[$\w]+[-+]\S*$/.test(token.text)) {
-    return problemAt(reader, token, `Put spaces around + and - in "${shown(token.text)}"`);
+    return problemAt(reader, token, { code: 'sum-without-spaces', found: token.text });
   }
-  return unexpected(reader, 'an amount', QUANTITY_WORDS, expected);
+  return unexpected(reader, 'amount', QUANTITY_WORDS);
 }
 
 /** Whether `n3.commitIndex`, `any follower.commitIndex` or `leader of 101.commitIndex` stands here. */
@@ -141,7 +140,7 @@ const FIELDS = [...SERVER_FIELDS, ...PROGRESS_FIELDS] as const;
 /** The field of a server; of a leader's nextIndex and matchIndex, the server that they are for is read too. */
 function readFieldQuantity(reader: Reader): Quantity {
   const listField = wordIn(VIEW_FIELDS, nextFieldName(reader));
-  if (listField) throw problemAt(reader, peek(reader), `"${listField}" names servers, so it isn’t an amount`);
+  if (listField) throw problemAt(reader, peek(reader), { code: 'servers-in-sum', field: listField });
   const { node, field } = readNodeField(reader, FIELDS);
   if (field !== 'nextIndex' && field !== 'matchIndex') return { kind: 'field', node, field };
   expectWord(reader, 'for');
@@ -162,7 +161,7 @@ export function readNodeField<F extends string>(reader: Reader, fields: readonly
   if (field === undefined) {
     const place = { ...token, text: name, offset: token.offset + point + 1, length: name.length };
     const all = [...FIELDS, ...VIEW_FIELDS];
-    throw unexpected(reader, 'a field of a server', all, listed(all), place);
+    throw unexpected(reader, 'field', all, place);
   }
   const word = token.text.slice(0, point);
   const owner = { ...token, length: point };

@@ -1,23 +1,12 @@
 // Reading a scenario from left to right: the place in the text, the errors so far, and the few ways in which every line
 // is read (a keyword, a word, a mark). What is wrong is thrown as a Problem, caught where reading can go on.
-
-import { printable } from '../files/printable.ts';
 import { idsOfKind } from '../model/processes.ts';
 import { LIMITS, type Setup } from '../model/setup.ts';
+import type { Lookalike, Mistake, ScenarioError } from './errors.ts';
 import { plainCharacters, wordIn } from './spelling.ts';
-import { didYouMean } from './synonyms.ts';
+import { wordsMeant } from './synonyms.ts';
 import { lineTextAt, type Token, tokenAt, valueAt } from './tokens.ts';
-
-/** What is wrong with a text, and where: 1-based line and column, and how many characters are meant. */
-export interface ScenarioError {
-  readonly line: number;
-  readonly column: number;
-  readonly length: number;
-  /** A sentence for the writer. */
-  readonly message: string;
-  /** What can be written there, when the message does not say it: `nodes 3`, or a list of words. */
-  readonly expected?: string;
-}
+import type { FreeText, Wanted, WantedName } from './wanted.ts';
 
 /** How many there are of everything that has a number: servers n1.., clerks c1.., servers s1.. of the shard controller, groups, shards. */
 export interface Counts {
@@ -98,7 +87,7 @@ export interface Reader {
 export class Problem extends Error {
   readonly error: ScenarioError;
   constructor(error: ScenarioError) {
-    super(error.message);
+    super(error.code);
     this.error = error;
   }
 }
@@ -140,7 +129,7 @@ export function peekValue({ source, offset, firstWords }: Reader): Token {
 }
 
 /** Reads a bare word or a quoted text of any length, as it is written. */
-export function takeValue(reader: Reader, what: string): Token {
+export function takeValue(reader: Reader, what: WantedName): Token {
   const token = peekValue(reader);
   if (token.kind !== 'word' && token.kind !== 'text') throw unexpected(reader, what);
   moveTo(reader, token.offset + token.length);
@@ -163,10 +152,10 @@ export function take(reader: Reader): Token {
  * A caption: quoted, or the rest of the line (in a block on one line: up to `;` or `}`), or up to one of `stops`. At most LIMITS.word
  * characters.
  */
-export function takeLine(reader: Reader, what: string, stops = ''): string {
+export function takeLine(reader: Reader, what: FreeText, stops = ''): string {
   const inLineBlock = reader.blocks[reader.blocks.length - 1] === reader.line;
   const line = lineTextAt(reader.source, reader.offset, inLineBlock ? `;}${stops}` : stops);
-  if (line.text === '') throw problemAt(reader, line, `This line isn’t finished. Next comes ${what}`);
+  if (line.text === '') throw unexpected(reader, what, [], { ...line, kind: 'end' });
   if (line.text.startsWith('"')) return anyText(reader, what);
   moveTo(reader, line.offset + line.length);
   return shortEnough(reader, line, what);
@@ -179,7 +168,7 @@ export function takeLine(reader: Reader, what: string, stops = ''): string {
 export function takeCode(reader: Reader, brace: Token): string {
   const { source, lineStart } = reader;
   const depth = (/^[^\S\n]*/.exec(source.slice(lineStart)) as RegExpExecArray)[0].length;
-  if (peek(reader).kind !== 'newline') throw unexpected(reader, 'the code on the lines below the "{"');
+  if (peek(reader).kind !== 'newline') throw unexpected(reader, 'code');
   take(reader);
   const lines: string[] = [];
   for (let at = reader.offset; at < source.length; ) {
@@ -199,11 +188,7 @@ export function takeCode(reader: Reader, brace: Token): string {
     }
   }
   moveTo(reader, source.length);
-  throw problemAt(
-    reader,
-    brace,
-    'This code has no end. Write a line with only "}" below it, and indent the code by two spaces',
-  );
+  throw problemAt(reader, brace, { code: 'open-code' });
 }
 
 /** Notes what has been read since `start` as a part of the text. */
@@ -246,33 +231,37 @@ export function isAtEnd(reader: Reader): boolean {
   return kind === 'newline' || kind === 'end' || (kind === 'mark' && (text === ';' || text === '}'));
 }
 
+/** Exactly one of these words or marks. */
+export function keywords(words: readonly string[]): Wanted {
+  return { kind: 'keywords', keywords: words };
+}
+
 /** Reads this bare word, which must come here. */
 export function expectWord(reader: Reader, word: string): void {
-  if (!accept(reader, word)) throw unexpected(reader, `"${word}"`, [word]);
+  if (!accept(reader, word)) throw unexpected(reader, keywords([word]), [word]);
 }
 
 /** Reads this mark, which must come here. */
-export function expectMark(reader: Reader, mark: string, what = `"${mark}"`): void {
+export function expectMark(reader: Reader, mark: string, what = keywords([mark])): void {
   if (!acceptMark(reader, mark)) throw unexpected(reader, what);
 }
 
-/** Reads one of these bare words. `what` names the kind of word for the error. */
-export function oneOf<W extends string>(reader: Reader, words: readonly W[], what: string): W {
+/** Reads one of these bare words. `what` is for the error. */
+export function oneOf<W extends string>(reader: Reader, words: readonly W[], what = keywords(words)): W {
   const token = peek(reader);
   const found = token.kind === 'word' ? wordIn(words, token.text) : undefined;
-  const isListed = words.every((word) => what.includes(word));
-  if (found === undefined) throw unexpected(reader, what, words, isListed ? undefined : listed(words));
+  if (found === undefined) throw unexpected(reader, what, words);
   take(reader);
   return found;
 }
 
 /** Reads a key, a value or the like: a bare word or a quoted text of at most LIMITS.word characters. */
-export function anyText(reader: Reader, what: string): string {
+export function anyText(reader: Reader, what: FreeText): string {
   return shortEnough(reader, takeValue(reader, what), what);
 }
 
 /** Reads a key or a value, or the bare word `none`, which stands for null. */
-export function anyTextOrNone(reader: Reader, what: string): string | null {
+export function anyTextOrNone(reader: Reader, what: FreeText): string | null {
   const isNone = isNext(reader, 'none');
   const text = anyText(reader, what);
   return isNone && text === 'none' ? null : text;
@@ -293,48 +282,29 @@ export function either<T>(reader: Reader, first: (reader: Reader) => T, otherwis
 /** What to throw when the next token is not what must come here; `words` are searched for the one that was meant. */
 export function unexpected(
   reader: Reader,
-  what: string,
+  wanted: Wanted,
   words: readonly string[] = [],
-  expected?: string,
   token: Token = peek(reader),
 ): Problem {
   couldBe(reader, token, words);
-  if (token.kind === 'broken') return problemAt(reader, token, sentence(token.text));
-  const cause = oddCharacter(reader, token);
-  const nothing = token.kind === 'newline' || token.kind === 'end';
-  if (nothing)
-    return problemAt(reader, token, `This line isn’t finished. Next comes ${what}${cause && `.${cause}`}`, expected);
-  const hint = token.kind === 'word' ? didYouMean(token.text, words) : '';
-  const found = token.kind === 'text' ? token.text : asWritten(reader, token);
-  return problemAt(
-    reader,
-    token,
-    `Expected ${what}, but found "${shown(found)}".${hint}${cause}`,
-    hint === '' ? expected : undefined,
-  );
+  if (token.flaw) return problemAt(reader, token, { code: token.flaw, found: token.text });
+  const isMissing = token.kind === 'newline' || token.kind === 'end';
+  const found = isMissing ? null : token.kind === 'text' ? token.text : asWritten(reader, token);
+  const meant = token.kind === 'word' ? wordsMeant(token.text, words) : [];
+  return problemAt(reader, token, { code: 'unexpected', wanted, found, words, meant, cause: lookalike(reader, token) });
 }
 
-/** A sentence about a character that looks like a part of the language but wasn't read as one; '' if there is none. */
-function oddCharacter({ lastValue, lineStart }: Reader, token: Token): string {
-  if (token.text.startsWith('```')) return ' A Markdown fence needs a partner on the line above "raft 1".';
-  const value = lastValue && lastValue.offset >= lineStart ? lastValue.text : '';
-  const odd = /^['‘’‚«»「“”„＂]|[＃｛｝；＝]/.exec(value)?.[0];
-  if (odd === undefined) return '';
-  const remedy = /[＃｛｝；＝]/.test(odd) ? `Write ${plainCharacters(odd)} instead` : 'Put a text between two " quotes';
-  return ` The ${odd} in ${shown(value)} was read as a part of that word. ${remedy}.`;
+function lookalike({ lastValue, lineStart }: Reader, token: Token): Lookalike | null {
+  if (token.text.startsWith('```')) return { kind: 'fence' };
+  const word = lastValue && lastValue.offset >= lineStart ? lastValue.text : '';
+  const character = /^['‘’‚«»「“”„＂]|[＃｛｝；＝]/.exec(word)?.[0];
+  if (character === undefined) return null;
+  return { kind: /[＃｛｝；＝]/.test(character) ? 'mark' : 'quote', character, word };
 }
 
 /** An error at a token. */
-export function problemAt(reader: Reader, token: Token, message: string, expected?: string): Problem {
-  const { line, column } = placeOf(reader, token.offset);
-  const text = printable(/[.?!]$/.test(message) ? message : `${message}.`);
-  return new Problem({
-    line,
-    column,
-    length: Math.max(1, token.length),
-    message: text,
-    ...(expected === undefined ? {} : { expected }),
-  });
+export function problemAt(reader: Reader, token: Token, mistake: Mistake): Problem {
+  return new Problem({ ...placeOf(reader, token.offset), length: Math.max(1, token.length), ...mistake });
 }
 
 /** Keeps an error; reading can go on. */
@@ -342,28 +312,14 @@ export function note(reader: Reader, problem: Problem): void {
   reader.errors.push(problem.error);
 }
 
-/** Words for an error: `a, b or c`. */
-export function listed(words: readonly string[], last: 'or' | 'and' = 'or'): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words[words.length - 1]}`;
-}
-
-/** A text in an error message: not longer than is good to read. */
-export function shown(text: string): string {
-  return text.length > 40 ? `${text.slice(0, 39)}…` : text;
-}
-
 function moveTo(reader: Reader, offset: number): void {
   reader.offset = offset;
   reader.ahead = null;
 }
 
-function shortEnough(reader: Reader, token: Token, what: string): string {
+function shortEnough(reader: Reader, token: Token, what: FreeText): string {
   if (token.text.length <= LIMITS.word) return token.text;
-  throw problemAt(
-    reader,
-    token,
-    `${sentence(what)} can have at most ${LIMITS.word} characters. This one has ${token.text.length}`,
-  );
+  throw problemAt(reader, token, { code: 'long-text', text: what, most: LIMITS.word, count: token.text.length });
 }
 
 /** A token may stand on a line before the reader's own, when an error is found late. */
@@ -371,8 +327,4 @@ function placeOf(reader: Reader, offset: number): { line: number; column: number
   if (offset >= reader.lineStart) return { line: reader.line, column: offset - reader.lineStart + 1 };
   const before = reader.source.slice(0, offset).split('\n');
   return { line: before.length, column: (before[before.length - 1] as string).length + 1 };
-}
-
-function sentence(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

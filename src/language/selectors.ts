@@ -1,12 +1,14 @@
 // Which processes are meant: `n3`, `leader`, `any 2 followers`, and several of these with commas.
+
 import { MEMBER_LISTS, type Selection, type Selector } from '../model/command.ts';
 import { JOB_LIMITS } from '../model/mapreduce.ts';
 import { LIMITS, SETUP_OPTIONS } from '../model/setup.ts';
 import { readWhole, wholeNumber } from './amounts.ts';
 import { BOUNDS } from './bounds.ts';
-import { acceptMark, isNext, listed, peek, problemAt, type Reader, shown, take, unexpected } from './reader.ts';
+import type { MissingProcess } from './errors.ts';
+import { acceptMark, isNext, peek, problemAt, type Reader, take, unexpected } from './reader.ts';
 import { readGroup } from './shards.ts';
-import { didYouMean } from './synonyms.ts';
+import { wordsMeant } from './synonyms.ts';
 import { type Token, tokenAt } from './tokens.ts';
 
 type GroupKind = Exclude<Selector['kind'], 'id' | 'any' | 'name' | 'of' | 'with' | 'without'>;
@@ -51,7 +53,6 @@ function groupNamed(word: string): GroupKind | undefined {
   return Object.hasOwn(OTHER_WORDS, word) ? OTHER_WORDS[word] : GROUPS.find((kind) => kind === word);
 }
 
-const EXPECTED = `a name such as n3 or c1, any follower, or ${listed(GROUPS)}`;
 const MOST = LIMITS.allServers + SETUP_OPTIONS.clerks.bounds[1];
 
 /** Reads one selector. */
@@ -59,7 +60,7 @@ export function readSelector(reader: Reader): Selector {
   const counts = readDraws(reader);
   const token = peek(reader);
   if (!isSelectorStart(token)) {
-    throw unexpected(reader, 'a server, a client or a group of them', [...GROUPS, 'any'], EXPECTED);
+    throw unexpected(reader, 'selector', [...GROUPS, 'any']);
   }
   take(reader);
   if (token.text === 'group')
@@ -79,7 +80,7 @@ function byEntry(reader: Reader, of: Selector): Selector {
   take(reader);
   const token = peek(reader);
   const isName = token.kind === 'word' && token.text.startsWith('$');
-  if (!isName) return { kind, index: readWhole(reader, 'The index of an entry', BOUNDS.index), of };
+  if (!isName) return { kind, index: readWhole(reader, 'entry-index', BOUNDS.index), of };
   const name = knownName(reader, token);
   take(reader);
   return { kind, index: name, of };
@@ -113,12 +114,12 @@ export function readDraws(reader: Reader): number[] {
   const counts: number[] = [];
   while (isNext(reader, 'any')) {
     const any = take(reader);
-    if (counts.length === BOUNDS.depth) throw problemAt(reader, any, 'Write "any" only once');
+    if (counts.length === BOUNDS.depth) throw problemAt(reader, any, { code: 'any-twice' });
     const token = peek(reader);
     const count = token.kind === 'word' ? wholeNumber(token.text) : null;
     if (count !== null) take(reader);
     if (count !== null && (count < 1 || count > MOST)) {
-      throw problemAt(reader, token, `The number after "any" must be from 1 to ${MOST}`);
+      throw problemAt(reader, token, { code: 'bad-draw', most: MOST });
     }
     counts.push(count ?? 1);
   }
@@ -136,11 +137,7 @@ export function namedSelector(reader: Reader, token: Token, word: string, drawn 
   const plural = Object.hasOwn(SINGULAR, word) ? SINGULAR[word] : undefined;
   if (plural !== undefined && drawn) return { kind: plural };
   if (plural !== undefined)
-    throw problemAt(
-      reader,
-      token,
-      `Which ${word}? Write "any ${word}" for one, or "${word}${word.endsWith('s') ? 'es' : 's'}" for all`,
-    );
+    throw problemAt(reader, token, { code: 'singular', word, plural: word === 'client' ? 'clients' : plural });
   const group = groupNamed(word);
   return group === undefined ? { kind: 'id', id: knownId(reader, token, word) } : { kind: group };
 }
@@ -148,15 +145,10 @@ export function namedSelector(reader: Reader, token: Token, word: string, drawn 
 /** The name behind `$`, if an earlier line has kept something under it. */
 export function knownName(reader: Reader, token: Token): string {
   const name = token.text.slice(1);
-  if (!NAME.test(name)) throw problemAt(reader, token, `"${shown(token.text)}" isn’t a name. Names look like $old`);
+  if (!NAME.test(name)) throw problemAt(reader, token, { code: 'bad-name', found: token.text });
   if (reader.names === null || reader.names.has(name)) return name;
   const known = [...reader.names].map((n) => `$${n}`);
-  throw problemAt(
-    reader,
-    token,
-    `No line above this one defines ${token.text}.${didYouMean(token.text, known)}`,
-    `let ${name} = leader`,
-  );
+  throw problemAt(reader, token, { code: 'unknown-name', name, meant: wordsMeant(token.text, known) });
 }
 
 /** What `let` and `agree` may name. */
@@ -167,40 +159,34 @@ export function knownId(reader: Reader, token: Token, word: string): string {
   const { serverNames } = reader.counts;
   if (serverNames) {
     if (serverNames.includes(word)) return word;
-    throw problemAt(
-      reader,
-      token,
-      `There is no server called "${shown(word)}". This run has ${listed(serverNames, 'and')}`,
-    );
+    throw problemAt(reader, token, { code: 'unknown-server', found: word, servers: serverNames });
   }
   const match = /^([ncswmf])([1-9]\d{0,3})$/.exec(word);
-  if (!match)
-    throw problemAt(
-      reader,
-      token,
-      `There is no server or client called "${shown(word)}".${didYouMean(word, GROUPS)}`,
-      EXPECTED,
-    );
+  if (!match) throw problemAt(reader, token, { code: 'unknown-process', found: word, meant: wordsMeant(word, GROUPS) });
   const { servers, clerks, controllers, workers, coordinators, stores } = reader.counts;
   const letter = match[1] as keyof typeof KINDS;
   const count = { n: servers, c: clerks, s: controllers, w: workers, m: coordinators, f: stores }[letter];
   if (Number(match[2]) <= count) return word;
-  const present = count === 0 ? '' : count === 1 ? `, only ${match[1]}1` : `, only ${match[1]}1 to ${match[1]}${count}`;
   const remedy = remedyFor(reader, letter, Number(match[2]));
-  throw problemAt(reader, token, `There is no ${KINDS[letter].kind} ${word}${present}${remedy}`);
+  throw problemAt(reader, token, {
+    code: 'missing-process',
+    id: word,
+    kind: KINDS[letter].kind,
+    letter,
+    count,
+    remedy,
+  });
 }
 
-/** What would make a process of this number, or that nothing would. '': that it takes no more of its kind is plain. */
-function remedyFor({ counts }: Reader, letter: keyof typeof KINDS, number: number): string {
+/** What would make a process of this number, or that nothing would. */
+function remedyFor({ counts }: Reader, letter: keyof typeof KINDS, number: number): MissingProcess['remedy'] {
   const { line, most } = KINDS[letter];
-  if (line === 'job wordcount') return number > most ? '' : `. To get one, write "${line}" in the setup`;
+  if (line === 'job wordcount') return number > most ? null : { setupLine: line };
   // Of a sharded store the setup counts the servers of one group.
   const groups = letter === 'n' && counts.groups > 0 ? counts.groups : 1;
   const mostEach = groups === 1 ? most : Math.min(most, Math.floor(LIMITS.allServers / groups));
   const each = Math.ceil(number / groups);
-  return each > mostEach
-    ? `. There can be at most ${mostEach * groups}`
-    : `. To get it, write "${line} ${each}" in the setup`;
+  return each > mostEach ? { most: mostEach * groups } : { setupLine: `${line} ${each}` };
 }
 
 /** What each letter of an id stands for, the setup line that makes such processes (a number follows), and the most there can be. */

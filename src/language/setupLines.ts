@@ -57,19 +57,14 @@ export function readSetupLine(reader: Reader, reading: SetupReading): void {
     const field = FIELD_OF.get(token.text);
     const word = isKnown ? (field ? SETUP_OPTIONS[field].keyword : token.text) : null;
     if (word === null && token.kind === 'word' && JOB_WORDS.includes(token.text)) {
-      throw problemAt(
-        reader,
-        token,
-        `"${token.text}" belongs to a job. Write it on the job’s line, as in "job wordcount splits 8"`,
-      );
+      throw problemAt(reader, token, { code: 'word-of-job', word: token.text });
     }
-    if (word === null) throw unexpected(reader, 'a setup word', SETUP_WORDS, SETUP_WORDS.join(', '));
-    if (reading.seen.has(word))
-      throw problemAt(reader, token, `"${token.text}" is already set above. Set it only once`);
+    if (word === null) throw unexpected(reader, 'setup-word', SETUP_WORDS);
+    if (reading.seen.has(word)) throw problemAt(reader, token, { code: 'set-twice', word: token.text });
     if (word !== 'bug') reading.seen.add(word);
     take(reader);
     const bugsBefore = reading.setup.bugs.length;
-    if (word === 'title') reading.title = takeLine(reader, 'a title');
+    if (word === 'title') reading.title = takeLine(reader, 'title');
     else if (word === 'bug') {
       reading.setup = { ...reading.setup, bugs: [...reading.setup.bugs, ...readSetupBugs(reader, reading.named)] };
     } else if (field === undefined) reading.setup = { ...reading.setup, job: readJob(reader) };
@@ -80,9 +75,9 @@ export function readSetupLine(reader: Reader, reading: SetupReading): void {
 
 /** Reads the rest of `bug commit-old-term [on n3]` after its first word; the servers it names are added to `named`. */
 function readSetupBugs(reader: Reader, named: NamedEarly[]): Setup['bugs'] {
-  const bug = oneOf(reader, BUG_IDS, 'the name of a bug');
+  const bug = oneOf(reader, BUG_IDS, 'bug');
   if (!accept(reader, 'on')) return [{ bug, node: '*' }];
-  return readServers(reader, named, 'nsmw', 'a server such as n3').map((node) => ({ bug, node }));
+  return readServers(reader, named, 'nsmw', 'server').map((node) => ({ bug, node }));
 }
 
 /** Every setting as it is written, defaults too. */

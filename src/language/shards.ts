@@ -10,7 +10,6 @@ import {
   acceptMark,
   expectMark,
   expectWord,
-  listed,
   oneOf,
   peek,
   peekName,
@@ -42,7 +41,7 @@ export function readControlCall(reader: Reader, type: (typeof CONTROL_WORDS)[num
     case 'recover':
       return { type };
     case 'query':
-      return { type, num: isNumberNext(reader) ? readWhole(reader, 'A configuration', BOUNDS.config) : -1 };
+      return { type, num: isNumberNext(reader) ? readWhole(reader, 'config', BOUNDS.config) : -1 };
   }
 }
 
@@ -55,7 +54,7 @@ function readJoining(reader: Reader): { gid: GroupId; servers: readonly NodeId[]
 function readServerNames(reader: Reader): NodeId[] {
   const servers: NodeId[] = [];
   while (servers.length === 0 || isServerName(peek(reader))) {
-    if (!isServerName(peek(reader))) throw unexpected(reader, 'the name of a server, such as n1 or x');
+    if (!isServerName(peek(reader))) throw unexpected(reader, 'server-name');
     servers.push(peekName(reader));
     take(reader);
   }
@@ -73,7 +72,7 @@ function isNumberNext(reader: Reader): boolean {
 
 /** Reads the number of a group that a configuration can name, whether the world has it or not. */
 function readGid(reader: Reader): GroupId {
-  return readWhole(reader, 'The number of a group', BOUNDS.gid);
+  return readWhole(reader, 'group', BOUNDS.gid);
 }
 
 function readGids(reader: Reader): GroupId[] {
@@ -83,7 +82,7 @@ function readGids(reader: Reader): GroupId[] {
 }
 
 function readShard(reader: Reader): number {
-  return readWhole(reader, 'A shard', [0, Math.max(0, reader.counts.shards - 1)]);
+  return readWhole(reader, 'shard', [0, Math.max(0, reader.counts.shards - 1)]);
 }
 
 /** Reads the number of a group of servers that the world has: 0 is the shard controller. */
@@ -97,14 +96,11 @@ export function readGroup(reader: Reader): GroupId {
 export function knownGroup(reader: Reader, token: Token, word: string): GroupId {
   const { groups, shards } = reader.counts;
   const gid = token.kind === 'word' ? wholeNumber(word) : null;
-  if (gid === null) throw unexpected(reader, 'the number of a group');
+  if (gid === null) throw unexpected(reader, 'group');
   const isStore = gid >= FIRST_GROUP && gid < FIRST_GROUP + groups;
   if (shards > 0 && (gid === CONTROLLER_GROUP || isStore)) return gid;
-  const last = FIRST_GROUP + groups - 1;
-  const store = groups === 0 ? '' : groups === 1 ? ` and ${FIRST_GROUP}` : ` and ${FIRST_GROUP} to ${last}`;
-  const there = `There is ${CONTROLLER_GROUP} (the shard controller)${store}`;
-  const remedy = shards > 0 ? there : 'To get groups, write "shards 10" in the setup';
-  throw problemAt(reader, token, `There is no group ${gid}. ${remedy}`);
+  if (shards === 0) throw problemAt(reader, token, { code: 'no-groups', group: gid });
+  throw problemAt(reader, token, { code: 'unknown-group', group: gid, groups });
 }
 
 /** A condition about the sharded store. */
@@ -147,7 +143,7 @@ export const SHARD_QUANTITY_WORDS = ['config', 'moved', 'owned', 'owner'] as con
 
 /** Reads such an amount. */
 export function readShardQuantity(reader: Reader): Quantity {
-  const kind = oneOf(reader, SHARD_QUANTITY_WORDS, listed(SHARD_QUANTITY_WORDS));
+  const kind = oneOf(reader, SHARD_QUANTITY_WORDS, 'one-of');
   if (kind === 'owned') return { kind, gid: readGid(reader) };
   return kind === 'owner' ? { kind, shard: readShard(reader) } : { kind };
 }

@@ -6,6 +6,7 @@ import { decodeText } from '../files/decodeText.ts';
 import { printable } from '../files/printable.ts';
 import { groupOfServers } from '../model/processes.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
+import { errorsOf, worded } from './errors.fixture.ts';
 import { parse, parseCondition } from './parse.ts';
 import { print } from './print.ts';
 import { readAgain } from './text.ts';
@@ -35,8 +36,7 @@ function meaning(text: string) {
 }
 
 function errors(text: string): string[] {
-  const parsed = parse(text);
-  return parsed.ok ? [] : parsed.errors.map(({ line, column, message }) => `${line}:${column} ${message}`);
+  return errorsOf(text).map(({ line, column, message }) => `${line}:${column} ${message}`);
 }
 
 const fullWidth = (character: string) => String.fromCharCode(character.charCodeAt(0) + 0xfee0);
@@ -157,7 +157,7 @@ describe('an error', () => {
       if (!decoded.ok) return void expect(decoded.message).toMatch(/UTF-8\.$/);
       const parsed = parse(decoded.text);
       if (parsed.ok) return void expect(readAgain(parsed.scenario)).toEqual(parsed);
-      for (const { line, column, message } of parsed.errors) {
+      for (const { line, column, message } of parsed.errors.map(worded)) {
         expect(column).toBeLessThanOrEqual((decoded.text.split('\n')[line - 1] as string).length + 1);
         expect(printable(message)).toBe(message);
       }

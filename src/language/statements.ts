@@ -1,4 +1,5 @@
 // The lines of a script: when, and what. Blocks are lines within lines.
+
 import { type Action, type Focus, isOfWholeHistory, type Statement, type When } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
 import { readPercent, readRange, readTicks, readWhole, wholeNumber } from './amounts.ts';
@@ -15,7 +16,6 @@ import {
   expectWord,
   isAtEnd,
   isNext,
-  listed,
   note,
   oneOf,
   Problem,
@@ -24,7 +24,6 @@ import {
   problemAt,
   type Reader,
   serverCount,
-  shown,
   take,
   takeLine,
   unexpected,
@@ -33,6 +32,7 @@ import { NAME, readSelection } from './selectors.ts';
 import { SETUP_WORDS } from './setupLines.ts';
 import { readFocus, readGoal, readQuestion, readStop } from './stops.ts';
 import { type Token, tokenAt } from './tokens.ts';
+import type { LessonBlock, StatementBlock } from './wanted.ts';
 
 /** The words of the script that are no commands. */
 export const DIRECTIONS = [
@@ -89,7 +89,7 @@ function hasStatement(reader: Reader, depth: number): boolean {
     if (token.kind === 'end' || reader.errors.length >= BOUNDS.errors) return false;
     if (token.kind !== 'mark' || token.text !== '}') return depth > 0 || token.kind !== 'word' || token.text !== 'by';
     if (depth > 0) return false;
-    note(reader, problemAt(reader, take(reader), 'There is no block for this "}" to close'));
+    note(reader, problemAt(reader, take(reader), { code: 'stray-brace' }));
   }
 }
 
@@ -100,16 +100,15 @@ function openQuestion(reader: Reader, open: Token | null, token: Token, { action
     return token;
   }
   if (open && (action.do === 'stop' || action.do === 'goal'))
-    throw problemAt(reader, token, `The question above is still open. Write "reveal" before this ${action.do}`);
+    throw problemAt(reader, token, { code: 'open-question', word: action.do });
   if (action.do !== 'reveal') return open;
   // It may be there, with an error of its own.
-  if (!open && reader.errors.length === 0) throw problemAt(reader, token, 'There is no question above this "reveal"');
+  if (!open && reader.errors.length === 0) throw problemAt(reader, token, { code: 'no-question' });
   return null;
 }
 
 function unanswered(reader: Reader, question: Token): Problem {
-  const why = 'This question is never answered. Let the run show what happens, then write "reveal"';
-  return problemAt(reader, question, why);
+  return problemAt(reader, question, { code: 'no-reveal' });
 }
 
 /** Runs `read`; when it meets a Problem, notes it and goes on behind this statement (or stays where the reader is). */
@@ -130,7 +129,7 @@ export function skipEmptyLines(reader: Reader): void {
 
 /** A Problem unless the statement ends here. */
 export function expectEnd(reader: Reader): void {
-  if (!isAtEnd(reader)) throw unexpected(reader, 'the end of the line');
+  if (!isAtEnd(reader)) throw unexpected(reader, 'end-of-line');
 }
 
 function readStatement(reader: Reader, depth: number, rounds: number): Statement {
@@ -149,8 +148,7 @@ function readAbout(reader: Reader): Focus | null {
   skipEmptyLines(reader);
   const next = peek(reader);
   const text = /^[@+]/.test(next.text) ? tokenAt(reader.source, next.offset + next.length) : next;
-  if (!STOPS.some((word) => word === text.text))
-    throw problemAt(reader, token, `After "about" comes the text that it belongs to: a ${listed(STOPS)}`);
+  if (!STOPS.some((word) => word === text.text)) throw problemAt(reader, token, { code: 'lone-about' });
   return focus;
 }
 
@@ -160,19 +158,11 @@ function readWhen(reader: Reader): When | null {
   const ticks = wholeNumber(token.text.slice(1));
   const isAt = token.text.startsWith('@');
   if (ticks === null || ticks > LIMITS.tick) {
-    const hint =
-      isAt && /^@\d+\.\d+$/.test(token.text)
-        ? ' in a script. Only lines after "by hand" can have a time with a point'
-        : '';
-    throw problemAt(
-      reader,
-      token,
-      `"${shown(token.text)}" isn’t a time${hint}`,
-      '@900 (at 900 ms) or +200 (200 ms after the line before)',
-    );
+    const hasPoint = /^@\d+\.\d+$/.test(token.text);
+    throw problemAt(reader, token, { code: hasPoint ? 'time-with-point' : 'bad-time', found: token.text });
   }
   take(reader);
-  if (isAtEnd(reader)) throw unexpected(reader, 'what happens at that time');
+  if (isAtEnd(reader)) throw unexpected(reader, 'timed-action');
   return isAt ? { kind: 'at', tick: ticks } : { kind: 'after', ticks };
 }
 
@@ -190,7 +180,7 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Focus 
       return {
         do: 'await',
         condition,
-        within: accept(reader, 'within') ? readTicks(reader, 'A time limit', 1) : DEFAULT_WITHIN,
+        within: accept(reader, 'within') ? readTicks(reader, 'time-limit', 1) : DEFAULT_WITHIN,
       };
     }
     case 'expect':
@@ -198,23 +188,23 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Focus 
     case 'always':
       return readAlways(reader);
     case 'note':
-      return { do: 'note', text: takeLine(reader, 'a caption') };
+      return { do: 'note', text: takeLine(reader, 'caption') };
     case 'about':
-      throw problemAt(reader, token, 'A text has only one "about"');
+      throw problemAt(reader, token, { code: 'about-twice' });
     case 'stop':
       return readStop(reader, about);
     case 'question':
-      return readQuestion(reader, about, (purpose, lines) => readLines(reader, depth, purpose, lines));
+      return readQuestion(reader, about, (block, lines) => readLines(reader, depth, block, lines));
     case 'goal':
-      return readGoal(reader, about, (purpose, lines) => readLines(reader, depth, purpose, lines));
+      return readGoal(reader, about, (block, lines) => readLines(reader, depth, block, lines));
     case 'reveal':
       return { do: 'reveal' };
     case 'wait':
-      return { do: 'wait', ticks: readRange(reader, 'A pause') };
+      return { do: 'wait', ticks: readRange(reader, 'pause') };
     case 'repeat':
       return readRepeat(reader, depth, rounds);
     case 'if':
-      return { do: 'if', condition: readCondition(reader), body: readBlock(reader, depth, rounds, 'to run') };
+      return { do: 'if', condition: readCondition(reader), body: readBlock(reader, depth, rounds, 'if-block') };
     case 'choose':
       return readChoose(reader, depth, rounds);
     case 'let':
@@ -231,66 +221,66 @@ function readAlways(reader: Reader): Action {
   const token = peek(reader);
   const condition = readCondition(reader);
   if (isOfWholeHistory(condition)) {
-    const why = 'This looks at the whole history, so checking it once at the end is enough';
-    throw problemAt(reader, token, why, `expect ${condition.kind}`);
+    throw problemAt(reader, token, { code: 'always-of-history', word: condition.kind });
   }
   return { do: 'always', condition };
 }
 
 function readRepeat(reader: Reader, depth: number, rounds: number): Action {
   const token = peek(reader);
-  const times = readWhole(reader, 'The number of rounds', [1, LIMITS.repeat]);
+  const times = readWhole(reader, 'rounds', [1, LIMITS.repeat]);
   if (times * rounds > LIMITS.repeat) {
-    throw problemAt(
-      reader,
-      token,
-      `Together with the blocks around it, this block would run ${times * rounds} times. The limit is ${LIMITS.repeat}`,
-    );
+    throw problemAt(reader, token, { code: 'many-rounds', most: LIMITS.repeat, count: times * rounds });
   }
-  return { do: 'repeat', times, body: readBlock(reader, depth, times * rounds, 'to repeat') };
+  return { do: 'repeat', times, body: readBlock(reader, depth, times * rounds, 'repeat-block') };
 }
 
-/** Reads `{ ... }`, which must have something in it. `purpose` completes the errors: "to repeat". */
-function readBlock(reader: Reader, depth: number, rounds: number, purpose: string): Statement[] {
+/** Reads `{ ... }`, which must have something in it. */
+function readBlock(reader: Reader, depth: number, rounds: number, block: StatementBlock): Statement[] {
   const open = peek(reader);
-  if (depth >= BOUNDS.depth) throw problemAt(reader, open, `Blocks can be nested at most ${BOUNDS.depth} deep`);
-  expectMark(reader, '{', `"{" and the lines ${purpose}`);
+  if (depth >= BOUNDS.depth) throw problemAt(reader, open, { code: 'deep-blocks', most: BOUNDS.depth });
+  expectMark(reader, '{', block);
   reader.blocks.push(reader.line);
   const before = reader.errors.length;
   const body = readStatements(reader, depth + 1, rounds);
   if (!acceptMark(reader, '}')) {
     if (reader.errors.length >= BOUNDS.errors) return body;
-    throw problemAt(reader, open, 'This block is never closed. Add a "}" where it ends');
+    throw problemAt(reader, open, { code: 'open-block' });
   }
   reader.blocks.pop();
   if (body.length === 0 && reader.errors.length === before) {
-    throw problemAt(reader, open, `This block is empty. Write the lines ${purpose} between "{" and "}"`);
+    throw problemAt(reader, open, { code: 'empty-block', block });
   }
   return body;
 }
 
-/** Reads `{ ... }` whose lines are no statements but begin with words of their own. `purpose` completes the errors. */
-function readLines(reader: Reader, depth: number, purpose: string, lines: Readonly<Record<string, () => void>>): void {
+/** Reads `{ ... }` whose lines are no statements but begin with words of their own. */
+function readLines(
+  reader: Reader,
+  depth: number,
+  block: LessonBlock,
+  lines: Readonly<Record<string, () => void>>,
+): void {
   const open = peek(reader);
-  if (depth >= BOUNDS.depth) throw problemAt(reader, open, `Blocks can be nested at most ${BOUNDS.depth} deep`);
-  expectMark(reader, '{', `"{" and the lines ${purpose}`);
+  if (depth >= BOUNDS.depth) throw problemAt(reader, open, { code: 'deep-blocks', most: BOUNDS.depth });
+  expectMark(reader, '{', block);
   reader.blocks.push(reader.line);
   while (hasStatement(reader, depth + 1)) {
     attempt(reader, () => {
-      lines[oneOf(reader, Object.keys(lines), listed(Object.keys(lines)))]?.();
+      lines[oneOf(reader, Object.keys(lines), 'one-of')]?.();
       expectEnd(reader);
     });
   }
   if (!acceptMark(reader, '}') && reader.errors.length < BOUNDS.errors)
-    throw problemAt(reader, open, 'This block is never closed. Add a "}" where it ends');
+    throw problemAt(reader, open, { code: 'open-block' });
   reader.blocks.pop();
 }
 
 /** Reads `choose { 20% { ... } 50% { ... } }`: the chances together are at most 100 %. */
 function readChoose(reader: Reader, depth: number, rounds: number): Action {
   const open = peek(reader);
-  if (depth >= BOUNDS.depth) throw problemAt(reader, open, `Blocks can be nested at most ${BOUNDS.depth} deep`);
-  expectMark(reader, '{', '"{" and the choices, such as 20% { crash leader }');
+  if (depth >= BOUNDS.depth) throw problemAt(reader, open, { code: 'deep-blocks', most: BOUNDS.depth });
+  expectMark(reader, '{', 'choices');
   reader.blocks.push(reader.line);
   const options: { weight: number; body: Statement[] }[] = [];
   let sum = 0;
@@ -298,17 +288,14 @@ function readChoose(reader: Reader, depth: number, rounds: number): Action {
     skipEmptyLines(reader);
     if (acceptMark(reader, '}')) break;
     const token = peek(reader);
-    const weight = readPercent(reader, 'The chance of a choice', [10, 1000]) / 10;
+    const weight = readPercent(reader, 'choice-chance', [10, 1000]) / 10;
     sum += weight;
-    if (!Number.isInteger(weight))
-      note(reader, problemAt(reader, token, 'The chance of a choice must be a whole percentage'));
-    if (sum > 100)
-      note(reader, problemAt(reader, token, `The chances add up to ${sum}% here. They can be at most 100% together`));
-    options.push({ weight, body: readBlock(reader, depth + 1, rounds, 'to choose') });
+    if (!Number.isInteger(weight)) note(reader, problemAt(reader, token, { code: 'fractional-chance' }));
+    if (sum > 100) note(reader, problemAt(reader, token, { code: 'much-chance', percent: sum }));
+    options.push({ weight, body: readBlock(reader, depth + 1, rounds, 'choice-block') });
   }
   reader.blocks.pop();
-  if (options.length === 0)
-    throw problemAt(reader, open, 'This block is empty. Write choices such as 20% { crash leader } in it');
+  if (options.length === 0) throw problemAt(reader, open, { code: 'no-choices' });
   return { do: 'choose', options };
 }
 
@@ -319,7 +306,7 @@ function readLet(reader: Reader): Action {
   const amount = (): Action => ({ do: 'let', name, amount: readAmount(reader), nodes: null });
   const nodes = (): Action => {
     const kept = readSelection(reader);
-    if (!isAtEnd(reader)) throw unexpected(reader, 'the end of the line');
+    if (!isAtEnd(reader)) throw unexpected(reader, 'end-of-line');
     return { do: 'let', name, amount: null, nodes: kept };
   };
   const isAmount = isAmountStart(reader) || isFieldNext(reader) || peek(reader).text.includes('.');
@@ -330,9 +317,9 @@ function readLet(reader: Reader): Action {
 
 /** Reads `agree 101 on 3 retry as i`. */
 function readAgree(reader: Reader): Action {
-  const value = anyText(reader, 'a value');
+  const value = anyText(reader, 'value');
   expectWord(reader, 'on');
-  const servers = readWhole(reader, 'The number of servers', [1, serverCount(reader.counts)]);
+  const servers = readWhole(reader, 'servers', [1, serverCount(reader.counts)]);
   const retry = accept(reader, 'retry');
   const as = accept(reader, 'as') ? readNewName(reader) : null;
   if (as !== null) reader.names?.add(as);
@@ -342,37 +329,26 @@ function readAgree(reader: Reader): Action {
 function readNewName(reader: Reader): string {
   const name = peekName(reader);
   if (peek(reader).kind !== 'word' || !NAME.test(name)) {
-    throw unexpected(reader, 'a name (a lowercase letter, then letters and digits)');
+    throw unexpected(reader, 'new-name');
   }
   take(reader);
   return name;
 }
 
-/** What to say of a line that begins with no word that can stand there. `setupWords` are those that still can. */
-export function unknownLine(reader: Reader, setupWords: readonly string[] = []): Problem {
+/** What is wrong with a line that begins with no word that can stand in this part of the text. */
+export function unknownLine(reader: Reader, part: 'setup' | 'script' = 'script'): Problem {
   const token = peek(reader);
-  if (token.text === 'raft') return problemAt(reader, token, '"raft 1" can only be the first line');
+  if (token.text === 'raft') return problemAt(reader, token, { code: 'late-header' });
   if (SETUP_WORDS.includes(token.text)) {
     const isOfLinks = ['latency', 'loss', 'duplicate'].includes(token.text);
-    const remedy = isOfLinks ? `. To change it during the run, write "link all ${token.text} ..."` : '';
-    return problemAt(
-      reader,
-      token,
-      `"${token.text}" belongs to the setup. Move it above the first line of the script${remedy}`,
-    );
+    return problemAt(reader, token, { code: isOfLinks ? 'late-link-setup' : 'late-setup', word: token.text });
   }
   const isCondition = token.text.includes('.') || CONDITION_WORDS.some((word) => word === token.text);
-  if (isCondition)
-    return problemAt(reader, token, `This is a condition. Write "await", "expect" or "always" before it`);
+  if (isCondition) return problemAt(reader, token, { code: 'bare-condition' });
   const misplaced = callWithoutClient(reader);
   if (misplaced) return misplaced;
-  const inSetup = setupWords.length > 0;
-  return unexpected(
-    reader,
-    inSetup ? 'a setup word or a command' : 'a command',
-    [...setupWords, ...SCRIPT_WORDS],
-    `${inSetup ? `in the setup ${setupWords.join(', ')}; in the script ` : ''}${SCRIPT_WORDS.join(', ')}`,
-  );
+  if (part === 'script') return unexpected(reader, 'command', SCRIPT_WORDS);
+  return unexpected(reader, 'setup-or-command', [...SETUP_WORDS, ...SCRIPT_WORDS]);
 }
 
 /** Goes to the end of the statement; a block in it is read for its own errors. */

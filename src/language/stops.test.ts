@@ -1,6 +1,8 @@
 // Stops, questions and goals: how they're written, and what a writer is told who gets them wrong.
+
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../model/scenario.ts';
+import { errorsOf } from './errors.fixture.ts';
 import { parse } from './parse.ts';
 
 function script(text: string): readonly Action[] {
@@ -11,8 +13,7 @@ function script(text: string): readonly Action[] {
 
 /** The errors of a script, whose lines begin at 2. */
 function errors(text: string): string[] {
-  const parsed = parse(`raft 1\n${text}`);
-  return parsed.ok ? [] : parsed.errors.map(({ line, message }) => `${line} ${message}`);
+  return errorsOf(`raft 1\n${text}`).map(({ line, message }) => `${line} ${message}`);
 }
 
 describe('a stop', () => {

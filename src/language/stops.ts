@@ -1,4 +1,5 @@
 // The places at which a lesson halts: `stop`, `question` and `goal`, with the `about` line that may stand before them.
+
 import type { Choice, Condition, Focus, Solving, StopAction } from '../model/scenario.ts';
 import { readWhole, wholeNumber } from './amounts.ts';
 import { BOUNDS } from './bounds.ts';
@@ -14,6 +15,7 @@ import {
   expectMark,
   expectWord,
   isNext,
+  keywords,
   peek,
   problemAt,
   type Reader,
@@ -23,9 +25,10 @@ import {
 } from './reader.ts';
 import { isSelectorStart, knownName, readSelection } from './selectors.ts';
 import { valueAt } from './tokens.ts';
+import type { LessonBlock, LessonText } from './wanted.ts';
 
 /** Reads a block whose lines begin with these words; each word has what reads the rest of its line. */
-export type ReadLines = (purpose: string, lines: Readonly<Record<string, () => void>>) => void;
+export type ReadLines = (block: LessonBlock, lines: Readonly<Record<string, () => void>>) => void;
 
 /** Reads what an `about` line names: `leader`, `n1, n2, n3 | n3, n4, n5`, `entry 3 of n1`, `log of n1`, `link n1 <> n2`, `messages to n3`. */
 export function readFocus(reader: Reader): Focus {
@@ -45,8 +48,7 @@ export function readFocus(reader: Reader): Focus {
   }
   if (isNext(reader, 'messages')) return readMessages(reader);
   if (!isSelectorStart(peek(reader))) {
-    const expected = 'leader, n1 | n2, n3, entry 3 of n1, log of n1, link n1 <> n2, messages of n1, messages to n1';
-    throw unexpected(reader, 'what the text is about', ['entry', 'log', 'link', 'messages'], expected);
+    throw unexpected(reader, 'focus', ['entry', 'log', 'link', 'messages']);
   }
   const sets = [readSelection(reader)];
   while (acceptMark(reader, '|')) sets.push(readSelection(reader));
@@ -55,8 +57,7 @@ export function readFocus(reader: Reader): Focus {
 
 function readIndex(reader: Reader): number | string {
   const token = peek(reader);
-  if (token.kind !== 'word' || !token.text.startsWith('$'))
-    return readWhole(reader, 'The index of an entry', BOUNDS.index);
+  if (token.kind !== 'word' || !token.text.startsWith('$')) return readWhole(reader, 'entry-index', BOUNDS.index);
   const name = knownName(reader, token);
   take(reader);
   return name;
@@ -66,7 +67,7 @@ function readMessages(reader: Reader): Focus {
   take(reader);
   const from = accept(reader, 'of') ? readSelection(reader) : null;
   const to = accept(reader, 'to') ? readSelection(reader) : null;
-  if (from === null && to === null) throw unexpected(reader, '"of" or "to"', ['of', 'to']);
+  if (from === null && to === null) throw unexpected(reader, keywords(['of', 'to']), ['of', 'to']);
   return { kind: 'messages', from, to };
 }
 
@@ -93,10 +94,9 @@ export function printFocus(focus: Focus): string {
 /** Reads the text of a stop. `stop n3` was meant otherwise. */
 export function readStop(reader: Reader, about: Focus | null): StopAction {
   const token = peek(reader);
-  const text = readText(reader, 'the text of the stop');
+  const text = readText(reader, 'stop-text');
   if (token.kind === 'word' && isSelection(text)) {
-    const why = `A stop halts the lesson and shows a text. To stop a server, write "crash ${text}" or "pause ${text}"`;
-    throw problemAt(reader, token, why);
+    throw problemAt(reader, token, { code: 'stop-of-server', found: text });
   }
   return { do: 'stop', about, text };
 }
@@ -104,33 +104,31 @@ export function readStop(reader: Reader, about: Focus | null): StopAction {
 /** Reads a question with its choices. */
 export function readQuestion(reader: Reader, about: Focus | null, readLines: ReadLines): StopAction {
   const start = peek(reader);
-  const text = readText(reader, 'a question', '{');
+  const text = readText(reader, 'question-text', '{');
   const choices: { text: string; condition: Condition | null; because: string }[] = [];
   const latest = (word: string) => {
     const choice = choices.at(-1);
-    if (!choice) throw problemAt(reader, peek(reader), `Write the "choice" above this "${word}"`);
+    if (!choice) throw problemAt(reader, peek(reader), { code: 'no-choice-above', word });
     return choice;
   };
-  readLines('with the choices', {
+  readLines('question-block', {
     choice: () => {
-      choices.push({ text: readText(reader, 'an answer'), condition: null, because: '' });
+      choices.push({ text: readText(reader, 'choice-text'), condition: null, because: '' });
     },
     if: () => {
       latest('if').condition = readCondition(reader);
     },
     because: () => {
-      latest('because').because = readText(reader, 'why this answer is right or wrong');
+      latest('because').because = readText(reader, 'because-text');
     },
   });
   const [least, most] = BOUNDS.choices;
   if (choices.length < least || choices.length > most)
-    throw problemAt(reader, start, `A question needs ${least} to ${most} choices. This one has ${choices.length}`);
+    throw problemAt(reader, start, { code: 'choice-count', least, most, count: choices.length });
   const unexplained = choices.find(({ because }) => because === '');
-  if (unexplained)
-    throw problemAt(reader, start, `Say why "${unexplained.text}" is right or wrong`, 'because A majority is enough.');
+  if (unexplained) throw problemAt(reader, start, { code: 'no-because', found: unexplained.text });
   if (choices.every(({ condition }) => condition === null)) {
-    const why = 'No choice can be right. Write below the right one what is true then';
-    throw problemAt(reader, start, why, 'if leader n3');
+    throw problemAt(reader, start, { code: 'no-right-choice' });
   }
   return { do: 'question', about, text, choices };
 }
@@ -138,25 +136,23 @@ export function readQuestion(reader: Reader, about: Focus | null, readLines: Rea
 /** Reads a goal with the conditions to reach, hints and a solution. */
 export function readGoal(reader: Reader, about: Focus | null, readLines: ReadLines): StopAction {
   const start = peek(reader);
-  const text = readText(reader, 'what the reader has to do', '{');
+  const text = readText(reader, 'goal-text', '{');
   const reach: Condition[] = [];
   const hints: string[] = [];
   const solution: Solving[] = [];
-  readLines('with what has to be reached', {
+  readLines('goal-block', {
     reach: () => {
       reach.push(readCondition(reader));
     },
     hint: () => {
-      hints.push(readText(reader, 'a hint'));
+      hints.push(readText(reader, 'hint-text'));
     },
     solve: () => {
       solution.push({ after: readDelay(reader), command: readCommand(reader) });
     },
   });
-  if (reach.length === 0)
-    throw problemAt(reader, start, 'Say what has to be true when the goal is reached', 'reach leader n3');
-  if (solution.length === 0)
-    throw problemAt(reader, start, 'A goal needs a solution, so that it can be tested', 'solve crash leader');
+  if (reach.length === 0) throw problemAt(reader, start, { code: 'no-reach' });
+  if (solution.length === 0) throw problemAt(reader, start, { code: 'no-solve' });
   return { do: 'goal', about, text, reach, hints, solution };
 }
 
@@ -165,20 +161,19 @@ function readDelay(reader: Reader): number {
   const token = peek(reader);
   const ticks = token.kind === 'word' && token.text.startsWith('+') ? wholeNumber(token.text.slice(1)) : null;
   if (ticks === null) return 0;
-  if (ticks > BOUNDS.solve) throw problemAt(reader, token, `A solution can wait at most ${BOUNDS.solve} ms`);
+  if (ticks > BOUNDS.solve) throw problemAt(reader, token, { code: 'long-solve', most: BOUNDS.solve });
   take(reader);
   return ticks;
 }
 
 /** Reads a text that a lesson shows. `stops`: characters that end it, besides the end of the line. */
-function readText(reader: Reader, what: string, stops = ''): string {
+function readText(reader: Reader, what: LessonText, stops = ''): string {
   const token = peek(reader);
   const text = takeLine(reader, what, stops);
   const words = text.trim() === '' ? 0 : text.trim().split(/\s+/).length;
-  if (words === 0) throw problemAt(reader, token, `This text is empty. Write ${what}`);
+  if (words === 0) throw problemAt(reader, token, { code: 'empty-text', text: what });
   if (words > BOUNDS.words) {
-    const why = `This text has ${words} words. Use at most ${BOUNDS.words}, so that it can be read at a glance`;
-    throw problemAt(reader, token, why);
+    throw problemAt(reader, token, { code: 'many-words', most: BOUNDS.words, count: words });
   }
   return text;
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { didYouMean } from '../wording/scenario/lists.ts';
 import { COMMAND_WORDS } from './commands.ts';
 import { SETUP_WORDS } from './setupLines.ts';
 import { SCRIPT_WORDS } from './statements.ts';
-import { didYouMean, synonymsOf, wordsMeant } from './synonyms.ts';
+import { synonymsOf, wordsMeant } from './synonyms.ts';
 
 describe('the word that was meant', () => {
   it.each([
@@ -29,7 +30,7 @@ describe('the word that was meant', () => {
   it('is never the word itself, and none where nothing is near', () => {
     expect(wordsMeant('crash', COMMAND_WORDS)).not.toContain('crash');
     expect(wordsMeant('banana', COMMAND_WORDS)).toEqual([]);
-    expect(didYouMean('stop', SCRIPT_WORDS)).toBe(' Did you mean "pause" or "crash"?');
+    expect(didYouMean(wordsMeant('stop', SCRIPT_WORDS))).toBe('Did you mean "pause" or "crash"?');
     expect([synonymsOf('constructor'), synonymsOf('banana')]).toEqual([[], []]);
   });
 });

@@ -127,9 +127,3 @@ export function wordsMeant(word: string, candidates: readonly string[]): readonl
   const near = same.length > 0 ? null : nearMiss(word, others);
   return near === null ? same : [near];
 }
-
-/** ` Did you mean "pause" or "crash"?`, to follow a sentence; '' where nothing is near. */
-export function didYouMean(word: string, candidates: readonly string[]): string {
-  const meant = wordsMeant(word, candidates);
-  return meant.length === 0 ? '' : ` Did you mean ${meant.map((one) => `"${one}"`).join(' or ')}?`;
-}

@@ -4,7 +4,7 @@ import { plainCharacters, plainWord } from './spelling.ts';
 
 /**
  * word: a bare word or number. text: a quoted one, unescaped. mark: one of { } ; , | = != < <= > >= <>.
- * newline, end: of a line and of the text. broken: what is no token; `text` says what is wrong with it.
+ * newline, end: of a line and of the text. broken: what is no token; `text` has the characters at fault.
  */
 export interface Token {
   readonly kind: 'word' | 'text' | 'mark' | 'newline' | 'end' | 'broken';
@@ -12,7 +12,11 @@ export interface Token {
   /** 0-based place in the text, in UTF-16 units. */
   readonly offset: number;
   readonly length: number;
+  /** Why it is broken. */
+  readonly flaw?: Flaw;
 }
+
+export type Flaw = 'stray-character' | 'bad-escape' | 'open-quote';
 
 const BLANK = /[^\S\n]/;
 const BLANKS = /(?:[^\S\n]|\p{Cf})*/uy;
@@ -42,7 +46,7 @@ export function tokenAt(source: string, from: number): Token {
   if (mark !== '') return { kind: 'mark', text: plainCharacters(mark), offset, length: mark.length };
   const word = matchAt(WORD, source, offset);
   if (word !== '') return { kind: 'word', text: plainWord(word), offset, length: word.length };
-  return { kind: 'broken', text: `"${first}" has no meaning here`, offset, length: 1 };
+  return { kind: 'broken', flaw: 'stray-character', text: first, offset, length: 1 };
 }
 
 /**
@@ -120,22 +124,12 @@ function textUpTo(source: string, offset: number, closes: (at: number) => boolea
     const code = found?.[2] === undefined ? 0 : Number.parseInt(found[2], 16);
     if (!found || code > 0x10ffff) {
       const wrong = source.slice(at, at + 2).trimEnd();
-      return {
-        kind: 'broken',
-        text: `${wrong} isn’t an escape. Use \\" \\\\ \\n or \\u{hex}`,
-        offset: at,
-        length: wrong.length,
-      };
+      return { kind: 'broken', flaw: 'bad-escape', text: wrong, offset: at, length: wrong.length };
     }
     text += found[2] === undefined ? escaped(found[1] as string) : String.fromCodePoint(code);
     at += found[0].length;
   }
-  return {
-    kind: 'broken',
-    text: 'this quote is never closed. Add a " before the end of the line',
-    offset,
-    length: at - offset,
-  };
+  return { kind: 'broken', flaw: 'open-quote', text: source.charAt(offset), offset, length: at - offset };
 }
 
 function escaped(character: string): string {

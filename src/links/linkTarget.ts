@@ -2,8 +2,9 @@
 import { LESSONS } from '../content/lessons/lessons.ts';
 import type { NamedScenario } from '../content/presets/preset.ts';
 import { PRESETS } from '../content/presets/presets.ts';
-import { listed } from '../language/reader.ts';
-import { didYouMean } from '../language/synonyms.ts';
+import { wordsMeant } from '../language/synonyms.ts';
+import { listed } from '../wording/richText.ts';
+import { didYouMean } from '../wording/scenario/lists.ts';
 import { type Link, revisionOf } from './link.ts';
 
 /** A text that a preset or lesson has, or once had. */
@@ -83,5 +84,5 @@ function notKnown(id: string, revision: string | undefined): string {
     return `This link was made with a text of "${id}" that this version doesn’t have. Reload the page, or open the link where it was made.`;
   }
   const ids = PRESETS.map((preset) => preset.id);
-  return `There is no scenario called "${id}" on this page.${didYouMean(id, ids) || ` There are ${listed(ids, 'and')}.`}`;
+  return `There is no scenario called "${id}" on this page. ${didYouMean(wordsMeant(id, ids)) ?? `There are ${listed(ids)}.`}`;
 }

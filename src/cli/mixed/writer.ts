@@ -31,7 +31,8 @@ const END: Statement = { line: 0, when: null, action: { do: 'end' } };
 /** Reads a text that a program has written. */
 export function scenarioOf(text: string): Scenario {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`The text of a random run can’t be read: ${parsed.errors[0]?.message}\n\n${text}`);
+  if (!parsed.ok)
+    throw new Error(`The text of a random run can’t be read: ${JSON.stringify(parsed.errors)}\n\n${text}`);
   return parsed.scenario;
 }
 

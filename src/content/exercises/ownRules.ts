@@ -15,7 +15,7 @@ export function withOwnRules(scenario: Scenario, own: OwnRules): Scenario {
   );
   if (rules.length === 0) return scenario;
   const read = readAgain({ ...scenario, script: [...rules, ...scenario.script] });
-  if (!read.ok) throw new Error(`These rules can’t be part of a scenario: ${read.errors[0]?.message}`);
+  if (!read.ok) throw new Error(`These rules can’t be part of a scenario: ${JSON.stringify(read.errors)}`);
   return read.scenario;
 }
 
@@ -49,6 +49,6 @@ end
 /** A run of a Raft that the user has written, to be shared. */
 export function ownRaft(own: OwnRules): Scenario {
   const read = parse(SHOW);
-  if (!read.ok) throw new Error(read.errors[0]?.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.errors));
   return withOwnRules(read.scenario, own);
 }

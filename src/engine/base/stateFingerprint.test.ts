@@ -5,7 +5,7 @@ import { stateFingerprint } from './stateFingerprint.ts';
 
 function worldOf(last: string) {
   const read = parse(`raft 1\nnodes 3\ntimeout n1\nawait leader\ncall c1 put x 1\nawait answered\n${last}\nend\n`);
-  if (!read.ok) throw new Error(read.errors[0]?.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.errors));
   return runTrial(read.scenario, { until: null }).world;
 }
 

@@ -13,7 +13,7 @@ repeat 6 { call c1 put x *; call c2 get x; wait 300 }
 await answered
 end
 `);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const events: Event[] = [];
   const { world } = runTrial(parsed.scenario, { until: null, onEvents: (some) => events.push(...some) });
   const sent = events.flatMap((event) => {

@@ -30,7 +30,7 @@ function search(options: Partial<Search> & Pick<Search, 'starts'>, most: number)
 function shown(finding: Finding) {
   const text = print(toScenario(finding));
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`${parsed.errors[0]?.message}\n\n${text}`);
+  if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.errors)}\n\n${text}`);
   return runTrial(parsed.scenario, { until: null });
 }
 

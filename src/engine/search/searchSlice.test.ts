@@ -49,7 +49,7 @@ it('goes on with the same search, and begins anew with another', () => {
 
 it.each(['committed x=1 on 1', 'count of leaders >= 2'])('a run that is searched for ends where %s', (text) => {
   const read = parseCondition(text, DEFAULT_SETUP);
-  if (!read.ok) throw new Error(read.error.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.error));
   const [run] = searched({ ...REQUEST, goal: read.condition }).found;
   const parsed = parse(run?.text ?? '');
   if (!parsed.ok || !run) throw new Error('there is no run');

@@ -53,7 +53,7 @@ function startsFor({ scenario, until }: SearchRequest): World[] {
 function foundRun(finding: Finding, { scenario, until, goal }: SearchRequest): FoundRun {
   const text = until === null ? print(toScenario(finding, goal)) : textOf(continued(scenario, finding));
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${parsed.errors[0]?.message}`);
+  if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${JSON.stringify(parsed.errors)}`);
   const steps = until === null ? null : { step: finding.start.step + toUserCommands(finding).length };
   const { world, fault, failures, violations } = runTrial(parsed.scenario, { until: steps });
   const detail = violations.find(({ invariant }) => invariant === finding.failure)?.detail;

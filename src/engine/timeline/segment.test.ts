@@ -17,7 +17,7 @@ const KINDS: readonly EventType[] = ['MessageSent', 'MessageDelivered', 'Message
 
 function runOf(text: string, steps: number): Timeline {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const timeline = createTimeline(simulate(parsed.scenario, BARE));
   seek(timeline, { step: steps });
   return timeline;

@@ -21,13 +21,13 @@ const BUSY = RUNS['a busy cluster'];
 
 function scenarioOf(text: string): Scenario {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   return parsed.scenario;
 }
 
 function conditionOf(text: string, scenario: Scenario) {
   const read = parseCondition(text, scenario.setup);
-  if (!read.ok) throw new Error(read.error.message);
+  if (!read.ok) throw new Error(JSON.stringify(read.error));
   return read.condition;
 }
 

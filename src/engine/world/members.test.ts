@@ -6,7 +6,7 @@ import { runTrial } from '../trial.ts';
 
 function run(text: string) {
   const parsed = parse(text.startsWith('raft 1') ? text : `raft 1\n${text}`);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const ignored: string[] = [];
   const { ok, failures, violations } = runTrial(parsed.scenario, {
     until: null,

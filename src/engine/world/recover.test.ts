@@ -9,7 +9,7 @@ import { runTrial } from '../trial.ts';
 
 function run(text: string) {
   const parsed = parse(`raft 1\n${text}`);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const events: Event[] = [];
   const trial = runTrial(parsed.scenario, { until: null, onEvents: (some) => events.push(...some) });
   const problems = [

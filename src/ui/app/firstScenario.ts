@@ -5,7 +5,7 @@ import type { Scenario } from '../../model/scenario.ts';
 
 function read(text: string): Scenario {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`The first lesson can’t be read: ${parsed.errors[0]?.message}`);
+  if (!parsed.ok) throw new Error(`The first lesson can’t be read: ${JSON.stringify(parsed.errors)}`);
   return parsed.scenario;
 }
 

@@ -1,4 +1,5 @@
 // Permalinks: the moment shown as a link, and back. Loaded when needed: a first visit has no link.
+
 import { withoutCode } from '../../content/exercises/ownRules.ts';
 import { presetOf } from '../../content/presets/presets.ts';
 import { decodeLink, encodeLink, type Link, linkSource, scenarioOfLink, textOfLink } from '../../links/link.ts';
@@ -8,6 +9,7 @@ import { countStops, isGoalOpen } from '../../model/director.ts';
 import { NEVER, type StepIndex } from '../../model/ids.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
+import { errorText } from '../../wording/scenario/errors.ts';
 import { countText } from '../../wording/timeText.ts';
 import { LESSON_STOPS } from '../lessons/lesson.ts';
 import { notify } from '../session/notices.ts';
@@ -90,8 +92,8 @@ export async function openLink(
   const read = scenarioOfLink(link);
   if (!read.ok) {
     const [error] = read.errors;
-    const place = `Line ${error?.line}, column ${error?.column} of its scenario`;
-    return { message: `${place}: ${error?.message}`, text: textOfLink(link) };
+    const place = `Line ${error.line}, column ${error.column} of its scenario`;
+    return { message: `${place}: ${errorText(error)}`, text: textOfLink(link) };
   }
   session.store.setState({ area: areaOf(link.view.tab, read.scenario) });
   if (!isCodeAllowed(read.scenario)) {

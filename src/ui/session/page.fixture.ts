@@ -14,7 +14,7 @@ import { createSession, type SessionOptions } from './session.ts';
 /** The scenario of a text without errors. */
 export function read(text: string): Scenario {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`Line ${parsed.errors[0]?.line}: ${parsed.errors[0]?.message}`);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   return parsed.scenario;
 }
 

@@ -10,7 +10,7 @@ const crash = (id: string): Command => ({ type: 'crash', nodes: [{ kind: 'id', i
 
 const condition = (text: string) => {
   const parsed = parseCondition(text, scenario.setup);
-  if (!parsed.ok) throw new Error(parsed.error.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   return parsed.condition;
 };
 

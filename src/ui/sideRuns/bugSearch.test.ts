@@ -38,7 +38,7 @@ it.each([
   ['', null, 'count of leaders >= 2', 'with 5 servers and no bug for “count of leaders >= 2”'],
 ])('says what was searched, because the choice may have changed since (%j)', (lines, until, condition, text) => {
   const parsed = parse(`raft 1\n${lines}\n`);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const goal = condition === null ? null : parseCondition(condition, parsed.scenario.setup);
   expect(searchedText(parsed.scenario, until, goal?.ok ? goal.condition : null)).toBe(text);
 });

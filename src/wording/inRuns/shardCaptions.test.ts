@@ -19,7 +19,7 @@ const ofShards = PRESETS.filter(({ text }) => /^nodes .*shards /m.test(text));
 
 it.each(ofShards)('shards that are said to work do answer, in $id', ({ id, text }) => {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const run = simulate(parsed.scenario);
   let checked = 0;
 

@@ -8,6 +8,7 @@ import { groupIds } from '../../../model/processes.ts';
 import { LIMITS, type Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP } from '../../../model/shard.ts';
 import { type ClerkNode, clerksOf, serversOf, type World } from '../../../model/world.ts';
+import { errorText } from '../../../wording/scenario/errors.ts';
 import { session } from '../../session/pageSession.ts';
 
 const OPS: readonly KvCall['type'][] = ['put', 'get', 'append', 'cas'];
@@ -357,9 +358,7 @@ export function readControl(
   const asked = { join: groups, leave: groups, move: `${shard} to ${gid}`, recover: '', query: num }[type];
   const via = server === '' ? '' : ` via ${server}`;
   const read = parseCommand(`call ${clerk} ${type} ${asked}${via}`, setup);
-  if (read.ok) return read;
-  const { message } = read.error;
-  return { ok: false, error: /[.?!]$/.test(message) ? message : `${message}.` };
+  return read.ok ? read : { ok: false, error: errorText(read.error) };
 }
 
 /** Which servers a store's calls, and which the shard controller's can be pinned to. */

@@ -1,4 +1,5 @@
 // The scenario as text: what runs, with the line that ran last; and a place to write or open another one.
+
 import {
   Fragment,
   lazy,
@@ -11,11 +12,12 @@ import {
   useState,
 } from 'react';
 import { BOUNDS } from '../../../language/bounds.ts';
-import { parse, type ScenarioError } from '../../../language/parse.ts';
-import { REFERENCE } from '../../../language/reference.ts';
+import { parse } from '../../../language/parse.ts';
 import { textOf } from '../../../language/text.ts';
 import { waitingLine } from '../../../model/director.ts';
 import { count } from '../../../wording/amounts.ts';
+import { errorHint, errorText } from '../../../wording/scenario/errors.ts';
+import { REFERENCE } from '../../../wording/scenario/reference.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { session } from '../../session/pageSession.ts';
@@ -233,9 +235,7 @@ function Writing({ draft }: { readonly draft: string }) {
                     </span>
                     <br />
                     {error.message}
-                    {error.expected === undefined ? null : (
-                      <span className="scenario-expected">You can write: {error.expected}</span>
-                    )}
+                    {error.hint === null ? null : <span className="scenario-expected">{error.hint}</span>}
                   </button>
                 </li>
               ))
@@ -248,12 +248,15 @@ function Writing({ draft }: { readonly draft: string }) {
   );
 }
 
-const NO_ERRORS: readonly ScenarioError[] = [];
+const NO_ERRORS: readonly never[] = [];
 
 function useParsed(draft: string) {
   return useMemo(() => {
     const read = parse(draft);
-    if (!read.ok) return read;
+    if (!read.ok) {
+      const errors = read.errors.map((error) => ({ ...error, message: errorText(error), hint: errorHint(error) }));
+      return { ok: false as const, errors };
+    }
     const { setup, script } = read.scenario;
     return {
       ok: true as const,

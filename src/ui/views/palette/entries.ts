@@ -8,6 +8,7 @@ import { synonymsOf } from '../../../language/synonyms.ts';
 import type { Command } from '../../../model/command.ts';
 import { groupIds } from '../../../model/processes.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { errorText } from '../../../wording/scenario/errors.ts';
 import type { Action } from '../../actions/action.ts';
 import { actionsIn, keyOf } from '../../actions/registry.ts';
 import { menuFor, type Target, targetName } from '../../actions/targets.ts';
@@ -72,9 +73,10 @@ export function noEntryText({ scenario }: PageState, typed: string): string {
     ? parseCondition(typed.replace(UNTIL, '').trim(), scenario.setup)
     : parseCommand(typed.trim(), scenario.setup);
   if (read.ok) return '';
-  const { message } = read.error;
-  const isSearch = message.startsWith('Expected a command') && !message.includes('Did you mean');
-  return isCondition || !isSearch ? message : 'No action matches your search.';
+  const { error } = read;
+  const isSearch =
+    error.code === 'unexpected' && error.wanted === 'command' && error.found !== null && error.meant.length === 0;
+  return isCondition || !isSearch ? errorText(error) : 'No action matches your search.';
 }
 
 const UNTIL = /^\s*(run\s+)?until\s+/i;

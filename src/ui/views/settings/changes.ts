@@ -1,10 +1,12 @@
 // How to get from the setup that is running to the one that is typed: by commands, as far as they can, or by a new run.
+
 import { readAgain } from '../../../language/text.ts';
 import { CHANGEABLE, SWITCHES } from '../../../model/changeable.ts';
 import type { Command, Selection } from '../../../model/command.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { BUG_IDS, SETUP_FIELDS, SETUP_OPTIONS, type Setup, type SetupField } from '../../../model/setup.ts';
 import type { SetupOption } from '../../../model/setupOption.ts';
+import { errorText } from '../../../wording/scenario/errors.ts';
 import { optionName } from '../../../wording/setupOptions.ts';
 import { bugPlace } from './draft.ts';
 
@@ -76,6 +78,5 @@ export function scenarioWith(
   const told = withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '' };
   const read = readAgain({ ...told, setup, userCommands: [] });
   if (read.ok) return read;
-  const [error] = read.errors;
-  return { ok: false, reason: error ? error.message : 'It can’t be read.' };
+  return { ok: false, reason: errorText(read.errors[0]) };
 }

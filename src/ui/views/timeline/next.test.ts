@@ -81,7 +81,7 @@ describe('what comes next', () => {
     ['await leader', 'n1’s heartbeat reaches n2'],
   ])('is what the next line of the scenario does to the cluster, if anything: %s', (line, text) => {
     const read = parse(`raft 1\n@9 ${line}\n`);
-    if (!read.ok) throw new Error(read.errors[0]?.message);
+    if (!read.ok) throw new Error(JSON.stringify(read.errors));
     const world = worldOf([server('n3', { role: { kind: 'leader', peers: [] } })], {
       script: read.scenario.script,
       bus: [envelope('n1', 'n2', 10, HEARTBEAT), envelope('n2', 'n1', 5, vote)],

@@ -1,6 +1,8 @@
 // A condition in the words of a scenario: typed, or picked from examples.
+
 import type { ReactNode, RefObject } from 'react';
 import type { ScenarioError } from '../../../language/parse.ts';
+import { errorText } from '../../../wording/scenario/errors.ts';
 import './condition.css';
 import type { Example } from './examples.ts';
 
@@ -35,7 +37,7 @@ export function ConditionField({ field, text, error, about, examples, onChange, 
       />
       {children}
       <p id="condition-told" className={error ? 'condition-told wrong' : 'condition-told'} aria-live="polite">
-        {error ? `Column ${error.column}: ${error.message}` : about}
+        {error ? `Column ${error.column}: ${errorText(error)}` : about}
       </p>
     </div>
   );

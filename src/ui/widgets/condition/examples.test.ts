@@ -5,7 +5,7 @@ import { examplesFor } from './examples.ts';
 
 function setupOf(text: string): Setup {
   const parsed = parse(text);
-  if (!parsed.ok) throw new Error(parsed.errors[0]?.message);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   return parsed.scenario.setup;
 }
 

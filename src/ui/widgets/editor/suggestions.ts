@@ -1,11 +1,11 @@
 // What can be written next in a scenario, and what it means. The parser knows the words, and the page's other texts explain them.
 import { COMMAND_WORDS } from '../../../language/commands.ts';
 import { wordsAfter } from '../../../language/parse.ts';
-import { REFERENCE } from '../../../language/reference.ts';
 import { synonymsOf } from '../../../language/synonyms.ts';
 import { type BugId, SETUP_FIELDS, SETUP_OPTIONS } from '../../../model/setup.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { GLOSSARY, type GlossaryTerm } from '../../../wording/glossary.ts';
+import { REFERENCE } from '../../../wording/scenario/reference.ts';
 import { OPTION_TEXTS } from '../../../wording/setupOptions.ts';
 
 /** Words that can replace the one that ends at the cursor, which begins at `from`. */

@@ -1,11 +1,11 @@
 // The language at a glance, for writers: one example of everything that the parser reads, in the order of its own tables.
-import type { CommandType } from '../model/command.ts';
-import { DEFAULT_SETUP } from '../model/setup.ts';
-import { COMMAND_WORDS } from './commands.ts';
-import { CONDITION_EXAMPLES } from './conditions.ts';
-import { GROUPS } from './selectors.ts';
-import { printSetupWords } from './setupLines.ts';
-import type { DIRECTIONS } from './statements.ts';
+
+import { COMMAND_WORDS } from '../../language/commands.ts';
+import { GROUPS } from '../../language/selectors.ts';
+import { printSetupWords } from '../../language/setupLines.ts';
+import type { DIRECTIONS } from '../../language/statements.ts';
+import type { CommandType } from '../../model/command.ts';
+import { DEFAULT_SETUP } from '../../model/setup.ts';
 
 /** These stand in the examples of others. */
 type Together = 'about' | 'reveal';
@@ -72,6 +72,41 @@ const OF_COMMAND: { readonly [W in CommandType]: string } = {
   rule: 'rule electionQuorum {\n  return Math.floor(servers / 2) + 1;\n}',
 };
 
+/** Conditions as they are written: of any cluster, of a sharded store, and of a job. */
+export const CONDITION_EXAMPLES = [
+  'leader',
+  'no leader',
+  'committed x=1 on 3',
+  'applied 4 on 3',
+  'value x=1 on n2',
+  'n3.commitIndex >= 5',
+  'leader.nextIndex for n3 = 5',
+  'messages <= 42',
+  'answered',
+  'answer c1 = 5',
+  'no violation',
+  'violation',
+  'linearizable',
+  'not linearizable',
+  'terms agree',
+  'voters = n1, n2, n4',
+  'learners = n3',
+  'witnesses = none',
+  'n3.voters = n1, n2',
+  'n3.leader = n1',
+  'joint',
+  'appends once',
+];
+export const SHARD_EXAMPLES = [
+  'shard 3 at 100',
+  'settled',
+  'balanced 100',
+  'members 100 = n1 n2',
+  'moved least',
+  'queries agree',
+];
+export const JOB_EXAMPLES = ['job done', 'output matches'];
+
 /** The parts of the language, each with its lines. */
 export const REFERENCE = [
   { title: 'Commands', lines: COMMAND_WORDS.map((word) => OF_COMMAND[word]) },
@@ -79,7 +114,10 @@ export const REFERENCE = [
     title: 'Waiting, checking and repeating',
     lines: [...Object.values(OF_DIRECTION), '@900 heal  # at 900 ms', '+200 heal  # 200 ms later'],
   },
-  { title: 'Conditions, after await, expect, always or if', lines: CONDITION_EXAMPLES },
+  {
+    title: 'Conditions, after await, expect, always or if',
+    lines: [...CONDITION_EXAMPLES, ...SHARD_EXAMPLES, ...JOB_EXAMPLES],
+  },
   { title: 'Who a command is for', lines: ['n3', 'c1', 'any follower', 'any 2 followers', ...GROUPS] },
   {
     title: 'Setup, with default values',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parse } from './parse.ts';
+import { parse } from '../../language/parse.ts';
 import { REFERENCE } from './reference.ts';
 
 const [commands, script, conditions, selectors, setup] = REFERENCE.map(({ lines }) => lines);

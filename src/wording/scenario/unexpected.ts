@@ -1,0 +1,268 @@
+// What a scenario's writer is told when something else has to come at a place, and what can be written there.
+
+import type { Lookalike, Unexpected } from '../../language/errors.ts';
+import { printPercent } from '../../language/printValues.ts';
+import { GROUPS } from '../../language/selectors.ts';
+import { SETUP_WORDS } from '../../language/setupLines.ts';
+import { plainCharacters } from '../../language/spelling.ts';
+import { SCRIPT_WORDS } from '../../language/statements.ts';
+import type { Wanted, WantedName } from '../../language/wanted.ts';
+import { CHECKED_INVARIANTS } from '../../model/invariants.ts';
+import { listed } from '../richText.ts';
+import { didYouMean, eitherOf, paragraph, quoted, shortened } from './lists.ts';
+import { CONDITION_EXAMPLES, JOB_EXAMPLES, SHARD_EXAMPLES } from './reference.ts';
+
+/** The sentence for a wrong word, and the one for a line that ends too early. */
+type Sentences = readonly [wrong: string, missing: string];
+
+const NAMED: Readonly<Record<WantedName, (found: string, words: string) => Sentences>> = {
+  version: (found) => [
+    `Expected the version of the format: raft 1, but found "${found}".`,
+    'Next comes the version of the format: raft 1.',
+  ],
+  title: (found) => [`Expected a title, but found "${found}".`, 'Next comes a title.'],
+  caption: (found) => [`Expected a caption, but found "${found}".`, 'Next comes a caption.'],
+  key: (found) => [`Expected a key, but found "${found}".`, 'Next comes a key.'],
+  value: (found) => [`Expected a value, but found "${found}".`, 'Next comes a value.'],
+  'new-value': (found) => [`Expected the new value, but found "${found}".`, 'Next comes the new value.'],
+  'old-value': (found) => [
+    `Expected the value that must be there now, or none, but found "${found}".`,
+    'Next comes the value that must be there now, or none.',
+  ],
+  'value-or-none': (found) => [`Expected a value, or none, but found "${found}".`, 'Next comes a value, or none.'],
+  'answer-or-none': (found) => [
+    `Expected the answer, or none, but found "${found}".`,
+    'Next comes the answer, or none.',
+  ],
+  committed: (found) => [
+    `Expected a key and its value (x=1), or an opaque value, but found "${found}".`,
+    'Next comes a key and its value (x=1), or an opaque value.',
+  ],
+  'stop-text': (found) => [`Expected the text of the stop, but found "${found}".`, 'Next comes the text of the stop.'],
+  'question-text': (found) => [`Expected a question, but found "${found}".`, 'Next comes a question.'],
+  'choice-text': (found) => [`Expected an answer, but found "${found}".`, 'Next comes an answer.'],
+  'because-text': (found) => [
+    `Expected why this answer is right or wrong, but found "${found}".`,
+    'Next comes why this answer is right or wrong.',
+  ],
+  'goal-text': (found) => [
+    `Expected what the reader has to do, but found "${found}".`,
+    'Next comes what the reader has to do.',
+  ],
+  'hint-text': (found) => [`Expected a hint, but found "${found}".`, 'Next comes a hint.'],
+  'if-block': (found) => [
+    `Expected "{" and the lines to run, but found "${found}".`,
+    'Next comes "{" and the lines to run.',
+  ],
+  'repeat-block': (found) => [
+    `Expected "{" and the lines to repeat, but found "${found}".`,
+    'Next comes "{" and the lines to repeat.',
+  ],
+  'choice-block': (found) => [
+    `Expected "{" and the lines to choose, but found "${found}".`,
+    'Next comes "{" and the lines to choose.',
+  ],
+  'question-block': (found) => [
+    `Expected "{" and the lines with the choices, but found "${found}".`,
+    'Next comes "{" and the lines with the choices.',
+  ],
+  'goal-block': (found) => [
+    `Expected "{" and the lines with what has to be reached, but found "${found}".`,
+    'Next comes "{" and the lines with what has to be reached.',
+  ],
+  'one-of': (found, words) => [`Expected ${words}, but found "${found}".`, `Next comes ${words}.`],
+  'off-or-one-of': (found, words) => [
+    `Expected "off" or one of ${words}, but found "${found}".`,
+    `Next comes "off" or one of ${words}.`,
+  ],
+  'disk-state': (found, words) => [
+    `Expected the time of a disk write, ${words}, but found "${found}".`,
+    `Next comes the time of a disk write, ${words}.`,
+  ],
+  comparison: (found, words) => [
+    `Expected a comparison: ${words}, but found "${found}".`,
+    `Next comes a comparison: ${words}.`,
+  ],
+  role: (found, words) => [`Expected a role: ${words}, but found "${found}".`, `Next comes a role: ${words}.`],
+  'end-of-line': (found) => [`Expected the end of the line, but found "${found}".`, 'Next comes the end of the line.'],
+  'end-of-text': (found) => [`Expected nothing more, but found "${found}".`, 'Next comes nothing more.'],
+  'setup-word': (found) => [`Expected a setup word, but found "${found}".`, 'Next comes a setup word.'],
+  'setup-or-command': (found) => [
+    `Expected a setup word or a command, but found "${found}".`,
+    'Next comes a setup word or a command.',
+  ],
+  command: (found) => [`Expected a command, but found "${found}".`, 'Next comes a command.'],
+  'user-command': (found) => [
+    `Expected a command (only commands can follow "by hand"), but found "${found}".`,
+    'Next comes a command (only commands can follow "by hand").',
+  ],
+  'user-command-time': (found) => [
+    `Expected a time such as @400 or @400.2, but found "${found}".`,
+    'Next comes a time such as @400 or @400.2.',
+  ],
+  'timed-action': (found) => [
+    `Expected what happens at that time, but found "${found}".`,
+    'Next comes what happens at that time.',
+  ],
+  'new-name': (found) => [
+    `Expected a name (a lowercase letter, then letters and digits), but found "${found}".`,
+    'Next comes a name (a lowercase letter, then letters and digits).',
+  ],
+  choices: (found) => [
+    `Expected "{" and the choices, such as 20% { crash leader }, but found "${found}".`,
+    'Next comes "{" and the choices, such as 20% { crash leader }.',
+  ],
+  request: (found) => [
+    `Expected a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query), but found "${found}".`,
+    'Next comes a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query).',
+  ],
+  direction: (found) => [
+    `Expected ">" (one direction) or "<>" (both), but found "${found}".`,
+    'Next comes ">" (one direction) or "<>" (both).',
+  ],
+  'bug-switch': (found) => [
+    `Expected "on" or "off", then the name of the bug, but found "${found}".`,
+    'Next comes "on" or "off", then the name of the bug.',
+  ],
+  bug: (found) => [`Expected the name of a bug, but found "${found}".`, 'Next comes the name of a bug.'],
+  rule: (found) => [`Expected the name of a rule, but found "${found}".`, 'Next comes the name of a rule.'],
+  'code-or-paper': (found) => [
+    `Expected "{" and the code on the next lines, or "paper" for the paper’s rule, but found "${found}".`,
+    'Next comes "{" and the code on the next lines, or "paper" for the paper’s rule.',
+  ],
+  code: (found) => [
+    `Expected the code on the lines below the "{", but found "${found}".`,
+    'Next comes the code on the lines below the "{".',
+  ],
+  amount: (found) => [`Expected an amount, but found "${found}".`, 'Next comes an amount.'],
+  field: (found) => [`Expected a field of a server, but found "${found}".`, 'Next comes a field of a server.'],
+  condition: (found) => [`Expected a condition, but found "${found}".`, 'Next comes a condition.'],
+  linearizable: (found) => [
+    `Expected "linearizable" (for other conditions, use "no" or "!="), but found "${found}".`,
+    'Next comes "linearizable" (for other conditions, use "no" or "!=").',
+  ],
+  invariant: (found) => [`Expected the id of a rule, but found "${found}".`, 'Next comes the id of a rule.'],
+  'server-or-none': (found) => [`Expected a server, or none, but found "${found}".`, 'Next comes a server, or none.'],
+  selector: (found) => [
+    `Expected a server, a client or a group of them, but found "${found}".`,
+    'Next comes a server, a client or a group of them.',
+  ],
+  server: (found) => [`Expected a server such as n3, but found "${found}".`, 'Next comes a server such as n3.'],
+  priorities: (found) => [
+    `Expected "on", "off" or servers such as n3, n1, but found "${found}".`,
+    'Next comes "on", "off" or servers such as n3, n1.',
+  ],
+  'server-name': (found) => [
+    `Expected the name of a server, such as n1 or x, but found "${found}".`,
+    'Next comes the name of a server, such as n1 or x.',
+  ],
+  group: (found) => [`Expected the number of a group, but found "${found}".`, 'Next comes the number of a group.'],
+  job: (found) => [`Expected the name of a job, but found "${found}".`, 'Next comes the name of a job.'],
+  'job-pattern': (found) => [
+    `Expected the text to look for, but found "${found}".`,
+    'Next comes the text to look for.',
+  ],
+  'job-code': (found) => [
+    `Expected the code with map and reduce, in quotes, but found "${found}".`,
+    'Next comes the code with map and reduce, in quotes.',
+  ],
+  'job-text': (found) => [`Expected the text of the input, but found "${found}".`, 'Next comes the text of the input.'],
+  'job-input': (found) => [
+    `Expected the name of a text, "text" or "numbers", but found "${found}".`,
+    'Next comes the name of a text, "text" or "numbers".',
+  ],
+  message: (found) => [
+    `Expected a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending), but found "${found}".`,
+    'Next comes a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending).',
+  ],
+  receiver: (found) => [
+    `Expected ">" and the receiver, as in n1>n3@1000, but found "${found}".`,
+    'Next comes ">" and the receiver, as in n1>n3@1000.',
+  ],
+  'receiver-and-time': (found) => [
+    `Expected the receiver and the time of sending, as in n1>n3@1000, but found "${found}". Without a time, write "next message n1 > n3".`,
+    'Next comes the receiver and the time of sending, as in n1>n3@1000. Without a time, write "next message n1 > n3".',
+  ],
+  'message-kind': (found) => [`Expected the kind of message, but found "${found}".`, 'Next comes the kind of message.'],
+  'next-receiver': (found) => [
+    `Expected ">" and the receiver, as in next AppendEntries n1 > n3, but found "${found}".`,
+    'Next comes ">" and the receiver, as in next AppendEntries n1 > n3.',
+  ],
+  focus: (found) => [`Expected what the text is about, but found "${found}".`, 'Next comes what the text is about.'],
+};
+
+function sentencesFor(wanted: Wanted, found: string, words: readonly string[]): Sentences {
+  if (typeof wanted === 'string') return NAMED[wanted](found, eitherOf(words));
+  if (wanted.kind === 'keywords') return NAMED['one-of'](found, eitherOf(wanted.keywords.map(quoted)));
+  const { low, high } = wanted;
+  switch (wanted.kind) {
+    case 'whole':
+      return [
+        `Expected a whole number from ${low} to ${high}, but found "${found}".`,
+        `Next comes a whole number from ${low} to ${high}.`,
+      ];
+    case 'percent': {
+      const [from, to] = [printPercent(low), printPercent(high)];
+      return [
+        `Expected a percentage from ${from} to ${to}, with at most one decimal, but found "${found}".`,
+        `Next comes a percentage from ${from} to ${to}, with at most one decimal.`,
+      ];
+    }
+    case 'range':
+      return low === 0
+        ? [
+            `Expected a time in ms such as 20 or 10..30, but found "${found}".`,
+            'Next comes a time in ms such as 20 or 10..30.',
+          ]
+        : [
+            `Expected a time in ms such as 20 or 10..30, at least ${low}, but found "${found}".`,
+            `Next comes a time in ms such as 20 or 10..30, at least ${low}.`,
+          ];
+  }
+}
+
+export function unexpectedText({ wanted, found, words, meant, cause }: Unexpected): string {
+  const [wrong, missing] = sentencesFor(wanted, shortened(found ?? ''), words);
+  const why = cause && lookalikeText(cause);
+  return found === null
+    ? paragraph('This line isn’t finished.', missing, why)
+    : paragraph(wrong, didYouMean(meant), why);
+}
+
+function lookalikeText(cause: Lookalike): string {
+  if (cause.kind === 'fence') return 'A Markdown fence needs a partner on the line above "raft 1".';
+  const { character } = cause;
+  const word = shortened(cause.word);
+  return cause.kind === 'mark'
+    ? `The ${character} in ${word} was read as a part of that word. Write ${plainCharacters(character)} instead.`
+    : `The ${character} in ${word} was read as a part of that word. Put a text between two " quotes.`;
+}
+
+/** What can be written at the place. Null: the message says it. */
+export function examplesFor(wanted: Wanted, words: readonly string[] = []): string | null {
+  switch (wanted) {
+    case 'command':
+    case 'user-command':
+    case 'setup-word':
+    case 'bug':
+    case 'rule':
+    case 'job':
+    case 'field':
+    case 'message-kind':
+      return eitherOf(words);
+    case 'setup-or-command':
+      return `in the setup ${SETUP_WORDS.join(', ')}; in the script ${SCRIPT_WORDS.join(', ')}`;
+    case 'invariant':
+      return eitherOf(CHECKED_INVARIANTS);
+    case 'selector':
+      return `a name such as n3 or c1, any follower, or ${eitherOf(GROUPS)}`;
+    case 'amount':
+      return `a number, a field such as n3.commitIndex, a name such as $old, or ${eitherOf(words)}`;
+    case 'condition':
+      return `${CONDITION_EXAMPLES.join(', ')}, or of a sharded store ${listed(SHARD_EXAMPLES)}, or of a job ${listed(JOB_EXAMPLES)}`;
+    case 'focus':
+      return 'leader, n1 | n2, n3, entry 3 of n1, log of n1, link n1 <> n2, messages of n1, messages to n1';
+    default:
+      return null;
+  }
+}
