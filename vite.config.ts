@@ -9,7 +9,14 @@ import { preload } from './scripts/build/preload.ts';
 import { workerEntry } from './scripts/build/workerEntry.ts';
 
 /** The views of a lesson, which a first visit begins with, the keys and the preferences. */
-const FIRST_VIEWS = ['store/preferences.ts', 'actions/Keys.tsx', 'learn/Learn.tsx', 'stage/Stage.tsx', 'logs/Logs.tsx'];
+const FIRST_VIEWS = [
+  'store/preferences.ts',
+  'actions/Keys.tsx',
+  'learn/Learn.tsx',
+  'stage/Stage.tsx',
+  'logs/Logs.tsx',
+  'logs/LogBoard.tsx',
+];
 /** What the Play area has beside them. */
 const PLAY_VIEWS = ['timeline/Timeline.tsx', 'checks/RulesState.tsx', 'inspector/Inspector.tsx', 'events/Events.tsx'];
 

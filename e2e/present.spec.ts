@@ -173,18 +173,13 @@ test('the panels are as wide as before after a presentation on a larger screen',
   await expect.poll(width).toBe(before);
 });
 
-test('the mark of a column in which presented logs differ reaches the last row', async ({ playground }) => {
+test('where presented logs differ, every server’s entry is in sight', async ({ playground }) => {
   const { page } = playground;
   await playground.open(momentAfter(leaderInMinority.text, 'leader', 'leader').link);
   await page.keyboard.press('Shift+F');
-  const end = (what: string) =>
-    page
-      .locator(what)
-      .last()
-      .evaluate((it) => Math.round(it.getBoundingClientRect().bottom));
-  await expect(page.locator('.log-ground span')).toHaveCount(1);
-  await expect(page.locator('.torn-mark')).toBeVisible();
-  await expect.poll(async () => (await end('.log-ground span')) - (await end('[data-row]'))).toBe(0);
+  const newest = page.locator('.learn-logs [data-entry$="@3"]');
+  await expect(newest.filter({ hasText: 'no-op' }).first()).toBeInViewport({ ratio: 0.99 });
+  await expect(newest.filter({ hasText: 'x = ' }).first()).toBeInViewport({ ratio: 0.99 });
 });
 
 test('after the lecturer’s own fault, each stop says what has happened', async ({ playground }) => {

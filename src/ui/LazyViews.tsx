@@ -15,6 +15,8 @@ export const Events = lazy(() => import('./views/events/Events.tsx'));
 
 export const Logs = lazy(() => import('./views/logs/Logs.tsx'));
 
+export const LogBoard = lazy(() => import('./views/logs/LogBoard.tsx'));
+
 export const Figure2 = lazy(() => import('./views/figure2/Figure2.tsx'));
 
 /** The menu of scenarios, for `LazyMenu`. */

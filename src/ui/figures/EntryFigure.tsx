@@ -1,13 +1,22 @@
-// An entry of a log as a box, for the logs and the legend. --c and --soft are the colours of its term.
+// An entry of a log as a box, for the logs and the legends. The further it has come, the more ink it has.
+import type { CSSProperties } from 'react';
 import type { Term } from '../../model/ids.ts';
+import { termColor, termInk, termSoft } from '../theme/termColor.ts';
 import './entry.css';
 
 /** How far an entry has come on one server. */
 export type EntryState = 'stored' | 'committed' | 'applied';
 
+/** What a legend explains. `memory`: not even stored yet. */
+export type EntryLook = EntryState | 'memory';
+
 interface Props {
   readonly term: Term;
   readonly state: EntryState;
+  /** It isn't on the disk, whatever its state. */
+  readonly isInMemory: boolean;
+  /** Its term is written on it. */
+  readonly hasTerm: boolean;
   /** Its op, as far as there is room. */
   readonly op: string;
   /** The whole op, if there is no room for it. */
@@ -17,23 +26,33 @@ interface Props {
 }
 
 /** It fills the height that it is given. */
-export function EntryFigure({ term, state, op, whole, isOfMembers = false }: Props) {
+export function EntryFigure({ term, state, isInMemory, hasTerm, op, whole, isOfMembers = false }: Props) {
+  const colours = { '--c': termColor(term), '--soft': termSoft(term), '--ink': termInk(term) } as CSSProperties;
   return (
-    <span className={`entry-box ${state}`}>
-      <span className="entry-term">{term}</span>
-      <span className={isOfMembers ? 'entry-op of-members' : 'entry-op'} data-whole={whole}>
-        {op}
-      </span>
-      {state === 'applied' && <AppliedTick />}
+    <span className={`entry-box ${state}${isInMemory ? ' in-memory' : ''}`} style={colours}>
+      {hasTerm && (
+        <span className="entry-term">
+          t<span>erm </span>
+          {term}
+        </span>
+      )}
+      {op !== '' && (
+        <span className={isOfMembers ? 'entry-op of-members' : 'entry-op'} data-whole={whole}>
+          {op}
+        </span>
+      )}
+      {state === 'applied' && (
+        <svg className="entry-tick" viewBox="0 0 12 12" aria-hidden="true">
+          <circle cx="6" cy="6" r="6" />
+          <path d="M3.2 6.3l2 2.1 3.7-4.5" />
+        </svg>
+      )}
     </span>
   );
 }
 
-/** Stands for: applied to the state machine. */
-export function AppliedTick() {
-  return (
-    <svg className="entry-tick" viewBox="0 0 10 10" aria-hidden="true">
-      <path d="M1.5 5.5l2.4 2.5L8.5 2.2" />
-    </svg>
-  );
+/** An empty entry, for a legend. */
+export function EntrySample({ look, term }: { readonly look: EntryLook; readonly term: Term }) {
+  const isInMemory = look === 'memory';
+  return <EntryFigure term={term} state={isInMemory ? 'stored' : look} isInMemory={isInMemory} hasTerm={false} op="" />;
 }

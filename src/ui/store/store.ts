@@ -24,6 +24,9 @@ export type Selection =
   | { readonly kind: 'event'; readonly ref: EventRef }
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId };
 
+/** What the pointer is over. A name in a lesson's text can stand for several things. */
+export type Hover = Selection | { readonly kind: 'several'; readonly things: readonly Selection[] };
+
 /** A short message in a corner of the page. */
 export interface Notice {
   readonly id: number;
@@ -133,7 +136,7 @@ export interface PageState {
   /** Virtual ms per wall ms: 1 to 1/1000. */
   readonly speed: number;
   readonly selection: Selection | null;
-  readonly hover: Selection | null;
+  readonly hover: Hover | null;
   readonly theme: Theme;
   readonly area: AreaId;
   /** The area that the reader returns to after the presentation; null: nothing is being presented. */

@@ -1,6 +1,6 @@
 // Changes what the user sees, without asking the engine: the selection, the open tab and dialog, the draft.
 import { keepPresentedArea } from './storage.ts';
-import { type DialogId, pageStore, type Selection, type WantedSetting } from './store.ts';
+import { type DialogId, type Hover, pageStore, type Selection, type WantedSetting } from './store.ts';
 import type { TabId } from './tabs.ts';
 
 export function select(selection: Selection | null): void {
@@ -8,8 +8,8 @@ export function select(selection: Selection | null): void {
 }
 
 /** Marks what the pointer is over, in every view at once. */
-export function hover(selection: Selection | null): void {
-  pageStore.setState({ hover: selection });
+export function hover(what: Hover | null): void {
+  pageStore.setState({ hover: what });
 }
 
 /** Null closes it. */

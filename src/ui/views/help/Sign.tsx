@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Term } from '../../../model/ids.ts';
 import type { Message } from '../../../model/world.ts';
-import { EntryFigure } from '../../figures/EntryFigure.tsx';
+import { EntrySample } from '../../figures/EntryFigure.tsx';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLook } from '../../figures/messageLook.ts';
 import { Body, VoteBead } from '../../figures/ServerFigure.tsx';
@@ -15,7 +15,7 @@ export function Sign({ sign }: { readonly sign: SignData }) {
   if (sign.kind === 'entry' && sign.state !== 'compacted') {
     return (
       <span className="sign" style={colours(1)} aria-hidden="true">
-        <EntryFigure term={1} state={sign.state} op="" />
+        <EntrySample look={sign.state} term={1} />
       </span>
     );
   }

@@ -7,7 +7,7 @@ const DRAWN: { readonly [K in Sign['kind']]: readonly string[] } = {
   server: ['leader', 'stale', 'follower', 'candidate', 'crashed', 'none', 'learner', 'witness'],
   messages: Object.keys(MESSAGES),
   cut: [''],
-  entry: ['stored', 'committed', 'applied', 'compacted'],
+  entry: ['memory', 'stored', 'committed', 'applied', 'compacted'],
   belief: ['matchIndex', 'nextIndex'],
   tasks: [''],
   attempt: ['won', 'died', 'ignored'],

@@ -3,7 +3,7 @@ import type { Term } from '../../../model/ids.ts';
 import type { TaskId } from '../../../model/mapreduce.ts';
 import type { Part } from '../../../model/members.ts';
 import type { Message } from '../../../model/world.ts';
-import type { EntryState } from '../../figures/EntryFigure.tsx';
+import type { EntryLook } from '../../figures/EntryFigure.tsx';
 
 const APPEND = {
   type: 'AppendEntries',
@@ -74,7 +74,7 @@ export type Sign =
     }
   | { readonly kind: 'messages'; readonly of: keyof typeof MESSAGES }
   | { readonly kind: 'cut' }
-  | { readonly kind: 'entry'; readonly state: EntryState | 'compacted' }
+  | { readonly kind: 'entry'; readonly state: EntryLook | 'compacted' }
   | { readonly kind: 'belief'; readonly of: 'matchIndex' | 'nextIndex' }
   | { readonly kind: 'tasks' }
   | { readonly kind: 'attempt'; readonly outcome: 'won' | 'died' | 'ignored' }
@@ -154,11 +154,12 @@ export const LEGEND: readonly SignGroup[] = [
   {
     title: 'Logs',
     signs: [
+      { sign: { kind: 'entry', state: 'memory' }, meaning: 'Dashed: only in memory. A crash would lose it.' },
       {
         sign: { kind: 'entry', state: 'stored' },
-        meaning: 'Dashed: stored, but as far as this server knows, not committed yet.',
+        meaning: 'Outlined: stored on disk, but as far as this server knows, not committed yet.',
       },
-      { sign: { kind: 'entry', state: 'committed' }, meaning: 'Solid: committed. It can’t be lost any more.' },
+      { sign: { kind: 'entry', state: 'committed' }, meaning: 'Filled: committed. It can’t be lost any more.' },
       { sign: { kind: 'entry', state: 'applied' }, meaning: 'With a tick: applied to the state machine.' },
       { sign: { kind: 'entry', state: 'compacted' }, meaning: 'Hatched: replaced by a snapshot.' },
       {

@@ -1,14 +1,13 @@
 // One server's row of the log table.
-import { type CSSProperties, memo, useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import type { LogIndex } from '../../../model/ids.ts';
-import { indexOnDisk, mayLoseWrites } from '../../../model/onDisk.ts';
 import { snapshotEnd } from '../../../model/raft.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { opCell, opText, opWithin } from '../../../wording/op.ts';
 import { EntryFigure } from '../../figures/EntryFigure.tsx';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
-import { termColor, termSoft } from '../../theme/termColor.ts';
+import { termColor } from '../../theme/termColor.ts';
 import { pageUnit } from '../../widgets/useSize.ts';
 import {
   type Belief,
@@ -36,9 +35,6 @@ interface Props {
   readonly look: TableLook;
   readonly width: number;
   readonly row: number;
-  /** A lesson's sentence is about other logs; or about the entry at this index. */
-  readonly faded: boolean;
-  readonly about: LogIndex | null;
   /** The picked entry's index, when it is of this row. */
   readonly selected: LogIndex | null;
   readonly rowSelected: boolean;
@@ -51,18 +47,17 @@ const SNAPSHOT_WORDS = 145;
 
 /** A row: painted anew only when the server, what is believed of it, or the seen columns have changed. */
 export const LogRow = memo(function LogRow(props: Props) {
-  const { server, setup, beliefs, columns, columnWidth, look, width, row, faded, about } = props;
+  const { server, setup, beliefs, columns, columnWidth, look, width, row } = props;
   const { firstSeen, selected, rowSelected, focused } = props;
   const { cells, compacted } = useMemo(() => rowOf(server, columns), [server, columns]);
   const { raft, id } = server;
-  const durable = mayLoseWrites(server) ? indexOnDisk(server) : null;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a windowed grid has no <table> to be a row of
     // biome-ignore lint/a11y/useFocusableInteractive: the cells take the focus
     <div
       role="row"
       aria-rowindex={row}
-      className={`log-row ${server.health}${rowSelected ? ' selected' : ''}${faded ? ' faded' : ''}`}
+      className={`log-row ${server.health}${rowSelected ? ' selected' : ''}`}
       data-row={id}
     >
       {/* biome-ignore lint/a11y/useSemanticElements: as above */}
@@ -104,7 +99,6 @@ export const LogRow = memo(function LogRow(props: Props) {
             width={columnWidth}
             look={look}
             selected={selected === cell.index}
-            faded={about !== null && about !== cell.index}
             tabIndex={focused === cell.index ? 0 : -1}
           />
         ))}
@@ -112,9 +106,6 @@ export const LogRow = memo(function LogRow(props: Props) {
           <span className="log-end" aria-hidden="true">
             ← ends at {lastIndexOf(server)}
           </span>
-        )}
-        {durable !== null && (
-          <div className="durable" style={{ left: durable * columnWidth }} title={`On disk up to index ${durable}`} />
         )}
         {beliefs.map((belief, i) => (
           <BeliefMarks key={belief.leader} belief={belief} columnWidth={columnWidth} columns={columns} offset={i} />
@@ -160,24 +151,22 @@ interface EntryCellProps {
   readonly width: number;
   readonly look: TableLook;
   readonly selected: boolean;
-  readonly faded: boolean;
   readonly tabIndex: 0 | -1;
 }
 
-function EntryCell({ cell, change, node, left, width, look, selected, faded, tabIndex }: EntryCellProps) {
+function EntryCell({ cell, change, node, left, width, look, selected, tabIndex }: EntryCellProps) {
   const { entry, index, state } = cell;
   const op = change?.[0] ?? opCell(entry.op);
   const room = width / pageUnit();
   const shown = change
     ? changeWithin(change, room, entry.term, look)
     : opWithin(entry.op, lettersIn(room, entry.term, look));
-  const style = { left, width, '--c': termColor(entry.term), '--soft': termSoft(entry.term) } as CSSProperties;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a windowed grid has no <table> to be a cell of
     <div
       role="gridcell"
-      className={`entry${faded ? ' faded' : ''}${cell.covered ? ' covered' : ''}`}
-      style={style}
+      className={`entry${cell.covered ? ' covered' : ''}`}
+      style={{ left, width }}
       aria-colindex={index + 1}
       aria-selected={selected}
       aria-label={cellName(cell)}
@@ -188,6 +177,8 @@ function EntryCell({ cell, change, node, left, width, look, selected, faded, tab
       <EntryFigure
         term={entry.term}
         state={state}
+        isInMemory={cell.unsafe}
+        hasTerm
         op={shown}
         whole={shown === op ? undefined : op}
         isOfMembers={change !== undefined}

@@ -10,13 +10,13 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { LogIndex, NodeId } from '../../../model/ids.ts';
+import type { LogIndex } from '../../../model/ids.ts';
 import { mayLoseWrites } from '../../../model/onDisk.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
-import { AppliedTick } from '../../figures/EntryFigure.tsx';
+import type { EntryLook } from '../../figures/EntryFigure.tsx';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
-import { selectAbout, selectIsPresenting, selectSelection, selectWorld } from '../../store/selectors.ts';
+import { selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
@@ -36,7 +36,9 @@ import {
   snapshotsBefore,
   visibleColumns,
 } from './cells.ts';
+import { Legend } from './Legend.tsx';
 import { LogRow } from './LogRow.tsx';
+import { cellOf, homeOf, type LogsPlace, placeOf, placeTowards } from './places.ts';
 import './logs.css';
 
 /** The log table; empty until a run is loaded. */
@@ -63,16 +65,12 @@ export default function Logs() {
 const distanceTo = (table: DOMRect, view: DOMRect) =>
   table.top < view.top || table.bottom > view.bottom ? table.top - view.top : 0;
 
-/** One cell of the grid. */
-interface LogsPlace {
-  readonly node: NodeId;
-  readonly index: LogIndex;
-}
+const STATES = ['stored', 'committed', 'applied'] as const;
 
 /** Which marks the legend has to explain. */
-function marksOf(servers: readonly ServerNode[]): { readonly slow: boolean; readonly led: boolean } {
+function marksOf(servers: readonly ServerNode[]): { readonly looks: readonly EntryLook[]; readonly led: boolean } {
   return {
-    slow: servers.some(mayLoseWrites),
+    looks: servers.some(mayLoseWrites) ? ['memory', ...STATES] : STATES,
     led: servers.some(({ raft }) => raft.role.kind === 'leader'),
   };
 }
@@ -83,13 +81,13 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const [scroller, inner] = useSize<HTMLDivElement>();
   const width = inner.width || room;
   const unit = pageUnit();
-  const look = lookOf(width / unit, usePage(selectIsPresenting), setup.job !== null || setup.shards > 0);
+  const look = lookOf(width / unit);
   const most = Math.max(1, width - look.header * unit);
   const columnWidth = columnWidthOf(most, leastColumn(look, servers) * unit);
   const viewWidth = columnWidth * Math.floor(most / columnWidth);
   const newest = newestIndex(servers);
   const marks = marksOf(servers);
-  const count = columnCount(newest, viewWidth, columnWidth, marks.led ? look.ahead : 0);
+  const count = columnCount(newest, viewWidth, columnWidth, marks.led ? 1 : 0);
   const contentWidth = count * columnWidth;
 
   const before = useRef({ viewWidth: 0, contentWidth: 0 });
@@ -115,8 +113,6 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const picked = selection?.kind === 'entry' ? selection : null;
   const pickedRow = selection?.kind === 'node' ? selection.id : picked?.node;
   const home = focus ?? homeOf(servers);
-  const about = usePage(selectAbout);
-  const inLogs = about?.kind === 'log' || about?.kind === 'entry' ? about : null;
 
   const onScroll = () => setScrolled(scroller.current?.scrollLeft ?? 0);
   const scrollTo = (index: number) => {
@@ -144,7 +140,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const onKeyDown = (event: KeyboardEvent) => {
     const here = placeOf(event.target);
     if (!here || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const next = event.key === 'Enter' ? here : step(servers, here, event.key);
+    const next = event.key === 'Enter' ? here : placeTowards(servers, here, event.key);
     if (!next) return;
     if (event.key === 'Enter') select({ kind: 'entry', ...here });
     else reveal(next);
@@ -226,8 +222,6 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
             look={look}
             width={contentWidth}
             row={i + 2}
-            faded={inLogs !== null && !inLogs.nodes.includes(server.id)}
-            about={inLogs?.kind === 'entry' && inLogs.nodes.includes(server.id) ? inLogs.index : null}
             selected={picked?.node === server.id ? picked.index : null}
             rowSelected={pickedRow === server.id}
             focused={home?.node === server.id ? home.index : null}
@@ -264,105 +258,6 @@ function Ground({ indexes, torn, columnWidth, width }: GroundProps) {
         .map((index) => (
           <span key={index} style={{ left: columnLeft(index, columnWidth), width: columnWidth }} />
         ))}
-    </div>
-  );
-}
-
-/** Where Tab enters the grid: the newest entry of the first server that has one. */
-function homeOf(servers: readonly ServerNode[]): LogsPlace | null {
-  const server = servers.find(({ raft }) => raft.log.entries.size > 0);
-  return server ? { node: server.id, index: server.raft.log.base + server.raft.log.entries.size } : null;
-}
-
-/** The nearest entry in the direction of a key; null: the key is none of ours, or there is nothing that way. */
-function step(servers: readonly ServerNode[], { node, index }: LogsPlace, key: string): LogsPlace | null {
-  const row = servers.findIndex(({ id }) => id === node);
-  const within = (server: ServerNode | undefined, wanted: LogIndex): LogsPlace | null => {
-    if (!server || server.raft.log.entries.size === 0) return null;
-    const { base, entries } = server.raft.log;
-    return { node: server.id, index: Math.max(base + 1, Math.min(base + entries.size, wanted)) };
-  };
-  switch (key) {
-    case 'ArrowLeft':
-      return within(servers[row], index - 1);
-    case 'ArrowRight':
-      return within(servers[row], index + 1);
-    case 'Home':
-      return within(servers[row], 0);
-    case 'End':
-      return within(servers[row], Number.MAX_SAFE_INTEGER);
-    case 'ArrowUp':
-      return servers
-        .slice(0, Math.max(0, row))
-        .reduceRight<LogsPlace | null>((found, s) => found ?? within(s, index), null);
-    case 'ArrowDown':
-      return servers.slice(row + 1).reduce<LogsPlace | null>((found, s) => found ?? within(s, index), null);
-    default:
-      return null;
-  }
-}
-
-/** The entry that an element stands for. */
-function placeOf(target: EventTarget | null): LogsPlace | null {
-  const marked = target instanceof Element ? target.closest<HTMLElement>('[data-entry]') : null;
-  const [node, index] = marked?.dataset.entry?.split('@') ?? [];
-  return node && index ? { node, index: Number(index) } : null;
-}
-
-function cellOf(root: HTMLElement | null, { node, index }: LogsPlace): HTMLElement | null {
-  return root?.querySelector<HTMLElement>(`[data-entry="${node}@${index}"]`) ?? null;
-}
-
-// What the marks of the log table mean.
-
-interface LegendProps {
-  /** Some disk takes its time, or lies: the line of what is durable is drawn. */
-  readonly slow: boolean;
-  /** Some server leads: its beliefs are drawn. */
-  readonly led: boolean;
-  /** Somewhere, servers have different entries. */
-  readonly torn?: boolean;
-  /** Who has a snapshot that is out of sight. */
-  readonly snapshots?: string;
-}
-
-/** One line below the table. The cells say all this in words to a screen reader, so it is for the eye alone. */
-function Legend({ slow, led, torn, snapshots }: LegendProps) {
-  return (
-    <div className="log-legend" aria-hidden="true">
-      {snapshots && <b className="log-snapshots">← {snapshots}</b>}
-      <span>
-        <i className="sample dashed" /> stored
-      </span>
-      <span>
-        <i className="sample" /> committed
-      </span>
-      <span>
-        <AppliedTick /> applied
-      </span>
-      {led && (
-        <>
-          <span>
-            <i className="match-index" /> matchIndex
-          </span>
-          <span>
-            <i className="next-index" /> nextIndex
-          </span>
-        </>
-      )}
-      {torn && (
-        <span>
-          <b>≠</b> <span className="log-legend-more">servers have </span>different entries
-        </span>
-      )}
-      {slow && (
-        <span>
-          <i className="durable" />{' '}
-          <span>
-            on disk<span className="log-legend-more"> up to here</span>
-          </span>
-        </span>
-      )}
     </div>
   );
 }

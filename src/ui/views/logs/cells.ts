@@ -115,7 +115,7 @@ export interface Columns {
   readonly last: LogIndex;
 }
 
-/** Empty columns after the newest entry, where the next ones will come; at most a quarter of what is in view, but see `TableLook.ahead`. */
+/** Empty columns after the newest entry, where the next ones will come; at most a quarter of what is in view. */
 const AHEAD = 2;
 /** Columns painted beyond the edges of the view, so that a quick scroll shows no gap. */
 const MARGIN = 3;
@@ -133,31 +133,21 @@ export interface TableLook {
   readonly column: number | null;
   /** All that a cell holds beside its op and its term: its edges, the gaps, and the tick that may come. */
   readonly beside: number;
-  /** A letter of a configuration entry. */
-  readonly smallLetter: number;
-  /** Empty columns after the newest entry, at least: a leader's nextIndex stands in the first. */
-  readonly ahead: 0 | 1;
 }
 
-const WIDE: TableLook = { header: 72, column: 116, beside: 44, smallLetter: 6, ahead: 1 };
+const WIDE: TableLook = { header: 72, column: 124, beside: 52 };
 /** It has narrow gaps (logs.css), and its columns are only as wide as their ops need. */
-const NARROW: TableLook = { ...WIDE, header: 64, column: null, beside: 33 };
+const NARROW: TableLook = { ...WIDE, header: 54, column: null, beside: 37 };
 /** A table narrower than this has narrow columns. */
 const NARROW_BELOW = 560;
-/** Four entries of a presented log can be seen: it has no ticks, narrow gaps and smaller letters (present.css). */
-const PRESENTED: TableLook = { header: 50, column: 60, beside: 13, smallLetter: 7, ahead: 0 };
-
-/** The entries of a job or a sharded store are words: `w1 asks`, `config 2`. */
-const PRESENTED_WORDS: TableLook = { ...PRESENTED, column: 84 };
 
 /** The look of a table that is `width` units of the page wide. */
-export function lookOf(width: number, isPresented: boolean, hasWords = false): TableLook {
-  if (isPresented) return hasWords ? PRESENTED_WORDS : PRESENTED;
+export function lookOf(width: number): TableLook {
   return width < NARROW_BELOW ? NARROW : WIDE;
 }
 
 /** The fewest and the most letters that a narrow column is made for, and how many of each log's last entries count. */
-const LETTERS = [3, 8] as const;
+const LETTERS = [2, 8] as const;
 const RECENT = 16;
 
 /** The least width of a column, in units of the page. On a phone, the fewer letters the newest entries have, the more of them can be seen. */
@@ -186,15 +176,16 @@ export function columnWidthOf(viewWidth: number, wished: number): number {
   return Math.floor(viewWidth / Math.max(1, Math.floor(viewWidth / wished)));
 }
 
-/** How many columns the table has: all entries, a few places ahead, and at least as many as fill the view. */
+/** How many columns the table has: all entries, a few places ahead, and at least as many as fill the view. `least`: of those ahead, for a leader's nextIndex. */
 export function columnCount(lastIndex: LogIndex, viewWidth: number, columnWidth: number, least = 0): number {
   const inView = Math.floor(viewWidth / columnWidth);
   const ahead = Math.max(Math.min(least, inView - 1), Math.min(AHEAD, Math.floor((inView - 1) / 4)));
   return Math.max(lastIndex + ahead, inView);
 }
 
-/** A letter of a cell. */
+/** A letter of a cell, and of one with a configuration entry. */
 const LETTER = 7.8;
+const SMALL_LETTER = 6;
 
 /** How many letters of an op a cell of this width, in units of the page, has room for. */
 export function lettersIn(width: number, term: Term, { beside }: TableLook = WIDE): number {
@@ -203,7 +194,7 @@ export function lettersIn(width: number, term: Term, { beside }: TableLook = WID
 
 /** What a cell shows of a configuration entry: the first of these texts that it has room for, or the last. */
 export function changeWithin(texts: readonly string[], width: number, term: Term, look: TableLook = WIDE): string {
-  const room = Math.floor((width - look.beside - `${term}`.length * LETTER) / look.smallLetter);
+  const room = Math.floor((width - look.beside - `${term}`.length * LETTER) / SMALL_LETTER);
   return texts.find(({ length }) => length <= room) ?? texts.at(-1) ?? '';
 }
 

@@ -107,7 +107,7 @@ describe('a cell', () => {
   const VALUES = ['1', '2', '12', 'one', 'none', 'north', 'nothing'];
 
   it('shows what differs between two ops on the same key, however narrow it is', () => {
-    for (const width of [104, 116, 140]) {
+    for (const width of [112, 124, 148]) {
       for (const type of ['put', 'append', 'cas'] as const) {
         const shown = VALUES.map((value) => opWithin(kvOp(type, 'x', value), lettersIn(width, 12)));
         expect(new Set(shown).size, `${type} in ${width}: ${shown.join(' | ')}`).toBe(VALUES.length);
@@ -127,10 +127,10 @@ describe('a cell', () => {
     expect(change(three, { voters: four, witnesses: ['n4'] })).toEqual(['n4 witness', 'witness']);
     expect(change(three, joint)).toEqual(['+n4 +n5 −n2 −n3', '→ n1 n4 n5', '+2 −2']);
     expect(change(joint, { voters: joint.voters })).toEqual(['n1 n4 n5', '3 voters', 'final']);
-    expect(changeWithin(['n4 learner', 'learner'], 116, 3)).toBe('n4 learner');
-    expect(changeWithin(['n4 learner', 'learner'], 104, 3)).toBe('learner');
+    expect(changeWithin(['n4 learner', 'learner'], 124, 3)).toBe('n4 learner');
+    expect(changeWithin(['n4 learner', 'learner'], 112, 3)).toBe('learner');
     const texts = change(three, joint);
-    expect([160, 116, 80].map((width) => changeWithin(texts, width, 3))).toEqual(texts);
+    expect([168, 124, 88].map((width) => changeWithin(texts, width, 3))).toEqual(texts);
   });
 
   it('compares a configuration entry with the one before it, and the first one with the servers of the setup', () => {
@@ -146,7 +146,7 @@ describe('a cell', () => {
   });
 
   it('has room for a short put as a whole', () => {
-    expect(opWithin(kvOp('put', 'x', 'one'), lettersIn(116, 3))).toBe('x = one');
+    expect(opWithin(kvOp('put', 'x', 'one'), lettersIn(124, 3))).toBe('x = one');
   });
 });
 
@@ -204,16 +204,8 @@ describe('columns', () => {
     expect(columnCount(3, 318, 104, 1), 'on a phone').toBe(4);
   });
 
-  it('of a presentation hold the last four entries, and a no-op as a whole', () => {
-    const look = lookOf(294, true);
-    const { header } = look;
-    const width = columnWidthOf(294 - header, leastColumn(look, []));
-    expect(columnCount(4, 294 - header, width)).toBe(4);
-    expect(opWithin({ type: 'noop' }, lettersIn(width, 2, look))).toBe('no-op');
-  });
-
   it('on a phone are as narrow as their ops allow', () => {
-    const look = lookOf(390, false);
+    const look = lookOf(390);
     const seen = (op: Op) => {
       const log = { ...logOf(1), entries: listOf([{ index: 1, term: 1, op, bytes: 0 }]) };
       const width = columnWidthOf(390 - look.header, leastColumn(look, [server('n1', { log })]));

@@ -8,6 +8,7 @@ import { clamp, type Point, round, type Size } from '../../figures/geometry.ts';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLabel, messageLook, messageName } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
+import { isHovered } from '../../store/hover.ts';
 import { selectAbout, selectHover, selectPlaying, selectSelection, selectShownAt } from '../../store/selectors.ts';
 import { type Selection, usePage } from '../../store/store.ts';
 import { isCrowd, standsOut } from './Crowd.tsx';
@@ -60,7 +61,9 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
     const id = messageId(envelope);
     const isCut = endsAtCut(wiring, envelope);
     const placed = placeOn(way, envelope, shownAt, isCut);
-    return [{ envelope, id, placed, isCut, isChosen: mine(selection, id) || mine(hover, id) }];
+    return [
+      { envelope, id, placed, isCut, isChosen: mine(selection, id) || isHovered(hover, { kind: 'message', id }) },
+    ];
   });
   const sayings = shown
     .filter(({ id, isChosen }) => isChosen || spokesmen.has(id))

@@ -1,0 +1,95 @@
+// Whether the picture of a lesson shows something so that it can be read.
+import type { Page } from '@playwright/test';
+
+/** A text that the picture has to show: the source of a regular expression, and a selector for where it may stand. */
+export interface Wanted {
+  readonly name: string;
+  readonly pattern: string;
+  readonly within?: string;
+}
+
+/** Goes to a stop of the open lesson. Returns its sentence, and for each wanted text that can't be read there, why not. */
+export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], least: number) {
+  return page.evaluate(
+    async ({ stop, wanted, least }) => {
+      const frame = () => new Promise(requestAnimationFrame);
+      const dot = () => document.querySelector<HTMLElement>(`[aria-label^="Step ${stop} of"]`);
+      if (!dot()?.ariaCurrent) dot()?.click();
+      while (!dot()?.ariaCurrent) await frame();
+
+      /** Whether an element hides what's behind it. */
+      const paints = (element: Element) => {
+        const { fill, fillOpacity, backgroundColor, opacity } = getComputedStyle(element);
+        const isShape = element instanceof SVGGeometryElement;
+        const colour = isShape ? fill : element instanceof SVGElement ? 'none' : backgroundColor;
+        const isClear = /^none|^url|^rgba\(.*, 0(\.[0-4]\d*)?\)|\/ 0(\.[0-4]\d*)?\)/.test(colour);
+        return !isClear && Number(opacity) * (isShape ? Number(fillOpacity) : 1) > 0.5;
+      };
+      const faultOf = (range: Range): string | null => {
+        const element = range.startContainer.parentElement as Element;
+        if (!element.checkVisibility({ visibilityProperty: true })) return 'hidden';
+        let opacity = 1;
+        for (let outer: Element | null = element; outer; outer = outer.parentElement)
+          opacity *= Number(getComputedStyle(outer).opacity);
+        if (opacity < 0.95) return 'faded';
+        const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+        const size = Number.parseFloat(getComputedStyle(element).fontSize) * Math.hypot(matrix?.a ?? 1, matrix?.b ?? 0);
+        if (size < least - 0.05) return `only ${size.toFixed(1)} px`;
+        const { left, right, top, height } = range.getBoundingClientRect();
+        for (const x of [left + 1, (left + right) / 2, right - 1]) {
+          for (const y of [top + height * 0.3, top + height * 0.7]) {
+            const stack = document.elementsFromPoint(x, y);
+            const depth = stack.findIndex(
+              (one) => one === element || (one.localName === 'text' && one.contains(element)),
+            );
+            if (depth < 0) return 'cut off';
+            const cover = stack.slice(0, depth).find(paints);
+            if (cover) return `covered by ${cover.localName}.${cover.getAttribute('class')}`;
+          }
+        }
+        return null;
+      };
+      /** The letters from one offset of an element's text to another. */
+      const rangesOf = (element: Element, from: number, to: number) => {
+        const ranges: Range[] = [];
+        const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+        for (let at = 0; texts.nextNode(); at += (texts.currentNode as Text).length) {
+          const text = texts.currentNode as Text;
+          const range = new Range();
+          range.setStart(text, Math.min(text.length, Math.max(0, from - at)));
+          range.setEnd(text, Math.min(text.length, Math.max(0, to - at)));
+          if (range.toString().trim() !== '') ranges.push(range);
+        }
+        return ranges;
+      };
+      const faults = () =>
+        wanted.flatMap(({ name, pattern, within = ':is(.stage, .learn-logs)' }) => {
+          const search = new RegExp(pattern);
+          const has = (element: Element) => search.test(element.textContent ?? '');
+          const places = [...document.querySelectorAll(`${within} *`)].filter(
+            (element) => has(element) && ![...element.children].some(has) && !element.closest('.unseen, title'),
+          );
+          const found = places.map((element) => {
+            const { index, 0: text } = search.exec(element.textContent ?? '') as RegExpExecArray;
+            return rangesOf(element, index, index + text.length).flatMap((range) => faultOf(range) ?? [])[0];
+          });
+          return found.includes(undefined) ? [] : [`${name}: ${[...new Set(found)].join(', ') || 'not there'}`];
+        });
+
+      // Otherwise, what the pointer passes through wouldn't be found.
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync('.learn * { pointer-events: auto !important }');
+      document.adoptedStyleSheets = [sheet];
+      // A view is laid out after it has been measured, and may have to be loaded first.
+      let wrong: string[] = [];
+      for (let tries = 0; tries === 0 || (wrong.length > 0 && tries < 15); tries++) {
+        await frame();
+        await frame();
+        wrong = faults();
+      }
+      document.adoptedStyleSheets = [];
+      return { said: document.querySelector<HTMLElement>('.lesson-text')?.innerText ?? '', wrong };
+    },
+    { stop, wanted, least },
+  );
+}

@@ -1,0 +1,170 @@
+// The names in a lesson's text (`n1`, `term 2`, `entry 3`, `b`, `x is 1`), and the things in the picture that they stand for.
+import type { Command } from '../../model/command.ts';
+import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
+import { dataOf, isKvOp } from '../../model/kv.ts';
+import { at, slice } from '../../model/list.ts';
+import type { Entry } from '../../model/raft.ts';
+import type { Statement } from '../../model/scenario.ts';
+import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import type { Selection } from '../store/store.ts';
+
+/** What a name stands for. `index`: the entry there, of one server or of all. `entry`: one that `start` has made, by its value. */
+export type Named =
+  | { readonly kind: 'node'; readonly id: NodeId }
+  | { readonly kind: 'term'; readonly term: Term }
+  | { readonly kind: 'index'; readonly index: LogIndex; readonly of: NodeId | null }
+  | { readonly kind: 'entry'; readonly value: string }
+  | { readonly kind: 'value'; readonly key: string; readonly value: string };
+
+/** A name, and the offsets in its text at which it begins and ends. */
+export interface Name {
+  readonly from: number;
+  readonly to: number;
+  readonly named: Named;
+}
+
+/** The words that a script makes up. Only they tell `x is ab` from `it is over`. */
+export interface Vocabulary {
+  readonly keys: ReadonlySet<string>;
+  readonly values: ReadonlySet<string>;
+  readonly entries: ReadonlySet<string>;
+}
+
+export function vocabularyOf(script: readonly Statement[]): Vocabulary {
+  const [keys, values, entries] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const note = (command: Command) => {
+    if (command.type === 'start') entries.add(command.value);
+    if (command.type !== 'call' || !('key' in command.call)) return;
+    keys.add(command.call.key);
+    if ('value' in command.call && command.call.value) values.add(command.call.value);
+  };
+  const read = (block: readonly Statement[]): void => {
+    for (const { action } of block) {
+      if (action.do === 'command') note(action.command);
+      else if (action.do === 'agree') entries.add(action.value);
+      else if (action.do === 'goal') for (const { command } of action.solution) note(command);
+      else if (action.do === 'choose') for (const { body } of action.options) read(body);
+      else if ('body' in action) read(action.body);
+    }
+  };
+  read(script);
+  return { keys, values, entries };
+}
+
+/** What follows `a` where it's an entry, not the article. */
+const AFTER_A = /^(?:[.,:;?!”]|$| (?:and|or|is|was|has|to|in|on|from|with)\b)/;
+
+type Reader = (found: RegExpExecArray, words: Vocabulary) => Named | null;
+
+/** Where two of them match, the first counts. */
+const READERS: readonly (readonly [RegExp, Reader])[] = [
+  [/\bterm (\d+)\b/gi, ([, term]) => ({ kind: 'term', term: Number(term) })],
+  [
+    /\b(?:entry|entries|index) (\d+)\b(?=(?: of ([ns]\d+))?)|(?<=\bentries \d+ and )(\d+)\b/gi,
+    ([, index, of = null, second]) => ({ kind: 'index', index: Number(index ?? second), of }),
+  ],
+  [
+    /\b(?=(\w+) (=|is|was|to|stays) (?:still |now )?(\w+))\1 \2 (?:still |now )?\3/g,
+    ([, key = '', sign, value = ''], { keys, values }) =>
+      sign === '=' || (keys.has(key) && (/^\d+$/.test(value) || isMadeOf(value, values)))
+        ? { kind: 'value', key, value }
+        : null,
+  ],
+  [/\b[nscw]\d+\b/g, ([id]) => ({ kind: 'node', id })],
+  [
+    /(?<![\w’'])\w+/g,
+    ({ 0: value, index, input }, { entries }) =>
+      entries.has(value) && (!/^a$/i.test(value) || AFTER_A.test(input.slice(index + 1)))
+        ? { kind: 'entry', value }
+        : null,
+  ],
+];
+
+/** Appends make a value of several others. */
+function isMadeOf(value: string, parts: ReadonlySet<string>): boolean {
+  const ends = new Set([0]);
+  for (const end of ends) for (const part of parts) if (value.startsWith(part, end)) ends.add(end + part.length);
+  return ends.has(value.length);
+}
+
+/** The names in a text, in order. */
+export function namesIn(text: string, words: Vocabulary): readonly Name[] {
+  const names: Name[] = [];
+  for (const [pattern, read] of READERS) {
+    const search = new RegExp(pattern);
+    for (let found = search.exec(text); found; found = search.exec(text)) {
+      const [from, to] = [found.index, search.lastIndex];
+      const named = names.some((name) => name.from < to && from < name.to) ? null : read(found, words);
+      if (named) names.push({ from, to, named });
+      else search.lastIndex = from + 1; // `is to x to 2` has a name within what is none
+    }
+  }
+  return names.sort((a, b) => a.from - b.from);
+}
+
+/** Where a name's thing is in the picture, and the term whose colour it has there; null: it has none, or several. */
+export interface Referent {
+  readonly things: readonly Selection[];
+  readonly term: Term | null;
+}
+
+/** Only so many of a log's last entries are searched: no picture shows more. */
+const RECENT = 32;
+
+/** `hasLogs`: the picture shows them. Otherwise, a value has the colour of the servers that hold it. */
+export function referentOf(named: Named, world: World, hasLogs: boolean): Referent {
+  const servers = serversOf(world);
+  const entries = (fits: (entry: Entry) => boolean) =>
+    servers.flatMap((server) => {
+      const list = server.raft.log.entries;
+      return slice(list, Math.max(0, list.size - RECENT), list.size)
+        .filter(fits)
+        .map((entry) => ofEntry(server, entry));
+    });
+  switch (named.kind) {
+    case 'node': {
+      const node = nodeOf(world, named.id);
+      return together(node ? [node.kind === 'server' ? ofServer(node) : ofNode(node.id)] : []);
+    }
+    case 'term': {
+      const inTerm = servers.filter(({ raft }) => raft.currentTerm === named.term).map(ofServer);
+      return { ...together([...inTerm, ...entries(({ term }) => term === named.term)]), term: named.term };
+    }
+    case 'index':
+      return together(
+        servers.flatMap((server) => {
+          const entry = at(server.raft.log.entries, named.index - server.raft.log.base - 1);
+          return entry && (named.of ?? server.id) === server.id ? [ofEntry(server, entry)] : [];
+        }),
+      );
+    case 'entry':
+      return together(entries(({ op }) => op.type === 'value' && op.value === named.value));
+    case 'value': {
+      const writes = (op: Entry['op']) =>
+        isKvOp(op) && op.type !== 'append' && op.key === named.key && op.value === named.value;
+      const written = hasLogs ? entries(({ op }) => writes(op)) : [];
+      const holders = servers.filter(({ machine }) => dataOf(machine)[named.key] === named.value).map(ofServer);
+      const askers = clerksOf(world).flatMap(({ id, pending }) => (pending && writes(pending.op) ? [ofNode(id)] : []));
+      const { things } = together([...written, ...holders, ...askers]);
+      return { things, term: together(written.length > 0 ? written : holders).term };
+    }
+  }
+}
+
+const ofNode = (id: NodeId): Referent => ({ things: [{ kind: 'node', id }], term: null });
+
+/** A server that has crashed is grey. */
+const ofServer = ({ id, health, raft }: ServerNode): Referent => ({
+  ...ofNode(id),
+  term: health === 'down' ? null : raft.currentTerm,
+});
+
+const ofEntry = ({ id }: ServerNode, { index, term }: Entry): Referent => ({
+  things: [{ kind: 'entry', node: id, index }],
+  term,
+});
+
+function together(all: readonly Referent[]): Referent {
+  const [term = null, ...others] = new Set(all.flatMap(({ term }) => term ?? []));
+  return { things: all.flatMap(({ things }) => things), term: others.length === 0 ? term : null };
+}

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { parse } from '../../language/parse.ts';
+import { listOf } from '../../model/list.ts';
+import type { Statement } from '../../model/scenario.ts';
+import { entry, logOf, put, server, worldOf } from '../sampleWorld.fixture.ts';
+import { piecesOf } from '../widgets/textPieces.ts';
+import { namesIn, referentOf, vocabularyOf } from './names.ts';
+import { scenesOf } from './scene.ts';
+
+function scriptOf(...lines: string[]): readonly Statement[] {
+  const read = parse(['raft 1', ...lines].join('\n'));
+  if (!read.ok) throw new Error(JSON.stringify(read.errors));
+  return read.scenario.script;
+}
+
+describe('the names in a text', () => {
+  const words = vocabularyOf(
+    scriptOf('start n1 a', 'repeat 2 { start n1 b }', 'call c1 put x a', 'call c1 append x b'),
+  );
+  const found = (text: string) => namesIn(text, words).map(({ from, to }) => text.slice(from, to));
+
+  it.each([
+    ['n1 asks c2, in term 12.', ['n1', 'c2', 'term 12']],
+    ['Entry 3 of n1, and entries 4 and 5.', ['Entry 3', 'n1', 'entries 4', '5']],
+    ['It is to set x to 7, and y = up.', ['x to 7', 'y = up']],
+    ['x is ab, but x is lost, and it is 3.', ['x is ab']],
+    ['A leader has a log with a and b. What comes after a?', ['a', 'b', 'a']],
+    ['No server can number n1’s bits.', ['n1']],
+  ])('%s', (text, names) => expect(found(text)).toEqual(names));
+
+  it('leave the text as it is, and share a word with the glossary', () => {
+    const text = '“n1’s log” (term 2) has b, an entry.';
+    const pieces = piecesOf(text, namesIn(text, words));
+    expect(pieces.map((one) => (typeof one === 'string' ? one : one.before + one.text + one.after)).join('')).toBe(
+      text,
+    );
+    expect(pieces).toContainEqual(expect.objectContaining({ text: 'term 2', meaning: expect.any(String), after: ')' }));
+  });
+
+  it('have the colour of their thing, and none if it has two', () => {
+    const log = { ...logOf(2), entries: listOf([entry(1, 2, put('x', '5'))]) };
+    const machine = { kind: 'kv', data: { x: '5' }, sessions: {} } as const;
+    const world = worldOf([server('n1', { log, currentTerm: 4 }, { machine }), server('n2', { log: logOf(1) })]);
+    const value = { kind: 'value', key: 'x', value: '5' } as const;
+    expect([referentOf(value, world, true).term, referentOf(value, world, false).term]).toEqual([2, 4]);
+    const termAt = (of: string | null) => referentOf({ kind: 'index', index: 1, of }, world, true).term;
+    expect([termAt('n1'), termAt('n2'), termAt(null)]).toEqual([2, 1, null]);
+    expect(referentOf({ kind: 'node', id: 'n9' }, world, true).things).toEqual([]);
+  });
+});
+
+describe('the scenes of a lesson', () => {
+  const shown = (...lines: string[]) => scenesOf(scriptOf(...lines)).map((scene) => scene.shown);
+  const [SERVER, ENTRY] = ['about n1\nstop It leads.', 'about entry 1 of n1\nstop It has this.'];
+
+  it('are filled by what a stop is about', () => {
+    expect(shown(SERVER, ENTRY, SERVER, SERVER)).toEqual(['servers', 'logs', 'servers', 'servers']);
+    expect(shown('about n1\nstop Its log is empty.', 'about log of n1\nstop c1 waits.')).toEqual(['both', 'both']);
+  });
+
+  it('stay for a stop that doesn’t say what it’s about, or between two with logs', () => {
+    expect(shown(ENTRY, 'stop So what?', 'stop A client waits.')).toEqual(['logs', 'logs', 'both']);
+    expect(shown(ENTRY, SERVER, ENTRY)).toEqual(['logs', 'logs', 'logs']);
+  });
+
+  it('have the stage wherever the reader acts', () => {
+    expect(shown('about log of n1\ngoal Crash it. {\nreach no leader\nhint Click.\nsolve crash n1\n}')).toEqual([
+      'both',
+    ]);
+  });
+
+  it('leave out terms and timers until a text speaks of them, and messages where none does', () => {
+    const lines = ['stop Five servers.', 'stop Each has a timer.', 'stop It sends its term.', 'stop That is all.'];
+    expect(scenesOf(scriptOf(...lines)).map(({ hides }) => hides)).toEqual([
+      ['terms', 'timers', 'messages'],
+      ['terms', 'messages'],
+      [],
+      ['messages'],
+    ]);
+  });
+});

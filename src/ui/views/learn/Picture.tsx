@@ -1,0 +1,59 @@
+// The picture beside the sentence: the servers, their logs, or both.
+import { X } from 'lucide-react';
+import { type CSSProperties, type ReactNode, Suspense } from 'react';
+import { serversOf, type World } from '../../../model/world.ts';
+import { Figure2, LogBoard, Slot, Stage } from '../../LazyViews.tsx';
+import { useScene } from '../../lessons/useScene.ts';
+import { selectGroupInFocus } from '../../store/groupInFocus.ts';
+import { selectTab } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { openTab } from '../../store/view.ts';
+import { Boundary } from '../../widgets/Boundary.tsx';
+
+export function Picture({ world }: { readonly world: World }) {
+  const scene = useScene(world);
+  const hasRules = usePage(selectTab) === 'figure2';
+  const inFocus = usePage(selectGroupInFocus);
+  const rows = serversOf(world).filter(({ group }) => group === (inFocus ?? group)).length;
+  const isAlone = scene.shown === 'logs';
+  return (
+    <>
+      {!isAlone && (
+        <Part name="The cluster">
+          <Stage hides={scene.hides} />
+        </Part>
+      )}
+      {(isAlone || (scene.shown === 'both' && !hasRules)) && (
+        <div className={isAlone ? 'learn-logs alone' : 'learn-logs'} style={{ '--servers': rows } as CSSProperties}>
+          <Part name="The logs">
+            <LogBoard world={world} scene={scene} />
+          </Part>
+        </div>
+      )}
+      {hasRules && <Rules />}
+    </>
+  );
+}
+
+/** If it fails, the rest of the page still works. */
+function Part({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <Boundary name={name}>
+      <Suspense fallback={null}>{children}</Suspense>
+    </Boundary>
+  );
+}
+
+function Rules() {
+  return (
+    <div className="learn-rules">
+      <h3>
+        The rules: Figure 2 of the Raft paper
+        <button type="button" className="button bare small icon" aria-label="Close" onClick={() => openTab('logs')}>
+          <X aria-hidden />
+        </button>
+      </h3>
+      <Slot name="Figure 2" view={Figure2} />
+    </div>
+  );
+}

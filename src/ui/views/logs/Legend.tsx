@@ -1,0 +1,42 @@
+// What the marks of the logs mean.
+import { type EntryLook, EntrySample } from '../../figures/EntryFigure.tsx';
+import './legend.css';
+
+interface Props {
+  readonly looks: readonly EntryLook[];
+  /** Some server leads: its beliefs are drawn. */
+  readonly led?: boolean;
+  /** Somewhere, servers have different entries. */
+  readonly torn?: boolean;
+  /** Who has a snapshot that is out of sight. */
+  readonly snapshots?: string;
+}
+
+/** One line below a table. The cells say all this in words to a screen reader, so it is for the eye alone. */
+export function Legend({ looks, led, torn, snapshots }: Props) {
+  return (
+    <div className="log-legend" aria-hidden="true">
+      {snapshots && <b className="log-snapshots">← {snapshots}</b>}
+      {looks.map((look) => (
+        <span key={look}>
+          <EntrySample look={look} term={0} /> {look === 'memory' ? 'in memory' : look}
+        </span>
+      ))}
+      {led && (
+        <>
+          <span>
+            <i className="match-index" /> matchIndex
+          </span>
+          <span>
+            <i className="next-index" /> nextIndex
+          </span>
+        </>
+      )}
+      {torn && (
+        <span>
+          <b>≠</b> servers have different entries
+        </span>
+      )}
+    </div>
+  );
+}

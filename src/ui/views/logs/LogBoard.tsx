@@ -1,0 +1,256 @@
+// The logs in a lesson: as large as they fit, with nothing to scroll and no marks that the lesson doesn't speak of.
+import type { CSSProperties, KeyboardEvent } from 'react';
+import type { LogIndex } from '../../../model/ids.ts';
+import type { ServerNode, World } from '../../../model/world.ts';
+import { EntryFigure, type EntryLook } from '../../figures/EntryFigure.tsx';
+import type { Size } from '../../figures/geometry.ts';
+import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
+import type { Scene } from '../../lessons/scene.ts';
+import { showMenu } from '../../menu/showMenu.ts';
+import { selectGroupInFocus } from '../../store/groupInFocus.ts';
+import { isHovered } from '../../store/hover.ts';
+import { selectAbout, selectHover, selectSelection } from '../../store/selectors.ts';
+import { type Selection, usePage } from '../../store/store.ts';
+import { hover, select } from '../../store/view.ts';
+import { termColor } from '../../theme/termColor.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
+import { cellAt, copiesText, dataTexts, indexesByImportance, isSplitAbove, roleText } from './boardFacts.ts';
+import { cellName, type LogGroup, lastIndexOf, logGroups, newestIndex } from './cells.ts';
+import { Legend } from './Legend.tsx';
+import { type BoardColumn, layoutBoard } from './layoutBoard.ts';
+import { cellOf, placeOf, placeTowards } from './places.ts';
+import './board.css';
+
+interface Props {
+  readonly world: World;
+  readonly scene: Scene;
+}
+
+/** Of a sharded store, one group at a time. */
+export default function LogBoard({ world, scene }: Props) {
+  const [ground, size] = useSize<HTMLDivElement>();
+  const inFocus = usePage(selectGroupInFocus);
+  const groups = logGroups(world);
+  const group = groups.find((one) => one.group === inFocus) ?? groups[0];
+  return (
+    <div className="board" ref={ground}>
+      {group && size.width > 0 && <Board world={world} scene={scene} group={group} size={size} />}
+    </div>
+  );
+}
+
+const LOOKS: readonly EntryLook[] = ['memory', 'stored', 'committed', 'applied'];
+
+const rem = (units: number) => `${units / 16}rem`;
+
+function Board({ world, scene, group, size }: Props & { readonly group: LogGroup; readonly size: Size }) {
+  const { servers, name } = group;
+  const about = usePage(selectAbout);
+  const pointed = about?.kind === 'entry' ? about : null;
+  const isAlone = scene.shown === 'logs';
+  const hasTerms = !scene.hides.includes('terms');
+  const cellsAt = (index: LogIndex) => servers.flatMap((server) => cellAt(server, index, world.setup) ?? []);
+  const data = isAlone ? dataTexts(servers, scene.named) : [];
+  const splits = servers.filter((_, i) => isAlone && isSplitAbove(world, servers, i));
+  const unit = pageUnit();
+  const layout = layoutBoard(
+    { width: size.width / unit, height: size.height / unit },
+    {
+      rows: servers.length,
+      splits: splits.length,
+      indexes: indexesByImportance(servers, scene.named, pointed?.index ?? null).map((index) => ({
+        index,
+        letters: Math.max(...cellsAt(index).map(({ text }) => text.length)),
+      })),
+      newest: newestIndex(servers),
+      hasSnapshot: servers.some(({ raft }) => raft.log.base > 0),
+      dataLetters: Math.max(0, ...data.map(({ length }) => length)),
+      hasTerms,
+      isAlone,
+    },
+  );
+  const { columns, isTall, isNarrow } = layout;
+  const unfolded = columns.filter(({ isFolded }) => !isFolded).map(({ first }) => first);
+  const looks = unfolded.flatMap(cellsAt).map(({ unsafe, state }) => (unsafe ? 'memory' : state));
+  // A frame around every row would point at nothing.
+  const rows = about?.kind === 'log' || (isAlone && about?.kind === 'nodes') ? pointedRows(about, servers) : [];
+  const holders = servers.filter(({ id }) => pointed?.nodes.includes(id));
+  /** Neighbours share one frame. */
+  const frameOf = (framed: readonly ServerNode[], row: number) => {
+    const [above, here, below] = [-1, 0, 1].map((by) => framed.find((one) => one === servers[row + by]));
+    if (!here) return '';
+    return `pointed${above && !splits.includes(here) ? '' : ' top'}${below && !splits.includes(below) ? '' : ' bottom'}`;
+  };
+  const copies = isAlone && pointed && copiesText(world, servers, pointed);
+  const style = {
+    '--columns': [layout.head, ...columns.map(({ width }) => width), layout.spare, layout.data].map(rem).join(' '),
+    '--spare': rem(layout.data > 0 ? 0 : layout.spare),
+    '--pitch': rem(layout.pitch),
+    fontSize: rem(layout.font),
+  } as CSSProperties;
+  const home = servers.flatMap((one) =>
+    unfolded.flatMap((index) => (cellAt(one, index, world.setup) ? [`${one.id}@${index}`] : [])),
+  )[0];
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    const here = placeOf(event.target);
+    const next = here && !event.shiftKey && !event.altKey && placeTowards(servers, here, event.key);
+    if (!next) return;
+    cellOf(event.currentTarget, next)?.focus();
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div className={`board-whole${isAlone ? ' alone' : ''}${isTall ? ' tall' : ''}${isNarrow ? ' narrow' : ''}`}>
+      <table style={style} aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`} onKeyDown={onKeyDown}>
+        <thead>
+          <tr>
+            <th scope="col">{name?.replace(/^\S+ (?=\d)|^Shard /, '') ?? 'log'}</th>
+            {columns.map(({ first, last }) => (
+              <th key={first} scope="col" className="board-index">
+                {first === last ? first : `${first}–${last}`}
+              </th>
+            ))}
+            {layout.data > 0 && (
+              <th scope="col" className="board-data">
+                data
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map((server, i) => (
+            <tr
+              key={server.id}
+              data-row={server.id}
+              className={`${frameOf(rows, i)}${splits.includes(server) ? ' split' : ''}`}
+            >
+              <ServerHead server={server} role={isAlone ? roleText(world, server, servers) : null} hasTerm={hasTerms} />
+              <Snapshot server={server} columns={columns} />
+              {columns
+                .filter(({ first }) => first > server.raft.log.base)
+                .map((column) =>
+                  column.isFolded ? (
+                    <td key={column.first} className="board-fold">
+                      {foldText(lastIndexOf(server), column)}
+                    </td>
+                  ) : (
+                    <EntryCell
+                      key={column.first}
+                      cell={cellAt(server, column.first, world.setup)}
+                      node={server.id}
+                      hasTerm={hasTerms}
+                      frame={pointed?.index === column.first ? frameOf(holders, i) : ''}
+                      isHome={home === `${server.id}@${column.first}`}
+                    />
+                  ),
+                )}
+              {layout.data > 0 && <td className="board-data">{data[i]}</td>}
+            </tr>
+          ))}
+        </tbody>
+        {isAlone && (
+          <tfoot>
+            <tr>
+              <td style={{ gridColumn: columns.findIndex(({ first }) => first === pointed?.index) + 2 }}>{copies}</td>
+            </tr>
+          </tfoot>
+        )}
+      </table>
+      <Legend
+        looks={LOOKS.filter((look) => looks.includes(look) || (look === 'committed' && looks.includes('applied')))}
+      />
+    </div>
+  );
+}
+
+type About = NonNullable<ReturnType<typeof selectAbout>>;
+
+function pointedRows(about: Extract<About, { kind: 'log' | 'nodes' }>, servers: readonly ServerNode[]): ServerNode[] {
+  const ids = about.kind === 'log' ? about.nodes : about.sets.flat();
+  const rows = servers.filter(({ id }) => ids.includes(id));
+  return rows.length < servers.length ? rows : [];
+}
+
+/** Entries that have no column: `…`, or `… 4` if the log ends among them. */
+const foldText = (end: LogIndex, { first, last }: BoardColumn) => (end < first ? '' : end < last ? `… ${end}` : '…');
+
+/** What makes a thing light up together with its name in the text. */
+function usePointing(thing: Selection) {
+  const isLit = usePage((state) => isHovered(selectHover(state), thing) || isHovered(selectSelection(state), thing));
+  const [on, off] = [() => hover(thing), () => hover(null)];
+  return { 'data-lit': isLit || undefined, onPointerEnter: on, onPointerLeave: off, onFocus: on, onBlur: off };
+}
+
+/** With a `role`, it stands in for the server on the stage. */
+function ServerHead(props: { readonly server: ServerNode; readonly role: string | null; readonly hasTerm: boolean }) {
+  const { server, role, hasTerm } = props;
+  const { id, health, raft } = server;
+  const thing = { kind: 'node', id } as const;
+  return (
+    <th scope="row">
+      <button
+        type="button"
+        className="board-server"
+        style={{ '--c': health === 'down' ? 'var(--text-muted)' : termColor(raft.currentTerm) } as CSSProperties}
+        tabIndex={role === null ? -1 : 0}
+        data-node={role === null ? undefined : id}
+        data-role={role === null ? undefined : health === 'down' ? 'crashed' : raft.role.kind}
+        {...usePointing(thing)}
+        onClick={({ currentTarget }) => {
+          const { right, top } = currentTarget.getBoundingClientRect();
+          void showMenu(thing, { x: right, y: top });
+        }}
+      >
+        <RoleGlyph server={server} />
+        <b>{id}</b>
+        {role !== null && <span className="board-role">{role}</span>}
+        {role !== null && hasTerm && <span className="board-term">term {raft.currentTerm}</span>}
+      </button>
+    </th>
+  );
+}
+
+function Snapshot({ server, columns }: { readonly server: ServerNode; readonly columns: readonly BoardColumn[] }) {
+  const { base } = server.raft.log;
+  const span = columns.filter(({ first }) => first <= base).length;
+  if (span === 0) return null;
+  return (
+    <td colSpan={span} aria-label={`snapshot through ${base}`} style={{ gridColumn: `span ${span}` }}>
+      <div className="board-snapshot">
+        <span>snapshot</span>
+      </div>
+    </td>
+  );
+}
+
+interface EntryCellProps {
+  readonly cell: ReturnType<typeof cellAt>;
+  readonly node: string;
+  readonly hasTerm: boolean;
+  /** The classes of the frame that points at it. */
+  readonly frame: string;
+  /** Tab comes to it, and the arrow keys go on from there. */
+  readonly isHome: boolean;
+}
+
+function EntryCell({ cell, node, hasTerm, frame, isHome }: EntryCellProps) {
+  const thing = { kind: 'entry', node, index: cell?.index ?? 0 } as const;
+  const pointing = usePointing(thing);
+  if (!cell) return <td className={frame} aria-label="no entry" />;
+  const { entry, state, unsafe, text } = cell;
+  return (
+    <td className={frame}>
+      <button
+        type="button"
+        className="board-entry"
+        aria-label={cellName(cell)}
+        data-entry={`${node}@${cell.index}`}
+        tabIndex={isHome ? 0 : -1}
+        {...pointing}
+        onClick={() => select(thing)}
+      >
+        <EntryFigure term={entry.term} state={state} isInMemory={unsafe} hasTerm={hasTerm} op={text} />
+      </button>
+    </td>
+  );
+}

@@ -1,0 +1,47 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { logOf, server, worldOf } from '../../sampleWorld.fixture.ts';
+import { copiesText, indexesByImportance } from './boardFacts.ts';
+import { layoutBoard } from './layoutBoard.ts';
+
+describe('the logs of a lesson', () => {
+  it('fit their room, have every index once, and never fold the most important one', () => {
+    const sizes = fc.record({ width: fc.integer({ min: 378, max: 1400 }), height: fc.integer({ min: 150, max: 900 }) });
+    const indexes = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 20 });
+    fc.assert(
+      fc.property(sizes, indexes, fc.boolean(), fc.boolean(), (size, wanted, isAlone, hasTerms) => {
+        const { columns, head, spare, data, font } = layoutBoard(size, {
+          indexes: wanted.map((index) => ({ index, letters: 1 + (index % 8) })),
+          rows: 5,
+          splits: 0,
+          newest: 40,
+          hasSnapshot: false,
+          dataLetters: 5,
+          isAlone,
+          hasTerms,
+        });
+        expect(columns.reduce((sum, { width }) => sum + width, head + spare + data)).toBeLessThanOrEqual(size.width);
+        expect([...columns.map(({ first }) => first), 41]).toEqual([1, ...columns.map(({ last }) => last + 1)]);
+        expect(columns.find(({ first }) => first === wanted[0])?.isFolded).toBe(false);
+        expect(font).toBeGreaterThanOrEqual(12);
+      }),
+      { seed: 1 },
+    );
+  });
+
+  const servers = [
+    server('n1', { log: logOf(1, 2, 2) }),
+    server('n2', { log: logOf(1, 2) }),
+    server('n3', { log: logOf(1, 3) }),
+  ];
+
+  it('keep what the text names before the newest entries', () => {
+    expect(indexesByImportance(servers, [], null)).toEqual([3, 2, 1]);
+    expect(indexesByImportance(servers, [{ kind: 'value', key: 'x', value: '1' }], 2)).toEqual([2, 1, 3]);
+  });
+
+  it('count the copies of one entry, not of another at its index', () => {
+    const copies = (...nodes: string[]) => copiesText(worldOf(servers), servers, { index: 2, nodes });
+    expect([copies('n1'), copies('n3'), copies('n1', 'n3')]).toEqual(['2 of 3', '1 of 3', null]);
+  });
+});

@@ -1,0 +1,96 @@
+// What the logs of a lesson say: the ops, what each server is and holds, and how many have an entry.
+import { actingLeaders, partsOf } from '../../../model/group.ts';
+import type { LogIndex, NodeId } from '../../../model/ids.ts';
+import { dataOf, isKvOp } from '../../../model/kv.ts';
+import { at } from '../../../model/list.ts';
+import type { Entry } from '../../../model/raft.ts';
+import { sameEntry } from '../../../model/sameEntry.ts';
+import type { Setup } from '../../../model/setup.ts';
+import { isCut, type ServerNode, type World } from '../../../model/world.ts';
+import { clip, opWithin, wordText } from '../../../wording/op.ts';
+import { PART_WORDS } from '../../../wording/partWords.ts';
+import type { Named } from '../../lessons/names.ts';
+import { type Cell, lastIndexOf, membersChange, rowOf } from './cells.ts';
+
+/** The most letters of an op or a value, and how many of each log's last entries could get a column. */
+const LETTERS = 15;
+const RECENT = 16;
+
+const entryAt = ({ raft: { log } }: ServerNode, index: LogIndex): Entry | undefined =>
+  at(log.entries, index - log.base - 1);
+
+/** A server's entry at an index, with its text. */
+export function cellAt(server: ServerNode, index: LogIndex, setup: Setup): (Cell & { readonly text: string }) | null {
+  const [cell] = rowOf(server, { first: index, last: index }).cells;
+  if (!cell) return null;
+  const change = membersChange(server, cell, setup)?.find(({ length }) => length <= LETTERS);
+  return { ...cell, text: change ?? opWithin(cell.entry.op, LETTERS) };
+}
+
+/** The indexes at which some server has an entry: first those that the text speaks of, then from the newest back. */
+export function indexesByImportance(
+  servers: readonly ServerNode[],
+  named: readonly Named[],
+  pointed: LogIndex | null,
+): readonly LogIndex[] {
+  const recent = servers
+    .flatMap((server) => Array.from({ length: RECENT }, (_, i) => lastIndexOf(server) - i))
+    .sort((a, b) => b - a);
+  const isNamed = (index: LogIndex) =>
+    servers.some((server) => named.some((name) => namesEntry(name, entryAt(server, index))));
+  const numbered = named.flatMap((name) => (name.kind === 'index' ? [name.index] : []));
+  const all = new Set([pointed ?? 0, ...numbered, ...[...new Set(recent)].filter(isNamed), ...recent]);
+  return [...all].filter((index) => servers.some((server) => entryAt(server, index)));
+}
+
+function namesEntry(name: Named, entry: Entry | undefined): boolean {
+  const op = entry?.op;
+  if (name.kind === 'entry') return op?.type === 'value' && op.value === name.value;
+  return name.kind === 'value' && op !== undefined && isKvOp(op) && op.key === name.key && op.value === name.value;
+}
+
+/** What each server's data says of the key that the text names, or else of that of the newest entry: `x = 1`; '': nothing. */
+export function dataTexts(servers: readonly ServerNode[], named: readonly Named[]): readonly string[] {
+  const newest = indexesByImportance(servers, [], null).flatMap((index) =>
+    servers.flatMap((server) => entryAt(server, index)?.op ?? []),
+  );
+  const data = servers.map(({ machine, health }) => (health === 'down' ? {} : dataOf(machine)));
+  const key =
+    named.find((name) => name.kind === 'value')?.key ?? newest.find(isKvOp)?.key ?? data.flatMap(Object.keys)[0];
+  return data.map((held) =>
+    key !== undefined && Object.hasOwn(held, key)
+      ? clip(`${wordText(key)} = ${wordText(held[key] ?? '')}`, LETTERS)
+      : '',
+  );
+}
+
+/** `leader`, `old leader`, `crashed`; during an election, `for n4`. */
+export function roleText(world: World, server: ServerNode, servers: readonly ServerNode[]): string {
+  const { health, raft, id, group } = server;
+  if (health !== 'up') return health === 'down' ? 'crashed' : 'paused';
+  if (raft.role.kind === 'leader') return actingLeaders(world, group).includes(server) ? 'leader' : 'old leader';
+  const chosen = servers.find((other) => other.id === raft.votedFor && other.id !== id);
+  if (chosen?.raft.role.kind === 'candidate' && chosen.raft.currentTerm === raft.currentTerm)
+    return `votes ${chosen.id}`;
+  return PART_WORDS[partsOf(world, group).get(id) ?? 'voter'] || raft.role.kind;
+}
+
+/** Whether the network is split between this row and those above it. */
+export function isSplitAbove(world: World, servers: readonly ServerNode[], row: number): boolean {
+  const [above, below] = [servers.slice(0, row), servers.slice(row)];
+  return row > 0 && above.every((a) => below.every((b) => isCut(world, a.id, b.id)));
+}
+
+/** `3 of 5`: how many servers have the entry that these have at an index; null: they differ, or not every server counts. */
+export function copiesText(
+  world: World,
+  servers: readonly ServerNode[],
+  { index, nodes }: { readonly index: LogIndex; readonly nodes: readonly NodeId[] },
+): string | null {
+  const [entry, ...others] = servers.flatMap((one) => (nodes.includes(one.id) && entryAt(one, index)) || []);
+  if (!entry || others.some((other) => !sameEntry(other, entry))) return null;
+  const counts = (one: ServerNode) => partsOf(world, one.group).get(one.id) === 'voter' && one.raft.log.base < index;
+  if (!servers.every(counts)) return null;
+  const copies = servers.flatMap((one) => entryAt(one, index) ?? []).filter((other) => sameEntry(other, entry));
+  return `${copies.length} of ${servers.length}`;
+}

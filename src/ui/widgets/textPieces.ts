@@ -1,0 +1,41 @@
+// A lesson's text in pieces: plain words, names, and technical terms with their meaning.
+import { explain } from '../../wording/glossary.ts';
+import type { Name, Named } from '../lessons/names.ts';
+
+/** A name, a term, or both: `term 2`. The marks `before` and `after` it stay on its line. */
+export interface Word {
+  readonly text: string;
+  readonly named: Named | null;
+  readonly meaning: string | null;
+  readonly before: string;
+  readonly after: string;
+}
+
+const OPENING = /[(“‘]+$/;
+const CLOSING = /^(?:’s\b)?[.,:;!?’”)]*/;
+
+export function piecesOf(text: string, names: readonly Name[]): readonly (string | Word)[] {
+  let offset = 0;
+  const terms = explain(text).flatMap((part) => {
+    const from = offset;
+    offset += typeof part === 'string' ? part.length : part.word.length;
+    return typeof part === 'string' ? [] : [{ from, to: offset, named: null, meaning: part.meaning }];
+  });
+  const meet = (a: Omit<Name, 'named'>, b: Omit<Name, 'named'>) => a.from < b.to && b.from < a.to;
+  const words = [
+    ...names.map((name) => ({ ...name, meaning: terms.find((term) => meet(term, name))?.meaning ?? null })),
+    ...terms.filter((term) => !names.some((name) => meet(term, name))),
+  ].sort((a, b) => a.from - b.from);
+  let done = 0;
+  const pieces = words.flatMap(({ from, to, named, meaning }) => {
+    const between = text.slice(done, from);
+    const before = OPENING.exec(between)?.[0] ?? '';
+    const after = CLOSING.exec(text.slice(to))?.[0] ?? '';
+    done = to + after.length;
+    return [
+      between.slice(0, between.length - before.length),
+      { text: text.slice(from, to), named, meaning, before, after },
+    ];
+  });
+  return [...pieces, text.slice(done)];
+}
