@@ -80,7 +80,7 @@ function bookData(): JobData {
 /** The fingerprint of the moment that a link (`#...` or a whole address) is to. */
 export function fingerprintOf(link: string): string | null {
   const decoded = decodeLink(link.slice(link.indexOf('#')));
-  if (!decoded.ok) throw new Error(decoded.error.message);
+  if (!decoded.ok) throw new Error(JSON.stringify(decoded.error));
   const { preset, text, cursor } = decoded.link;
   const scenario = scenarioIn({ preset, text });
   return frameOf(createRun().handle({ type: 'load', scenario, cursor: { step: cursor?.step ?? 0 } })).fingerprint;

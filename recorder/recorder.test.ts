@@ -112,7 +112,7 @@ describe('on virtual time', () => {
     const { verdict, firstWrong } = infoOf(first);
     expect(verdict?.passed).toBe(false);
     expect(verdict?.said.join()).toContain('apply error');
-    expect(firstWrong?.title).toBe('Entries deleted without a conflict');
+    expect(firstWrong?.facts.code).toBe('deleted-without-conflict');
     const command = /^ {2}go run \S+ (.*)$/m.exec(search)?.[1]?.split(' ') ?? [];
     expect(command).toContain(`${seed}`);
     expect(record(lab, ...command).code).toBe(1);

@@ -4,10 +4,10 @@ import { isTest, type Source } from './source.ts';
 /** Each layer, the layers it may import, and the packages it may use. */
 const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; readonly packages: RegExp }>> = {
   model: { layers: [], packages: /^$/ },
-  files: { layers: [], packages: /^$/ },
+  files: { layers: ['model'], packages: /^$/ },
   language: { layers: ['model', 'files'], packages: /^$/ },
   content: { layers: ['model', 'language'], packages: /^@stdlib\/datasets-/ },
-  links: { layers: ['model', 'language', 'content', 'wording'], packages: /^(fflate|valibot)$/ },
+  links: { layers: ['model', 'language', 'content'], packages: /^(fflate|valibot)$/ },
   wording: { layers: ['model', 'files', 'language'], packages: /^$/ },
   wire: { layers: ['model'], packages: /^$/ },
   'recordings/import': { layers: ['model', 'files'], packages: /^fflate$/ },
@@ -20,7 +20,7 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     layers: ['model', 'engine'],
     packages: /^(quickjs-emscripten-core|@jitl\/quickjs-wasmfile-release-sync)$/,
   },
-  'userCode/wasi': { layers: ['recordings/import', 'engine'], packages: /^$/ },
+  'userCode/wasi': { layers: ['model', 'recordings/import', 'engine'], packages: /^$/ },
   cli: {
     layers: [
       'model',

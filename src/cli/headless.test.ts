@@ -60,7 +60,7 @@ describe('a run fails', () => {
     expect(line).toBe('  line 4: @1000 expect n1.currentTerm = 99');
     expect(event).toContain('@1000 line4 FAILED');
     const decoded = decodeLink(link?.replace('  link: ', '') ?? '');
-    if (!decoded.ok) throw new Error(decoded.error.message);
+    if (!decoded.ok) throw new Error(JSON.stringify(decoded.error));
     const opened = scenarioOfLink(decoded.link);
     if (!opened.ok || !decoded.link.cursor) throw new Error('the link leads nowhere');
     const { world } = runHeadless(opened.scenario, { until: { step: decoded.link.cursor.step } });
@@ -74,7 +74,7 @@ describe('a run fails', () => {
     const [line, , link] = faultLines(run(own));
     expect(line).toBe('  line 6: await leader; always n1.currentTerm < 1  # really?');
     const decoded = decodeLink(link?.replace('  link: ', '') ?? '');
-    if (!decoded.ok) throw new Error(decoded.error.message);
+    if (!decoded.ok) throw new Error(JSON.stringify(decoded.error));
     expect(decoded.link.text).toBe(own);
     const { world } = runHeadless(scenarioOf(decoded.link.text), { until: { step: decoded.link.cursor?.step ?? 0 } });
     expect(stateFingerprint(world)).toBe(decoded.link.fingerprint);

@@ -1,4 +1,5 @@
 // A link in the shell: the scenario and the moment that the page shows for it.
+
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import { runTrial, type TrialOptions } from '../engine/trial.ts';
 import { decodeLink, type Link } from '../links/link.ts';
@@ -8,15 +9,16 @@ import { linkForToday } from '../links/linkTarget.ts';
 import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Cursor, Scenario } from '../model/scenario.ts';
+import { linkProblemText, missedMomentText } from '../wording/linkProblem.ts';
 import { type Outcome, runHeadless } from './headless.ts';
 import { UsageError } from './program.ts';
 
 /** The link in today's terms. Throws a UsageError that says why it can't be opened. */
 export function readLink(word: string): Link {
   const decoded = decodeLink(word);
-  if (!decoded.ok) throw new UsageError(`${decoded.error.message} In a shell, put a link in single quotes.`);
+  if (!decoded.ok) throw new UsageError(`${linkProblemText(decoded.error)} In a shell, put a link in single quotes.`);
   const target = linkForToday(decoded.link, LINKED_TEXTS);
-  if (!target.ok) throw new UsageError(target.message);
+  if (!target.ok) throw new UsageError(linkProblemText(target.error));
   return target.link;
 }
 
@@ -40,6 +42,7 @@ export function runLink(link: Link, scenario: Scenario, options: TrialOptions, i
   const outcome = runHeadless(scenario, { ...options, until: cursorOf(link, scenario, options.data) });
   const { world, nextAt } = outcome;
   const missed = missedMoment(link, { step: world.step, now: world.now, nextAt, fingerprint: stateFingerprint(world) });
-  if (isAsShared && missed !== null) process.stderr.write(`This isn’t exactly the shared moment. ${missed}\n`);
+  if (isAsShared && missed !== null)
+    process.stderr.write(`This isn’t exactly the shared moment. ${missedMomentText(missed)}\n`);
   return outcome;
 }

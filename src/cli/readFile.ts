@@ -7,6 +7,7 @@ import { BOUNDS } from '../language/bounds.ts';
 import { parse } from '../language/parse.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
+import { encodingText } from '../wording/encoding.ts';
 import { errorHint, errorText } from '../wording/scenario/errors.ts';
 import { paragraph } from '../wording/scenario/lists.ts';
 import { UsageError } from './program.ts';
@@ -59,7 +60,7 @@ function readSome(file: number, into: Buffer): number {
 /** The text in a file's bytes. Windows-1252 can only be guessed, so standard error says when it was. */
 export function textIn(name: string, bytes: Uint8Array): string {
   const decoded = decodeText(bytes);
-  if (!decoded.ok) throw new UsageError(`${printable(name)}:${decoded.line}: ${decoded.message}`);
+  if (!decoded.ok) throw new UsageError(`${printable(name)}:${decoded.line}: ${encodingText(decoded)}`);
   if (decoded.encoding === 'Windows-1252')
     console.error(`${printable(name)} isn’t UTF-8, so it was read in the encoding Windows-1252.`);
   return decoded.text;

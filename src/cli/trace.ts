@@ -1,4 +1,5 @@
 // `npm run -s trace`: says what is wrong in a recording of somebody's Raft.
+
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,6 +10,7 @@ import { open } from '../recordings/import/open.ts';
 import { examineEach } from '../recordings/replay/examine.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
 import { runProgram, UsageError } from './program.ts';
+import { runJson } from './traceJson.ts';
 import { EXIT_STATUS, runLines } from './traceReport.ts';
 
 const USAGE = `npm run -s trace -- FILE... [--json]
@@ -76,7 +78,7 @@ function check(path: string, json: boolean): number {
     const runs = readRuns(path);
     const lines = runs.flatMap((info) =>
       json
-        ? printableJson({ file: path, ok: info.outcome === 'ok', ...info })
+        ? printableJson({ file: path, ok: info.outcome === 'ok', ...runJson(info) })
         : runLines(path, info, runs.length).map(printable),
     );
     process.stdout.write(`${lines.join('\n')}\n`);

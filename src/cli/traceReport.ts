@@ -1,5 +1,7 @@
 // What `npm run -s trace` prints about one run of a recording.
+
 import type { Finding, Outcome, RecordingInfo } from '../model/recording.ts';
+import { findingDetail, findingTitle } from '../wording/findings.ts';
 import { CUT_FILE, remarkText } from '../wording/recordingFile.ts';
 import { checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
 
@@ -33,10 +35,14 @@ export function runLines(path: string, info: RecordingInfo, runs: number): strin
 /** Go prints the date and time of its clock first, which means nothing in virtual time. */
 const withoutDate = (said: string) => said.replace(/^\s*\d{4}\/\d\d\/\d\d [\d:.]+ /, '').trim();
 
-function findingLines({ kind, title, detail, at, step, times }: Finding, isFirst: boolean, isTimed: boolean): string[] {
+function findingLines(finding: Finding, isFirst: boolean, isTimed: boolean): string[] {
+  const { kind, facts, at, step, times } = finding;
   const what = kind === 'hint' ? 'hint' : isFirst ? 'first broken rule' : 'broken rule';
   const when = isTimed ? `${seconds(at)}, step ${step}` : `step ${step}`;
-  return [`${when}, ${what}: ${title}${times > 1 ? ` (${times} times)` : ''}`, `  ${detail}`];
+  return [
+    `${when}, ${what}: ${findingTitle(facts.code)}${times > 1 ? ` (${times} times)` : ''}`,
+    `  ${findingDetail(finding)}`,
+  ];
 }
 
 const seconds = (at: number) => `${(at / 1000).toFixed(1)} s`;

@@ -9,6 +9,8 @@ import { parse } from '../language/parse.ts';
 import { decodeLink, encodeLink } from '../links/link.ts';
 import { looksLikeLink } from '../links/linkRepair.ts';
 import { ENGINE_VERSION } from '../model/version.ts';
+import { encodingText } from '../wording/encoding.ts';
+import { linkProblemText } from '../wording/linkProblem.ts';
 import { errorText } from '../wording/scenario/errors.ts';
 import type { Shown } from './pageServer.ts';
 import { UsageError } from './program.ts';
@@ -24,7 +26,7 @@ const refusal = (message: string) => new UsageError(printableLines(message));
 
 function linkIn(address: string): Shown {
   const decoded = decodeLink(address);
-  if (!decoded.ok) throw refusal(`${decoded.error.message} In a shell, put the link in quotes.`);
+  if (!decoded.ok) throw refusal(`${linkProblemText(decoded.error)} In a shell, put the link in quotes.`);
   return { link: encodeLink(decoded.link) };
 }
 
@@ -44,7 +46,7 @@ function scenarioIn(name: string): Shown | null {
   const decoded = decodeText(readFileSync(name));
   const hasItsName = /\.raft$/i.test(name);
   if (!decoded.ok) {
-    if (hasItsName) throw refusal(`${name}:${decoded.line}: ${decoded.message}`);
+    if (hasItsName) throw refusal(`${name}:${decoded.line}: ${encodingText(decoded)}`);
     return null;
   }
   const { text } = decoded;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { encodingText } from '../wording/encoding.ts';
 import { decodeText, startDecoding } from './decodeText.ts';
 
 const utf8 = (text: string) => Buffer.from(text);
@@ -40,12 +41,13 @@ describe('a file', () => {
     ['a mix', '\xc3\xa9 \xe9'],
   ])('is refused in %s, with the line and the encoding as the cause', (_, word) => {
     const decoded = decodeText(bytes(`raft 1\r\n\r\ntitle ${word}\r\nend`));
-    expect(decoded).toEqual({ ok: false, line: 3, message: expect.stringContaining('encoding') });
+    expect(decoded).toMatchObject({ ok: false, line: 3 });
+    expect(decoded.ok || encodingText(decoded)).toContain('encoding');
   });
 
   it('is refused if it is no text, or half a character of UTF-16', () => {
     for (const file of ['PK\x03\x04\x14\0\0\0\x08\0', '\xff\xfe\0\0a\0\0\0', `${'a'.repeat(99)}\0b`])
-      expect(decodeText(bytes(file))).toMatchObject({ ok: false, message: expect.stringContaining('plain text') });
+      expect(decodeText(bytes(file))).toMatchObject({ ok: false, fault: 'zero-bytes' });
     expect(decodeText(little('\ufeffa\n\ud800b'))).toMatchObject({ ok: false, line: 2 });
   });
 

@@ -1,4 +1,5 @@
 // Bytes to text, for every file that the page or the shell reads: UTF-8, UTF-16 and Western European text from Windows, with any line end.
+import type { EncodingFault, EncodingProblem } from '../model/encoding.ts';
 import { fromWindows1252, isWestern } from './windows1252.ts';
 
 // Browsers and Node both have it. It is declared here because the engine is compiled without the types of either.
@@ -8,12 +9,6 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string };
 
 export type Encoding = 'UTF-8' | 'UTF-16LE' | 'UTF-16BE' | 'Windows-1252';
-
-/** Why a file can't be read with certainty. `line` is 1-based; `message` says what to do, and names neither file nor line. */
-export interface EncodingProblem {
-  readonly line: number;
-  readonly message: string;
-}
 
 /** The text has no byte order mark, and its lines end with a line feed alone. */
 export type Decoded =
@@ -33,12 +28,6 @@ export interface Decoder {
   encoding(): Encoding;
   problem(): EncodingProblem | null;
 }
-
-const SAVE = 'Save the file as UTF-8.';
-const OTHER_ENCODING = `This line isn’t UTF-8. The file has another encoding, such as GBK, Shift JIS or Windows-1251. ${SAVE}`;
-const MIXED = `The file mixes UTF-8 with another encoding, from this line on. ${SAVE}`;
-const BROKEN_UTF16 = `The file’s encoding is UTF-16, but this line has half a character. ${SAVE}`;
-const NO_TEXT = 'This isn’t plain text in UTF-8 or UTF-16: it has zero bytes. Save the file as plain text in UTF-8.';
 
 /** How many bytes at the start of a file decide whether it is UTF-16. */
 const SAMPLE = 1024;
@@ -78,7 +67,7 @@ export function startDecoding(): Decoder {
     const text = withLineFeeds(skips ? raw.slice(1) : raw);
     last = raw.at(-1) as string;
     const zero = text.indexOf('\0');
-    if (zero >= 0) problem ??= { line: line + countOf(text.slice(0, zero), '\n'), message: NO_TEXT };
+    if (zero >= 0) problem ??= { line: line + countOf(text.slice(0, zero), '\n'), fault: 'zero-bytes' };
     line += countOf(text, '\n');
     return text;
   };
@@ -93,8 +82,8 @@ export function startDecoding(): Decoder {
     const { text, doubt } = reading.read(all, isLast);
     if (!doubt) return emit(text);
     const before = emit(text.slice(0, doubt.offset));
-    const message = text.includes('\0') ? NO_TEXT : doubt.message;
-    problem ??= { line, message };
+    const fault = text.includes('\0') ? 'zero-bytes' : doubt.fault;
+    problem ??= { line, fault };
     return before + emit(text.slice(doubt.offset));
   };
 
@@ -114,7 +103,7 @@ interface Reading {
 
 interface Doubt {
   readonly offset: number;
-  readonly message: string;
+  readonly fault: EncodingFault;
 }
 
 /** UTF-16 shows by its byte order mark, or by the zero byte that it puts beside each ASCII character. */
@@ -144,7 +133,7 @@ function utf16(encoding: 'UTF-16LE' | 'UTF-16BE'): Reading {
         strict.decode(bytes, { stream: !isLast });
         return { text, doubt: null };
       } catch {
-        return { text, doubt: { offset: Math.max(0, text.indexOf('\ufffd')), message: BROKEN_UTF16 } };
+        return { text, doubt: { offset: Math.max(0, text.indexOf('\ufffd')), fault: 'broken-utf16' } };
       }
     },
   };
@@ -167,10 +156,10 @@ function utf8OrWestern(): Reading {
       const asUtf8 = utf8.decode(run);
       const isUtf8 = !isHigh || countOf(asUtf8, '\ufffd') === countReplacementBytes(run);
       const characters = isUtf8 ? asUtf8 : fromWindows1252(run);
-      if (!isUtf8 && !isWestern(characters)) doubt ??= { offset: text.length, message: OTHER_ENCODING };
+      if (!isUtf8 && !isWestern(characters)) doubt ??= { offset: text.length, fault: 'other-encoding' };
       hasUtf8 ||= isHigh && isUtf8;
       hasWestern ||= !isUtf8;
-      if (isHigh && hasUtf8 && hasWestern) doubt ??= { offset: text.length, message: MIXED };
+      if (isHigh && hasUtf8 && hasWestern) doubt ??= { offset: text.length, fault: 'mixed' };
       text += characters;
     }
     return { text, doubt };

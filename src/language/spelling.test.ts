@@ -6,6 +6,7 @@ import { decodeText } from '../files/decodeText.ts';
 import { printable } from '../files/printable.ts';
 import { groupOfServers } from '../model/processes.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
+import { encodingText } from '../wording/encoding.ts';
 import { errorsOf, worded } from './errors.fixture.ts';
 import { parse, parseCondition } from './parse.ts';
 import { print } from './print.ts';
@@ -154,7 +155,7 @@ describe('an error', () => {
       const bytes = Buffer.from(edited, saveAs);
       for (const [at, byte] of flips) bytes[at] = byte;
       const decoded = decodeText(bytes);
-      if (!decoded.ok) return void expect(decoded.message).toMatch(/UTF-8\.$/);
+      if (!decoded.ok) return void expect(encodingText(decoded)).toMatch(/UTF-8\.$/);
       const parsed = parse(decoded.text);
       if (parsed.ok) return void expect(readAgain(parsed.scenario)).toEqual(parsed);
       for (const { line, column, message } of parsed.errors.map(worded)) {

@@ -8,6 +8,7 @@ import { print } from '../language/print.ts';
 import { textOf } from '../language/text.ts';
 import { LIMITS } from '../model/setup.ts';
 import { ENGINE_VERSION } from '../model/version.ts';
+import { linkProblemText } from '../wording/linkProblem.ts';
 import { decodeLink, encodeLink, type Link, linkSource, revisionOf, scenarioOfLink } from './link.ts';
 import { pack, unpack } from './packing.ts';
 import { PINNED } from './pinnedLinks.fixture.ts';
@@ -44,13 +45,13 @@ const full: Link = {
 
 function opened(hash: string): Link {
   const result = decodeLink(hash);
-  if (!result.ok) throw new Error(result.error.message);
+  if (!result.ok) throw new Error(linkProblemText(result.error));
   return result.link;
 }
 
 function refusal(hash: string): string {
   const result = decodeLink(hash);
-  return result.ok ? 'opened' : result.error.kind;
+  return result.ok ? 'opened' : result.error.code;
 }
 
 describe('a link', () => {
@@ -130,10 +131,7 @@ describe('opening a link', () => {
 
   it('says so when the link is of a later version', () => {
     const result = decodeLink(encodeLink(full).replace('v=1', 'v=2'));
-    expect(result).toMatchObject({
-      ok: false,
-      error: { kind: 'newer', message: expect.stringContaining('newer version of this page') },
-    });
+    expect(result.ok || linkProblemText(result.error)).toContain('newer version of this page');
   });
 
   it('notices every cut and every changed letter in the scenario', () => {
@@ -146,7 +144,7 @@ describe('opening a link', () => {
         const result = decodeLink(changed);
         // the last letter of base64 may have bits to spare
         if (result.ok) expect(result.link.text).toBe(text);
-        else expect(result.error.kind).toBe('damaged');
+        else expect(result.error.code).toBe('damaged');
       }
     }
   });
@@ -207,7 +205,7 @@ describe('opening a link', () => {
       fc.property(fragment, (hash) => {
         const result = decodeLink(hash);
         if (result.ok) scenarioOfLink(result.link);
-        else expect(result.error.message).not.toBe('');
+        else expect(linkProblemText(result.error)).not.toBe('');
       }),
       { seed: 44, numRuns: 5_000 },
     );

@@ -1,11 +1,13 @@
 // A moment of a run as the part of an address behind `#`: the scenario (or a preset's name and what was done by hand), the
 // cursor, the view, and a fingerprint by which the page can tell whether it has reached the same world. Opening a link
 // never throws, runs nothing of what it holds, and allots no more than is agreed. Form and promises: docs/links.md.
+
 import * as v from 'valibot';
 import { presetOf } from '../content/presets/presets.ts';
 import { type Parsed, parse } from '../language/parse.ts';
 import { textOf } from '../language/text.ts';
 import type { StepIndex, Tick } from '../model/ids.ts';
+import type { LinkDamage, LinkProblem } from '../model/linkProblem.ts';
 import type { JobPlan } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
@@ -46,16 +48,10 @@ export interface LinkView {
   readonly selection: string | null;
 }
 
-/** Why a link cannot be opened. `none`: the fragment is no link at all. The message is for the reader and names a remedy. */
-export interface LinkError {
-  readonly kind: 'none' | 'too-long' | 'newer' | 'damaged';
-  readonly message: string;
-}
-
 /** A link, or why it is none. */
 export type DecodedLink =
   | { readonly ok: true; readonly link: Link }
-  | { readonly ok: false; readonly error: LinkError };
+  | { readonly ok: false; readonly error: LinkProblem };
 
 /** The link as a fragment, without `#`. */
 export function encodeLink(link: Link): string {
@@ -80,26 +76,23 @@ export function encodeLink(link: Link): string {
 /** Reads a whole address, or its fragment with or without `#`. */
 export function decodeLink(hash: string): DecodedLink {
   if (hash.length > LONGEST) {
-    return refused('too-long', `This link has ${hash.length} characters. The page can open links of up to ${LONGEST}.`);
+    return refused({ code: 'too-long', length: hash.length, most: LONGEST });
   }
   const fields = readFields(hash);
-  if (fields === null) return damaged('it was cut off or changed');
-  if (fields.v === undefined) return refused('none', 'This address isn’t a link to a run.');
+  if (fields === null) return damaged({ code: 'cut' });
+  if (fields.v === undefined) return refused({ code: 'none' });
   if (/^\d{1,9}$/.test(fields.v) && Number(fields.v) > LINK_VERSION) {
-    return refused(
-      'newer',
-      `This link was made with a newer version of this page. Reload the page, or open the link where it was made.`,
-    );
+    return refused({ code: 'newer' });
   }
   const read = v.safeParse(Fields, fields);
-  if (!read.success) return damaged(`its part "${read.issues[0].path?.[0]?.key ?? ''}" isn’t valid`);
+  if (!read.success) return damaged({ code: 'bad-field', field: String(read.issues[0].path?.[0]?.key ?? '') });
   const { e, r, p, at, stop, fv, f, tab, speed, sel, k, s, t } = read.output;
   const texts = s === undefined ? textsIn(t ?? '') : [unpack(s, LIMITS.text)].filter((text) => text !== null);
-  if (texts.length === 0) return damaged(`its scenario ${s === undefined ? 'was cut off' : 'can’t be unpacked'}`);
+  if (texts.length === 0) return damaged({ code: s === undefined ? 'text-cut' : 'bad-packing' });
   const text = k === undefined ? likeliest(texts) : texts.find((one) => checkLetters(one) === k);
-  if (text === undefined) return damaged('its scenario was cut off or changed');
-  if (text.length > LIMITS.text) return damaged('its scenario is too long');
-  if (p === null && text === '') return damaged('it has no scenario in it');
+  if (text === undefined) return damaged({ code: 'text-changed' });
+  if (text.length > LIMITS.text) return damaged({ code: 'text-too-long' });
+  if (p === null && text === '') return damaged({ code: 'no-text' });
   return {
     ok: true,
     link: {
@@ -211,10 +204,10 @@ function escapeText(text: string): string {
   return escaped.replace(/%(?:40|2C|3A|3B|2F|3D|24)/g, decodeURIComponent);
 }
 
-function damaged(how: string): DecodedLink {
-  return refused('damaged', `This link is damaged: ${how}. Copy it again from where it was made.`);
+function damaged(damage: LinkDamage): DecodedLink {
+  return refused({ code: 'damaged', damage });
 }
 
-function refused(kind: LinkError['kind'], message: string): DecodedLink {
-  return { ok: false, error: { kind, message } };
+function refused(error: LinkProblem): DecodedLink {
+  return { ok: false, error };
 }

@@ -1,5 +1,7 @@
-// Whether a run has come to the moment that a link names, and what to tell the reader if it hasn't.
+// Whether a run has come to the moment that a link names.
+
 import type { StepIndex, Tick } from '../model/ids.ts';
+import type { MissedMoment, MomentDifference } from '../model/linkProblem.ts';
 import { ENGINE_VERSION } from '../model/version.ts';
 import type { Link } from './link.ts';
 
@@ -15,26 +17,23 @@ export interface Reached {
 /** The engine of the first release. A link that names none was typed, and counts as engine 1. */
 const FIRST_ENGINE = 2;
 
-/** Sentences that say how the moment differs from the link's, and why; null: it's the same. */
-export function missedMoment(link: Link, reached: Reached): string | null {
+/** How the moment differs from the link's, and why; null: it's the same. */
+export function missedMoment(link: Link, reached: Reached): MissedMoment | null {
   const difference = differenceOf(link, reached);
-  return difference && difference + causeOf(link);
+  return difference && { difference, engine: engineOf(link) };
 }
 
-function differenceOf({ cursor, fingerprint }: Link, reached: Reached): string | null {
+function differenceOf({ cursor, fingerprint }: Link, reached: Reached): MomentDifference | null {
   const { step, now, nextAt } = reached;
-  if (cursor && step < cursor.step) return `The link leads to step ${cursor.step}, but the run ends at step ${step}.`;
+  if (cursor && step < cursor.step) return { code: 'ends-early', step: cursor.step, end: step };
   if (cursor && cursor.tick !== now && (cursor.tick < now || cursor.tick > nextAt)) {
-    return `In the link, step ${step} is at ${seconds(cursor.tick)} s. Here it’s at ${seconds(now)} s.`;
+    return { code: 'other-time', step, shared: cursor.tick, here: now };
   }
   if (fingerprint === null || reached.fingerprint === null || fingerprint === reached.fingerprint) return null;
-  return 'The scenario was replayed to the same step, but the result is different.';
+  return { code: 'other-state' };
 }
 
-function causeOf({ engine }: Link): string {
-  if (engine > ENGINE_VERSION) return ' The link was made with a newer version of Raft Playground.';
-  if (engine < FIRST_ENGINE || engine === ENGINE_VERSION) return '';
-  return ' Since the link was made, a wrong result of the simulation has been corrected. That may have changed this run.';
+function engineOf({ engine }: Link): MissedMoment['engine'] {
+  if (engine > ENGINE_VERSION) return 'newer';
+  return engine < FIRST_ENGINE || engine === ENGINE_VERSION ? null : 'older';
 }
-
-const seconds = (tick: Tick): string => (tick / 1000).toFixed(3);

@@ -4,6 +4,7 @@ import { LESSONS } from '../content/lessons/lessons.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { parse } from '../language/parse.ts';
 import { countStops } from '../model/director.ts';
+import { linkProblemText } from '../wording/linkProblem.ts';
 import { type Link, revisionOf, textOfLink } from './link.ts';
 import { LINKED_TEXTS } from './linkedTexts.ts';
 import { isForToday, type LinkedTexts, linkForToday, stopNames } from './linkTarget.ts';
@@ -17,7 +18,7 @@ function opened(said: Partial<Link>, linked: LinkedTexts, today = TODAY): Link {
   const view = { tab: null, speed: null, selection: null };
   const link = { engine: 7, preset: null, text: '', cursor: null, view, fingerprint: null, ...said };
   const target = linkForToday(link, linked, today);
-  if (!target.ok) throw new Error(target.message);
+  if (!target.ok) throw new Error(linkProblemText(target.error));
   return target.link;
 }
 

@@ -1,10 +1,10 @@
 // What a link to a preset or lesson leads to after that has been rewritten, split or removed.
+
 import { LESSONS } from '../content/lessons/lessons.ts';
 import type { NamedScenario } from '../content/presets/preset.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { wordsMeant } from '../language/synonyms.ts';
-import { listed } from '../wording/richText.ts';
-import { didYouMean } from '../wording/scenario/lists.ts';
+import type { LinkProblem } from '../model/linkProblem.ts';
 import { type Link, revisionOf } from './link.ts';
 
 /** A text that a preset or lesson has, or once had. */
@@ -25,7 +25,9 @@ const ENGINES_WITHOUT_REVISION: readonly number[] = [2, 6];
 
 const TODAY: readonly NamedScenario[] = [...PRESETS, ...LESSONS];
 
-export type LinkTarget = { readonly ok: true; readonly link: Link } | { readonly ok: false; readonly message: string };
+export type LinkTarget =
+  | { readonly ok: true; readonly link: Link }
+  | { readonly ok: false; readonly error: LinkProblem };
 
 /** Whether a link can be opened without the earlier texts. A typed link names no version, and means today's text. */
 export function isForToday({ preset, revision, engine }: Link, offered = TODAY): boolean {
@@ -44,7 +46,7 @@ export function linkForToday(link: Link, linked: LinkedTexts, offered = TODAY): 
     revision === undefined
       ? (texts.find(({ engine }) => engine === link.engine) ?? texts.at(-1))
       : texts.find((one) => one.revision === revision);
-  if (made === undefined) return { ok: false, message: notKnown(link.preset, revision) };
+  if (made === undefined) return { ok: false, error: notKnown(link.preset, revision) };
   const today = offered.find(({ id }) => id === link.preset);
   if (today?.text === made.text) return { ok: true, link: { ...rest, revision: made.revision } };
   const isToLesson = link.cursor === null && link.text === '' && made.stops !== undefined;
@@ -79,10 +81,8 @@ function matchingStop(
   return found && { preset: found.preset, revision: found.revision, stop: found.stop };
 }
 
-function notKnown(id: string, revision: string | undefined): string {
-  if (revision !== undefined) {
-    return `This link was made with a text of "${id}" that this version doesn’t have. Reload the page, or open the link where it was made.`;
-  }
-  const ids = PRESETS.map((preset) => preset.id);
-  return `There is no scenario called "${id}" on this page. ${didYouMean(wordsMeant(id, ids)) ?? `There are ${listed(ids)}.`}`;
+function notKnown(preset: string, revision: string | undefined): LinkProblem {
+  if (revision !== undefined) return { code: 'unknown-revision', preset };
+  const presets = PRESETS.map(({ id }) => id);
+  return { code: 'unknown-preset', preset, presets, meant: wordsMeant(preset, presets) };
 }

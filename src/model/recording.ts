@@ -1,6 +1,8 @@
 // What the page is told about a run that was recorded elsewhere: where it comes from, how its fields were understood, and
 // what is wrong with it. The run itself is an ordinary world.
 
+import type { EncodingProblem } from './encoding.ts';
+import type { FindingFacts } from './findingFacts.ts';
 import type { LogIndex, NodeId, StepIndex, Tick } from './ids.ts';
 import type { InvariantId } from './invariants.ts';
 import type { RecordingLimit } from './recordingLimits.ts';
@@ -65,10 +67,7 @@ export interface Finding {
   readonly rule: RuleId | null;
   /** What must hold and does not; null: nothing is broken yet. */
   readonly invariant: InvariantId | null;
-  /** A few words: `Two leaders in one term`. */
-  readonly title: string;
-  /** One or two sentences with the values that disagree, and the section of the paper. */
-  readonly detail: string;
+  readonly facts: FindingFacts;
   readonly nodes: readonly NodeId[];
   readonly index: LogIndex | null;
   /** Where it first happened. */
@@ -89,10 +88,8 @@ export type FileProblem =
   | { readonly code: 'past-limit'; readonly limit: RecordingLimit; readonly line: number }
   | EncodingRemark;
 
-interface EncodingRemark {
+interface EncodingRemark extends EncodingProblem {
   readonly code: 'encoding';
-  readonly line: number;
-  readonly message: string;
 }
 
 /** What the user should know about how a file was read. With a `count`, `line` is the first of so many. */

@@ -1,8 +1,10 @@
 // What the user, the scenario and random faults did, and what the checks found, in sentences.
+
 import type { EventOf } from '../model/event.ts';
 import type { ProcessKind } from '../model/ids.ts';
 import { onlyMeant, withNodes } from '../model/meant.ts';
 import { commandSentence } from './command.ts';
+import { findingDetail, findingTitle } from './findings.ts';
 import { invariantOf } from './invariants.ts';
 import { capital, count, nodes, report, type Sentence, stopped, uncapital, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
@@ -77,7 +79,8 @@ export function commandEventSentence(event: CommandEvent): Sentence {
     case 'InvariantViolated':
       return violated(event);
     case 'MistakeFound': {
-      const { kind, title, detail, rule } = event.finding;
+      const { kind, facts, rule } = event.finding;
+      const [title, detail] = [findingTitle(facts.code), findingDetail(event.finding)];
       const text = write`${{ strong: `${kind === 'rule' ? 'Wrong decision' : 'Hint'}: ${title}` }}. ${stopped(detail)}`;
       return rule === null ? report(text) : decision(text, rule, WHY[rule]);
     }

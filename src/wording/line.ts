@@ -1,5 +1,6 @@
 // Events, messages and servers as terse lines, for transcripts, the console and tests. The format is stable: when, who, what, then
 // the values that decided, separated by single spaces.
+
 import type { Event, EventOf, EventType } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import { at } from '../model/list.ts';
@@ -7,6 +8,7 @@ import { taskName } from '../model/mapreduce.ts';
 import type { Entry } from '../model/raft.ts';
 import { type Envelope, type Message, messageId, type ServerNode } from '../model/world.ts';
 import { commandSentence } from './command.ts';
+import { findingDetail } from './findings.ts';
 import { fileList, jobMessageLine } from './jobMessage.ts';
 import { configInResult, opShort, opText, placeText, resultText } from './op.ts';
 
@@ -236,7 +238,8 @@ const LINES: Lines = {
   ExpectationFailed: (e) => `${who(e.line)} FAILED ${oneLine(e.message)}`,
   ExpectationOutdated: (e) => `${who(e.line)} unmet, changed by hand: ${oneLine(e.message)}`,
   ScenarioEnded: (e) => `${who(e.line)} end${e.isEarly ? ', changed by hand' : ''}`,
-  MistakeFound: ({ finding }) => `checks ${finding.kind === 'rule' ? 'WRONG' : 'hint'} ${oneLine(finding.detail)}`,
+  MistakeFound: ({ finding }) =>
+    `checks ${finding.kind === 'rule' ? 'WRONG' : 'hint'} ${oneLine(findingDetail(finding))}`,
   LinePrinted: (e) => `${e.node ?? 'test'} print ${e.topic === '' ? '' : `${e.topic} `}${oneLine(e.text)}`,
   InvariantViolated: ({ violation }) => `checks VIOLATED ${violation.invariant} ${oneLine(violation.detail)}`,
 };

@@ -1,6 +1,8 @@
 // Why a recording can't be opened, and what the user should know about how it was read.
+
 import type { FileProblem, Remark } from '../model/recording.ts';
 import { RECORDING_LIMITS, type RecordingLimit } from '../model/recordingLimits.ts';
+import { encodingText } from './encoding.ts';
 
 const grouped = (number: number): string => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 
@@ -36,7 +38,7 @@ export function problemText(name: string, problem: FileProblem): string {
     case 'past-limit':
       return `${name}, line ${problem.line}: ${LIMIT_TEXTS[problem.limit](RECORDING_LIMITS[problem.limit])}`;
     case 'encoding':
-      return `${name}, line ${problem.line}: ${problem.message}`;
+      return `${name}, line ${problem.line}: ${encodingText(problem)}`;
     case 'unknown-format': {
       const { start } = problem;
       const begins =
@@ -87,7 +89,7 @@ export function remarkText(remark: Remark): string {
     case 'renamed':
       return `The servers have other names here: ${remark.names.map(([name, id]) => `${name} is ${id}`).join(', ')}.`;
     case 'encoding':
-      return `Line ${remark.line}: ${remark.message}`;
+      return `Line ${remark.line}: ${encodingText(remark)}`;
   }
 }
 

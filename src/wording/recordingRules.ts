@@ -1,8 +1,6 @@
 // The rules that a recording is checked against: which were checked, and why the others weren't.
 import type { Violation } from '../model/ghost.ts';
-import type { LogIndex, NodeId, Tick } from '../model/ids.ts';
 import { type Lack, type Outcome, RECORDING_RULES, type RecordingRule, type Unchecked } from '../model/recording.ts';
-import { secondsText } from './richText.ts';
 
 export const RULE_NAMES: Readonly<Record<RecordingRule, string>> = {
   'one-leader': 'one leader per term',
@@ -65,30 +63,6 @@ export const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
 export function runsText(runs: number, failed: number): string {
   if (failed === 0) return `This file has ${runs} runs, and none fails.`;
   return failed === 1 ? `This file has ${runs} runs, and 1 fails.` : `This file has ${runs} runs, and ${failed} fail.`;
-}
-
-interface Words {
-  readonly title: string;
-  readonly detail: string;
-}
-
-interface Commit {
-  readonly value: string;
-  readonly by: NodeId;
-}
-
-export function twoCommitsClaim(index: LogIndex, now: Commit, first: Commit & { readonly at: Tick }): Words {
-  return {
-    title: 'Two commands committed at one index',
-    detail: `${now.by} committed ${now.value} at index ${index}, where ${first.by} had committed ${first.value} at ${secondsText(first.at)} s. All servers must commit the same commands (§5.4.3).`,
-  };
-}
-
-export function notLinearizableClaim(operation: string): Words {
-  return {
-    title: 'The history is not linearizable',
-    detail: `The tester found no order of the clients’ operations that explains all answers. The first one that doesn’t fit is ${operation} (§8).`,
-  };
 }
 
 /** What an exported trace says of a rule that the simulator saw broken. */

@@ -10,6 +10,7 @@ import { groupOfProcess } from '../../model/processes.ts';
 import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
+import { findingTitle } from '../../wording/findings.ts';
 import { opText } from '../../wording/op.ts';
 
 /** Most milestones of one kind that are kept for drawing: a time line is only so many pixels wide. */
@@ -157,8 +158,8 @@ function describe(event: Event, processes: readonly Process[]): Described | null
     case 'InvariantViolated':
       return { kind: 'violation', text: event.violation.invariant };
     case 'MistakeFound': {
-      const { kind, title, nodes } = event.finding;
-      return { kind: kind === 'rule' ? 'violation' : 'note', text: title, node: nodes[0] ?? null };
+      const { kind, facts, nodes } = event.finding;
+      return { kind: kind === 'rule' ? 'violation' : 'note', text: findingTitle(facts.code), node: nodes[0] ?? null };
     }
     case 'RuleFailed':
       return { kind: 'failure', node: event.node, text: `your ${event.ownRule}: ${event.message}` };

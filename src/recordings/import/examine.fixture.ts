@@ -1,4 +1,6 @@
 // For tests: what is found in a file.
+
+import { type RunJson, runJson } from '../../cli/traceJson.ts';
 import type { RecordingInfo } from '../../model/recording.ts';
 import { problemText } from '../../wording/recordingFile.ts';
 import { examineEach } from '../replay/examine.ts';
@@ -6,13 +8,18 @@ import { atOnce, UnreadableFile } from './importer.ts';
 import { open } from './open.ts';
 
 /** Every run of a file called `x`. Throws an `UnreadableFile`. */
-export function infosOf(file: string | Uint8Array): RecordingInfo[] {
+export function runsOf(file: string | Uint8Array): RecordingInfo[] {
   const bytes = typeof file === 'string' ? new TextEncoder().encode(file) : file;
   const opening = open('x');
   for (let from = 0; from < bytes.length; from += 999) opening.push(bytes.subarray(from, from + 999));
   const infos: RecordingInfo[] = [];
   atOnce(examineEach(opening, {}, ({ info }) => infos.push(info)));
   return infos;
+}
+
+/** The same with the findings in words. */
+export function infosOf(file: string | Uint8Array): RunJson[] {
+  return runsOf(file).map(runJson);
 }
 
 /** Why a file called `x` is refused; null: it isn't. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runLines } from '../../cli/traceReport.ts';
-import { infosOf, refusalOf } from './examine.fixture.ts';
+import { refusalOf, runsOf } from './examine.fixture.ts';
 import { labPageOf, labPartition, stepTexts } from './samples.fixture.ts';
 import { openText } from './trace.fixture.ts';
 
@@ -18,7 +18,7 @@ const FAILED = [
   annotation('$ Checker', 150, 250, 'no leader', '#FFCDD2'),
   annotation('$ Test Info', 300, 301, 'test failed'),
 ];
-const printed = (data: unknown) => infosOf(labPageOf(data)).flatMap((info) => runLines('x', info, 1));
+const printed = (data: unknown) => runsOf(labPageOf(data)).flatMap((info) => runLines('x', info, 1));
 
 describe('the page that the labs’ tester writes', () => {
   it('tells faults and checks, and no state', () => {
@@ -56,7 +56,7 @@ describe('the page that the labs’ tester writes', () => {
 
   it('is ok only for a history in which everything fits', () => {
     const passed = [annotation('$ Test Info', 0, 0, 'test passed')];
-    const outcome = (Partitions: unknown) => infosOf(labPageOf({ Partitions, Annotations: passed }))[0]?.outcome;
+    const outcome = (Partitions: unknown) => runsOf(labPageOf({ Partitions, Annotations: passed }))[0]?.outcome;
     expect([[labPartition(2)], [labPartition(1)], []].map(outcome)).toEqual(['ok', 'unchecked', 'unchecked']);
   });
 

@@ -1,6 +1,8 @@
 // The lines of a file that comes in pieces, plain or as gzip, in any encoding that is known.
+
 import { Gunzip } from 'fflate';
-import { type EncodingProblem, startDecoding } from '../../files/decodeText.ts';
+import { startDecoding } from '../../files/decodeText.ts';
+import type { EncodingProblem } from '../../model/encoding.ts';
 import { RECORDING_LIMITS } from '../../model/recordingLimits.ts';
 import { pastLimit, UnreadableFile } from './importer.ts';
 

@@ -1,9 +1,8 @@
 // What the checks of a recording look at, and how they say what they find.
-import type { NodeId, StepIndex, Tick } from '../../model/ids.ts';
+import type { NodeId, StepIndex } from '../../model/ids.ts';
 import type { VotingLists } from '../../model/members.ts';
 import type { Finding, RecordingRule } from '../../model/recording.ts';
 import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
-import { secondsText } from '../../wording/richText.ts';
 import type { RecordedStep, Recording } from '../import/recording.ts';
 
 /** A step of the recording under judgement, with the worlds before and after it. */
@@ -15,8 +14,7 @@ export interface Moment {
 }
 
 /** A finding without its place. */
-export type Claim = Pick<Finding, 'title' | 'detail' | 'nodes'> &
-  Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>>;
+export type Claim = Pick<Finding, 'facts' | 'nodes'> & Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>>;
 
 /** What all checks share. */
 export interface Case {
@@ -24,7 +22,7 @@ export interface Case {
   /** Whether a field of the servers was understood, and messages confirm it. */
   readonly trusts: (meaning: string) => boolean;
   /**
-   * Something is wrong. Only the first of several with one title is kept. `isSure` is asked at the end, when more is known about how the
+   * Something is wrong. Only the first of several with one code is kept. `isSure` is asked at the end, when more is known about how the
    * recording is to be read.
    */
   readonly broken: (moment: Pick<Moment, 'step' | 'told'>, claim: Claim, isSure?: () => boolean) => void;
@@ -50,9 +48,4 @@ export type Check = (moment: Moment) => void;
 /** A server of a recorded world. */
 export function serverIn(world: World, id: NodeId): ServerNode {
   return nodeOf(world, id) as ServerNode;
-}
-
-/** `3.912 s`: as exact as the list of events, so that their order is the same. */
-export function seconds(at: Tick): string {
-  return `${secondsText(at)} s`;
 }

@@ -2,9 +2,8 @@
 import { lastIndex, lastTerm } from '../../engine/raft/log.ts';
 import { PAPER } from '../../engine/raft/rules.ts';
 import type { NodeId, StepIndex, Term, Tick } from '../../model/ids.ts';
-import { majority } from '../../model/quorum.ts';
 import type { RecordedMessage } from '../import/recording.ts';
-import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
+import { type Case, type Check, type Claim, type Moment, serverIn } from './case.ts';
 import { requestVote } from './messages.ts';
 
 interface Said {
@@ -65,8 +64,7 @@ export function electionChecks({
       rivals.add(`${id}@${term}`);
       broken(moment, {
         invariant: 'I1',
-        title: 'Two leaders in one term',
-        detail: `${other.id} became the leader of term ${term} at ${seconds(other.at)}, and now ${id} leads the same term. A term has at most one leader (§5.2).`,
+        facts: { code: 'two-leaders', node: id, term, first: { by: other.id, at: other.at } },
         nodes: [id, other.id],
       });
     }
@@ -81,10 +79,10 @@ export function electionChecks({
     // A trace without any vote may just not record elections.
     if (!short || voters.size > 1) checked('election-majority');
     if (!short) return missed(moment, 'majority of votes', null);
+    const votes = short.filter((voter) => voters.has(voter)).length;
     const claim: Claim = {
       rule: 'electionQuorum',
-      title: 'Leader without a majority',
-      detail: `${id} leads term ${term} with ${short.filter((voter) => voters.has(voter)).length} of ${short.length} votes. It needs ${majority(short.length)} (§5.2).`,
+      facts: { code: 'leader-without-majority', node: id, term, votes, voters: short.length },
       nodes: [id],
     };
     // Of a whole election that is missing no vote is left. Where there are some, all of them are there.
@@ -101,20 +99,13 @@ export function electionChecks({
       votes.set(key, { to, at: moment.told.at, life });
     } else if (vote.to !== to) {
       const isForgotten = vote.life !== life;
-      const first = vote.to === id ? 'itself' : vote.to;
-      const second = to === id ? 'itself' : to;
       const isShown = !knowsVotes || serverIn(moment.after, id).raft.votedFor === to;
-      const late = isShown ? '' : ' The picture may show this vote only some steps later.';
       const isTermLost = knowsVotes && (recalled.get(id) ?? term) < term;
-      const what = isTermLost ? 'its term and its vote, which have' : 'its vote, which has';
-      const why = isForgotten
-        ? `It restarted in between and had forgotten ${what} to be saved before it ${vote.to === id ? 'asks for votes' : 'answers'} (§5.1, Figure 2).`
-        : 'A server has one vote per term (§5.2).';
+      const forgot = !isForgotten ? null : isTermLost ? 'term-and-vote' : 'vote';
       broken(moment, {
         invariant: 'I2',
         rule: isForgotten ? 'persistBeforeReply' : 'grantVote',
-        title: 'Voted twice in one term',
-        detail: `${id} voted for ${first} in term ${term} at ${seconds(vote.at)}, and now votes for ${second} in the same term. ${why}${late}`,
+        facts: { code: 'voted-twice', node: id, term, first: vote.to, firstAt: vote.at, second: to, forgot, isShown },
         nodes: [id],
       });
     }
@@ -129,8 +120,7 @@ export function electionChecks({
       broken(moment, {
         invariant: 'I9',
         rule: 'persistBeforeReply',
-        title: 'Term forgotten in a restart',
-        detail: `${id} was in term ${before.term} at ${seconds(before.at)}, and is back in term ${term} after a restart. The term has to be saved before any answer (§5.1, Figure 2).`,
+        facts: { code: 'term-forgotten', node: id, term, earlierTerm: before.term, earlierAt: before.at },
         nodes: [id],
       });
     }
@@ -153,11 +143,10 @@ export function electionChecks({
       checked('vote-up-to-date');
       const refusal = PAPER.grantVote({ ...raft, currentTerm: term, votedFor: null }, request);
       if (refusal === 'log-behind') {
-        const theirs = request.lastLogIndex === 0 ? 'is empty' : endOf(request.lastLogTerm, request.lastLogIndex);
+        const theirs = { index: request.lastLogIndex, term: request.lastLogTerm };
         brokenByState(moment, {
           rule: 'grantVote',
-          title: 'Vote for an older log',
-          detail: `${id} voted for ${asked.from} in term ${term}, although its own log is newer (term ${own.term}, index ${own.index}). ${asked.from}’s log ${theirs}. It should have refused (§5.4.1).`,
+          facts: { code: 'vote-for-older-log', node: id, term, candidate: asked.from, own, theirs },
           nodes: [id, asked.from],
           index: own.index,
         });
@@ -169,8 +158,7 @@ export function electionChecks({
     const claim: Claim = {
       invariant: 'I22',
       rule: 'persistBeforeReply',
-      title: 'Vote not saved',
-      detail: `${id} voted for ${asked.from} in term ${term} without saving the vote first. After a crash it could vote again (§5.1, Figure 2).`,
+      facts: { code: 'vote-not-saved', node: id, term, candidate: asked.from },
       nodes: [id],
     };
     checked('vote-saved');
@@ -185,8 +173,7 @@ export function electionChecks({
     ignored++;
     const claim: Claim = {
       rule: 'electionQuorum',
-      title: 'Won an election and didn’t lead',
-      detail: `${id} had ${voters.size + 1} of ${servers.length} votes in term ${last}, but sent no AppendEntries and stands again in term ${term}. A majority is enough to lead (§5.2).`,
+      facts: { code: 'won-without-leading', node: id, term: last, votes: voters.size + 1, voters: servers.length },
       nodes: [id],
     };
     hint(moment, claim, () => ignored > 1 && !recording.hasGaps);
@@ -274,5 +261,3 @@ export function electionChecks({
 /** An answer to a candidate that doesn't say whether it's a vote, or for which term. */
 const isUnclearVote = ({ kind, told, answers }: RecordedMessage) =>
   kind === 'RequestVoteReply' && (told.voteGranted === undefined || answers?.told.term === undefined);
-
-const endOf = (term: Term, index: number) => `ends with term ${term}, index ${index}`;

@@ -1,9 +1,10 @@
 // What is found in recordings: those of our own right Raft and of three bugs (recorder/recordings.ts), and small ones for every check.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { RecordingInfo } from '../../model/recording.ts';
+import { type RunJson, runJson } from '../../cli/traceJson.ts';
 import { open } from '../import/open.ts';
 import { linesOf, smallRun, TraceWriter } from '../import/trace.fixture.ts';
 import { examine } from './examine.ts';
@@ -11,18 +12,17 @@ import { examine } from './examine.ts';
 const FOLDER = join(import.meta.dirname, '..', 'import', 'testdata');
 const textOf = (name: string) => gunzipSync(readFileSync(join(FOLDER, name))).toString();
 
-function infoOf(text: string): RecordingInfo {
+function infoOf(text: string): RunJson {
   const opening = open('a file');
   opening.push(new TextEncoder().encode(text));
   const work = examine(opening);
   let next = work.next();
   while (!next.done) next = work.next();
-  return next.value.info;
+  return runJson(next.value.info);
 }
 
 const found = (trace: TraceWriter) => infoOf(linesOf(trace.lines)).findings;
-const titles = ({ findings }: Pick<RecordingInfo, 'findings'>) =>
-  findings.map(({ kind, title }) => `${kind}: ${title}`);
+const titles = ({ findings }: Pick<RunJson, 'findings'>) => findings.map(({ kind, title }) => `${kind}: ${title}`);
 
 describe('recordings of our own Raft in Go', () => {
   const right = readdirSync(FOLDER).filter((name) => name.startsWith('ok-'));

@@ -55,8 +55,8 @@ export function* judge(recording: Recording): Generator<number, Judged> {
     trusts: (meaning) => isTrusted(recording, meaning),
     broken,
     brokenByState(moment, claim, isSure = () => true) {
-      times.set(claim.title, (times.get(claim.title) ?? 0) + 1);
-      const isProven = () => !recording.hasGaps || (times.get(claim.title) ?? 0) >= OFTEN;
+      times.set(claim.facts.code, (times.get(claim.facts.code) ?? 0) + 1);
+      const isProven = () => !recording.hasGaps || (times.get(claim.facts.code) ?? 0) >= OFTEN;
       broken(moment, claim, () => isSure() && isProven());
       hint(moment, claim, () => isSure() && !isProven());
     },
@@ -96,9 +96,9 @@ const MOST_PLACES = 200;
 function firstOfEach(findings: readonly Finding[]): Finding[] {
   const all = new Map<string, Finding[]>();
   for (const finding of [...findings].sort((a, b) => a.step - b.step)) {
-    const known = all.get(finding.title);
+    const known = all.get(finding.facts.code);
     if (known) known.push(finding);
-    else all.set(finding.title, [finding]);
+    else all.set(finding.facts.code, [finding]);
   }
   return [...all.values()].flatMap(([first, ...others]) =>
     first

@@ -1,14 +1,11 @@
 // Logs in a recording: what may go, what may be taken, what may be committed, and that committed entries are never lost.
-import { entryRange, listed } from '../../engine/check/scene.ts';
 import { entryAt, lastIndex, termAt } from '../../engine/raft/log.ts';
 import { PAPER } from '../../engine/raft/rules.ts';
 import type { LogIndex, NodeId, Term, Tick } from '../../model/ids.ts';
-import { majority } from '../../model/quorum.ts';
 import type { Entry, Log, RaftState } from '../../model/raft.ts';
 import { serversOf } from '../../model/world.ts';
-import { opText } from '../../wording/op.ts';
 import type { RecordedAction, RecordedMessage } from '../import/recording.ts';
-import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
+import { type Case, type Check, type Claim, type Moment, serverIn } from './case.ts';
 import { appendEntries } from './messages.ts';
 import { entryApplied } from './state.ts';
 
@@ -61,7 +58,7 @@ export function logChecks({
   const overtaken = new WeakSet<RecordedMessage>();
   /** The server's state when a request arrived. */
   const arrivals = new WeakMap<RecordedMessage, RaftState>();
-  const places = new Map<string, { readonly value: string; readonly by: NodeId }>();
+  const places = new Map<string, { readonly op: Entry['op']; readonly by: NodeId }>();
   /** Each index once, in the order in which they were first applied. */
   const applied: Applied[] = [];
   const appliedIndexes = new Set<LogIndex>();
@@ -76,7 +73,7 @@ export function logChecks({
   /** The last index that a leader has mentioned in its term: by `n1@3`. */
   const reach = new Map<string, LogIndex>();
   /** Who has deleted entries without a conflict, from which index on. */
-  const deletions: { readonly id: NodeId; readonly index: Claim['index']; readonly at: Tick }[] = [];
+  const deletions: { readonly by: NodeId; readonly index: Claim['index']; readonly at: Tick }[] = [];
   let latestTerm: Term = 0;
   let hasCommitFallen = false;
 
@@ -99,7 +96,7 @@ export function logChecks({
       else if (!isStill(raft)) continue;
       else if (subject) missed(since, subject, claim);
       else {
-        if (claim.rule === 'findConflict') deletions.push({ id, index: claim.index, at: since.told.at });
+        if (claim.rule === 'findConflict') deletions.push({ by: id, index: claim.index, at: since.told.at });
         brokenByState(since, claim, isNumbered);
       }
     }
@@ -111,15 +108,13 @@ export function logChecks({
     for (const { index, term, op } of entries) {
       if (op.type === 'untold' || term === 0) continue;
       const key = `${index}@${term}`;
-      const value = opText(op);
       const known = places.get(key);
       checked('log-matching');
-      if (!known) places.set(key, { value, by });
-      else if (known.value !== value) {
+      if (!known) places.set(key, { op, by });
+      else if (!isSameOp(known.op, op)) {
         const claim: Claim = {
           invariant: 'I4',
-          title: 'Two commands in one place',
-          detail: `Entry ${index} of term ${term} is ${known.value} on ${known.by}, and ${value} on ${by}. An index and a term must name one entry (§5.3).`,
+          facts: { code: 'two-commands-in-one-place', node: by, term, index, op, other: known.by, otherOp: known.op },
           nodes: [by, known.by],
           index,
         };
@@ -141,6 +136,7 @@ export function logChecks({
     // Heartbeats may be answered without a look at the log.
     if (!knowsLog || !first || !last) return;
     checked('append');
+    const taken = { node: id, leader: asked.from, from: first.index, to: last.index };
     const was = arrivals.get(asked);
     if (was && was.currentTerm > term && termAt(was.log, last.index) !== last.term) {
       const isTaken = ({ log }: RaftState) => termAt(log, last.index) === last.term;
@@ -149,8 +145,7 @@ export function logChecks({
         isStill: isTaken,
         claim: {
           rule: 'ignoreStaleReply',
-          title: 'Entries taken from an old leader',
-          detail: `${id} was in term ${was.currentTerm}, but took ${entryRange(first.index, last.index)} from ${asked.from}, which still led term ${term}. It should have refused (§5.1).`,
+          facts: { code: 'taken-from-old-leader', ...taken, term: was.currentTerm, leaderTerm: term },
           nodes: [id, asked.from],
           index: first.index,
         },
@@ -164,8 +159,7 @@ export function logChecks({
         isStill: ({ log, currentTerm }) => currentTerm === term && termAt(log, prevLogIndex) === conflict.ownTerm,
         claim: {
           rule: 'acceptAppend',
-          title: 'Entries taken although the logs differ',
-          detail: `${id} took ${entryRange(first.index, last.index)} from ${asked.from}, although its own entry ${prevLogIndex} is from term ${conflict.ownTerm} and the leader’s from term ${prevLogTerm}. It should have refused (§5.3).`,
+          facts: { code: 'taken-despite-conflict', ...taken, prevLogIndex, prevLogTerm, ownTerm: conflict.ownTerm },
           nodes: [id, asked.from],
           index: prevLogIndex,
         },
@@ -184,8 +178,7 @@ export function logChecks({
       claim: {
         invariant: 'I22',
         rule: 'persistBeforeReply',
-        title: 'Entries not saved',
-        detail: `${id} confirmed ${entryRange(lost.index, last.index)} to ${asked.from} without saving ${lost.index === last.index ? 'it' : 'them'} first. After a crash the leader would count copies that are gone (§5.3, Figure 2).`,
+        facts: { code: 'entries-not-saved', ...taken, from: lost.index },
         nodes: [id, asked.from],
         index: lost.index,
       },
@@ -200,11 +193,8 @@ export function logChecks({
     if (first === null) return;
     const isLeader = leaders.get(term)?.id === id;
     const by = heard.get(id);
-    const late = by && overtaken.has(by) ? ' A newer message had overtaken that one.' : '';
-    const gone = entryRange(first, lastIndex(old.log));
-    const what = isLeader
-      ? `${id}, the leader of term ${term}, changed ${gone} of its own log. A leader only adds entries (§5.3).`
-      : `${id} deleted ${gone} of the current term ${term}${arrivalText(by, first)}.${late} Nothing in the leader’s log contradicts ${gone}, and only entries that conflict may go (§5.3).`;
+    const gone = { node: id, term, from: first, to: lastIndex(old.log) };
+    const request = by ? { leader: by.from, end: endBefore(by, first), isOvertaken: overtaken.has(by) } : null;
     suspect(id, {
       since: moment,
       untilAnswer: true,
@@ -212,8 +202,9 @@ export function logChecks({
       claim: {
         rule: 'findConflict',
         invariant: isLeader ? 'I3' : null,
-        title: isLeader ? 'Leader changed its own log' : 'Entries deleted without a conflict',
-        detail: what,
+        facts: isLeader
+          ? { code: 'leader-changed-log', ...gone }
+          : { code: 'deleted-without-conflict', ...gone, request },
         nodes: [id],
         index: first,
       },
@@ -235,8 +226,7 @@ export function logChecks({
       const claim: Claim = {
         invariant: 'I13',
         rule: 'advanceCommit',
-        title: 'Entry of an old term committed by counting copies',
-        detail: `${id}, the leader of term ${currentTerm}, committed entry ${index} from term ${term}, because a majority has it. A later leader could still overwrite it (§5.4.2, Figure 8).`,
+        facts: { code: 'old-term-committed', node: id, term: currentTerm, index, entryTerm: term },
         nodes: [id],
         index,
       };
@@ -257,8 +247,13 @@ export function logChecks({
     const claim: Claim = {
       invariant: 'I12',
       rule: 'advanceCommit',
-      title: 'Committed without a majority',
-      detail: `${id} committed entry ${index}, but only ${listed(holders.map((server) => server.id))} had it. It needs ${majority(short.length)} of ${short.length} servers (§5.3).`,
+      facts: {
+        code: 'committed-without-majority',
+        node: id,
+        index,
+        holders: holders.map((server) => server.id),
+        voters: short.length,
+      },
       nodes: [id],
       index,
     };
@@ -277,8 +272,7 @@ export function logChecks({
     const claim: Claim = {
       invariant: 'I7',
       rule: 'followCommit',
-      title: 'Committed an entry that the leader doesn’t have',
-      detail: `${id} committed its own entry ${index} from term ${term}, but the leader’s is from term ${its}. A follower may only commit as far as its log is known to match (§5.3, Figure 2).`,
+      facts: { code: 'committed-other-entry', node: id, index, ownTerm: term, leaderTerm: its },
       nodes: [id, leader.id],
       index,
     };
@@ -300,14 +294,19 @@ export function logChecks({
       if (isThere) continue;
       // It has sent what comes after: its log was seen too early.
       if (!own && (reach.get(`${id}@${term}`) ?? 0) >= index) continue;
-      const instead = own ? `Its own entry ${index} is ${opText(own.op)}` : `Its log ends at ${lastIndex(log)}`;
-      const deleted = deletions.filter((one) => one.index === index).map((one) => `${one.id} at ${seconds(one.at)}`);
-      const earlier =
-        deleted.length === 0 ? '' : ` Entry ${index} was deleted without a conflict by ${listed(deleted)}.`;
       const claim: Claim = {
         invariant: 'I5',
-        title: 'Committed entry missing in a new leader’s log',
-        detail: `${id} leads term ${term} without entry ${index} (${value}), which ${by} applied at ${seconds(at)}. ${instead}. Every later leader must have what is committed (§5.4).${earlier}`,
+        facts: {
+          code: 'committed-entry-missing',
+          node: id,
+          term,
+          index,
+          value,
+          applied: { by, at },
+          own: own?.op ?? null,
+          end: lastIndex(log),
+          deletions: deletions.filter((one) => one.index === index),
+        },
         nodes: [id, by],
         index,
       };
@@ -405,12 +404,15 @@ export function areLogsNumbered({ yes, no }: Case['fits'], hasSnapshots: boolean
   return no * 20 <= yes && (yes > 0 || !hasSnapshots);
 }
 
-/** The AppendEntries that a server had just got when it lost its entries from an index on, as the end of a sentence. */
-function arrivalText(message: RecordedMessage | undefined, lost: LogIndex): string {
-  if (!message) return '';
-  const { prevLogIndex, entries } = message.told;
-  const end = prevLogIndex === undefined || !entries ? lost : prevLogIndex + entries.length;
-  return ` when it got an AppendEntries from ${message.from}${end < lost ? ` that only went up to entry ${end}` : ''}`;
+/** The last index of an AppendEntries, if that is known and lies before `index`. */
+function endBefore({ told: { prevLogIndex, entries } }: RecordedMessage, index: LogIndex): LogIndex | null {
+  const end = prevLogIndex === undefined || !entries ? index : prevLogIndex + entries.length;
+  return end < index ? end : null;
+}
+
+/** An entry of a recording has a value, or else nothing but its type. */
+function isSameOp(a: Entry['op'], b: Entry['op']): boolean {
+  return a.type === 'value' && b.type === 'value' ? a.value === b.value : a.type === b.type;
 }
 
 /** The first entry of this term that is gone and isn't covered by a snapshot; null: none. The logs are the same up to `kept`. */

@@ -14,6 +14,7 @@ import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
+import { findingDetail } from '../../wording/findings.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
@@ -325,7 +326,7 @@ function arrived(scene: Scene, recorded: RecordedMessage): void {
 function noteFindings({ draft, findings, ghost, memory }: Scene): World['ghost'] {
   const violations = [...ghost.violations];
   for (const finding of findings) {
-    const { invariant, title, detail, nodes, index, step, at } = finding;
+    const { invariant, facts, nodes, index, step, at } = finding;
     const decided = draft.events.findLastIndex((event) => 'node' in event && nodes.includes(event.node ?? ''));
     const n = decided >= 0 ? decided : draft.events.length - 1;
     // Entries that vanish make no event. It was the last message that made them go.
@@ -333,7 +334,7 @@ function noteFindings({ draft, findings, ghost, memory }: Scene): World['ghost']
     draft.cause = n < 0 ? (heard ?? null) : { step: draft.step, n };
     if (invariant === null || finding.kind === 'hint') note(draft, { type: 'MistakeFound', finding });
     else {
-      const violation = { invariant, key: title, detail, nodes, index, step, at };
+      const violation = { invariant, key: facts.code, detail: findingDetail(finding), nodes, index, step, at };
       violations.push(violation);
       note(draft, { type: 'InvariantViolated', violation });
     }

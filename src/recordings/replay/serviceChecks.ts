@@ -1,8 +1,7 @@
 // What the service gets from a recorded Raft: the same commands everywhere, in order. And signs that something doesn't move on.
 import type { LogIndex, NodeId, Tick } from '../../model/ids.ts';
-import { notLinearizableClaim, twoCommitsClaim } from '../../wording/recordingRules.ts';
-import type { RecordedFields, RecordedMessage } from '../import/recording.ts';
-import { type Case, type Check, type Claim, type Moment, seconds, serverIn } from './case.ts';
+import type { RecordedMessage } from '../import/recording.ts';
+import { type Case, type Check, type Claim, type Moment, serverIn } from './case.ts';
 import { entryApplied } from './state.ts';
 
 /** Refusals of one and the same request in a row that look like a loop. */
@@ -35,8 +34,6 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     const expected = next.get(id);
     next.set(id, index + 1);
     const place = entryApplied(serverIn(moment.before, id).raft, index, value)?.index ?? index;
-    const numbers =
-      place === index ? '' : ` The log also has entries that the service never gets, so there this is entry ${place}.`;
     const known = applied.get(index);
     checked('same-commands');
     if (expected !== undefined) checked('apply-in-order');
@@ -44,8 +41,7 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     else if (known.value !== value) {
       broken(moment, {
         invariant: 'I6',
-        title: 'Two commands applied at one index',
-        detail: `${id} applied ${value} at index ${index}, where ${known.by} had applied ${known.value} at ${seconds(known.at)}. All servers must apply the same commands (§5.4.3).${numbers}`,
+        facts: { code: 'two-commands-applied', node: id, index, logIndex: place, value, first: known },
         nodes: [id, known.by],
         index: place,
       });
@@ -53,14 +49,10 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     // A restart that wasn't recorded looks like a new beginning.
     if (expected === undefined || index === expected || hasGaps || index === 1) return;
     const isCovered = index > expected && owed.has(id);
-    const why = isCovered
-      ? ' A snapshot from the leader had replaced the entries in between, but the service hadn’t got it yet (§7).'
-      : ' Entries must be applied one by one, in order (§5.3).';
     const claim: Claim = {
       invariant: 'I38',
       rule: isCovered ? 'installSnapshot' : null,
-      title: 'Applied out of order',
-      detail: `${id} applied index ${index}, but ${expected} was next.${numbers}${why}`,
+      facts: { code: 'applied-out-of-order', node: id, index, logIndex: place, expected, isSnapshotOwed: isCovered },
       nodes: [id],
       index: place,
     };
@@ -80,7 +72,7 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     else if (known.value !== value) {
       broken(moment, {
         invariant: 'I6',
-        ...twoCommitsClaim(index, { value, by: id }, known),
+        facts: { code: 'two-commands-committed', node: id, index, value, first: known },
         nodes: [id, known.by],
         index,
       });
@@ -98,12 +90,20 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     if (!isRefusal) refused.delete(way);
     else if (known?.place !== place) refused.set(way, { place, since: moment, times: 1 });
     else if (++known.times === MOST_REFUSALS) {
+      const { conflictIndex = null, conflictTerm = null } = told;
       hint(known.since, {
         rule: 'backUpNext',
-        title: 'Asks for the same place again and again',
-        detail: `${from} keeps asking ${to} whether its entry ${prevLogIndex} is from term ${prevLogTerm}, and is refused every time.${whatItSays(to, told)} After a refusal, nextIndex has to go back (§5.3).`,
+        facts: {
+          code: 'refused-again-and-again',
+          node: from,
+          follower: to,
+          prevLogIndex,
+          prevLogTerm: prevLogTerm ?? null,
+          conflictIndex,
+          conflictTerm,
+        },
         nodes: [from, to],
-        index: prevLogIndex ?? null,
+        index: prevLogIndex,
       });
     }
   }
@@ -137,7 +137,7 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
       case 'printed':
         if (history) checked('linearizable');
         if (history?.stuck?.step === step)
-          broken(moment, { ...notLinearizableClaim(history.stuck.operation), nodes: [] });
+          broken(moment, { facts: { code: 'not-linearizable', operation: history.stuck.operation }, nodes: [] });
         break;
       case 'restored':
         owed.delete(told.node);
@@ -162,20 +162,10 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
     for (const [id, requests] of waiting) {
       for (const { moment: since, message } of requests) {
         hint(since, {
-          title: 'A request is never answered',
-          detail: `${id} got ${message.name} from ${message.from} and didn’t answer for the rest of the run, though it hadn’t crashed. It may be waiting for a lock.`,
+          facts: { code: 'never-answered', node: id, request: message.name, sender: message.from },
           nodes: [id, message.from],
         });
       }
     }
   };
-}
-
-/** What a refusal tells the leader to go by. It may be this that is wrong. */
-function whatItSays(id: NodeId, { conflictIndex, conflictTerm }: RecordedFields): string {
-  const values = [
-    ...(conflictIndex === undefined ? [] : [`conflictIndex ${conflictIndex}`]),
-    ...(conflictTerm === undefined ? [] : [`conflictTerm ${conflictTerm}`]),
-  ];
-  return values.length === 0 ? '' : ` ${id} answers ${values.join(' and ')}: check whether that fits its log.`;
 }

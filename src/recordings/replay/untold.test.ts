@@ -30,7 +30,7 @@ function brokenRules(recording: Recording): string[] {
   const work = judge(recording);
   let next = work.next();
   while (!next.done) next = work.next();
-  return next.value.findings.filter(({ kind }) => kind === 'rule').map(({ title }) => title);
+  return next.value.findings.filter(({ kind }) => kind === 'rule').map(({ facts }) => facts.code);
 }
 
 describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%s', (name) => {

@@ -9,6 +9,7 @@ import { countStops, isGoalOpen } from '../../model/director.ts';
 import { NEVER, type StepIndex } from '../../model/ids.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
+import { linkProblemText, missedMomentText } from '../../wording/linkProblem.ts';
 import { errorText } from '../../wording/scenario/errors.ts';
 import { countText } from '../../wording/timeText.ts';
 import { LESSON_STOPS } from '../lessons/lesson.ts';
@@ -80,14 +81,14 @@ export async function openLink(
   futures: Futures | null = null,
 ): Promise<LinkError | null> {
   const decoded = decodeLink(hash);
-  if (!decoded.ok) return { message: decoded.error.message, text: null };
+  if (!decoded.ok) return { message: linkProblemText(decoded.error), text: null };
   const { preset } = decoded.link;
   const linked = isForToday(decoded.link) ? {} : await loadLinkedTexts();
   if (linked === null) {
     return { message: 'Its scenario couldn’t be loaded. Check your connection, and reload the page.', text: null };
   }
   const target = linkForToday(decoded.link, linked);
-  if (!target.ok) return { message: target.message, text: null };
+  if (!target.ok) return { message: linkProblemText(target.error), text: null };
   const { link } = target;
   const read = scenarioOfLink(link);
   if (!read.ok) {
@@ -173,7 +174,7 @@ function compareMoment({ store, seek }: Session, link: Link, fingerprint: string
     return;
   }
   const missed = world && missedMoment(link, { step, now: world.now, nextAt, fingerprint });
-  if (missed) warn(missed);
+  if (missed) warn(missedMomentText(missed));
 }
 
 // ---- the selection as a word of a link

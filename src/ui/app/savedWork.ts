@@ -1,8 +1,10 @@
 // What the reader does with saved work: saves it to a file, loads a file, and uses a copy.
+
 import { createStore } from 'zustand/vanilla';
 import { decodeText, startDecoding } from '../../files/decodeText.ts';
 import { OWN_RULE_IDS, type OwnRuleId } from '../../model/ownRule.ts';
 import { bytes, count } from '../../wording/amounts.ts';
+import { encodingText } from '../../wording/encoding.ts';
 import { resumeLesson } from '../lessons/openLesson.ts';
 import { takeDraft } from '../store/draft.ts';
 import { readExercises, saveExercises } from '../store/exercises.ts';
@@ -47,7 +49,8 @@ export async function loadWorkFile(file: File): Promise<void> {
   if (file.size > LARGEST_FILE) return refuse(`${file.name} has ${bytes(file.size)}, too much for saved work.`);
   const decoded = await bytesOf(file).then(decodeText, () => null);
   if (decoded === null) return refuse(`${file.name} can’t be read. Choose it again.`);
-  if (!decoded.ok && (await isWorkFile(file))) return refuse(`${file.name}, line ${decoded.line}: ${decoded.message}`);
+  if (!decoded.ok && (await isWorkFile(file)))
+    return refuse(`${file.name}, line ${decoded.line}: ${encodingText(decoded)}`);
   const read = readWorkFile(file.name, decoded.ok ? decoded.text : '');
   if (!read.ok) return refuse(read.message);
   loadStore.setState({ text: [...add(read.work), read.warning ?? ''].join(' ').trim(), isRefused: false });

@@ -1,9 +1,11 @@
 // A scenario's file in the page: chosen in the editor, or dropped anywhere.
+
 import { decodeText } from '../../files/decodeText.ts';
 import { BOUNDS } from '../../language/bounds.ts';
 import { parse } from '../../language/parse.ts';
 import { LIMITS } from '../../model/setup.ts';
 import { bytes } from '../../wording/amounts.ts';
+import { encodingText } from '../../wording/encoding.ts';
 import { notify } from '../session/notices.ts';
 import { pageStore } from '../store/store.ts';
 import { write } from '../store/view.ts';
@@ -18,7 +20,7 @@ export async function readScenarioFile(file: File): Promise<{ readonly text: str
     };
   }
   const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
-  return decoded.ok ? { text: decoded.text } : { refusal: `${name}, line ${decoded.line}: ${decoded.message}` };
+  return decoded.ok ? { text: decoded.text } : { refusal: `${name}, line ${decoded.line}: ${encodingText(decoded)}` };
 }
 
 /** Whether a file that was dropped is meant as a scenario, with errors or without. */

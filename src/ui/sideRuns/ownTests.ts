@@ -1,7 +1,9 @@
 // The user's own tests, compiled by raft-trace.go -wasm: what is in the file, and how its runs go. They start by a click only.
+
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { JudgedRun, OwnRaftReply } from '../../userCode/wasi/protocol.ts';
+import { programProblemText } from '../../wording/programProblem.ts';
 import { openRecording } from '../app/openRecording.ts';
 import { runOwnRaft } from '../workers/ownRaft.ts';
 
@@ -70,7 +72,7 @@ export function closeProgram(): void {
 }
 
 function receive(reply: OwnRaftReply): void {
-  if (reply.kind === 'refused') return change({ refusal: reply.message, isRunning: false });
+  if (reply.kind === 'refused') return change({ refusal: programProblemText(reply.problem), isRunning: false });
   if (reply.kind === 'opened') return change({ tests: reply.tests, useless: reply.useless });
   if (reply.kind === 'ran') {
     const { test, seed, verdict, broken } = reply.run;

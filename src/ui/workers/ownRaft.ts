@@ -15,7 +15,7 @@ export function runOwnRaft(request: OwnRaftRequest, onReply: (reply: OwnRaftRepl
   };
   thread.onmessage = ({ data }: MessageEvent<OwnRaftReply>) => answer(data);
   thread.onerror = (error) => {
-    answer({ kind: 'refused', message: `The program stopped working (${error.message || 'unknown reason'}).` });
+    answer({ kind: 'refused', problem: { code: 'thread-failed', said: error.message } });
   };
   thread.postMessage(request);
   return stop;

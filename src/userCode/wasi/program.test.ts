@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { programProblemText } from '../../wording/programProblem.ts';
 import { readProgram, UnsupportedProgram } from './program.ts';
 
 const text = (words: string) => [words.length, ...new TextEncoder().encode(words)];
@@ -27,7 +28,16 @@ describe('a program', () => {
     ['is damaged', wasm('wasi_snapshot_preview1', 'raft-trace', '{"version":1}'), /damaged/],
     ['wants to reach the page', wasm('gojs', 'raft-trace', about(1)), /needs “gojs”, which isn’t here/],
   ])('that %s is refused before it runs', (_, file, message) => {
-    expect(() => readProgram(file)).toThrow(UnsupportedProgram);
-    expect(() => readProgram(file)).toThrow(message);
+    expect(refusalOf(file)).toMatch(message);
   });
 });
+
+function refusalOf(file: Uint8Array<ArrayBuffer>): string | null {
+  try {
+    readProgram(file);
+    return null;
+  } catch (error) {
+    if (error instanceof UnsupportedProgram) return programProblemText(error.problem);
+    throw error;
+  }
+}

@@ -1,9 +1,16 @@
 // A program that raft-trace.go -wasm has written: the tests of a lab with somebody's own Raft in them. It runs here on virtual
 // time, one test after the other, and the same seed gives the same trace as raft-trace.go -fast does.
+import type { ProgramProblem } from '../../model/programProblem.ts';
 import { createSystem, Exit } from './system.ts';
 
-/** A file that can't be run. The message is for the user: what is wrong with it, and what to do. */
-export class UnsupportedProgram extends Error {}
+/** A file that can't be run. */
+export class UnsupportedProgram extends Error {
+  readonly problem: ProgramProblem;
+  constructor(problem: ProgramProblem) {
+    super(problem.code);
+    this.problem = problem;
+  }
+}
 
 /** What raft-trace.go says about the tests it has compiled. */
 export interface Program {
@@ -32,7 +39,6 @@ export interface TestRun {
 
 const VERSION = 1;
 const SECTION = 'raft-trace';
-const WRITE_AGAIN = 'Write it again in the folder of your Raft: go run raft-trace.go -wasm';
 
 /** Reads a file and checks that everything the program needs is here. Throws an `UnsupportedProgram`. */
 export function readProgram(file: Uint8Array<ArrayBuffer>): Program {
@@ -40,21 +46,15 @@ export function readProgram(file: Uint8Array<ArrayBuffer>): Program {
   try {
     module = new WebAssembly.Module(file);
   } catch (error) {
-    throw new UnsupportedProgram(`This isn’t a whole WebAssembly file. ${WRITE_AGAIN}\n(${(error as Error).message})`);
+    throw new UnsupportedProgram({ code: 'no-wasm', said: (error as Error).message });
   }
   const section = WebAssembly.Module.customSections(module, SECTION)[0];
-  if (!section) throw new UnsupportedProgram(`This program wasn’t written by raft-trace.go. ${WRITE_AGAIN}`);
+  if (!section) throw new UnsupportedProgram({ code: 'other-writer' });
   const about = readAbout(new TextDecoder().decode(section));
-  if (!about) throw new UnsupportedProgram(`This file is damaged. ${WRITE_AGAIN}`);
-  if (about.version !== VERSION) {
-    throw new UnsupportedProgram(
-      about.version > VERSION
-        ? 'This program was written by a newer raft-trace.go. Reload the page.'
-        : `This program was written by an old raft-trace.go. Take the new one. ${WRITE_AGAIN}`,
-    );
-  }
+  if (!about) throw new UnsupportedProgram({ code: 'damaged' });
+  if (about.version !== VERSION) throw new UnsupportedProgram({ code: about.version > VERSION ? 'newer' : 'older' });
   const foreign = WebAssembly.Module.imports(module).find((need) => need.module !== SYSTEM || need.kind !== 'function');
-  if (foreign) throw new UnsupportedProgram(`This program needs “${foreign.module}”, which isn’t here. ${WRITE_AGAIN}`);
+  if (foreign) throw new UnsupportedProgram({ code: 'unknown-import', module: foreign.module });
   return { ...about, module };
 }
 

@@ -1,8 +1,11 @@
 // What the page and the thread that runs somebody's own Raft say to one another. Types alone.
+
+import type { FindingFacts } from '../../model/findingFacts.ts';
+import type { ProgramProblem } from '../../model/programProblem.ts';
 import type { TestRun } from './program.ts';
 
-/** `broken`: the first rule of Raft that was broken, in a few words; null: none, as far as the trace tells. */
-export type JudgedRun = TestRun & { readonly broken: string | null };
+/** `broken`: the first rule of Raft that was broken; null: none, as far as the trace tells. */
+export type JudgedRun = TestRun & { readonly broken: FindingFacts['code'] | null };
 
 /** Run these tests with one seed after the other, until one fails or breaks a rule. */
 export interface OwnRaftRequest {
@@ -16,8 +19,8 @@ export interface OwnRaftRequest {
 }
 
 export type OwnRaftReply =
-  /** The file can't be run. `message` tells the user why, and what to do. */
-  | { readonly kind: 'refused'; readonly message: string }
+  /** The file can't be run. */
+  | { readonly kind: 'refused'; readonly problem: ProgramProblem }
   /** The first reply for a file that can be run. `useless`: packages that it uses though they can do nothing here. */
   | {
       readonly kind: 'opened';

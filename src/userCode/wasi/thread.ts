@@ -18,7 +18,7 @@ port.onmessage = ({ data }) => {
     port.postMessage({ kind: 'ended', run: runUntilWrong(data) });
   } catch (error) {
     if (!(error instanceof UnsupportedProgram)) throw error;
-    port.postMessage({ kind: 'refused', message: error.message });
+    port.postMessage({ kind: 'refused', problem: error.problem });
   }
 };
 
@@ -38,12 +38,12 @@ function runUntilWrong({ file, tests, firstSeed, seeds }: OwnRaftRequest): Judge
   return last;
 }
 
-/** The first rule that was broken, in a few words. Most tests that break one pass all the same. */
-function brokenRule(trace: Uint8Array): string | null {
+/** The first rule that was broken. Most tests that break one pass all the same. */
+function brokenRule(trace: Uint8Array): JudgedRun['broken'] {
   const opening = open('the trace');
   opening.push(trace);
   const work = examine(opening);
   let next = work.next();
   while (!next.done) next = work.next();
-  return next.value.info.firstWrong?.title ?? null;
+  return next.value.info.firstWrong?.facts.code ?? null;
 }

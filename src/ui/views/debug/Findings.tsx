@@ -1,4 +1,5 @@
 // What is wrong in a recording: broken rules first, then hints, what the test said, and how the recording was understood.
+
 import { useState } from 'react';
 import {
   CHOSEN_RUN,
@@ -8,6 +9,7 @@ import {
   type RecordingInfo,
 } from '../../../model/recording.ts';
 import { count } from '../../../wording/amounts.ts';
+import { findingDetail, findingTitle } from '../../../wording/findings.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
 import { checkedCount, checkedText, OUTCOME_WORDS, runsText, uncheckedTexts } from '../../../wording/recordingRules.ts';
 import { listed } from '../../../wording/richText.ts';
@@ -109,9 +111,9 @@ function Coverage({ recording: { checked, unchecked: others } }: { readonly reco
 const findingsText = ({ title, findings }: RecordingInfo): string =>
   [
     title,
-    ...findings.map(({ at, step, title: what, times, detail }) => {
+    ...findings.map(({ at, step, times, facts }) => {
       const often = times > 1 ? ` (${times} times)` : '';
-      return `${secondsText(at)} s, step ${countText(step)}: ${what}${often}. ${detail}`;
+      return `${secondsText(at)} s, step ${countText(step)}: ${findingTitle(facts.code)}${often}. ${findingDetail({ facts })}`;
     }),
   ].join('\n');
 
@@ -137,7 +139,7 @@ function unchecked({ untold, fields }: RecordingInfo): string {
 }
 
 function headline(rules: number, hints: number, { outcome, checked, format, firstWrong }: RecordingInfo): string {
-  if (format === 'lab-page' && firstWrong) return firstWrong.title;
+  if (format === 'lab-page' && firstWrong) return findingTitle(firstWrong.facts.code);
   if (rules > 0) return rules === 1 ? 'This run breaks a rule of Raft' : `This run breaks ${rules} rules of Raft`;
   if (checked.length === 0) return 'This file has nothing that can be checked';
   if (hints > 0) return 'No rule is broken, but something looks odd';
@@ -173,7 +175,7 @@ function FindingList({ findings }: { readonly findings: readonly Finding[] }) {
   return (
     <ol className="finding-list">
       {findings.map((finding) => (
-        <li key={`${finding.step} ${finding.title} ${finding.nodes.join()}`}>
+        <li key={`${finding.step} ${finding.facts.code} ${finding.nodes.join()}`}>
           <FindingButton first={finding} />
         </li>
       ))}
@@ -198,9 +200,9 @@ function FindingButton({ first }: { readonly first: Finding }) {
     >
       <time>{secondsText(shown.at)} s</time>
       <span>
-        <b>{first.title}</b>
+        <b>{findingTitle(first.facts.code)}</b>
         {first.times > 1 && <span className="faint"> · {times}</span>}
-        <p>{shown.detail}</p>
+        <p>{findingDetail(shown)}</p>
       </span>
     </button>
   );

@@ -1,6 +1,8 @@
 // The tests of a program that was dropped on the page: which to run, with how many seeds, and how it goes.
+
 import { useState } from 'react';
 import { count } from '../../../wording/amounts.ts';
+import { findingTitle } from '../../../wording/findings.ts';
 import { closeProgram, type OwnTests as Program, runTests, stopTests } from '../../sideRuns/ownTests.ts';
 
 /** Enough to find a failure that shows once in a hundred runs. */
@@ -68,6 +70,6 @@ export function progress({ isRunning, tested, runs, last }: Omit<Program, 'file'
   const now = `${last.test}, seed ${last.seed}`;
   if (isRunning) return `${count(runs, 'run')} so far. The last one was ${now}.`;
   if (last.verdict === 'fail') return `${now} failed. The same seed fails every time.`;
-  if (last.broken !== null) return `${now} passed, but broke a rule of Raft: ${last.broken}.`;
+  if (last.broken !== null) return `${now} passed, but broke a rule of Raft: ${findingTitle(last.broken)}.`;
   return `${count(runs, 'run')} of ${tested ?? 'all tests'}. None failed, and none broke a rule.`;
 }

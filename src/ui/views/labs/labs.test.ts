@@ -62,7 +62,7 @@ describe('a lab on a seed', () => {
     const failure = failureOf(scenario, { ...passed, ok: false, failures, fault: { step: 44, at: 300 } });
     expect(failure).toMatchObject({ seed: 7, where: 'line 6', message: 'no leader', alarm: false });
     const decoded = decodeLink(failure?.link ?? '');
-    if (!decoded.ok) throw new Error(decoded.error.message);
+    if (!decoded.ok) throw new Error(JSON.stringify(decoded.error));
     expect(decoded.link.cursor).toEqual({ step: 44, tick: 300 });
     expect(scenarioOfLink(decoded.link)).toMatchObject({ ok: true, scenario: { setup: scenario.setup } });
   });

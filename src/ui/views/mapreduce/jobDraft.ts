@@ -6,6 +6,7 @@ import { DEFAULT_JOB, JOB_LIMITS, type JobInput, type JobName, type JobSetup } f
 import type { Scenario } from '../../../model/scenario.ts';
 import { defaultsWith, SETUP_OPTIONS } from '../../../model/setup.ts';
 import { sizeText } from '../../../wording/amounts.ts';
+import { encodingText } from '../../../wording/encoding.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
 import { listed } from '../../../wording/richText.ts';
 import { clamp } from '../../figures/geometry.ts';
@@ -178,7 +179,7 @@ export async function readFiles(files: readonly File[]): Promise<OwnText | strin
   const texts: { name: string; text: string }[] = [];
   for (const file of files) {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (!decoded.ok) return `${file.name}, line ${decoded.line}: ${decoded.message}`;
+    if (!decoded.ok) return `${file.name}, line ${decoded.line}: ${encodingText(decoded)}`;
     texts.push({ name: file.name, text: decoded.text });
   }
   const bytes = texts.reduce((sum, { text }) => sum + utf8Length(text), 0);

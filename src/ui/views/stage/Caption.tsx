@@ -1,4 +1,5 @@
 // What one is looking at: the scenario's own caption, or what the page makes of the situation.
+
 import { TriangleAlert } from 'lucide-react';
 import { type CSSProperties, lazy, memo, type Ref, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
@@ -8,6 +9,7 @@ import type { OwnRules } from '../../../model/ownRule.ts';
 import type { World } from '../../../model/world.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { type Situation, scriptCaption, situation } from '../../../wording/caption.ts';
+import { findingDetail, findingTitle } from '../../../wording/findings.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { scenarioNews } from '../../../wording/scenarioNews.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
@@ -48,7 +50,7 @@ function useHeadline(world: World): Headline {
   return useMemo(() => {
     if (isStateless) return { caption: null, ...NO_STATE };
     if (caption !== null) return { caption, ...headline(caption) };
-    if (finding) return { caption, title: `${finding.title}.`, detail: finding.detail };
+    if (finding) return { caption, title: `${findingTitle(finding.facts.code)}.`, detail: findingDetail(finding) };
     const seen = situation(world, tick);
     const details = [seen.detail, vainTimeout(world, milestones, tick), scenarioNews(world, milestones, tick)];
     return { caption, ...seen, detail: details.filter(Boolean).join(' ') };
