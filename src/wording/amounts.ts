@@ -1,6 +1,8 @@
-// Amounts as the page writes them: spans in the unit that reads best, sizes in bytes, chances, lists.
+// Amounts as the page writes them: spans in the unit that reads best, sizes in bytes, chances.
 import { NEVER, type Tick } from '../model/ids.ts';
-import { countText } from './timeText.ts';
+import { countText } from './richText.ts';
+
+export { count } from './richText.ts';
 
 /** A span of virtual time: `4 ms`, `1.25 s`. Negative spans count as none. */
 export function span(ms: number): string {
@@ -40,9 +42,4 @@ export function unitsKept(text: string): string {
 /** A range of ms: `10 to 30 ms`, or `50 ms` when both ends are the same. */
 export function range([low, high]: readonly [Tick, Tick]): string {
   return low === high ? `${low} ms` : `${low} to ${high} ms`;
-}
-
-/** `1 entry`, `2 entries`. */
-export function count(n: number, one: string, many = `${one}s`): string {
-  return `${countText(n)} ${n === 1 ? one : many}`;
 }

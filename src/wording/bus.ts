@@ -3,7 +3,7 @@ import type { EventOf } from '../model/event.ts';
 import { type Envelope, messageId } from '../model/world.ts';
 import { RETRIED } from './clerks.ts';
 import { messageText } from './message.ts';
-import { report, type Sentence, type TextSpan, write } from './richText.ts';
+import { paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events of bus, timers and disks. */
@@ -28,7 +28,7 @@ export function busSentence(event: BusEvent): Sentence {
     case 'MessageDelivered':
       return report(write`Delivered ${named(event.envelope)}.`);
     case 'MessageLost':
-      return report(write`Lost ${named(event.envelope)}. ${lost(event)}.`);
+      return report(paragraph(write`Lost ${named(event.envelope)}.`, lost(event)));
     case 'MessageDuplicated': {
       const left = event.envelope.deliverAt - event.at;
       return report(write`Duplicated ${named(event.envelope)}. The copy is due in ${left} ms.`);
@@ -36,20 +36,20 @@ export function busSentence(event: BusEvent): Sentence {
     case 'MessageHeld':
       return report(write`Held ${named(event.envelope)}. ${{ node: event.envelope.to }} is paused.`);
     case 'MessageDelayed':
-      return report(write`Delayed ${named(event.envelope)}. It’s due ${{ strong: `${event.by} ms` }} later.`);
+      return report(write`Delayed ${named(event.envelope)}. It’s due **${event.by} ms** later.`);
     case 'CallFailed':
       return report(
-        write`${{ node: event.node }}’s call to ${{ node: event.server }} ${{ strong: 'failed' }}: ${broken(event)}. It was ${messageText(event.message).detail}.`,
+        paragraph(callFailed(event), causeOf(event), `The message was ${messageText(event.message).detail}.`),
       );
     case 'TimerFired':
       return timer(event);
     case 'WriteStarted': {
       const { node, doneAt, lastIndex, term, at } = event;
-      const text = write`${{ node }} writes ${state(term, lastIndex)} to disk. This takes ${{ strong: `${doneAt - at} ms` }}.`;
+      const text = write`${{ node }} writes ${persistedText(term, lastIndex)} to disk. This takes **${doneAt - at} ms**.`;
       return decision(text, 'persistBeforeReply', WHY.persistBeforeReply);
     }
     case 'WriteDone': {
-      const text = write`${{ node: event.node }} has ${state(event.term, event.lastIndex)} on disk. Replies that depend on this may only be sent from now on.`;
+      const text = write`${{ node: event.node }} has ${persistedText(event.term, event.lastIndex)} on disk. Replies that depend on this may only be sent from now on.`;
       return decision(text, 'persistBeforeReply', WHY.persistBeforeReply);
     }
     case 'WriteFailed': {
@@ -57,7 +57,9 @@ export function busSentence(event: BusEvent): Sentence {
       const reaction = stops
         ? write`${{ node }} can’t know what’s on the disk now, so it stops.`
         : write`${{ node }} ignores this and goes on, as if the data were on disk.`;
-      return report(write`${{ node }}’s disk ${{ strong: 'fails' }} to write ${state(term, lastIndex)}. ${reaction}`);
+      return report(
+        paragraph(write`${{ node }}’s disk **fails** to write ${persistedText(term, lastIndex)}.`, reaction),
+      );
     }
   }
 }
@@ -70,38 +72,43 @@ function named(envelope: Envelope): readonly TextSpan[] {
 function lost({ reason, envelope }: EventOf<'MessageLost'>): readonly TextSpan[] {
   switch (reason) {
     case 'loss':
-      return write`The ${{ strong: 'unreliable network' }} dropped it`;
+      return write`The **unreliable network** dropped it.`;
     case 'cut':
-      return write`The ${{ strong: 'link is cut' }}`;
+      return write`The **link is cut**.`;
     case 'down':
-      return write`${{ node: envelope.to }} ${{ strong: 'isn’t running' }}`;
+      return write`${{ node: envelope.to }} **isn’t running**.`;
     case 'dropped':
-      return write`It was ${{ strong: 'dropped on purpose' }}`;
+      return write`It was **dropped on purpose**.`;
     case 'untold':
-      return write`The recording doesn’t say ${{ strong: 'why' }}`;
+      return write`The recording doesn’t say **why**.`;
   }
 }
 
-function broken({ lost: what, reason, server }: EventOf<'CallFailed'>): readonly TextSpan[] {
-  const outcome =
-    what === 'request' ? 'the request was lost' : what === 'reply' ? 'the reply was lost' : 'there will be no reply';
+function callFailed({ node, server, lost: what }: EventOf<'CallFailed'>): readonly TextSpan[] {
+  if (what === 'request') return write`${{ node }}’s call to ${{ node: server }} **failed**: the request was lost.`;
+  if (what === 'reply') return write`${{ node }}’s call to ${{ node: server }} **failed**: the reply was lost.`;
+  return write`${{ node }}’s call to ${{ node: server }} **failed**: there will be no reply.`;
+}
+
+/** Null: a recording doesn't say why the call failed. */
+function causeOf({ reason, server }: EventOf<'CallFailed'>): readonly TextSpan[] | null {
   switch (reason) {
     case 'loss':
-      return write`${outcome} on the unreliable network`;
+      return write`The unreliable network dropped it.`;
     case 'cut':
-      return write`${outcome}, because the link was cut`;
+      return write`The link was cut.`;
     case 'down':
-      return write`${outcome}, because ${{ node: server }} had crashed`;
+      return write`${{ node: server }} had crashed.`;
     case 'dropped':
-      return write`${outcome}, because it was dropped on purpose`;
+      return write`It was dropped on purpose.`;
     case 'untold':
-      return write`${outcome}`;
+      return null;
   }
 }
 
 /** `term 3 and its log up to entry 6`. */
-function state(term: number, lastIndex: number): string {
-  return `term ${term} and ${lastIndex === 0 ? 'an empty log' : `its log up to entry ${lastIndex}`}`;
+export function persistedText(term: number, lastIndex: number): string {
+  return lastIndex === 0 ? `term ${term} and an empty log` : `term ${term} and its log up to entry ${lastIndex}`;
 }
 
 function timer({ node, timer: kind, at, armedAt, after }: EventOf<'TimerFired'>): Sentence {
@@ -110,12 +117,12 @@ function timer({ node, timer: kind, at, armedAt, after }: EventOf<'TimerFired'>)
     case 'election':
       if (after === 'disk')
         return decision(
-          write`${{ node }} ${{ strong: 'times out' }} after ${passed} as a candidate. Its ${{ strong: 'disk is too slow' }}: its requests for votes are still waiting for it.`,
+          write`${{ node }} **times out** after ${passed} as a candidate. Its **disk is too slow**: its requests for votes are still waiting for it.`,
           'persistBeforeReply',
           WHY.persistBeforeReply,
         );
       return decision(
-        write`${{ node }} ${{ strong: 'times out' }}: nothing has restarted its election timer for ${passed}.`,
+        write`${{ node }} **times out**: nothing has restarted its election timer for ${passed}.`,
         'startElection',
         WHY.startElection,
       );
@@ -124,13 +131,14 @@ function timer({ node, timer: kind, at, armedAt, after }: EventOf<'TimerFired'>)
     case 'heartbeat':
       if (after === 'disk')
         return report(
-          write`It’s time for ${{ node }}’s next heartbeat, but nothing can leave while its ${{ strong: 'disk is writing' }}. That’s a bug.`,
+          write`It’s time for ${{ node }}’s next heartbeat, but nothing can leave while its **disk is writing**. That’s a bug.`,
         );
       return report(write`It’s time for ${{ node }}’s next heartbeat, ${passed} after the last one.`);
     case 'retry':
       if (after !== null && after !== 'disk') {
-        const pause = at === armedAt ? '' : write` after a pause of ${passed}`;
-        return report(write`${{ node }} tries again${pause}: ${{ strong: RETRIED[after] }}.`);
+        const again =
+          at === armedAt ? write`${{ node }} tries again.` : write`${{ node }} tries again after a pause of ${passed}.`;
+        return report(paragraph(again, RETRIED[after]));
       }
       return report(write`${{ node }} has waited ${passed} for an answer and tries again.`);
     case 'mover':

@@ -310,7 +310,7 @@ describe('the caption says', () => {
     order(run, { type: 'restart', nodes: named('n1') });
     order(run, { type: 'timeout', nodes: named('n3') });
     expect(seen(run)).toContain(
-      'No leader: every member is waiting for its election timeout. n3 has been removed, but doesn’t know it yet, so it still asks for votes.',
+      'No leader: every member is waiting for its election timeout. n3 has been removed, but doesn’t know it yet. So n3 still asks for votes.',
     );
   });
 

@@ -16,7 +16,7 @@ import { hasCheckQuorum } from '../model/reads.ts';
 import { CLUSTER } from '../model/setup.ts';
 import { withFields } from '../model/withFields.ts';
 import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
-import { count, listed } from './richText.ts';
+import { count, listed, plural, sentences } from './richText.ts';
 
 /** The facts that captions are written from. */
 export interface ClusterSummary {
@@ -46,7 +46,7 @@ export function votersOf(world: World, group?: GroupId): ServerNode[] {
 export function majorityText(lists: VotingLists): string {
   const [voters = [], old] = lists;
   if (!old) return `${majority(voters.length)} of ${count(voters.length, 'server')}`;
-  return [old, voters].map((list) => `${majority(list.length)} of ${listed(list)}`).join(', and ');
+  return `${majority(old.length)} of ${listed(old)}, and ${majority(voters.length)} of ${listed(voters)}`;
 }
 
 export function summarize(world: World): ClusterSummary {
@@ -65,7 +65,7 @@ export function summarize(world: World): ClusterSummary {
     servers,
     lists: listsOf(world),
     leader,
-    // A second cluster has members of its own.
+    // If the cluster has split in two, the other half's leader may not be among these voters.
     stale: [...new Set([...acting, ...leadersOf({ nodes: servers })])].filter((s) => s !== leader),
     candidates: standing.length > 0 ? standing : latest,
     beaten: running.filter((s) => !pool.includes(s) && !asksFirst(s) && term(s) === highest),
@@ -138,20 +138,28 @@ function answersInTime(world: World, candidate: ServerNode, voter: ServerNode): 
   return usual < world.setup.election[1];
 }
 
-/** `only 2 of 5 servers are running`. `who`: what they are called. */
+/** A whole clause for after a colon: `only 2 of 5 servers are running`. `who`: whether there are also servers without a vote. */
 export function runningText(running: number, all: number, who: 'servers' | 'voters' = 'servers'): string {
-  if (all === 1) return `the only ${who === 'servers' ? 'server' : 'voter'} isn’t running`;
-  if (running === 0) return `none of the ${all} ${who} is running`;
-  return `only ${running} of ${all} ${who} ${running === 1 ? 'is' : 'are'} running`;
+  if (who === 'voters') {
+    if (running === 0) return plural(all, 'the only voter isn’t running', `none of the ${all} voters is running`);
+    return plural(running, `only 1 of ${all} voters is running`, `only ${running} of ${all} voters are running`);
+  }
+  if (running === 0) return plural(all, 'the only server isn’t running', `none of the ${all} servers is running`);
+  return plural(running, `only 1 of ${all} servers is running`, `only ${running} of ${all} servers are running`);
 }
 
 /** `1 of the 3 votes it needs`; during joint consensus, also what it has and needs from the old voters. */
-export function votesText({ raft: { role, members } }: ServerNode): string {
-  if (role.kind !== 'candidate') return '';
-  const [votes = 0, ofOld = 0] = votingLists(members).map((voters) => countOf(voters, (id) => role.votes[id]));
-  const old =
-    role.neededOfOld === undefined ? '' : ` from the new voters, and ${ofOld} of ${role.neededOfOld} from the old ones`;
-  return `${votes} of the ${count(role.needed, 'vote')} it needs${old}`;
+interface Votes {
+  readonly have: number;
+  readonly needed: number;
+}
+
+/** The votes of a candidate. `old`: those from the old voters, during joint consensus. */
+export function votesOf({ raft: { role, members } }: ServerNode): Votes & { readonly old: Votes | null } {
+  if (role.kind !== 'candidate') return { have: 0, needed: 0, old: null };
+  const [have = 0, ofOld = 0] = votingLists(members).map((voters) => countOf(voters, (id) => role.votes[id]));
+  const old = role.neededOfOld === undefined ? null : { have: ofOld, needed: role.neededOfOld };
+  return { have, needed: role.needed, old };
 }
 
 /** The members after the last change that is committed; null: there was none. */
@@ -175,13 +183,25 @@ export function removedText(world: World): string {
       whyNotStand(raft, id) === null,
   );
   if (gone.length === 0) return '';
-  const [have, know] = gone.length === 1 ? ['has', 'doesn’t know'] : ['have', 'don’t know'];
-  // Whoever has the entry knows, but not that it’s committed.
-  const what = gone.some(({ id, raft }) => partOf(raft.members, id) === 'none') ? 'for sure' : 'it';
+  const who = names(gone);
+  // A server that has the entry of its removal knows of it, but not that it’s committed.
+  const removed = gone.some(({ id, raft }) => partOf(raft.members, id) === 'none')
+    ? plural(
+        gone.length,
+        `${who} has been removed, but doesn’t know for sure yet.`,
+        `${who} have been removed, but don’t know for sure yet.`,
+      )
+    : plural(
+        gone.length,
+        `${who} has been removed, but doesn’t know it yet.`,
+        `${who} have been removed, but don’t know it yet.`,
+      );
   const asking = gone.filter(({ raft }) => raft.role.kind === 'candidate');
-  const who = asking.length < gone.length ? names(asking) : gone.length === 1 ? 'it' : 'they';
-  const still = asking.length === 0 ? '' : `, so ${who} still ${asking.length === 1 ? 'asks' : 'ask'} for votes`;
-  return `${names(gone)} ${have} been removed, but ${know} ${what} yet${still}.`;
+  return sentences(
+    removed,
+    asking.length > 0 &&
+      plural(asking.length, `So ${names(asking)} still asks for votes.`, `So ${names(asking)} still ask for votes.`),
+  );
 }
 
 /** The highest index that a leader has committed, and the highest that a running server knows to be committed. */
@@ -270,21 +290,30 @@ export function whyNoVotes(world: World, candidate: ServerNode): string {
       elsewhere[votedFor] = [...(elsewhere[votedFor] ?? []), id];
     else if (isNewer(log, candidate.raft.log)) newer.push(id);
   }
-  const sentences = Object.entries(elsewhere).map(([choice, ids]) => {
-    const others = ids.filter((id) => id !== choice);
-    return `${listed(ids)} voted for ${others.length > 0 ? choice : 'itself'}.`;
-  });
-  if (newer.length > 0) {
-    const logs = newer.length === 1 ? 'its log is' : 'their logs are';
-    sentences.push(`${listed(newer)} refused because ${logs} newer.`);
-  }
-  if (away.length === silent.length && away.length > 0) {
-    const cut = away.filter((id) => nodeOf(world, id)?.health === 'up');
-    const links = cut.length === 1 ? `link to ${cut[0]} is` : `links to ${listed(cut)} are`;
-    sentences.push(`It can’t get an answer from ${listed(away)}.`, ...(cut.length > 0 ? [`Its ${links} cut.`] : []));
-  } else if (silent.length > 0)
-    sentences.push(`${candidate.id} got no answer from ${listed(silent)}, and won’t ask again until it times out.`);
-  return sentences.join(' ');
+  return sentences(
+    ...Object.entries(elsewhere).map(([choice, ids]) =>
+      ids.every((id) => id === choice) ? `${choice} voted for itself.` : `${listed(ids)} voted for ${choice}.`,
+    ),
+    newer.length > 0 &&
+      plural(
+        newer.length,
+        `${listed(newer)} refused because its log is newer.`,
+        `${listed(newer)} refused because their logs are newer.`,
+      ),
+    silenceText(world, candidate.id, silent, away),
+  );
+}
+
+/** Why no answer comes from the `silent` voters. `away`: those of them that the candidate can't reach now. */
+function silenceText(world: World, candidate: NodeId, silent: readonly NodeId[], away: readonly NodeId[]): string {
+  if (silent.length === 0) return '';
+  if (away.length < silent.length)
+    return `${candidate} got no answer from ${listed(silent)}, and won’t ask again until it times out.`;
+  const cut = away.filter((id) => nodeOf(world, id)?.health === 'up');
+  return sentences(
+    `It can’t get an answer from ${listed(away)}.`,
+    cut.length > 0 && plural(cut.length, `Its link to ${listed(cut)} is cut.`, `Its links to ${listed(cut)} are cut.`),
+  );
 }
 
 /** Whether a server runs and can exchange messages with another one. */

@@ -219,4 +219,12 @@ describe('a command', () => {
     `);
     expect(commandEvent({ type: 'pause', nodes: [{ kind: 'leader' }] }, 'n4')).toBe('n4 is paused');
   });
+
+  it('names one of a group in the singular', () => {
+    const followers = { kind: 'of', group: 101, of: { kind: 'followers' } } as const;
+    const crash: Command = { type: 'crash', nodes: [{ kind: 'any', count: 1, of: followers }] };
+    expect(commandSentence(crash)).toBe('Crash any follower of group 101');
+    expect(commandEvent(crash)).toBe('a follower of group 101 crashes');
+    expect(commandEvent({ type: 'crash', nodes: [followers] })).toBe('all followers of group 101 crash');
+  });
 });

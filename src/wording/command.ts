@@ -1,17 +1,18 @@
 // A command as a short instruction, for menus, undo buttons and the timeline: `Crash n3`, `Cut n1 off from n2`.
+
 import type { Command, DiskHealth, Load, MessageCommand, Selection, Selector } from '../model/command.ts';
-import type { Tick } from '../model/ids.ts';
+import { range } from './amounts.ts';
 import { groupName } from './groupWords.ts';
 import { clip, opText, wordText } from './op.ts';
-import { listed, wayOf } from './richText.ts';
+import { listed, plural, wayOf } from './richText.ts';
 import { OPTION_TEXTS, optionName } from './setupOptions.ts';
 
-/** A command with a capital letter and without a full stop. */
+/** A command as an instruction without a full stop. line.ts prints it too, so these words are part of that stable format. */
 export function commandSentence(command: Command): string {
   switch (command.type) {
     case 'call': {
-      const via = command.via ? ` to ${one(command.via)} only` : '';
-      return `Send ${clip(opText(command.call))} from ${one(command.clerk)}${via}`;
+      const [call, clerk] = [clip(opText(command.call)), one(command.clerk)];
+      return command.via ? `Send ${call} from ${clerk} to ${one(command.via)} only` : `Send ${call} from ${clerk}`;
     }
     case 'start':
       return `Propose ${clip(wordText(command.value))} to ${all(command.nodes)}`;
@@ -22,7 +23,10 @@ export function commandSentence(command: Command): string {
     case 'nemesis': {
       const { nemesis } = command;
       if (!nemesis) return 'Stop random faults';
-      return `Start random faults every ${span(nemesis.every)}: ${listed(nemesis.kinds)}${until(nemesis.until)}`;
+      const { every, kinds, until } = nemesis;
+      return until === null
+        ? `Start random faults every ${range(every)}: ${listed(kinds)}`
+        : `Start random faults every ${range(every)}: ${listed(kinds)}, until ${until} ms`;
     }
     case 'crash':
       return `Crash ${all(command.nodes)}`;
@@ -41,7 +45,7 @@ export function commandSentence(command: Command): string {
     case 'transfer':
       return `Make ${one(command.to)} the leader`;
     case 'add':
-      return `Add ${all(command.nodes)} to the cluster${partText(command)}`;
+      return addText(command);
     case 'remove':
       return `Remove ${all(command.nodes)} from the cluster`;
     case 'promote':
@@ -53,10 +57,10 @@ export function commandSentence(command: Command): string {
     case 'replace':
       return `Replace ${all(command.nodes)} with ${all(command.by)}`;
     case 'switch':
-      if (typeof command.on !== 'boolean') return `Let ${command.on.join(', then ')} lead if possible`;
-      return `Switch ${optionName(command.option)} ${command.on ? 'on' : 'off'}`;
+      if (typeof command.on !== 'boolean') return `Let ${inOrder(command.on)} lead if possible`;
+      return command.on ? `Switch ${optionName(command.option)} on` : `Switch ${optionName(command.option)} off`;
     case 'change':
-      return `Change ${optionName(command.option)} to ${command.value} ${OPTION_TEXTS[command.option].unit ?? ''}`.trimEnd();
+      return `Change ${optionName(command.option)} to ${changedValue(command)}`;
     case 'snapshot':
       return `Take a snapshot on ${all(command.nodes)}`;
     case 'wipe':
@@ -67,7 +71,7 @@ export function commandSentence(command: Command): string {
       return `Restore the disk of ${all(command.nodes)} from its backup`;
     case 'disk':
       if ('health' in command) return DISK_TEXTS[command.health](all(command.nodes));
-      return `Make disk writes on ${all(command.nodes)} take ${span(command.delay)}`;
+      return `Make disk writes on ${all(command.nodes)} take ${range(command.delay)}`;
     case 'clock':
       return command.rate === 1000
         ? `Run the clock of ${all(command.nodes)} at normal speed`
@@ -85,7 +89,7 @@ export function commandSentence(command: Command): string {
     case 'partition':
       if (isOneFromRest(command.sides)) return `Cut ${all(command.sides[0] ?? [])} off from the other servers`;
       return command.sides.length === 2
-        ? `Split ${command.sides.map(all).join(' from ')}`
+        ? `Split ${all(command.sides[0] ?? [])} from ${all(command.sides[1] ?? [])}`
         : `Split the network into ${command.sides.map(all).join(' | ')}`;
     case 'disconnect':
       return `Disconnect ${all(command.nodes)}`;
@@ -105,7 +109,9 @@ export function commandSentence(command: Command): string {
       return `Delay ${messageMeant(command)} by ${command.by} ms`;
     case 'bug': {
       const where = command.nodes ? all(command.nodes) : 'every server';
-      return `Switch ${command.on ? 'on' : 'off'} the bug ${command.bug} on ${where}`;
+      return command.on
+        ? `Switch on the bug ${command.bug} on ${where}`
+        : `Switch off the bug ${command.bug} on ${where}`;
     }
     case 'rule':
       return command.code === null
@@ -114,7 +120,15 @@ export function commandSentence(command: Command): string {
   }
 }
 
-/** `leader | rest`. */
+/** The processes that `commandSentence` calls by their ids. */
+export function namedIds(command: Command): readonly string[] {
+  if (command.type === 'switch') return typeof command.on === 'boolean' ? [] : command.on;
+  const fields = 'message' in command ? command.message : command;
+  const selectors: readonly (Partial<Selector> | null)[] = Object.values(fields).flat(2);
+  return selectors.flatMap((selector) => (selector?.kind === 'id' && selector.id ? [selector.id] : []));
+}
+
+/** Whether a partition cuts one server off from all others, as `leader | rest` does. */
 export function isOneFromRest([side, rest, ...more]: readonly Selection[]): boolean {
   const [only, ...others] = side ?? [];
   const isOne = only?.kind === 'id' || only?.kind === 'leader' || (only?.kind === 'any' && only.count === 1);
@@ -133,44 +147,59 @@ export function messageMeant({ message }: MessageCommand): string {
   return `the next ${message.next} from ${all(message.from)} to ${all(message.to)}`;
 }
 
-/** ` as a learner`. */
-function partText({ as, nodes }: Extract<Command, { type: 'add' }>): string {
-  if (as === 'voter') return '';
-  if (nodes.length === 1) return ` as a ${as}`;
-  return as === 'learner' ? ' as learners' : ' as witnesses';
+function addText({ as, nodes }: Extract<Command, { type: 'add' }>): string {
+  if (as === 'voter') return `Add ${all(nodes)} to the cluster`;
+  const part =
+    as === 'learner' ? plural(nodes.length, 'a learner', 'learners') : plural(nodes.length, 'a witness', 'witnesses');
+  return `Add ${all(nodes)} to the cluster as ${part}`;
 }
 
+/** `n3, then n1`. */
+export function inOrder(ids: readonly string[]): string {
+  return ids.join(', then ');
+}
+
+/** The new value of an option with its unit: `8 batches`. */
+export function changedValue({ option, value }: Extract<Command, { type: 'change' }>): string {
+  const { unit } = OPTION_TEXTS[option];
+  return unit ? `${value} ${unit}` : `${value}`;
+}
+
+/** What one and several processes of a kind are called. */
+type Nouns = readonly [one: string, several: string];
+
+const KINDS = {
+  leaders: ['leader', 'leaders'],
+  followers: ['follower', 'followers'],
+  servers: ['server', 'servers'],
+  voters: ['voter', 'voters'],
+  learners: ['learner', 'learners'],
+  witnesses: ['witness', 'witnesses'],
+  workers: ['worker', 'workers'],
+  clerks: ['client', 'clients'],
+  all: ['process', 'processes'],
+  up: ['running server', 'running servers'],
+  down: ['crashed server', 'crashed servers'],
+  connected: ['connected server', 'connected servers'],
+  disconnected: ['disconnected server', 'disconnected servers'],
+} as const satisfies Partial<Record<Selector['kind'], Nouns>>;
+
+/** How a random choice is worded. An instruction says `any follower`, and what happens happens to `a follower`. */
+type Choice = 'open' | 'made';
+
 /** A selector in words: `n3`, `the leader`, `any 2 followers`. */
-export function one(selector: Selector): string {
+export function one(selector: Selector, choice: Choice = 'open'): string {
   switch (selector.kind) {
     case 'id':
       return selector.id;
-    case 'leader':
-      return 'the leader';
-    case 'leaders':
-    case 'followers':
-    case 'servers':
-    case 'voters':
-    case 'learners':
-    case 'witnesses':
-    case 'workers':
-      return `all ${selector.kind}`;
-    case 'clerks':
-      return 'all clients';
-    case 'coordinator':
-    case 'store':
-      return `the ${selector.kind}`;
-    case 'all':
-      return 'all processes';
-    case 'up':
-      return 'all running servers';
-    case 'down':
-      return 'all crashed servers';
-    case 'connected':
-    case 'disconnected':
-      return `all ${selector.kind} servers`;
     case 'name':
       return selector.name;
+    case 'leader':
+      return 'the leader';
+    case 'coordinator':
+      return 'the coordinator';
+    case 'store':
+      return 'the store';
     case 'majority':
       return 'a majority';
     case 'minority':
@@ -178,42 +207,58 @@ export function one(selector: Selector): string {
     case 'rest':
       return 'the rest';
     case 'of':
-      return selector.of.kind === 'servers'
-        ? groupName(selector.group)
-        : `${one(selector.of)} of ${groupName(selector.group)}`;
+      return selector.of.kind === 'servers' ? groupName(selector.group) : narrowed(one(selector.of, choice), selector);
     case 'with':
     case 'without':
-      return `${one(selector.of)}${entryText(selector)}`;
-    case 'any':
-      return anyText(selector.count, selector.of);
+      return narrowed(one(selector.of, choice), selector);
+    case 'any': {
+      const n = selector.count;
+      const [single, several] = nounsOf(selector.of);
+      return choice === 'open'
+        ? plural(n, `any ${single}`, `any ${n} ${several}`)
+        : plural(n, `a ${single}`, `${n} ${several}`);
+    }
+    default:
+      return `all ${KINDS[selector.kind][1]}`;
   }
 }
 
-/** ` without entry 4`. */
-function entryText({ kind, index }: Extract<Selector, { kind: 'with' | 'without' }>): string {
-  return ` ${kind} entry ${index}`;
+/** `followers of group 101`, `followers without entry 4`. */
+function narrowed(who: string, by: Extract<Selector, { kind: 'of' | 'with' | 'without' }>): string {
+  if (by.kind === 'of') return `${who} of ${groupName(by.group)}`;
+  return by.kind === 'with' ? `${who} with entry ${by.index}` : `${who} without entry ${by.index}`;
 }
 
-/** `any follower`, `any 2 clients`, `any server of a minority`. */
-function anyText(count: number, of: Selector): string {
-  if (of.kind === 'with' || of.kind === 'without') return `${anyText(count, of.of)}${entryText(of)}`;
-  const among = one(of);
-  const plural = among.startsWith('all ') ? among.slice('all '.length) : null;
-  if (plural === null) return `any ${count === 1 ? 'server' : `${count} servers`} of ${among}`;
-  if (count !== 1) return `any ${count} ${plural}`;
-  return `any ${plural.endsWith('sses') ? plural.slice(0, -2) : plural.slice(0, -1)}`;
+const isKind = (kind: Selector['kind']): kind is keyof typeof KINDS => kind in KINDS;
+
+/** What the processes of a selector are called: `follower of group 101`, `servers of a minority`. */
+function nounsOf(selector: Selector): Nouns {
+  if (isKind(selector.kind)) return KINDS[selector.kind];
+  if (selector.kind === 'of' || selector.kind === 'with' || selector.kind === 'without') {
+    const [single, several] = nounsOf(selector.of);
+    return [narrowed(single, selector), narrowed(several, selector)];
+  }
+  return [`server of ${one(selector)}`, `servers of ${one(selector)}`];
 }
 
+/** The number that a verb has to agree with. `all servers` counts as 2, `a majority` and `group 101` as 1. */
+export function numberOf(selection: Selection): number {
+  const [only] = selection;
+  if (!only || selection.length > 1) return Math.max(1, selection.length);
+  if (only.kind === 'any') return only.count;
+  if (only.kind === 'of' && only.of.kind === 'servers') return 1;
+  if ('of' in only) return numberOf([only.of]);
+  return isKind(only.kind) ? 2 : 1;
+}
+
+/** A selection in words. */
 export function all(selection: Selection): string {
-  return selection.length === 0 ? 'no server' : listed(selection.map(one));
+  return selection.length === 0 ? 'no server' : listed(selection.map((selector) => one(selector)));
 }
 
-export function span([from, to]: readonly [Tick, Tick]): string {
-  return from === to ? `${from} ms` : `${from} to ${to} ms`;
-}
-
-function until(tick: Tick | null): string {
-  return tick === null ? '' : `, until ${tick} ms`;
+/** The same for something that happens: `a follower and 2 clients`. */
+export function chosen(selection: Selection): string {
+  return selection.length === 0 ? 'no server' : listed(selection.map((selector) => one(selector, 'made')));
 }
 
 /** Thousandths as a percentage: `12.5%`. */
@@ -224,8 +269,10 @@ export function percent(thousandths: number): string {
 
 export function loadText(load: Load): string {
   const kinds = (['get', 'put', 'append', 'cas', 'vput'] as const).filter((kind) => (load.mix[kind] ?? 0) > 0);
-  const keys = load.keys === 1 ? '1 key' : `${load.keys} keys`;
-  return `${listed(kinds)} on ${keys}, every ${span(load.gap)}${until(load.until)}`;
+  const keys = load.keys === 'own' ? 'own keys' : plural(load.keys, '1 key', `${load.keys} keys`);
+  return load.until === null
+    ? `${listed(kinds)} on ${keys}, every ${range(load.gap)}`
+    : `${listed(kinds)} on ${keys}, every ${range(load.gap)}, until ${load.until} ms`;
 }
 
 function networkText(command: Extract<Command, { type: 'network' }>): string {
@@ -264,6 +311,6 @@ export function linkNow(command: Extract<Command, { type: 'link' }>): readonly [
   const now: string[] = [];
   if (loss !== null) now.push(`${percent(loss)} loss`);
   if (duplicate !== null) now.push(`${percent(duplicate)} duplicates`);
-  if (latency !== null) now.push(`${span(latency)} latency`);
+  if (latency !== null) now.push(`${range(latency)} latency`);
   return [which, now];
 }

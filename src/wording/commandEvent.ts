@@ -1,18 +1,35 @@
 // A command as something that happens, for the timeline and for what comes next: `n1 is paused`, `the network is repaired`.
+
 import type { Command, DiskHealth, Selection } from '../model/command.ts';
 import type { NodeId } from '../model/ids.ts';
 import { withNodes } from '../model/meant.ts';
-import { all, isOneFromRest, linkNow, loadText, messageMeant, networkNow, one, percent, span } from './command.ts';
+import { range } from './amounts.ts';
+import {
+  all,
+  changedValue,
+  chosen,
+  inOrder,
+  isOneFromRest,
+  linkNow,
+  loadText,
+  messageMeant,
+  networkNow,
+  numberOf,
+  one,
+  percent,
+} from './command.ts';
 import { clip, opText, wordText } from './op.ts';
-import { listed } from './richText.ts';
-import { OPTION_TEXTS, optionName } from './setupOptions.ts';
+import { listed, plural } from './richText.ts';
+import { optionName } from './setupOptions.ts';
 
 /**
- * A clause with a small letter and without a full stop. What a leader may refuse is only called a request. `meant`: the one process that
- * the command turned out to mean; null: it's called as in the command.
+ * A clause with a small letter and without a full stop. A command that the leader may refuse is worded as a request.
+ * `meant`: the one process that the command affected, to be named in place of `the leader`; null: use the command's own words.
  */
 export function commandEvent(command: Command, meant: NodeId | null = null): string {
   if (meant !== null) return commandEvent(withNodes(command, [meant]));
+  const subject = subjectOf(command);
+  const [who, n] = [chosen(subject), numberOf(subject)];
   switch (command.type) {
     case 'call':
       return `${one(command.clerk)} sends ${clip(opText(command.call))}`;
@@ -25,21 +42,21 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     case 'nemesis':
       return command.nemesis ? `random faults start: ${listed(command.nemesis.kinds)}` : 'random faults stop';
     case 'crash':
-      return they(command.nodes, 'crashes', 'crash');
+      return plural(n, `${who} crashes`, `${who} crash`);
     case 'restart':
-      return they(command.nodes, 'restarts', 'restart');
+      return plural(n, `${who} restarts`, `${who} restart`);
     case 'pause':
-      return they(command.nodes, 'is paused', 'are paused');
+      return plural(n, `${who} is paused`, `${who} are paused`);
     case 'resume':
-      return they(command.nodes, 'resumes', 'resume');
+      return plural(n, `${who} resumes`, `${who} resume`);
     case 'timeout':
-      return they(command.nodes, 'is made to time out', 'are made to time out');
+      return plural(n, `${who} is made to time out`, `${who} are made to time out`);
     case 'heartbeat':
-      return they(command.nodes, 'sends heartbeats', 'send heartbeats');
+      return plural(n, `${who} sends heartbeats`, `${who} send heartbeats`);
     case 'sync':
-      return they(command.nodes, 'finishes a disk write', 'finish a disk write');
+      return plural(n, `${who} finishes a disk write`, `${who} finish a disk write`);
     case 'transfer':
-      return `a request to make ${some(one(command.to))} the leader`;
+      return `a request to make ${chosen([command.to])} the leader`;
     case 'add':
       return `a request to add ${all(command.nodes)}`;
     case 'remove':
@@ -53,12 +70,14 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     case 'replace':
       return `a request to replace ${all(command.nodes)} with ${all(command.by)}`;
     case 'switch':
-      if (typeof command.on !== 'boolean') return `preferred leaders: ${command.on.join(', then ')}`;
-      return `${optionName(command.option)} is switched ${command.on ? 'on' : 'off'}`;
+      if (typeof command.on !== 'boolean') return `preferred leaders: ${inOrder(command.on)}`;
+      return command.on
+        ? `${optionName(command.option)} is switched on`
+        : `${optionName(command.option)} is switched off`;
     case 'change':
-      return `${optionName(command.option)} is now ${command.value} ${OPTION_TEXTS[command.option].unit ?? ''}`.trimEnd();
+      return `${optionName(command.option)} is now ${changedValue(command)}`;
     case 'snapshot':
-      return they(command.nodes, 'takes a snapshot', 'take a snapshot');
+      return plural(n, `${who} takes a snapshot`, `${who} take a snapshot`);
     case 'wipe':
       return `the disk of ${all(command.nodes)} is wiped`;
     case 'backup':
@@ -67,16 +86,18 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
       return `the disk of ${all(command.nodes)} is restored from its backup`;
     case 'disk':
       if ('health' in command) return DISKS[command.health](all(command.nodes));
-      return `disk writes on ${all(command.nodes)} now take ${span(command.delay)}`;
+      return `disk writes on ${all(command.nodes)} now take ${range(command.delay)}`;
     case 'clock':
-      return `the clock of ${all(command.nodes)} now runs at ${command.rate === 1000 ? 'normal' : percent(command.rate)} speed`;
+      return command.rate === 1000
+        ? `the clock of ${all(command.nodes)} now runs at normal speed`
+        : `the clock of ${all(command.nodes)} now runs at ${percent(command.rate)} speed`;
     case 'cut':
       return command.both
-        ? `${they(command.from, 'is', 'are')} cut off from ${all(command.to)}`
+        ? plural(n, `${who} is cut off from ${all(command.to)}`, `${who} are cut off from ${all(command.to)}`)
         : `the link from ${all(command.from)} to ${all(command.to)} is cut`;
     case 'mend':
       return command.both
-        ? `${they(command.from, 'is', 'are')} reconnected with ${all(command.to)}`
+        ? plural(n, `${who} is reconnected with ${all(command.to)}`, `${who} are reconnected with ${all(command.to)}`)
         : `the link from ${all(command.from)} to ${all(command.to)} is restored`;
     case 'link': {
       const [which, now] = linkNow(command);
@@ -84,16 +105,17 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     }
     case 'partition': {
       const { sides } = command;
-      const [first = [], second = []] = sides;
-      if (isOneFromRest(sides)) return `${they(first, 'is', 'are')} cut off from the other servers`;
+      const [, second = []] = sides;
+      if (isOneFromRest(sides))
+        return plural(n, `${who} is cut off from the other servers`, `${who} are cut off from the other servers`);
       return sides.length === 2
-        ? `${they(first, 'is', 'are')} split from ${all(second)}`
+        ? plural(n, `${who} is split from ${all(second)}`, `${who} are split from ${all(second)}`)
         : `the network is split into ${sides.map(all).join(' | ')}`;
     }
     case 'disconnect':
-      return they(command.nodes, 'is disconnected', 'are disconnected');
+      return plural(n, `${who} is disconnected`, `${who} are disconnected`);
     case 'connect':
-      return they(command.nodes, 'is reconnected', 'are reconnected');
+      return plural(n, `${who} is reconnected`, `${who} are reconnected`);
     case 'network':
       return `the network changes: ${networkNow(command).join(', ') || 'nothing'}`;
     case 'heal':
@@ -107,8 +129,9 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     case 'delay':
       return `${messageMeant(command)} is delayed by ${command.by} ms`;
     case 'bug': {
-      const where = command.nodes ? ` on ${all(command.nodes)}` : '';
-      return `the bug ${command.bug} is switched ${command.on ? 'on' : 'off'}${where}`;
+      const { bug, on, nodes } = command;
+      if (!nodes) return on ? `the bug ${bug} is switched on` : `the bug ${bug} is switched off`;
+      return on ? `the bug ${bug} is switched on on ${all(nodes)}` : `the bug ${bug} is switched off on ${all(nodes)}`;
     }
     case 'rule':
       return command.code === null
@@ -117,17 +140,15 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
   }
 }
 
+/** The processes that a command happens to. */
+function subjectOf(command: Command): Selection {
+  if (command.type === 'partition') return command.sides[0] ?? [];
+  if ('from' in command) return command.from;
+  return ('nodes' in command && command.nodes) || [];
+}
+
 const DISKS: { readonly [H in DiskHealth]: (servers: string) => string } = {
   failing: (servers) => `the next disk write on ${servers} will fail`,
   lying: (servers) => `the disk of ${servers} now reports writes that it hasn’t made`,
   reliable: (servers) => `the disk of ${servers} is reliable now`,
 };
-
-/** `a follower` for `any follower`, `2 clients` for `any 2 clients`: what happens to any of them happens to one. */
-const some = (who: string): string => who.replace(/^any (?=\d)/, '').replace(/^any /, 'a ');
-
-/** `n1 crashes`, `n1 and n2 crash`. */
-function they(nodes: Selection, singular: string, plural: string): string {
-  const who = all(nodes);
-  return `${some(who)} ${nodes.length > 1 || /^(?:all|any \d+) /.test(who) ? plural : singular}`;
-}

@@ -3,10 +3,11 @@
 import type { EventOf } from '../model/event.ts';
 import type { ProcessKind } from '../model/ids.ts';
 import { onlyMeant, withNodes } from '../model/meant.ts';
-import { commandSentence } from './command.ts';
+import { persistedText } from './bus.ts';
+import { commandSentence, namedIds } from './command.ts';
 import { findingDetail, findingTitle } from './findings.ts';
 import { invariantOf } from './invariants.ts';
-import { capital, count, nodes, report, type Sentence, stopped, uncapital, write } from './richText.ts';
+import { nodes, paragraph, plural, report, type Sentence, stopped, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events that come from outside the protocol. */
@@ -35,7 +36,7 @@ export type CommandEvent = EventOf<
 export function commandEventSentence(event: CommandEvent): Sentence {
   switch (event.type) {
     case 'NodeCrashed':
-      return crashed(event);
+      return report(paragraph(write`${{ node: event.node }} **crashes**.`, lossText(event)));
     case 'NodeRestarted':
       return restarted(event);
     case 'NodePaused':
@@ -45,29 +46,27 @@ export function commandEventSentence(event: CommandEvent): Sentence {
     case 'CommandPerformed':
       return performed(event);
     case 'CommandIgnored': {
-      const command = uncapital(commandSentence(event.command));
-      return report(
-        write`${by(event.line)}: ${command}. ${{ strong: 'Nothing happened' }}, because ${stopped(event.reason)}`,
-      );
+      const command = commandSentence(event.command);
+      return report(write`${by(event.line)}: ${command}. **Nothing happened**, because ${stopped(event.reason)}`);
     }
     case 'RuleFailed':
       return report(
-        write`${{ strong: 'Your code failed' }}: in ${event.ownRule}, ${stopped(event.message)} ${{ node: event.node }} goes on with the paper’s rule.`,
+        write`**Your code failed**: in ${event.ownRule}, ${stopped(event.message)} ${{ node: event.node }} goes on with the paper’s rule.`,
       );
     case 'NoteShown':
-      return report(write`${event.text === '' ? 'The caption is removed.' : stopped(event.text)}`);
+      return report(event.text === '' ? write`The caption is removed.` : write`${event.text}`);
     case 'StopReached':
-      return report(write`${stopped(event.text)}`);
+      return report(write`${event.text}`);
     case 'AnswerShown':
-      return report(write`The answer is: ${stopped(event.text)}`);
+      return report(write`The answer is: ${event.text}`);
     case 'GoalReached':
-      return report(write`${{ strong: 'Goal reached' }}: ${stopped(event.text)}`);
+      return report(write`**Goal reached**: ${event.text}`);
     case 'AwaitEnded':
       return report(write`Line ${event.line}: done waiting for “${event.text}”.`);
     case 'ExpectationHeld':
       return report(write`Line ${event.line}: as expected, “${event.text}”.`);
     case 'ExpectationFailed':
-      return report(write`Line ${event.line} ${{ strong: 'failed' }}: ${stopped(event.message)}`);
+      return report(write`Line ${event.line} **failed**: ${stopped(event.message)}`);
     case 'ExpectationOutdated':
       return report(write`Line ${event.line}: ${stopped(event.message)} That’s fine, because you changed the run.`);
     case 'ScenarioEnded':
@@ -81,60 +80,84 @@ export function commandEventSentence(event: CommandEvent): Sentence {
     case 'MistakeFound': {
       const { kind, facts, rule } = event.finding;
       const [title, detail] = [findingTitle(facts.code), findingDetail(event.finding)];
-      const text = write`${{ strong: `${kind === 'rule' ? 'Wrong decision' : 'Hint'}: ${title}` }}. ${stopped(detail)}`;
+      const text = paragraph(
+        kind === 'rule' ? write`**Wrong decision: ${title}**.` : write`**Hint: ${title}**.`,
+        stopped(detail),
+      );
       return rule === null ? report(text) : decision(text, rule, WHY[rule]);
     }
     case 'LinePrinted':
-      return report(write`${event.node === null ? 'The test' : { node: event.node }} printed: ${stopped(event.text)}`);
+      return report(
+        event.node === null
+          ? write`The test printed: ${event.text}`
+          : write`${{ node: event.node }} printed: ${event.text}`,
+      );
   }
 }
 
-function crashed({ node, nodeKind, lostEntries: lost, undeleted = 0, unkept }: EventOf<'NodeCrashed'>): Sentence {
-  const job = nodeKind && JOB_PROCESSES[nodeKind];
-  if (job) return report(write`${{ node }} ${{ strong: 'crashes' }}. ${job.crash}.`);
-  if (nodeKind === 'clerk')
-    return report(write`${{ node }} ${{ strong: 'crashes' }}. If it was waiting for an answer, it won’t get it.`);
-  if (lost === null) return report(write`${{ node }} ${{ strong: 'crashes' }}. It loses its memory.`);
+/** What a process loses in a crash. */
+function lossText({
+  nodeKind,
+  lostEntries: lost,
+  undeleted = 0,
+  unkept,
+}: EventOf<'NodeCrashed'>): string | readonly TextSpan[] {
+  const other = nodeKind && OTHER_PROCESSES[nodeKind];
+  if (other) return other.crash;
+  if (lost === null) return 'It loses its memory.';
+  if (unkept === 0)
+    return write`Its **disk had lied**: it had reported a newer term or vote as written, and now it is gone.`;
   if (unkept !== undefined) {
-    const what = unkept === 0 ? 'a newer term or vote' : count(unkept, 'log entry', 'log entries');
-    return report(
-      write`${{ node }} ${{ strong: 'crashes' }}. Its ${{ strong: 'disk had lied' }}: it had reported ${what} as written, and now ${unkept > 1 ? 'they are' : 'it is'} gone.`,
+    return plural(
+      unkept,
+      write`Its **disk had lied**: it had reported 1 log entry as written, and now it is gone.`,
+      write`Its **disk had lied**: it had reported ${unkept} log entries as written, and now they are gone.`,
     );
   }
-  const memory =
+  if (lost === 0 && undeleted === 0) return 'It loses its memory, but its whole log is on disk.';
+  return paragraph(
     lost === 0
-      ? `It loses its memory${undeleted === 0 ? ', but its whole log is on disk' : ''}`
-      : `It loses its memory and ${count(lost, 'log entry', 'log entries')} that ${lost === 1 ? 'wasn’t' : 'weren’t'} on disk yet`;
-  const [are, they] = undeleted === 1 ? ['is', 'it'] : ['are', 'them'];
-  const back = `${count(undeleted, 'entry', 'entries')} that it had deleted ${are} back, because the disk still had ${they}`;
-  return report(write`${{ node }} ${{ strong: 'crashes' }}. ${memory}.${undeleted === 0 ? '' : ` ${back}.`}`);
+      ? 'It loses its memory.'
+      : plural(
+          lost,
+          'It loses its memory and 1 log entry that wasn’t on disk yet.',
+          `It loses its memory and ${lost} log entries that weren’t on disk yet.`,
+        ),
+    undeleted > 0 &&
+      plural(
+        undeleted,
+        '1 entry that it had deleted is back, because the disk still had it.',
+        `${undeleted} entries that it had deleted are back, because the disk still had them.`,
+      ),
+  );
 }
 
 function restarted({ node, nodeKind, term, lastIndex }: EventOf<'NodeRestarted'>): Sentence {
-  const job = nodeKind && JOB_PROCESSES[nodeKind];
-  if (job) return report(write`${{ node }} ${{ strong: 'restarts' }}. ${job.restart}.`);
-  if (nodeKind === 'clerk') {
-    return report(write`${{ node }} ${{ strong: 'restarts' }}. Its request numbers continue where they left off.`);
-  }
-  if (lastIndex === null) return report(write`${{ node }} ${{ strong: 'restarts' }} as a follower.`);
-  const blank = term === 0 && lastIndex === 0;
-  const log = lastIndex === 0 ? 'an empty log' : `its log up to entry ${lastIndex}`;
-  const found = blank ? 'Its disk is empty' : `It reads term ${term} and ${log} from disk`;
-  const text = write`${{ node }} ${{ strong: 'restarts' }} as a follower. ${found}. A leader will tell it what is committed.`;
-  return decision(text, 'recallState', WHY.recallState);
+  const other = nodeKind && OTHER_PROCESSES[nodeKind];
+  if (other) return report(paragraph(write`${{ node }} **restarts**.`, other.restart));
+  const restarts = write`${{ node }} **restarts** as a follower.`;
+  if (lastIndex === null) return report(restarts);
+  const found =
+    term === 0 && lastIndex === 0 ? 'Its disk is empty.' : `It reads ${persistedText(term, lastIndex)} from disk.`;
+  return decision(
+    paragraph(restarts, found, 'A leader will tell it what is committed.'),
+    'recallState',
+    WHY.recallState,
+  );
 }
 
-/** What the crash and the restart of a job's processes mean. */
-const JOB_PROCESSES: Partial<Record<ProcessKind, { readonly crash: string; readonly restart: string }>> = {
-  worker: { crash: 'It forgets everything, and nobody is told', restart: 'It has no task and asks for one' },
+/** What a crash and a restart mean for the processes that aren't Raft servers. */
+const OTHER_PROCESSES: Partial<Record<ProcessKind, { readonly crash: string; readonly restart: string }>> = {
+  clerk: {
+    crash: 'If it was waiting for an answer, it won’t get it.',
+    restart: 'Its request numbers continue where they left off.',
+  },
+  worker: { crash: 'It forgets everything, and nobody is told.', restart: 'It has no task and asks for one.' },
   coordinator: {
-    crash: 'Its list of tasks was only in memory and is lost',
-    restart: 'It starts the job over. The files written so far are still there',
+    crash: 'Its list of tasks was only in memory and is lost.',
+    restart: 'It starts the job over. The files written so far are still there.',
   },
-  store: {
-    crash: 'Its files are safe, but a write in progress stays unfinished',
-    restart: 'It still has its files',
-  },
+  store: { crash: 'Its files are safe, but a write in progress stays unfinished.', restart: 'It still has its files.' },
 };
 
 /** Who gave a command. */
@@ -149,18 +172,24 @@ function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): 
   const isNamed =
     'nodes' in command && command.type !== 'replace' && command.nodes?.every(({ kind }) => kind === 'name');
   const meant = isNamed ? ids : next ? [next] : null;
-  const text = uncapital(commandSentence(meant ? withNodes(command, meant) : command));
-  // The processes that the words don't name. A partition is easier to see than to read.
-  const words = text.split(/[^\w]+/);
-  const unnamed = next || command.type === 'partition' ? [] : ids.filter((id) => !words.includes(id));
-  return report(write`${by(line)}: ${text}${unnamed.length === 0 ? '' : write` (${nodes(unnamed)})`}.`);
+  const told = meant ? withNodes(command, meant) : command;
+  // Add the processes that the command doesn't name. A partition is easier to see than to read, and a message's id names both ends.
+  const isComplete = next || told.type === 'partition' || ('message' in told && typeof told.message === 'string');
+  const named = namedIds(told);
+  const unnamed = isComplete ? [] : ids.filter((id) => !named.includes(id));
+  return report(
+    unnamed.length === 0
+      ? write`${by(line)}: ${commandSentence(told)}.`
+      : write`${by(line)}: ${commandSentence(told)} (${nodes(unnamed)}).`,
+  );
 }
 
 function violated({ violation }: EventOf<'InvariantViolated'>): Sentence {
   const { invariant: id, detail, index } = violation;
   const invariant = invariantOf(id);
-  const where = index === null ? '' : ` at index ${index}`;
-  const text = write`${{ strong: `Broken rule: ${capital(invariant?.name ?? id)}` }}${where}. ${stopped(detail)}`;
+  const name = invariant?.name ?? id;
+  const title = index === null ? write`**Broken rule: ${name}**.` : write`**Broken rule: ${name}** at index ${index}.`;
+  const text = paragraph(title, stopped(detail));
   if (!invariant) return report(text);
   return { text, why: `The rule (${id}) says: ${invariant.statement}`, rule: null };
 }

@@ -15,7 +15,15 @@ const meant = (selection: Selection, names: Names): Selection =>
     return typeof ids === 'object' ? ids.map((id) => ({ kind: 'id', id })) : [selector];
   });
 
-const COMPARISONS = { '=': '', '!=': 'not ', '<': 'below ', '<=': 'at most ', '>': 'above ', '>=': 'at least ' };
+/** A clause for each comparison. */
+const COMPARED: Record<Extract<Condition, { kind: 'field' }>['op'], (what: string, value: string) => string> = {
+  '=': (what, value) => `${what} is ${value}`,
+  '!=': (what, value) => `${what} is not ${value}`,
+  '<': (what, value) => `${what} is below ${value}`,
+  '<=': (what, value) => `${what} is at most ${value}`,
+  '>': (what, value) => `${what} is above ${value}`,
+  '>=': (what, value) => `${what} is at least ${value}`,
+};
 
 /** The fields that the page calls something else than the scenario does. */
 const FIELDS: Partial<Record<ServerField, string>> = {
@@ -36,19 +44,18 @@ export function conditionText(condition: Condition, names: Names): string | null
     case 'no leader':
       return 'no server leads';
     case 'committed': {
-      const key = condition.key === null ? '' : `${wordText(condition.key)} = `;
-      const where = condition.servers > 1 ? ` on ${condition.servers} servers` : '';
-      return `${key}${wordText(condition.value)} is committed${where}`;
+      const { key, value, servers } = condition;
+      const what = key === null ? wordText(value) : `${wordText(key)} = ${wordText(value)}`;
+      return servers > 1 ? `${what} is committed on ${servers} servers` : `${what} is committed`;
     }
-    case 'value': {
-      const value = condition.value === null ? 'has no value' : `is ${wordText(condition.value)}`;
-      return `${wordText(condition.key)} ${value} on ${who(condition.nodes)}`;
-    }
+    case 'value':
+      return condition.value === null
+        ? `${wordText(condition.key)} has no value on ${who(condition.nodes)}`
+        : `${wordText(condition.key)} is ${wordText(condition.value)} on ${who(condition.nodes)}`;
     case 'field': {
       const { node, field, op, value } = condition;
-      const is = `is ${COMPARISONS[op]}`;
-      if (field === 'role') return `${who([node])} ${is}${value === 'leader' ? 'the' : 'a'} ${value}`;
-      return `${who([node])}’s ${FIELDS[field] ?? field} ${is}${value}`;
+      if (field === 'role') return COMPARED[op](who([node]), value === 'leader' ? 'the leader' : `a ${value}`);
+      return COMPARED[op](`${who([node])}’s ${FIELDS[field] ?? field}`, `${value}`);
     }
     case 'answered':
       return condition.clerks ? `all requests of ${who(condition.clerks)} are answered` : 'all requests are answered';
@@ -62,9 +69,13 @@ export function conditionText(condition: Condition, names: Names): string | null
         : `the ${condition.kind} are ${who(condition.nodes)}`;
     case 'view': {
       const { node, field, op, nodes } = condition;
-      if (nodes.length === 0)
-        return `${who([node])} knows of ${op === '=' ? 'no ' : field === 'leader' ? 'a ' : ''}${field}`;
-      return `${who([node])} ${op === '=' ? 'takes' : 'doesn’t take'} ${who(nodes)} for the ${field}`;
+      const server = who([node]);
+      if (nodes.length > 0)
+        return op === '='
+          ? `${server} takes ${who(nodes)} for the ${field}`
+          : `${server} doesn’t take ${who(nodes)} for the ${field}`;
+      if (op === '=') return `${server} knows of no ${field}`;
+      return field === 'leader' ? `${server} knows of a leader` : `${server} knows of ${field}`;
     }
     case 'not linearizable':
       return 'the clients’ answers contradict each other';

@@ -1,21 +1,38 @@
 // Words for the groups of a sharded store and what they own.
+
 import type { GroupId } from '../model/ids.ts';
 import { CONTROLLER_GROUP, type ShardId } from '../model/shard.ts';
-import { count, listed } from './richText.ts';
+import { count, listed, plural } from './richText.ts';
+import type { Idle } from './shardSummary.ts';
 
 /** `group 101`, `the shard controller`. */
 export function groupName(gid: GroupId): string {
   return gid === CONTROLLER_GROUP ? 'the shard controller' : `group ${gid}`;
 }
 
+/** The same at the beginning of a sentence. */
+export function groupTitle(gid: GroupId): string {
+  return gid === CONTROLLER_GROUP ? 'The shard controller' : `Group ${gid}`;
+}
+
+/** `Groups 100 and 101`, at the beginning of a sentence. */
+export function groupsTitle(gids: readonly GroupId[]): string {
+  return plural(gids.length, `Group ${gids[0]}`, `Groups ${listed(gids.map(String))}`);
+}
+
+/** `Shards 0 to 4`, at the beginning of a sentence. */
+export function shardsTitle(shards: readonly ShardId[]): string {
+  return plural(shards.length, `Shard ${shards[0]}`, `Shards ${numbersText(shards)}`);
+}
+
 /** `groups 100 and 101`. */
 export function groupsText(gids: readonly GroupId[]): string {
-  return `group${gids.length === 1 ? '' : 's'} ${listed(gids.map(String))}`;
+  return plural(gids.length, `group ${gids[0]}`, `groups ${listed(gids.map(String))}`);
 }
 
 /** `shard 3`, `shards 0 to 4 and 7`. */
 export function shardsText(shards: readonly ShardId[]): string {
-  return `shard${shards.length === 1 ? '' : 's'} ${numbersText(shards)}`;
+  return plural(shards.length, `shard ${shards[0]}`, `shards ${numbersText(shards)}`);
 }
 
 /** `3`, `0 to 4 and 7`. */
@@ -37,3 +54,12 @@ export function keysText(data: Readonly<Record<string, string>>): string {
   const keys = Object.keys(data).length;
   return keys === 0 ? 'no keys' : count(keys, 'key');
 }
+
+/** Said of a group that can't serve a shard that it has. */
+export const IDLE_WITH_SHARD: Readonly<Record<Idle, string>> = {
+  'no-server': 'has no running server, but has the shard on disk',
+  'no-majority': 'has no majority, but has the shard on disk',
+  'no-leader': 'has no leader, but has the shard on disk',
+  'leader-paused': 'has a paused leader, but has the shard on disk',
+  'leader-cut-off': 'has a leader that can’t reach a majority, but has the shard on disk',
+};

@@ -33,27 +33,27 @@ describe('the caption of a job says', () => {
       detail: 'w1 and w2 ask for a task.',
     });
     runTo(run, 60);
-    expect(seen(run)).toEqual({ title: 'Map phase: 0 of 4 tasks done.', detail: 'w1 runs map 0 and w2 runs map 1.' });
+    expect(seen(run)).toEqual({ title: 'Map phase: 0 of 4 tasks done.', detail: 'w1 runs map 0. w2 runs map 1.' });
   });
 
   it('that a worker is missed, and for how long it is waited for', () => {
     const run = job();
     runTo(run, 60);
     order(run, { type: 'crash', nodes: named('w2') });
-    expect(seen(run).title).toBe('w2 crashed during map 1, but the coordinator doesn’t know yet.');
+    expect(seen(run).title).toBe('w2 crashed during map 1. The coordinator doesn’t know yet.');
     expect(seen(run, 60).detail).toBe('Another worker can get the task in 350 ms. w1 runs map 0.');
     expect(seen(run, 100).detail).toContain('in 310 ms');
     order(run, { type: 'restart', nodes: named('w2') });
     runTo(run, 100);
-    expect(seen(run).title).toBe('w2 has restarted and no longer has map 1, but the coordinator doesn’t know yet.');
-    expect(seen(run).detail).toMatch(/^Another worker can get the task in \d+ ms\. w1 .* and w2 /);
+    expect(seen(run).title).toBe('w2 has restarted and no longer has map 1. The coordinator doesn’t know yet.');
+    expect(seen(run).detail).toMatch(/^Another worker can get the task in \d+ ms\. w1 .*\. w2 /);
   });
 
   it('that reduces wait for the last map', () => {
     const run = job({ splits: 1 });
     runTo(run, 80);
     expect(seen(run).detail).toBe(
-      'Reduce tasks can’t start until the last map task is done. w1 runs map 0 and w2 waits for a task.',
+      'Reduce tasks can’t start until the last map task is done. w1 runs map 0. w2 waits for a task.',
     );
   });
 
@@ -83,12 +83,12 @@ describe('the caption of a job says', () => {
     order(run, { type: 'cut', from: named('m1'), to: named('w2'), both: false });
     expect(seen(run)).toEqual({
       title: 'The job can’t continue.',
-      detail: 'w1 can’t reach m1 and w2 gets no answer from m1.',
+      detail: 'w1 can’t reach m1. w2 gets no answer from m1.',
     });
     const many = job({ workers: 6 });
     runTo(many, 60);
     order(many, { type: 'pause', nodes: named('w1', 'w2') });
-    expect(seen(many).detail).toContain('2 workers are busy, 2 are waiting and 2 are paused or cut off.');
+    expect(seen(many).detail).toContain('2 workers are busy. 2 workers are waiting. 2 workers are paused or cut off.');
   });
 
   it('why it cannot begin', () => {

@@ -5,9 +5,9 @@ import { countCompleted, deadlineOf, jobTable, runningAttempts, taskState } from
 import { toArray } from '../model/list.ts';
 import { type JobState, type Task, taskName } from '../model/mapreduce.ts';
 import { nodeOf, type World } from '../model/world.ts';
-import type { Situation } from './caption.ts';
 import { cutFrom, isBlocked, isLeaderless } from './jobSummary.ts';
-import { capital, count, listed, stopped } from './richText.ts';
+import { capital, count, listed, plural, sentences, stopped } from './richText.ts';
+import type { Situation } from './situation.ts';
 
 /** More workers than this are counted instead of named. */
 const TOLD = 4;
@@ -33,9 +33,12 @@ function done({ tally, job, setup }: World): Situation | null {
   if (tally.doneAt === null) return null;
   const [maps, reduces] = [job?.splits.length ?? 0, setup.job?.reduces ?? 0];
   const spare = tally.attempts.map + tally.attempts.reduce - maps - reduces;
-  const took = `It took ${seconds(tally.doneAt)} for ${count(maps, 'map task')} and ${count(reduces, 'reduce task')}`;
-  const again = spare > 0 ? `, with ${count(spare, 'extra attempt')}` : '';
-  return { title: 'The job is done.', detail: `${took}${again}.` };
+  const [time, mapTasks, reduceTasks] = [seconds(tally.doneAt), count(maps, 'map task'), count(reduces, 'reduce task')];
+  const detail =
+    spare > 0
+      ? `It took ${time} for ${mapTasks} and ${reduceTasks}, with ${count(spare, 'extra attempt')}.`
+      : `It took ${time} for ${mapTasks} and ${reduceTasks}.`;
+  return { title: 'The job is done.', detail };
 }
 
 function seconds(ms: Tick): string {
@@ -51,24 +54,24 @@ function noCoordinator(world: World): Situation | null {
   const details = [
     health === 'down' ? 'Its list of tasks was only in memory. When it restarts, the job starts over.' : '',
     health === 'paused' && isMissed ? 'Workers that need it have to wait.' : '',
-    store ? `${store.title} ${store.detail}` : workersText(world),
+    store ? sentences(store.title, store.detail) : workersText(world),
   ];
   return {
     title:
       health === 'paused'
         ? `The coordinator ${id} is paused.`
         : `The coordinator ${id} has crashed, so nobody hands out tasks.`,
-    detail: details.filter(Boolean).join(' '),
+    detail: sentences(...details),
   };
 }
 
 function noStore(world: World): Situation | null {
   const store = storeOf(world);
   if (!store || store.health === 'up') return null;
-  const how = store.health === 'paused' ? 'is paused' : 'has crashed';
   return {
-    title: `The file store ${store.id} ${how}.`,
-    detail: `Workers can’t read or write files until it’s back. ${workersText(world)}`,
+    title:
+      store.health === 'paused' ? `The file store ${store.id} is paused.` : `The file store ${store.id} has crashed.`,
+    detail: sentences('Workers can’t read or write files until it’s back.', workersText(world)),
   };
 }
 
@@ -87,27 +90,32 @@ function lost(world: World, table: JobState, at: Tick): Situation | null {
   const attempt = task && runningAttempts(task)[0];
   if (!task || !attempt) return null;
   const until = deadlineOf(world, attempt);
-  const left =
-    until === null || until === NEVER
-      ? ''
-      : `Another worker can get the task in ${seconds(Math.max(0, Math.ceil(until - at)))}. `;
-  // A replicated coordinator that has given up first has to commit that.
-  const doesNotKnow = until === null ? '' : ', but the coordinator doesn’t know yet';
   const worker = nodeOf(world, attempt.worker);
   const isBack = worker?.health !== 'down';
-  const others = workersText(world, isBack ? null : attempt.worker);
-  const ended = worker?.kind === 'worker' && worker.phase === 'ended' ? 'exited' : 'crashed';
   const record = toArray(world.ghost.attempts).findLast(
     (one) => one.worker === attempt.worker && one.attempt === attempt.id,
   );
-  const when = record?.startedAt === null ? 'before it began' : 'during';
-  const without = record && record.outcome !== 'died' ? 'doesn’t have' : 'has restarted and no longer has';
-  const what = `${isBack ? without : `${ended} ${when}`} ${taskName(task)}`;
-  const isUnreceived = isBack && record?.outcome === 'running' && record.startedAt === null;
-  const why = isUnreceived ? 'The message with the task never reached it. ' : '';
+  const hasBegun = record?.startedAt !== null;
+  const [id, name] = [attempt.worker, taskName(task)];
+  const loss = () => {
+    if (isBack)
+      return record && record.outcome !== 'died'
+        ? `${id} doesn’t have ${name}.`
+        : `${id} has restarted and no longer has ${name}.`;
+    if (worker?.kind === 'worker' && worker.phase === 'ended')
+      return hasBegun ? `${id} exited during ${name}.` : `${id} exited before it began ${name}.`;
+    return hasBegun ? `${id} crashed during ${name}.` : `${id} crashed before it began ${name}.`;
+  };
   return {
-    title: `${attempt.worker} ${what}${doesNotKnow}.`,
-    detail: `${why}${left}${others}`,
+    // Without a deadline, a replicated coordinator has already given up, and only has to commit that.
+    title: sentences(loss(), until !== null && 'The coordinator doesn’t know yet.'),
+    detail: sentences(
+      isBack && record?.outcome === 'running' && !hasBegun && 'The message with the task never reached it.',
+      until !== null &&
+        until !== NEVER &&
+        `Another worker can get the task in ${seconds(Math.max(0, Math.ceil(until - at)))}.`,
+      workersText(world, isBack ? null : id),
+    ),
   };
 }
 
@@ -115,8 +123,8 @@ function phase(world: World, table: JobState): Situation {
   const { maps, reduces, mapsLeft } = table;
   const completed = countCompleted(table);
   const twice = [...maps, ...reduces].find((task) => runningAttempts(task).length > 1);
-  const remark = twice ? `${twiceText(twice)} ` : mapsLeft > 0 ? barrierText(world, table) : '';
-  const detail = `${remark}${workersText(world)}`;
+  const remark = twice ? twiceText(twice) : mapsLeft > 0 ? barrierText(world, table) : '';
+  const detail = sentences(remark, workersText(world));
   if (world.tally.attempts.map === 0) return { title: 'The job starts: workers ask for tasks.', detail };
   const title =
     mapsLeft > 0
@@ -127,19 +135,23 @@ function phase(world: World, table: JobState): Situation {
 
 function twiceText(task: Task): string {
   const [first, ...others] = runningAttempts(task).map(({ worker }) => worker);
-  return `${capital(taskName(task))} runs on ${first} and also on ${listed(others)}, in case ${first} is too slow. The first result counts.`;
+  const name = task.kind === 'map' ? `Map ${task.number}` : `Reduce ${task.number}`;
+  return `${name} runs on ${first} and also on ${listed(others)}, in case ${first} is too slow. The first result counts.`;
 }
 
 /** Why workers have to wait while maps still run. */
 function barrierText(world: World, { mapsLeft, maps }: JobState): string {
   const waits = workersOf(world).some(({ health, phase: stage }) => health === 'up' && stage === 'waiting');
   const isAllGiven = maps.every(({ status }) => status !== 'idle');
-  return waits && isAllGiven
-    ? `Reduce tasks can’t start until the last ${mapsLeft === 1 ? 'map task is' : `${mapsLeft} map tasks are`} done. `
-    : '';
+  if (!waits || !isAllGiven) return '';
+  return plural(
+    mapsLeft,
+    'Reduce tasks can’t start until the last map task is done.',
+    `Reduce tasks can’t start until the last ${mapsLeft} map tasks are done.`,
+  );
 }
 
-/** `w1 runs map 3 and w2 waits for a task. w3 has crashed.` */
+/** `w1 runs map 3. w2 waits for a task. w3 has crashed.` */
 function workersText(world: World, besides: NodeId | null = null): string {
   const workers = workersOf(world).filter(({ id }) => id !== besides);
   if (workers.length === 0) return '';
@@ -147,77 +159,78 @@ function workersText(world: World, besides: NodeId | null = null): string {
   const gone = workers.filter(({ health }) => health === 'down');
   const exited = gone.filter(({ phase: stage }) => stage === 'ended');
   const down = gone.filter(({ phase: stage }) => stage !== 'ended');
+  const say = (some: readonly WorkerNode[], doing: 'crashed' | 'ended') =>
+    some.length > 0 &&
+    DOING[doing](some.length, some.length > TOLD ? count(some.length, 'worker') : listed(some.map(({ id }) => id)));
   const said = running.length > TOLD ? countedText(world, running) : workersDoing(world, running);
-  const have = (some: readonly WorkerNode[], how: string) => {
-    if (some.length === 0) return '';
-    const who = some.length > TOLD ? `${some.length} workers` : listed(some.map(({ id }) => id));
-    return `${who} ${some.length === 1 ? 'has' : 'have'} ${how}`;
-  };
-  return [said, have(down, 'crashed'), have(exited, 'exited')]
-    .filter(Boolean)
-    .map((text) => `${capital(text)}.`)
-    .join(' ');
+  return sentences(said, say(down, 'crashed'), say(exited, 'ended'));
 }
 
-/** `5 workers are busy, 1 is waiting and 2 are paused or cut off`. */
+/** `5 workers are busy. 1 worker is waiting.` */
 function countedText(world: World, workers: readonly WorkerNode[]): string {
   const free = workers.filter((worker) => !isBlocked(world, worker));
   const busy = free.filter(({ assignment }) => assignment !== null).length;
-  const groups = [
-    [busy, 'busy'],
-    [free.length - busy, 'waiting'],
-    [workers.length - free.length, 'paused or cut off'],
-  ] as const;
-  const [first = '', ...others] = groups
-    .filter(([many]) => many > 0)
-    .map(([many, how], i) => `${i === 0 ? count(many, 'worker') : many} ${many === 1 ? 'is' : 'are'} ${how}`);
-  return listed([first, ...others]);
+  const [waiting, blocked] = [free.length - busy, workers.length - free.length];
+  return sentences(
+    busy > 0 && plural(busy, '1 worker is busy.', `${busy} workers are busy.`),
+    waiting > 0 && plural(waiting, '1 worker is waiting.', `${waiting} workers are waiting.`),
+    blocked > 0 && plural(blocked, '1 worker is paused or cut off.', `${blocked} workers are paused or cut off.`),
+  );
 }
 
-/** `w1 runs map 3, w2 and w4 wait for a task`. */
+/** `w1 runs map 3. w2 and w4 wait for a task.` Workers that do the same share a sentence. */
 function workersDoing(world: World, workers: readonly WorkerNode[]): string {
-  const groups = new Map<string, { readonly ids: NodeId[]; readonly many: string }>();
+  const groups: (Activity & { readonly ids: NodeId[] })[] = [];
   for (const worker of workers) {
-    const [one, many] = activity(world, worker);
-    const group = groups.get(one) ?? { ids: [], many };
-    groups.set(one, group);
-    group.ids.push(worker.id);
+    const { doing, what } = activity(world, worker);
+    const group = groups.find((one) => one.doing === doing && one.what === what);
+    if (group) group.ids.push(worker.id);
+    else groups.push({ doing, what, ids: [worker.id] });
   }
-  const parts = [...groups].map(([one, { ids, many }]) => `${listed(ids)} ${ids.length === 1 ? one : many}`);
-  // "w1 is paused, and w2 and w3 wait" needs its comma.
-  return groups.size > 1 && groups.size < workers.length
-    ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`
-    : listed(parts);
+  return sentences(...groups.map(({ doing, what = '', ids }) => DOING[doing](ids.length, listed(ids), what)));
 }
 
-/** What a worker does, as said of one worker and of several. */
-function activity(world: World, worker: WorkerNode): readonly [string, string] {
+/** A sentence about `n` workers. */
+const DOING = {
+  paused: (n, who) => plural(n, `${who} is paused.`, `${who} are paused.`),
+  cut: (_, who, other) => `${who} can’t reach ${other}.`,
+  unanswered: (n, who, other) =>
+    plural(n, `${who} gets no answer from ${other}.`, `${who} get no answer from ${other}.`),
+  stuck: (_, who, task) => `${who} can’t go on with ${task}.`,
+  reading: (n, who, task) => plural(n, `${who} reads the input of ${task}.`, `${who} read the input of ${task}.`),
+  running: (n, who, task) => plural(n, `${who} runs ${task}.`, `${who} run ${task}.`),
+  writing: (n, who, task) => plural(n, `${who} writes the output of ${task}.`, `${who} write the output of ${task}.`),
+  reporting: (n, who, task) => plural(n, `${who} reports that ${task} is done.`, `${who} report that ${task} is done.`),
+  asking: (n, who) => plural(n, `${who} asks for a task.`, `${who} ask for a task.`),
+  waiting: (n, who) => plural(n, `${who} waits for a task.`, `${who} wait for a task.`),
+  ended: (n, who) => plural(n, `${who} has exited.`, `${who} have exited.`),
+  crashed: (n, who) => plural(n, `${who} has crashed.`, `${who} have crashed.`),
+} satisfies Record<string, (n: number, who: string, what: string) => string>;
+
+interface Activity {
+  readonly doing: keyof typeof DOING;
+  /** The task or the process that the sentence names. */
+  readonly what?: string | undefined;
+}
+
+function activity(world: World, worker: WorkerNode): Activity {
   const { health, phase: stage, assignment } = worker;
-  if (health === 'paused') return ['is paused', 'are paused'];
+  if (health === 'paused') return { doing: 'paused' };
   const cut = cutFrom(world, worker);
-  if (cut?.isSilent) return [`can’t reach ${cut.to}`, `can’t reach ${cut.to}`];
-  if (cut) return [`gets no answer from ${cut.to}`, `get no answer from ${cut.to}`];
-  const task = assignment ? taskName(assignment.task) : 'a task';
-  if (storeOf(world)?.health !== 'up' && (stage === 'reading' || stage === 'writing' || stage === 'renaming'))
-    return [`can’t go on with ${task}`, `can’t go on with ${task}`];
+  if (cut) return { doing: cut.isSilent ? 'cut' : 'unanswered', what: cut.to };
+  const what = assignment ? taskName(assignment.task) : 'a task';
   switch (stage) {
     case 'reading':
-      return [`reads the input of ${task}`, `read the input of ${task}`];
-    case 'running':
-      return [`runs ${task}`, `run ${task}`];
     case 'writing':
     case 'renaming':
-      return [`writes the output of ${task}`, `write the output of ${task}`];
+      if (storeOf(world)?.health !== 'up') return { doing: 'stuck', what };
+      return { doing: stage === 'reading' ? 'reading' : 'writing', what };
+    case 'running':
     case 'reporting':
-      return [`reports that ${task} is done`, `report that ${task} is done`];
-    case 'asking':
-      return ['asks for a task', 'ask for a task'];
-    case 'waiting':
+      return { doing: stage, what };
     case 'idle':
-      return ['waits for a task', 'wait for a task'];
-    case 'ended':
-      return ['has exited', 'have exited'];
-    case 'crashed':
-      return ['has crashed', 'have crashed'];
+      return { doing: 'waiting' };
+    default:
+      return { doing: stage };
   }
 }

@@ -9,7 +9,9 @@ const SHOWN = 3;
 
 /** A refusal by a server that isn't the leader. */
 export function redirect(requestId: number, leaderId: NodeId | null): string {
-  return `a refusal of request ${requestId} (${leaderId === null ? 'not the leader, and none is known' : `${leaderId} is the leader`})`;
+  return leaderId === null
+    ? `a refusal of request ${requestId} (not the leader, and none is known)`
+    : `a refusal of request ${requestId} (${leaderId} is the leader)`;
 }
 
 /** The label and the phrase of a message (see `MessageText`). */
@@ -52,16 +54,19 @@ export function jobMessageText(message: JobMessage): { readonly short: string; r
       const found = message.files.filter((file) => file !== null);
       const bytes = found.reduce((sum, file) => sum + file.bytes, 0);
       const lacking = message.files.length - found.length;
+      const [files, size] = [count(found.length, 'file'), count(bytes, 'byte')];
       return {
         short: `data·${found.length}`,
-        detail: `${count(found.length, 'file')} (${count(bytes, 'byte')}${lacking === 0 ? '' : `, ${lacking} missing`})`,
+        detail: lacking === 0 ? `${files} (${size})` : `${files} (${size}, ${lacking} missing)`,
       };
     }
     case 'WriteFiles': {
       const names = message.files.map((file) => file.name);
       return {
         short: `write·${names.length}`,
-        detail: `request ${message.requestId} (${message.append ? 'append to' : 'write'} ${fileList(names)})`,
+        detail: message.append
+          ? `request ${message.requestId} (append to ${fileList(names)})`
+          : `request ${message.requestId} (write ${fileList(names)})`,
       };
     }
     case 'FilesWritten':

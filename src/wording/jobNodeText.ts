@@ -5,7 +5,7 @@ import { type TaskId, taskName } from '../model/mapreduce.ts';
 import type { Timer, World } from '../model/world.ts';
 import { count, sizeText } from './amounts.ts';
 
-/** How a worker is drawn. gone: it has died. over: it has gone home. */
+/** How a worker is drawn. gone: it has crashed. over: it has exited. */
 export type WorkerLook = 'busy' | 'free' | 'gone' | 'over' | 'paused';
 
 /** What a worker's card says. */
@@ -46,7 +46,7 @@ function doing({ phase, assignment, input, request, nextRequestId }: WorkerNode)
       return 'reading its input';
     case 'running': {
       const size = input?.reduce((sum, file) => sum + file.bytes, 0) ?? 0;
-      return `${assignment?.task.kind === 'reduce' ? 'reducing' : 'mapping'} ${sizeText(size)}`;
+      return assignment?.task.kind === 'reduce' ? `reducing ${sizeText(size)}` : `mapping ${sizeText(size)}`;
     }
     case 'writing':
       return 'writing its output';
@@ -104,7 +104,7 @@ export function coordinatorName(node: CoordinatorNode, tally: World['tally']): s
   const table = tableOf(node);
   const completed = countCompleted(table);
   const word = coordinatorWord(node, tally);
-  const what = word.startsWith('coordinator') ? word : `coordinator ${word}`;
+  const what = node.health === 'up' && !node.ended ? word : `coordinator ${word}`;
   const done = `${completed.map} of ${count(table.maps.length, 'map')} and ${completed.reduce} of ${count(table.reduces.length, 'reduce')} completed`;
   return `${node.id}, ${what}, ${done}`;
 }

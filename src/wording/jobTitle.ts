@@ -14,9 +14,9 @@ export const JOB_TITLES: Readonly<Record<JobName, string>> = {
 
 /** `Word count of moby-dick`, `Grep “whale” in moby-dick`. */
 export function jobTitle({ name, pattern, input }: Pick<JobSetup, 'name' | 'pattern' | 'input'>): string {
-  const what = name === 'grep' ? `${JOB_TITLES.grep} “${pattern}”` : JOB_TITLES[name];
-  const link = name === 'grep' ? 'in' : name === 'custom' ? 'on' : 'of';
-  return `${what} ${link} ${inputTitle(input)}`;
+  const what = inputTitle(input);
+  if (name === 'grep') return `Grep “${pattern}” in ${what}`;
+  return name === 'custom' ? `Your own map and reduce on ${what}` : `${JOB_TITLES[name]} of ${what}`;
 }
 
 /** What is read, in a few words. */

@@ -1,9 +1,9 @@
 // The events of a MapReduce job in sentences.
 import type { EventOf } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
-import { type TaskKind, taskName } from '../model/mapreduce.ts';
+import { taskName } from '../model/mapreduce.ts';
 import { fileList } from './jobMessage.ts';
-import { count, report, type Sentence, write } from './richText.ts';
+import { count, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events of a job. */
@@ -17,49 +17,78 @@ export function jobSentence(event: JobEvent): Sentence {
       return assigned(event);
     case 'WorkerMustWait': {
       const { node, worker, kind, left } = event;
-      const them = left === 1 ? 'it is' : 'they are';
-      const next =
-        kind === 'map' ? `, and no reduce task can start until ${them} done` : ', and no tasks are left after that';
-      const text = write`${{ node }} has no task for ${{ node: worker }} right now. ${count(left, `${kind} task`)} ${left === 1 ? 'is' : 'are'} still running${next}.`;
+      const ofMaps = plural(
+        left,
+        '1 map task is still running, and no reduce task can start until it is done.',
+        `${left} map tasks are still running, and no reduce task can start until they are done.`,
+      );
+      const ofReduces = plural(
+        left,
+        '1 reduce task is still running, and no tasks are left after that.',
+        `${left} reduce tasks are still running, and no tasks are left after that.`,
+      );
+      const text = paragraph(
+        write`${{ node }} has no task for ${{ node: worker }} right now.`,
+        kind === 'map' ? ofMaps : ofReduces,
+      );
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'TaskTimedOut': {
-      const text = write`${{ node: event.node }} gives up on ${{ node: event.worker }} after waiting ${{ strong: `${event.waited} ms` }} for ${taskName(event.task)}. Another worker can get the task.`;
+      const text = write`${{ node: event.node }} gives up on ${{ node: event.worker }} after waiting **${event.waited} ms** for ${taskName(event.task)}. Another worker can get the task.`;
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'ResultAccepted': {
       const { kind } = event.task;
-      const left = event.left === 0 ? `That was the last ${kind} task` : `${count(event.left, `${kind} task`)} left`;
-      const text = write`${{ node: event.node }} marks ${taskName(event.task)} as ${{ strong: 'done' }} by ${{ node: event.worker }}. ${left}.`;
+      const left = event.left === 0 ? `That was the last ${kind} task.` : `${count(event.left, `${kind} task`)} left.`;
+      const text = paragraph(
+        write`${{ node: event.node }} marks ${taskName(event.task)} as **done** by ${{ node: event.worker }}.`,
+        left,
+      );
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'ResultIgnored': {
-      const why = event.reason === 'completed' ? 'the task is already done' : 'it doesn’t know about this attempt';
-      const text = write`${{ node: event.node }} ${{ strong: 'ignores' }} ${{ node: event.worker }}’s result for ${taskName(event.task)}: ${why}.`;
+      const [node, worker, task] = [{ node: event.node }, { node: event.worker }, taskName(event.task)];
+      const text =
+        event.reason === 'completed'
+          ? write`${node} **ignores** ${worker}’s result for ${task}: the task is already done.`
+          : write`${node} **ignores** ${worker}’s result for ${task}: it doesn’t know about this attempt.`;
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'MapsEnded': {
-      const text = write`${{ strong: allDone(event.tasks, 'map') }}. ${{ node: event.node }} can now hand out reduce tasks.`;
+      const text = paragraph(
+        plural(event.tasks, write`**The only map task is done**.`, write`**All ${event.tasks} map tasks are done**.`),
+        write`${{ node: event.node }} can now hand out reduce tasks.`,
+      );
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'JobEnded': {
-      const text = write`${{ strong: 'The job is done' }}. ${allDone(event.tasks, 'reduce')}, and ${{ node: event.node }} tells every worker that asks.`;
+      const { node, tasks } = event;
+      const text = plural(
+        tasks,
+        write`**The job is done**. The only reduce task is done, and ${{ node }} tells every worker that asks.`,
+        write`**The job is done**. All ${tasks} reduce tasks are done, and ${{ node }} tells every worker that asks.`,
+      );
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'JobRefused':
-      return report(write`${{ node: event.node }} ${{ strong: 'can’t start' }} the job, because ${event.reason}.`);
+      return report(write`${{ node: event.node }} **can’t start** the job, because ${event.reason}.`);
     case 'TaskStarted': {
       const { node, task, bytes, until, at, missing } = event;
-      const lacking =
-        missing === 0 ? '' : `, although ${count(missing, 'input file')} ${missing === 1 ? 'is' : 'are'} missing`;
-      return report(
-        write`${{ node }} starts ${{ strong: taskName(task) }} on ${count(bytes, 'byte')}${lacking}. This takes ${until - at} ms.`,
-      );
+      const [name, size] = [taskName(task), count(bytes, 'byte')];
+      const starts =
+        missing === 0
+          ? write`${{ node }} starts **${name}** on ${size}.`
+          : plural(
+              missing,
+              write`${{ node }} starts **${name}** on ${size}, although 1 input file is missing.`,
+              write`${{ node }} starts **${name}** on ${size}, although ${missing} input files are missing.`,
+            );
+      return report(paragraph(starts, `This takes ${until - at} ms.`));
     }
     case 'TaskEnded': {
       const { node, task, files, bytes } = event;
       return report(
-        write`${{ node }} finishes computing ${{ strong: taskName(task) }}. It now writes ${count(bytes, 'byte')} to ${count(files, 'file')}.`,
+        write`${{ node }} finishes computing **${taskName(task)}**. It now writes ${count(bytes, 'byte')} to ${count(files, 'file')}.`,
       );
     }
     case 'TaskDeclined': {
@@ -67,7 +96,7 @@ export function jobSentence(event: JobEvent): Sentence {
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'ProcessEnded':
-      return report(write`${{ node: event.node }} ${{ strong: 'exits' }}: ${ended(event)}.`);
+      return report(ended(event));
     case 'FileWriteBegan':
       return report(write`${{ node: event.node }} starts writing ${fileList(event.names)} for ${{ node: event.by }}.`);
     case 'FileWritten':
@@ -80,40 +109,39 @@ export function jobSentence(event: JobEvent): Sentence {
 }
 
 function assigned({ node, worker, task, times, why, rule }: EventOf<'TaskAssigned'>): Sentence {
-  const name = { strong: taskName(task) };
-  const reason =
-    why === 'idle'
-      ? ''
-      : why === 'late'
-        ? ', because the last worker took too long'
-        : ' as a backup, because all tasks are taken and this one is still running';
-  const text = write`${{ node }} gives ${name} to ${{ node: worker }}${times > 1 ? ` (attempt ${times} at this task)` : ''}${reason}.`;
+  const name = taskName(task);
+  const to = times > 1 ? write`${{ node: worker }} (attempt ${times} at this task)` : { node: worker };
+  const text = {
+    idle: write`${{ node }} gives **${name}** to ${to}.`,
+    late: write`${{ node }} gives **${name}** to ${to}, because the last worker took too long.`,
+    backup: write`${{ node }} gives **${name}** to ${to} as a backup, because all tasks are taken and this one is still running.`,
+  }[why];
   return decision(text, rule, WHY[rule]);
 }
 
-function ended({ reason }: EventOf<'ProcessEnded'>): string {
+function ended({ node, reason }: EventOf<'ProcessEnded'>): readonly TextSpan[] {
   switch (reason) {
     case 'done':
-      return 'the job is done';
+      return write`${{ node }} **exits**: the job is done.`;
     case 'gone':
-      return 'the coordinator hasn’t answered for so long that the job must be over';
+      return write`${{ node }} **exits**: the coordinator hasn’t answered for so long that the job must be over.`;
     case 'task':
-      return 'its task ended the whole process';
+      return write`${{ node }} **exits**: its task ended the whole process.`;
     case 'worn':
-      return 'it has done its maximum number of tasks';
+      return write`${{ node }} **exits**: it has done its maximum number of tasks.`;
     case 'no task':
-      return 'there was no task for it, so it assumes that the job is over';
+      return write`${{ node }} **exits**: there was no task for it, so it assumes that the job is over.`;
   }
 }
 
 function renamed({ node, names, replaced, by, rule }: EventOf<'FileRenamed'>): Sentence {
-  const files = names.length === 1 ? 'file its final name' : `${names.length} files their final names`;
-  const again = replaced === 0 ? '' : ` This replaces ${count(replaced, 'older file')}.`;
-  const text = write`${{ node }} gives ${{ node: by }}’s ${files}: ${fileList(names)}.${again}`;
+  const text = paragraph(
+    plural(
+      names.length,
+      write`${{ node }} gives ${{ node: by }}’s file its final name: ${fileList(names)}.`,
+      write`${{ node }} gives ${{ node: by }}’s ${names.length} files their final names: ${fileList(names)}.`,
+    ),
+    replaced > 0 && `This replaces ${count(replaced, 'older file')}.`,
+  );
   return decision(text, rule, WHY[rule]);
-}
-
-/** `All 8 map tasks are done`. */
-function allDone(tasks: number, kind: TaskKind): string {
-  return tasks === 1 ? `The only ${kind} task is done` : `All ${tasks} ${kind} tasks are done`;
 }

@@ -1,9 +1,8 @@
 // What keeps a good leader and replaces a useless one, in sentences: PreVote, CheckQuorum and the transfer of leadership.
 import type { EventOf, Tally } from '../model/event.ts';
-import type { NodeId } from '../model/ids.ts';
-import { compareEnds, type LogEnd } from '../model/raft.ts';
+import { compareEnds } from '../model/raft.ts';
 import { endText } from './op.ts';
-import { count, type Sentence, type TextSpan, write } from './richText.ts';
+import { count, paragraph, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 export type LeadershipEvent = EventOf<
@@ -16,25 +15,39 @@ export function leadershipSentence(event: LeadershipEvent): Sentence {
   switch (event.type) {
     case 'PreVoteStarted': {
       const { term, needed } = event;
-      const text = write`${node} ${{ strong: 'asks first' }} whether it would win an election in term ${term}. It stays in term ${term - 1} until it knows that ${count(needed, 'server')} would vote for it${needsOld(event)}.`;
+      const text = paragraph(
+        write`${node} **asks first** whether it would win an election in term ${term}.`,
+        `It stays in term ${term - 1} until it knows that ${count(needed, 'server')} would vote for it.`,
+        oldVotesNeeded(event),
+      );
       return decision(text, rule, WHY.askFirst);
     }
     case 'PreVoteAnswered':
-      return answered(event);
+      return decision(answered(event), rule, event.refusal === 'has-leader' ? WHY.keepLeader : WHY.grantVote);
     case 'PreVoteCounted': {
-      const { voter, granted, votes, needed } = event;
-      const text = write`${{ node: voter }} ${granted ? 'would' : 'wouldn’t'} vote for ${node}. That makes ${{ strong: `${votes} of the ${count(needed, 'vote')}` }} it would need${hasOld(event)}.`;
+      const { granted, votes, needed, old } = event;
+      const voter = { node: event.voter };
+      const sum = `${votes} of the ${count(needed, 'vote')}`;
+      const text = paragraph(
+        granted ? write`${voter} would vote for ${node}.` : write`${voter} wouldn’t vote for ${node}.`,
+        old
+          ? write`That makes **${sum}** it would need from the new voters, and ${old.have} of ${old.needed} from the old ones.`
+          : write`That makes **${sum}** it would need.`,
+      );
       return decision(text, rule, WHY.askFirst);
     }
     case 'CandidateIgnored': {
-      const { candidate, electionTerm } = event;
-      const text = write`${node} ${{ strong: 'ignores' }} ${{ node: candidate }}’s request for a vote in term ${electionTerm}, because ${node} ${hearsLeader(event)}.`;
-      return decision(text, rule, WHY.keepLeader);
+      const text = write`${node} **ignores** ${{ node: event.candidate }}’s request for a vote in term ${event.electionTerm}.`;
+      return decision(paragraph(text, hearsLeader(event)), rule, WHY.keepLeader);
     }
     case 'TransferStarted': {
-      const { to, missing } = event;
-      const first = missing === 0 ? 'has the whole log' : `hasn’t confirmed ${count(missing, 'entry', 'entries')} yet`;
-      const text = write`${node} ${{ strong: 'hands over' }} to ${{ node: to }}, which ${first}. Meanwhile, ${node} takes no new requests.`;
+      const to = { node: event.to };
+      const text = paragraph(
+        event.missing === 0
+          ? write`${node} **hands over** to ${to}, which has the whole log.`
+          : write`${node} **hands over** to ${to}, which hasn’t confirmed ${count(event.missing, 'entry', 'entries')} yet.`,
+        write`Meanwhile, ${node} takes no new requests.`,
+      );
       return decision(text, rule, WHY.mayHandOver);
     }
     case 'TransferAbandoned': {
@@ -50,51 +63,52 @@ export function leadershipSentence(event: LeadershipEvent): Sentence {
 
 /** Why a server needs no other leader. The one that it has heard from may have crashed since. */
 function hearsLeader({ node, leader, term }: EventOf<'PreVoteAnswered' | 'CandidateIgnored'>): readonly TextSpan[] {
-  if (leader === node) return write`leads term ${term} itself`;
-  const whom = leader === null ? 'a leader' : write`${{ node: leader }}, the leader of term ${term},`;
-  return write`heard from ${whom} a short time ago`;
+  if (leader === node) return write`It leads term ${term} itself.`;
+  if (leader === null) return write`It heard from a leader a short time ago.`;
+  return write`It heard from ${{ node: leader }}, the leader of term ${term}, a short time ago.`;
 }
 
-function answered(event: EventOf<'PreVoteAnswered'>): Sentence {
-  const { candidate, term, electionTerm, refusal, votedFor, ownLog, candidateLog, rule } = event;
-  const would = refusal === null ? 'would vote' : 'wouldn’t vote';
-  const lead = write`${{ node: event.node }} ${{ strong: would }} for ${{ node: candidate }} in term ${electionTerm}`;
-  const logs = compared(candidate, candidateLog, ownLog);
+function answered(event: EventOf<'PreVoteAnswered'>): readonly TextSpan[] {
+  const { term, electionTerm, refusal, votedFor } = event;
+  const [node, candidate] = [{ node: event.node }, { node: event.candidate }];
+  const no = write`${node} **wouldn’t vote** for ${candidate} in term ${electionTerm}.`;
   switch (refusal) {
     case null:
-      return decision(write`${lead}: it hears from no leader, and ${logs}.`, rule, WHY.grantVote);
+      return paragraph(
+        write`${node} **would vote** for ${candidate} in term ${electionTerm}: it hears from no leader.`,
+        compared(event),
+      );
     case 'has-leader':
-      return decision(write`${lead}: it ${hearsLeader(event)}.`, rule, WHY.keepLeader);
+      return paragraph(no, hearsLeader(event));
     case 'log-behind':
-      return decision(write`${lead}: ${logs}.`, rule, WHY.grantVote);
+      return paragraph(no, compared(event));
     case 'old-term':
-      return decision(write`${lead}: it’s already in term ${term}.`, rule, WHY.grantVote);
+      return paragraph(no, `It’s already in term ${term}.`);
     case 'already-voted':
-      return decision(
-        write`${lead}: it has already voted for ${votedFor === event.node ? 'itself' : { node: votedFor ?? '' }}.`,
-        rule,
-        WHY.grantVote,
+      return paragraph(
+        no,
+        write`It has already voted for ${votedFor === event.node ? 'itself' : { node: votedFor ?? '' }}.`,
       );
     case 'own-rule':
-      return decision(write`${lead}: your own code says no, where the paper says yes.`, rule, WHY.grantVote);
+      return paragraph(no, 'Your own code says no, where the paper says yes.');
   }
 }
 
-/** How two logs compare: `n2’s log (ends with entry 7, term 2) is newer than its own (entry 5, term 2)`. */
-export function compared(candidate: NodeId, theirs: LogEnd, own: LogEnd): readonly TextSpan[] {
-  const order = compareEnds(theirs, own);
-  const log = write`${{ node: candidate }}’s log`;
-  if (order === 0) return write`${log} is ${{ strong: 'as new as' }} its own (${endText(own)})`;
-  const word = { strong: order > 0 ? 'newer' : 'older' };
-  return write`${log} (${endText(theirs)}) is ${word} than its own (${endText(own)})`;
+/** How a candidate's log compares with the voter's own. */
+export function compared({
+  candidate: node,
+  candidateLog,
+  ownLog,
+}: EventOf<'PreVoteAnswered' | 'VoteRefused'>): readonly TextSpan[] {
+  const order = compareEnds(candidateLog, ownLog);
+  const [theirs, own] = [endText(candidateLog), endText(ownLog)];
+  if (order === 0) return write`${{ node }}’s log is **as new as** its own (${own}).`;
+  return order > 0
+    ? write`${{ node }}’s log (${theirs}) is **newer** than its own (${own}).`
+    : write`${{ node }}’s log (${theirs}) is **older** than its own (${own}).`;
 }
 
-/** What a candidate needs of the old voters as well, during joint consensus. */
-export function needsOld({ old }: Pick<Tally, 'old'>): string {
-  return old ? `, and ${old.needed} of the ${old.voters} old voters` : '';
-}
-
-/** What it has of them. */
-export function hasOld({ old }: Pick<Tally, 'old'>): string {
-  return old ? ` from the new voters, and ${old.have} of ${old.needed} from the old ones` : '';
+/** What a candidate needs besides, during joint consensus; otherwise ''. */
+export function oldVotesNeeded({ old }: Pick<Tally, 'old'>): string {
+  return old ? `It also needs ${old.needed} of the ${old.voters} old voters.` : '';
 }

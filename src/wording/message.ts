@@ -5,7 +5,7 @@ import type { ClerkReply, ForeignMessage, Message } from '../model/world.ts';
 import { keysText } from './groupWords.ts';
 import { jobMessageText, redirect } from './jobMessage.ts';
 import { clip, configInResult, configText, opPhrase, opText, wordText } from './op.ts';
-import { count } from './richText.ts';
+import { count, plural } from './richText.ts';
 
 /** How a message is shown. */
 export interface MessageText {
@@ -24,8 +24,10 @@ export function messageName(message: Message): string {
 export function messageText(message: Message): MessageText {
   switch (message.type) {
     case 'RequestVote': {
-      const wish = message.isTransfer ? ', as the leader wishes' : '';
-      return { short: 'vote?', detail: `a vote request for term ${message.term} (${logText(message)})${wish}` };
+      const detail = message.isTransfer
+        ? `a vote request for term ${message.term} (${logText(message)}), as the leader wishes`
+        : `a vote request for term ${message.term} (${logText(message)})`;
+      return { short: 'vote?', detail };
     }
     case 'PreVote':
       return {
@@ -34,9 +36,12 @@ export function messageText(message: Message): MessageText {
       };
     case 'PreVoteReply': {
       const { term, electionTerm, voteGranted } = message;
+      const answer = voteGranted
+        ? `a yes to an election in term ${electionTerm}`
+        : `a no to an election in term ${electionTerm}`;
       return {
         short: voteGranted ? 'would ✓' : 'would ✗',
-        detail: `a ${voteGranted ? 'yes' : 'no'} to an election in term ${electionTerm}${term > electionTerm ? ` (term ${term} has started)` : ''}`,
+        detail: term > electionTerm ? outdated(answer, term) : answer,
       };
     }
     case 'TimeoutNow':
@@ -72,17 +77,17 @@ export function messageText(message: Message): MessageText {
     case 'InstallSnapshot': {
       const { part } = message;
       const { lastIncludedIndex, lastIncludedTerm, bytes } = message.snapshot;
-      const which = part && `bytes ${part.offset + 1} to ${part.offset + part.bytes} of ${bytes} of `;
+      const whole = `a snapshot up to entry ${lastIncludedIndex}, term ${lastIncludedTerm} (from the leader of term ${message.term})`;
       return {
         short: part ? `part of snapshot ${lastIncludedIndex}` : `snapshot ${lastIncludedIndex}`,
-        detail: `${which ?? ''}a snapshot up to entry ${lastIncludedIndex}, term ${lastIncludedTerm} (from the leader of term ${message.term})`,
+        detail: part ? `bytes ${part.offset + 1} to ${part.offset + part.bytes} of ${bytes} of ${whole}` : whole,
       };
     }
     case 'InstallSnapshotReply': {
       const { term, matchIndex, received } = message;
       if (received !== undefined)
         return { short: 'next part', detail: `a request for the part of the snapshot after byte ${received}` };
-      if (matchIndex === 0) return { short: 'snapshot ✗', detail: newerTerm(term) };
+      if (matchIndex === 0) return { short: 'snapshot ✗', detail: outdated('a refusal', term) };
       return {
         short: 'snapshot ✓',
         detail: `a confirmation of everything up to entry ${matchIndex} (term ${term})`,
@@ -130,33 +135,37 @@ const SHARD_VERDICTS = {
   'not-leader': 'this server isn’t the leader',
 } as const;
 
-function newerTerm(term: Term): string {
-  return `a refusal (term ${term} has started)`;
+/** An answer from a server that is already in a later term. */
+function outdated(answer: string, term: Term): string {
+  return `${answer} (term ${term} has started)`;
 }
 
 function verdict({ term, electionTerm, voteGranted }: RequestVoteReply): string {
   if (voteGranted) return `a vote for term ${electionTerm}`;
-  const later = term > electionTerm ? ` (term ${term} has started)` : '';
-  return `a refused vote for term ${electionTerm}${later}`;
+  const refusal = `a refused vote for term ${electionTerm}`;
+  return term > electionTerm ? outdated(refusal, term) : refusal;
 }
 
 function append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries): string {
   if (entries.length === 0) return `a heartbeat (term ${term}, commit index ${leaderCommit})`;
   const first = prevLogIndex + 1;
   const last = prevLogIndex + entries.length;
-  const what = first === last ? `entry ${first}` : `entries ${first} ${entries.length === 2 ? 'and' : 'to'} ${last}`;
-  const after = prevLogIndex === 0 ? '' : `, after entry ${prevLogIndex} from term ${prevLogTerm}`;
-  return `${what} (term ${term}${after}, commit index ${leaderCommit})`;
+  const several = entries.length === 2 ? `entries ${first} and ${last}` : `entries ${first} to ${last}`;
+  const what = plural(entries.length, `entry ${first}`, several);
+  return prevLogIndex === 0
+    ? `${what} (term ${term}, commit index ${leaderCommit})`
+    : `${what} (term ${term}, after entry ${prevLogIndex} from term ${prevLogTerm}, commit index ${leaderCommit})`;
 }
 
 function appendReply(message: AppendEntriesReply): string {
   const { term, success, prevLogIndex, matchIndex, conflictIndex, conflictTerm } = message;
   if (success && matchIndex === 0) return `a reply to a heartbeat (term ${term})`;
   if (success) return `a confirmation of everything up to entry ${matchIndex} (term ${term})`;
-  if (conflictIndex === 0) return newerTerm(term);
+  if (conflictIndex === 0) return outdated('a refusal', term);
   if (conflictTerm === 0) {
-    const end = conflictIndex === 1 ? 'the log is empty' : `the log ends at entry ${conflictIndex - 1}`;
-    return `a refusal (entry ${prevLogIndex} is missing, ${end})`;
+    return conflictIndex === 1
+      ? `a refusal (entry ${prevLogIndex} is missing, the log is empty)`
+      : `a refusal (entry ${prevLogIndex} is missing, the log ends at entry ${conflictIndex - 1})`;
   }
   return `a refusal (entry ${prevLogIndex} is from term ${conflictTerm}, which starts at entry ${conflictIndex})`;
 }
@@ -184,9 +193,12 @@ function clerkReply({ requestId, result, leaderId }: ClerkReply): MessageText {
     };
   const isMissing = (result.value === null && !result.isUnchanged) || result.value === 'nokey';
   const outcome = result.ok ? 'ok' : isMissing ? 'no such key' : 'not done';
-  const value = result.value === null || isMissing ? '' : `, returned ${clip(wordText(result.value))}`;
+  const value = result.value === null || isMissing ? null : clip(wordText(result.value));
   return {
     short: result.ok ? 'ok' : isMissing ? 'no key' : 'no',
-    detail: `the answer to request ${requestId} (${outcome}${value})`,
+    detail:
+      value === null
+        ? `the answer to request ${requestId} (${outcome})`
+        : `the answer to request ${requestId} (${outcome}, returned ${value})`,
   };
 }

@@ -122,17 +122,19 @@ export function membersChangeTexts(before: Configuration, after: Configuration):
   const anew = added(voters, before.voters);
   const groups = [
     { ids: anew.filter((id) => !witnesses.includes(id)), sign: '+', part: '' },
-    { ids: anew.filter((id) => witnesses.includes(id)), sign: '', part: ' witness' },
-    { ids: added(learners, before.learners), sign: '', part: ' learner' },
+    { ids: anew.filter((id) => witnesses.includes(id)), sign: '', part: 'witness' },
+    { ids: added(learners, before.learners), sign: '', part: 'learner' },
     { ids: added(everyone(before), [...voters, ...learners]), sign: '−', part: '' },
   ].filter(({ ids }) => ids.length > 0);
   const whole = [voters.join(' '), count(voters.length, 'voter')];
   if (before.outgoing && !after.outgoing) return [...whole, 'final'];
   if (groups.length === 0) return whole;
   return [
-    groups.flatMap(({ ids, sign, part }) => ids.map((id) => `${sign}${id}${part}`)).join(' '),
+    groups
+      .flatMap(({ ids, sign, part }) => ids.map((id) => (part === '' ? `${sign}${id}` : `${id} ${part}`)))
+      .join(' '),
     ...(after.outgoing ? [`→ ${voters.join(' ')}`] : []),
-    groups.map(({ ids, sign, part }) => (part === '' ? `${sign}${ids.length}` : part.trim())).join(' '),
+    groups.map(({ ids, sign, part }) => (part === '' ? `${sign}${ids.length}` : part)).join(' '),
   ];
 }
 
@@ -225,7 +227,8 @@ export function opCell(op: Op): string {
 export function opWithin(op: Op, most: number): string {
   const whole = opCell(op);
   const close = whole.replace(/ (\+?=) /, '$1');
-  const bare = op.type === 'cas' || op.type === 'vput' ? close.replace(/ if \S+$/, '') : close;
+  const isConditional = op.type === 'cas' || (op.type === 'vput' && configIn(op.value) === null);
+  const bare = isConditional ? `${wordText(op.key)}=${wordText(op.value)}` : close;
   const found = [whole, close, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find(
     (text) => text.length <= most,
   );
@@ -279,7 +282,7 @@ const REFUSALS: { readonly [R in Refusal]: string } = {
   maybe: 'may have been executed: an earlier attempt got no answer',
 };
 
-/** What an op did, judging by its answer: `returns 1`, `finds no such key`, `is done`, `changes nothing, because the value is 3`. */
+/** A label for an op's answer, shown after the op: `returns 1`, `finds no such key`, `changes nothing, because the value is 3`. */
 export function outcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'isn’t executed, because the group doesn’t serve its shard';
   if (result.job) return `returns: ${jobResultText(result.job)}`;
@@ -290,7 +293,7 @@ export function outcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.ok) return 'is done';
   if (isShardOp(op) || isChange(op)) return 'changes nothing';
   if (op.type === 'vput') return REFUSALS[result.value as Refusal];
-  return `changes nothing, because ${held === null ? 'there is no such key' : `the value is ${held}`}`;
+  return held === null ? REFUSALS.nokey : `changes nothing, because the value is ${held}`;
 }
 
 /** An index with its term: `6(t3)`. */

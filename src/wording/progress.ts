@@ -19,7 +19,7 @@ import {
   type World,
 } from '../model/world.ts';
 import { reached } from './clusterSummary.ts';
-import { listed } from './richText.ts';
+import { listed, plural } from './richText.ts';
 import { ownEntryWait } from './waiting.ts';
 
 /** So many elections or leaders in a row are no accident: two split votes happen, five hardly ever. */
@@ -29,7 +29,7 @@ type History = Pick<GroupHistory, 'terms' | 'committed' | 'reinstalled'>;
 
 const NO_HISTORY: History = { terms: emptyList(), committed: emptyList(), reinstalled: {} };
 
-/** The warnings about the moment that a world is, each in a sentence or two. Healthy runs have none. */
+/** The warnings about a world, each in a sentence or two. Healthy runs have none. */
 export function progressWarnings(world: World): readonly string[] {
   const ids = groupIds(world.processes);
   return ids.flatMap((id) => {
@@ -68,7 +68,11 @@ function elections({ terms, committed }: History, world: World, group: GroupId):
   if (won === 0) {
     return `There have been ${held} elections in a row without a winner, although a majority has voted each time. Are the election timeouts much longer than a message takes?`;
   }
-  return `There have been at least ${held} elections since the last commit, and ${won === 1 ? 'the one leader' : `the ${won} leaders`} committed nothing.`;
+  return plural(
+    won,
+    `There have been at least ${held} elections since the last commit, and the one leader committed nothing.`,
+    `There have been at least ${held} elections since the last commit, and the ${won} leaders committed nothing.`,
+  );
 }
 
 /** One leader after the other commits its own first entry, and nothing for a client that has been waiting all the time. */
@@ -106,7 +110,7 @@ function memberChange(world: World, group: GroupId): string | null {
 }
 
 /**
- * A leader waits for answers that can't come any more: none of the entries are on their way, to a follower that hears its heartbeats.
+ * A leader waits for a follower that it can reach, but neither the missing entries nor an answer to them is on the way.
  */
 function stuck(world: World, group: GroupId): string | null {
   for (const leader of serversOf(world)) {
@@ -116,7 +120,11 @@ function stuck(world: World, group: GroupId): string | null {
       if (silentBeats < MANY || !followerOf(world, leader, id)) continue;
       if (world.bus.some((sent) => isAbout(sent, leader.id, id, matchIndex))) continue;
       const missing = log.base + log.entries.size - matchIndex;
-      return `${leader.id} is waiting for ${id} to confirm ${missing === 1 ? 'an entry' : `${missing} entries`}, but neither ${missing === 1 ? 'it' : 'they'} nor an answer is on the way.`;
+      return plural(
+        missing,
+        `${leader.id} is waiting for ${id} to confirm an entry, but neither it nor an answer is on the way.`,
+        `${leader.id} is waiting for ${id} to confirm ${missing} entries, but neither they nor an answer is on the way.`,
+      );
     }
   }
   return null;

@@ -3,6 +3,7 @@
 import type { FileProblem, Remark } from '../model/recording.ts';
 import { RECORDING_LIMITS, type RecordingLimit } from '../model/recordingLimits.ts';
 import { encodingText } from './encoding.ts';
+import { plural } from './richText.ts';
 
 const grouped = (number: number): string => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 
@@ -55,29 +56,41 @@ export const CUT_FILE = 'The file was cut off, so the rest of the run is missing
 export function remarkText(remark: Remark): string {
   switch (remark.code) {
     case 'damaged-lines':
-      return remark.count === 1
-        ? `Line ${remark.line} couldn’t be read and wasn’t checked. It isn’t JSON, or a field is missing or wrong.`
-        : `${grouped(remark.count)} lines couldn’t be read and weren’t checked. The first is line ${remark.line}. They aren’t JSON, or a field is missing or wrong.`;
+      return plural(
+        remark.count,
+        `Line ${remark.line} couldn’t be read and wasn’t checked. It isn’t JSON, or a field is missing or wrong.`,
+        `${grouped(remark.count)} lines couldn’t be read and weren’t checked. The first is line ${remark.line}. They aren’t JSON, or a field is missing or wrong.`,
+      );
     case 'other-lines':
-      return remark.count === 1
-        ? `Line ${remark.line} is no known event, and was left out.`
-        : `${grouped(remark.count)} lines are no known events, and were left out. The first is line ${remark.line}.`;
+      return plural(
+        remark.count,
+        `Line ${remark.line} is no known event, and was left out.`,
+        `${grouped(remark.count)} lines are no known events, and were left out. The first is line ${remark.line}.`,
+      );
     case 'no-term':
-      return remark.count === 1
-        ? `The request in line ${remark.line} has no term that can be read. Write it as a number called “term”.`
-        : `${grouped(remark.count)} requests have no term that can be read. The first is in line ${remark.line}. Write it as a number called “term”.`;
+      return plural(
+        remark.count,
+        `The request in line ${remark.line} has no term that can be read. Write it as a number called “term”.`,
+        `${grouped(remark.count)} requests have no term that can be read. The first is in line ${remark.line}. Write it as a number called “term”.`,
+      );
     case 'other-calls':
-      return remark.count === 1
-        ? `The request in line ${remark.line} is none of Figure 2, and wasn’t checked.`
-        : `${grouped(remark.count)} requests are none of Figure 2, and weren’t checked. The first is in line ${remark.line}.`;
+      return plural(
+        remark.count,
+        `The request in line ${remark.line} is none of Figure 2, and wasn’t checked.`,
+        `${grouped(remark.count)} requests are none of Figure 2, and weren’t checked. The first is in line ${remark.line}.`,
+      );
     case 'other-events':
-      return remark.count === 1
-        ? `The event in line ${remark.line} is of an unknown kind. It’s shown as a note, and wasn’t checked.`
-        : `${grouped(remark.count)} events are of unknown kinds. They’re shown as notes, and weren’t checked. The first is in line ${remark.line}.`;
+      return plural(
+        remark.count,
+        `The event in line ${remark.line} is of an unknown kind. It’s shown as a note, and wasn’t checked.`,
+        `${grouped(remark.count)} events are of unknown kinds. They’re shown as notes, and weren’t checked. The first is in line ${remark.line}.`,
+      );
     case 'no-call':
-      return remark.count === 1
-        ? `Line ${remark.line} belongs to no “call” before it, and was left out.`
-        : `${grouped(remark.count)} lines belong to no “call” before them, and were left out. The first is line ${remark.line}.`;
+      return plural(
+        remark.count,
+        `Line ${remark.line} belongs to no “call” before it, and was left out.`,
+        `${grouped(remark.count)} lines belong to no “call” before them, and were left out. The first is line ${remark.line}.`,
+      );
     case 'cut-line':
       return `The last event, in line ${remark.line}, is cut off and was left out.`;
     case 'full':

@@ -1,6 +1,7 @@
 // The rules that a recording is checked against: which were checked, and why the others weren't.
 import type { Violation } from '../model/ghost.ts';
 import { type Lack, type Outcome, RECORDING_RULES, type RecordingRule, type Unchecked } from '../model/recording.ts';
+import { plural } from './richText.ts';
 
 export const RULE_NAMES: Readonly<Record<RecordingRule, string>> = {
   'one-leader': 'one leader per term',
@@ -62,7 +63,7 @@ export const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
 
 export function runsText(runs: number, failed: number): string {
   if (failed === 0) return `This file has ${runs} runs, and none fails.`;
-  return failed === 1 ? `This file has ${runs} runs, and 1 fails.` : `This file has ${runs} runs, and ${failed} fail.`;
+  return plural(failed, `This file has ${runs} runs, and 1 fails.`, `This file has ${runs} runs, and ${failed} fail.`);
 }
 
 /** What an exported trace says of a rule that the simulator saw broken. */

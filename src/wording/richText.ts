@@ -22,23 +22,56 @@ export interface Sentence {
 /** What can stand in the placeholders of `write`. */
 export type SentencePart = TextSpan | number | readonly TextSpan[];
 
-/** Template tag that joins words and mentions: write`${{ node: 'n1' }} crashes.` */
+/**
+ * Template tag for a sentence with mentions: write`${{ node: 'n1' }} **crashes**.` Words between two pairs of asterisks are bold.
+ * Only the template's own asterisks count, so a value from a user stays as it is.
+ */
 export function write(words: TemplateStringsArray, ...parts: readonly SentencePart[]): readonly TextSpan[] {
   const spans: TextSpan[] = [];
+  let bold: string | null = null;
   const add = (span: TextSpan) => {
     const before = spans.at(-1);
     if (span === '') return;
-    if (typeof span === 'string' && typeof before === 'string') spans[spans.length - 1] = before + span;
+    if (bold !== null) bold += spanText(span);
+    else if (typeof span === 'string' && typeof before === 'string') spans[spans.length - 1] = before + span;
     else spans.push(span);
   };
+  const switchBold = () => {
+    if (bold !== null) spans.push({ strong: bold });
+    bold = bold === null ? '' : null;
+  };
   words.forEach((word, i) => {
-    add(word);
+    word.split('**').forEach((piece, n) => {
+      if (n > 0) switchBold();
+      add(piece);
+    });
     const part = parts[i];
     if (part === undefined) return;
     if (Array.isArray(part)) part.forEach(add);
     else add(typeof part === 'number' ? String(part) : (part as TextSpan));
   });
   return spans;
+}
+
+/** A sentence that doesn't apply, and is left out. */
+type Absent = false | null | undefined;
+
+/** Whole sentences, one after the other. Empty ones are left out. */
+export function sentences(...texts: readonly (string | Absent)[]): string {
+  return texts.filter(Boolean).join(' ');
+}
+
+/** The same for sentences with mentions. */
+export function paragraph(...texts: readonly (string | readonly TextSpan[] | Absent)[]): readonly TextSpan[] {
+  return texts.reduce<readonly TextSpan[]>((before, text) => {
+    if (!text) return before;
+    return before.length === 0 ? write`${text}` : write`${before} ${text}`;
+  }, []);
+}
+
+/** Chooses between the forms of a whole sentence or noun phrase for `n` things. The only place that knows English plurals. */
+export function plural<T>(n: number, one: T, other: T): T {
+  return n === 1 ? one : other;
 }
 
 /** A sentence about an event that involves no decision. */
@@ -66,29 +99,36 @@ export function wayOf(message: MessageId): string {
   return way.replace('>', '→');
 }
 
-/** Mentions of processes as a list: `n1`, `n1 and n2`, `n1, n2 and n3`. */
-export function nodes(ids: readonly NodeId[]): readonly TextSpan[] {
-  return ids.flatMap((node, i): TextSpan[] => {
-    if (i === 0) return [{ node }];
-    return [i === ids.length - 1 ? ' and ' : ', ', { node }];
-  });
-}
-
-/** Mentions of a server's entries: `entry 4`, `entries 4 and 5`, `entries 4 to 6`. */
-export function entries(node: NodeId, from: LogIndex, to: LogIndex): readonly TextSpan[] {
-  if (from === to) return write`entry ${{ entry: { node, index: to } }}`;
-  const word = to === from + 1 ? 'and' : 'to';
-  return write`entries ${{ entry: { node, index: from } }} ${word} ${{ entry: { node, index: to } }}`;
-}
-
-/** `1 entry`, `2 entries`. */
-export function count(n: number, one: string, many = `${one}s`): string {
-  return `${n} ${n === 1 ? one : many}`;
+/** The items of a list with the words between them. The only place that knows English lists. */
+function separated<T>(items: readonly T[]): (T | string)[] {
+  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? ' and ' : ', ', item]));
 }
 
 /** The words as a list: `n1`, `n1 and n2`, `n1, n2 and n3`. */
 export function listed(words: readonly string[]): string {
-  return words.length < 2 ? (words[0] ?? '') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+  return separated(words).join('');
+}
+
+/** The same list, of mentions of processes. */
+export function nodes(ids: readonly NodeId[]): readonly TextSpan[] {
+  return separated(ids.map((node) => ({ node })));
+}
+
+/** Mentions of a server's entries: `entry 4`, `entries 4 and 5`, `entries 4 to 6`. */
+export function entries(node: NodeId, from: LogIndex, to: LogIndex): readonly TextSpan[] {
+  const [first, last] = [{ entry: { node, index: from } }, { entry: { node, index: to } }];
+  if (from === to) return write`entry ${first}`;
+  return to === from + 1 ? write`entries ${first} and ${last}` : write`entries ${first} to ${last}`;
+}
+
+/** A number with thin spaces between thousands: `1 318`. */
+export function countText(n: number): string {
+  return String(n).replace(/\B(?=(\d{3})+$)/g, '\u2009');
+}
+
+/** `1 entry`, `2 entries`. */
+export function count(n: number, one: string, many = `${one}s`): string {
+  return `${countText(n)} ${plural(n, one, many)}`;
 }
 
 /** The text with a capital first letter, unless it begins with the name of a process. */

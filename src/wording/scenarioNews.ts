@@ -5,22 +5,23 @@ import type { Command } from '../model/command.ts';
 import type { Tick } from '../model/ids.ts';
 import type { Milestone } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
-import { listed } from './richText.ts';
+import { listed, sentences } from './richText.ts';
 
 /** How long something is mentioned, in virtual ms. What follows from a crash takes longer. */
 const FRESH: Tick = 400;
 const FRESH_CRASH: Tick = 3000;
 
-const CHANGES: Partial<Record<Command['type'], string>> = {
-  heal: 'repaired the network',
-  partition: 'split the network',
-  cut: 'cut links',
-  disconnect: 'cut links',
-  mend: 'repaired links',
-  connect: 'repaired links',
-  link: 'changed links',
-  disk: 'changed a disk',
-  clock: 'changed a clock',
+/** `also` comes after a sentence about crashes or restarts. */
+const CHANGES: Partial<Record<Command['type'], { readonly alone: string; readonly also: string }>> = {
+  heal: { alone: 'It was the scenario that repaired the network.', also: 'It also repaired the network.' },
+  partition: { alone: 'It was the scenario that split the network.', also: 'It also split the network.' },
+  cut: { alone: 'It was the scenario that cut links.', also: 'It also cut links.' },
+  disconnect: { alone: 'It was the scenario that cut links.', also: 'It also cut links.' },
+  mend: { alone: 'It was the scenario that repaired links.', also: 'It also repaired links.' },
+  connect: { alone: 'It was the scenario that repaired links.', also: 'It also repaired links.' },
+  link: { alone: 'It was the scenario that changed links.', also: 'It also changed links.' },
+  disk: { alone: 'It was the scenario that changed a disk.', also: 'It also changed a disk.' },
+  clock: { alone: 'It was the scenario that changed a clock.', also: 'It also changed a clock.' },
 };
 
 /** `It was the scenario that crashed n3.` or ''. */
@@ -34,13 +35,14 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
   const latest = world.nodes.map(({ id }) =>
     since.findLast(({ node, kind }) => node === id && (kind === 'crash' || kind === 'restart')),
   );
-  const did = (kind: 'crash' | 'restart') => {
-    const ids = latest.flatMap((one) => (one?.kind === kind && isNews(one) ? `${one.node}` : []));
-    return ids.length > 0 && `${kind}ed ${listed(ids)}`;
-  };
+  const idsOf = (kind: 'crash' | 'restart') =>
+    latest.flatMap((one) => (one?.kind === kind && isNews(one) ? `${one.node}` : []));
   const change = since.findLast(({ command }) => command && CHANGES[command.type]);
-  const actions = [did('crash'), did('restart'), isNews(change) && change?.command && CHANGES[change.command.type]];
-  const told = actions.filter(Boolean);
-  const last = told.pop();
-  return last ? `It was the scenario that ${told.length === 0 ? last : `${told.join(', ')}, and ${last}`}.` : '';
+  const changed = isNews(change) && change?.command ? CHANGES[change.command.type] : undefined;
+  const [crashed, restarted] = [listed(idsOf('crash')), listed(idsOf('restart'))];
+  if (crashed && restarted)
+    return sentences(`It was the scenario that crashed ${crashed}, and restarted ${restarted}.`, changed?.also);
+  if (crashed) return sentences(`It was the scenario that crashed ${crashed}.`, changed?.also);
+  if (restarted) return sentences(`It was the scenario that restarted ${restarted}.`, changed?.also);
+  return changed?.alone ?? '';
 }

@@ -8,6 +8,8 @@ import { SAMPLES } from './samples.fixture.ts';
 import { plain, sentence } from './sentence.ts';
 import { WHY } from './why.ts';
 
+const QUOTING = ['NoteShown', 'StopReached', 'AnswerShown', 'GoalReached', 'LinePrinted'];
+
 describe('every event', () => {
   it('has the line and the sentence of the table', () => {
     const table = SAMPLES.map((event) => `${eventLine(event)}\n  ${plain(sentence(event))}`);
@@ -17,7 +19,10 @@ describe('every event', () => {
   it('reads as one to three whole sentences', () => {
     for (const event of SAMPLES) {
       const { text, why } = sentence(event);
-      for (const words of [text.map(spanText).join(''), ...(why === null ? [] : [why])]) {
+      // The words of an author or a program are shown as they were written, with or without a full stop.
+      const isQuoted = QUOTING.includes(event.type) && 'text' in event && event.text !== '';
+      if (isQuoted) expect(plain(sentence(event)).slice(-event.text.length)).toBe(event.text);
+      for (const words of [...(isQuoted ? [] : [text.map(spanText).join('')]), ...(why === null ? [] : [why])]) {
         expect(words).toMatch(/^[^ ].*[^ ][.?]$/);
         expect(words).not.toMatch(/undefined|null|NaN|\[object| {2}|\.\.|\( | \)| [,.;:]/);
       }
@@ -68,7 +73,7 @@ const TABLE = `
 @500 n3 delay 50 n4>n3@488 AppendEntries term 3 prev 5(t2) [] commit 5
   Delayed n4→n3: a heartbeat (term 3, commit index 5). It’s due 50 ms later.
 @500 n4 call n3 failed request cut AppendEntries
-  n4’s call to n3 failed: the request was lost, because the link was cut. It was a heartbeat (term 3, commit index 5).
+  n4’s call to n3 failed: the request was lost. The link was cut. The message was a heartbeat (term 3, commit index 5).
 @500 n2 timer election after 212
   n2 times out: nothing has restarted its election timer for 212 ms.
 @500 n3 write term 3 last 6 until 512
@@ -90,17 +95,17 @@ const TABLE = `
 @500 n2 pre-vote term 3
   n2 asks first whether it would win an election in term 3. It stays in term 2 until it knows that 3 servers would vote for it.
 @500 n3 pre-vote n2 term 3 yes
-  n3 would vote for n2 in term 3: it hears from no leader, and n2’s log (entry 7, term 2) is newer than its own (entry 5, term 2).
+  n3 would vote for n2 in term 3: it hears from no leader. n2’s log (entry 7, term 2) is newer than its own (entry 5, term 2).
 @500 n2 count pre-vote n3 yes 2/3
   n3 would vote for n2. That makes 2 of the 3 votes it would need.
 @500 n3 ignore candidate n2 term 7
-  n3 ignores n2’s request for a vote in term 7, because n3 heard from n4, the leader of term 3, a short time ago.
+  n3 ignores n2’s request for a vote in term 7. It heard from n4, the leader of term 3, a short time ago.
 @500 n4 transfer to n3 missing 2
   n4 hands over to n3, which hasn’t confirmed 2 entries yet. Meanwhile, n4 takes no new requests.
 @500 n4 transfer to n3 abandoned
   n4 gives up handing over to n3, which hasn’t taken over in time.
 @500 n4 read c1 #7 waits round round 3 index 7
-  n4 waits before it answers c1’s read: a majority has to answer round 3 of its heartbeats.
+  n4 waits before it answers c1’s read. A majority has to answer round 3 of its heartbeats.
 @500 n4 still leads round 3 (n1 n3 n4) lease -
   As far as n4 knows, it still led at 0.480 s: 3 servers, itself included, have answered round 3 of its heartbeats.
 @500 n4 read c1 #7 x = 1 applied 7 lease -
@@ -138,7 +143,7 @@ const TABLE = `
 @500 c1 call #7 put x 2
   c1 sends request 7: put x 2.
 @500 c1 retry #7 at n4 try 2 no-answer
-  c1 sends request 7 again, to n4 (attempt 2): no answer came in time.
+  c1 sends request 7 again, to n4 (attempt 2). No answer came in time.
 @500 c1 return #7 put x 2 = ok from n4 after 84
   c1 gets an answer from n4 after 84 ms: put x 2 is done.
 @500 n2 turn away c1 #7 leader n4
@@ -160,17 +165,17 @@ const TABLE = `
 @500 n3 resume
   n3 resumes. Messages that were waiting for it arrive now.
 @500 line12 Crash the leader (n4)
-  Line 12 of the scenario: crash the leader (n4).
+  Line 12 of the scenario: Crash the leader (n4).
 @500 hand ignored: Crash n3 (n3 is down already)
-  You: crash n3. Nothing happened, because n3 is down already.
+  You: Crash n3. Nothing happened, because n3 is down already.
 @500 n1 own grantVote failed: x is not defined (line 2)
   Your code failed: in grantVote, x is not defined (line 2). n1 goes on with the paper’s rule.
 @500 line8 note The leader now loses two followers
-  The leader now loses two followers.
+  The leader now loses two followers
 @500 line9 question Who will win?
   Who will win?
 @500 line12 answer n3
-  The answer is: n3.
+  The answer is: n3
 @500 line14 reached Crash the leader.
   Goal reached: Crash the leader.
 @500 line3 awaited leader
@@ -188,7 +193,7 @@ const TABLE = `
 @500 checks WRONG n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
   Wrong decision: Vote for an older log. n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
 @500 n2 print VOTE asks n0 for its vote
-  n2 printed: asks n0 for its vote.
+  n2 printed: asks n0 for its vote
 @500 n3 lose loss n4>n3@488 AppendEntries term 3 prev 5(t2) [] commit 5
   Lost n4→n3: a heartbeat (term 3, commit index 5). The unreliable network dropped it.
 @500 n3 lose down n4>n3@488 AppendEntries term 3 prev 5(t2) [] commit 5
@@ -260,15 +265,15 @@ const TABLE = `
 @500 n3 receive n2>n3@488 PreVote reply no
   Delivered n2→n3: PreVote reply (no).
 @500 n4 call n3 failed request loss AppendEntries
-  n4’s call to n3 failed: the request was lost on the unreliable network. It was a heartbeat (term 3, commit index 5).
+  n4’s call to n3 failed: the request was lost. The unreliable network dropped it. The message was a heartbeat (term 3, commit index 5).
 @500 n4 call n3 failed request dropped AppendEntries
-  n4’s call to n3 failed: the request was lost, because it was dropped on purpose. It was a heartbeat (term 3, commit index 5).
+  n4’s call to n3 failed: the request was lost. It was dropped on purpose. The message was a heartbeat (term 3, commit index 5).
 @500 n4 call n3 failed request down AppendEntries
-  n4’s call to n3 failed: the request was lost, because n3 had crashed. It was a heartbeat (term 3, commit index 5).
+  n4’s call to n3 failed: the request was lost. n3 had crashed. The message was a heartbeat (term 3, commit index 5).
 @500 n4 call n3 failed reply loss AppendEntriesReply
-  n4’s call to n3 failed: the reply was lost on the unreliable network. It was a confirmation of everything up to entry 7 (term 3).
+  n4’s call to n3 failed: the reply was lost. The unreliable network dropped it. The message was a confirmation of everything up to entry 7 (term 3).
 @500 c1 call n3 failed waiting down ClerkRequest
-  c1’s call to n3 failed: there will be no reply, because n3 had crashed. It was request 7 (get x).
+  c1’s call to n3 failed: there will be no reply. n3 had crashed. The message was request 7 (get x).
 @500 n4 timer heartbeat after 50
   It’s time for n4’s next heartbeat, 50 ms after the last one.
 @500 n4 timer quorum after 212
@@ -312,33 +317,33 @@ const TABLE = `
 @500 n2 candidate term 2
   n2 starts an election in term 2 and votes for itself. It needs 3 votes to win. Its log ends with entry 4, term 1.
 @500 n3 pre-vote n2 term 3 no has-leader
-  n3 wouldn’t vote for n2 in term 3: it heard from n5, the leader of term 2, a short time ago.
+  n3 wouldn’t vote for n2 in term 3. It heard from n5, the leader of term 2, a short time ago.
 @500 n5 pre-vote n2 term 3 no has-leader
-  n5 wouldn’t vote for n2 in term 3: it leads term 2 itself.
+  n5 wouldn’t vote for n2 in term 3. It leads term 2 itself.
 @500 n3 pre-vote n2 term 3 no log-behind
-  n3 wouldn’t vote for n2 in term 3: n2’s log (entry 5, term 2) is older than its own (entry 7, term 2).
+  n3 wouldn’t vote for n2 in term 3. n2’s log (entry 5, term 2) is older than its own (entry 7, term 2).
 @500 n3 pre-vote n2 term 3 no old-term
-  n3 wouldn’t vote for n2 in term 3: it’s already in term 4.
+  n3 wouldn’t vote for n2 in term 3. It’s already in term 4.
 @500 n3 pre-vote n2 term 3 no already-voted
-  n3 wouldn’t vote for n2 in term 3: it has already voted for n5.
+  n3 wouldn’t vote for n2 in term 3. It has already voted for n5.
 @500 n3 pre-vote n2 term 3 no already-voted
-  n3 wouldn’t vote for n2 in term 3: it has already voted for itself.
+  n3 wouldn’t vote for n2 in term 3. It has already voted for itself.
 @500 n3 pre-vote n2 term 3 no own-rule
-  n3 wouldn’t vote for n2 in term 3: your own code says no, where the paper says yes.
+  n3 wouldn’t vote for n2 in term 3. Your own code says no, where the paper says yes.
 @500 n2 count pre-vote n3 no 1/3
   n3 wouldn’t vote for n2. That makes 1 of the 3 votes it would need.
 @500 n4 ignore candidate n2 term 7
-  n4 ignores n2’s request for a vote in term 7, because n4 leads term 3 itself.
+  n4 ignores n2’s request for a vote in term 7. It leads term 3 itself.
 @500 n3 ignore candidate n2 term 7
-  n3 ignores n2’s request for a vote in term 7, because n3 heard from a leader a short time ago.
+  n3 ignores n2’s request for a vote in term 7. It heard from a leader a short time ago.
 @500 n4 transfer to n3 missing 0
   n4 hands over to n3, which has the whole log. Meanwhile, n4 takes no new requests.
 @500 n4 read c1 #7 waits own-entry round 0 index 0
-  n4 waits before it answers c1’s read: it’s a new leader and first has to commit an entry of its own term.
+  n4 waits before it answers c1’s read. It’s a new leader and first has to commit an entry of its own term.
 @500 n4 read c1 #7 waits leader round 0 index 0
-  n4 waits before it answers c1’s read: the leader has to say how new the answer must be.
+  n4 waits before it answers c1’s read. The leader has to say how new the answer must be.
 @500 n4 read c1 #7 waits apply round 0 index 7
-  n4 waits before it answers c1’s read: it first has to apply entry 7.
+  n4 waits before it answers c1’s read. It first has to apply entry 7.
 @500 n4 still leads round 3 (n1 n3 n4) lease 480
   As far as n4 knows, it still led at 0.480 s: 3 servers, itself included, have answered round 3 of its heartbeats. Its lease counts from 0.480 s.
 @500 n4 read c1 #7 x = - applied 7 lease 615
@@ -404,7 +409,7 @@ const TABLE = `
 @500 n4 commit 5 -> 6(t2) (n4 n3 n5)
   n4 commits entry 6. By its count, the entry is on at least 3 of 5 servers (n4, n3 and n5), but from the old term 2. That’s a bug: in term 3, copies alone aren’t enough.
 @500 n4 commit 5 -> 6(t3) (n2 n3 n4 n5)
-  n4 commits entry 6. By its count, the entry is on at least 2 of 3 new voters (n4 and n5), on at least 2 of 3 old voters (n2 and n3), and from the current term 3.
+  n4 commits entry 6. By its count, the entry is on at least 2 of 3 new voters (n4 and n5) and on at least 2 of 3 old voters (n2 and n3). It’s from the current term 3.
 @500 n3 commit 5 -> 6(t3)
   n3 commits entry 6, because the leader has committed that far.
 @500 n3 commit 3 -> 6(t3)
@@ -438,7 +443,7 @@ const TABLE = `
 @500 c1 call #7 put x 2 via n3
   c1 sends request 7, only to n3: put x 2.
 @500 c1 retry #7 at n4 try 2 not-leader
-  c1 sends request 7 again, to n4 (attempt 2): the last server isn’t the leader.
+  c1 sends request 7 again, to n4 (attempt 2). The last server isn’t the leader.
 @500 c1 return #7 get x = 2 from n4 after 84
   c1 gets an answer from n4 after 84 ms: get x returns 2.
 @500 c1 return #7 get y = none from n4 after 84
@@ -474,21 +479,21 @@ const TABLE = `
 @500 c1 restart term 0 last 0
   c1 restarts. Its request numbers continue where they left off.
 @500 hand Crash n3 (n3)
-  You: crash n3.
+  You: Crash n3.
 @500 line12 Make any follower the leader (n3 n4)
-  Line 12 of the scenario: make n4 the leader.
+  Line 12 of the scenario: Make n4 the leader.
 @500 line12 Remove old from the cluster (n3)
-  Line 12 of the scenario: remove n3 from the cluster.
+  Line 12 of the scenario: Remove n3 from the cluster.
 @500 nemesis Repair the network
-  Random faults: repair the network.
+  Random faults: Repair the network.
 @500 line8 note -
   The caption is removed.
 @500 checks hint n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
   Hint: Vote for an older log. n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
 @500 test print asks n0 for its vote
-  The test printed: asks n0 for its vote.
+  The test printed: asks n0 for its vote
 @500 checks VIOLATED I7 n2 leads term 3, which n4 has led since step 30
   Broken rule: Commit Agreement at index 6. n2 leads term 3, which n4 has led since step 30.
 @500 checks VIOLATED linearizability n2 leads term 3, which n4 has led since step 30
-  Broken rule: Linearizability. n2 leads term 3, which n4 has led since step 30.
+  Broken rule: linearizability. n2 leads term 3, which n4 has led since step 30.
 `;

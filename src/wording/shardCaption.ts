@@ -6,10 +6,9 @@ import type { GroupId, NodeId } from '../model/ids.ts';
 import { groupIds } from '../model/processes.ts';
 import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../model/shard.ts';
 import { clerksOf, type Reconfiguration, type World } from '../model/world.ts';
-import type { Situation } from './caption.ts';
 import { runningText, votersOf } from './clusterSummary.ts';
-import { groupName, groupsText, shardsText } from './groupWords.ts';
-import { capital, count, listed } from './richText.ts';
+import { groupName, groupsText, groupsTitle, groupTitle, shardsText, shardsTitle } from './groupWords.ts';
+import { count, listed, plural, sentences } from './richText.ts';
 import {
   type Cut,
   carriersOf,
@@ -21,6 +20,7 @@ import {
   heldBack,
   holderOf,
   holdingsOf,
+  type Idle,
   isGone,
   keptShards,
   type Move,
@@ -29,6 +29,7 @@ import {
   usableShards,
   whyIdle,
 } from './shardSummary.ts';
+import type { Situation } from './situation.ts';
 
 /** The most important thing to know about a sharded store. */
 export function shardSituation(world: World): Situation {
@@ -54,22 +55,32 @@ function idleGroup(world: World, config: ShardConfig, moves: readonly Move[]): S
   });
   const [first, ...others] = lost;
   if (first) {
-    const names = listed(others.map(({ gid }) => groupName(gid)));
-    const either =
-      others.length === 0 ? '' : ` ${capital(names)} ${others.length === 1 ? 'has' : 'have'} no majority either.`;
+    const [second, ...more] = others.map(({ gid }) => gid);
+    const names = second === undefined ? null : listed([groupTitle(second), ...more.map(groupName)]);
     return {
-      title: `${capital(groupName(first.gid))} has no majority: ${first.running}.`,
-      detail:
-        `${goneText(moves.filter((move) => !move.arrived && isGone(world, move)))} ${first.detail}${either}`.trim(),
+      title: `${groupTitle(first.gid)} has no majority: ${first.running}.`,
+      detail: sentences(
+        goneText(moves.filter((move) => !move.arrived && isGone(world, move))),
+        first.detail,
+        names && plural(others.length, `${names} has no majority either.`, `${names} have no majority either.`),
+      ),
     };
   }
   for (const gid of gidsOf(config).length === 0 ? [] : gids) {
     const why = whyIdle(world, gid);
     const detail = why && whatIsLost(world, config, moves, gid);
-    if (detail) return { title: `${capital(groupName(gid))} ${why}.`, detail };
+    if (why && detail) return { title: IDLE_TITLES[why](groupTitle(gid)), detail };
   }
   return null;
 }
+
+const IDLE_TITLES: Readonly<Record<Idle, (group: string) => string>> = {
+  'no-server': (group) => `${group} has no running server.`,
+  'no-majority': (group) => `${group} has no majority.`,
+  'no-leader': (group) => `${group} has no leader.`,
+  'leader-paused': (group) => `${group} has a paused leader.`,
+  'leader-cut-off': (group) => `${group} has a leader that can’t reach a majority.`,
+};
 
 /** What can't be done while the shard controller can't commit. */
 function withoutController(world: World, config: ShardConfig): string {
@@ -78,15 +89,13 @@ function withoutController(world: World, config: ShardConfig): string {
   const usable = usableShards(world);
   const all = config.shards.flatMap((owner, shard) => (owner === NOBODY ? [] : [shard]));
   const which = all.every((shard) => usable.has(shard)) ? 'the shards' : shardsText([...usable]);
-  return [
+  return sentences(
     'For now, nobody can read or change the configuration.',
     usable.size > 0
       ? `Clients that know it already can still use ${which}.`
       : 'At the moment, clients can’t use any shard.',
-    behind.length > 0 ? `${capital(groupsText(behind))} can’t switch to configuration ${config.num}.` : '',
-  ]
-    .filter(Boolean)
-    .join(' ');
+    behind.length > 0 ? `${groupsTitle(behind)} can’t switch to configuration ${config.num}.` : '',
+  );
 }
 
 /** Which shards are unavailable while a group can't commit; null if it has none, and isn't to get any. */
@@ -98,18 +107,20 @@ function whatIsLost(world: World, config: ShardConfig, moves: readonly Move[], g
   if (stuck.length === 0 && owned.length === 0 && heldBack(world, gid).length === 0) return null;
   const kept = keptShards(world);
   const available = availableText(shards, usableShards(world), kept);
-  const [are, their, them] = kept.length === 1 ? ['is', 'its', 'it'] : ['are', 'their', 'them'];
   const keptText =
-    kept.length === 0
-      ? ''
-      : `${capital(shardsText(kept))} ${are} still with ${their} old group. Clients that haven’t heard of configuration ${num} can still use ${them}.`;
+    kept.length > 0 &&
+    plural(
+      kept.length,
+      `${shardsTitle(kept)} is still with its old group. Clients that haven’t heard of configuration ${num} can still use it.`,
+      `${shardsTitle(kept)} are still with their old group. Clients that haven’t heard of configuration ${num} can still use them.`,
+    );
   if (stuck.length === 0) {
     const waiting = kept.some((shard) => shards[shard] === gid) ? [] : waitingFor(gid, num, moves);
-    return [available, keptText, ...waiting].filter(Boolean).join(' ');
+    return sentences(available, keptText, ...waiting);
   }
   const waiting = [...new Set(stuck.map(({ to }) => to))].sort((a, b) => a - b);
-  const stay = `${capital(groupsText(waiting))} can’t get ${shardsText(stuck.map(({ shard }) => shard))}.`;
-  return [stay, available, keptText].filter(Boolean).join(' ');
+  const stay = `${groupsTitle(waiting)} can’t get ${shardsText(stuck.map(({ shard }) => shard))}.`;
+  return sentences(stay, available, keptText);
 }
 
 /** Which groups can't follow the newest configuration, because this one can't take the shards that they have for it. */
@@ -130,19 +141,20 @@ function availableText(
   const all = shards.flatMap((owner, shard) => (owner === NOBODY || kept.includes(shard) ? [] : [shard]));
   if (all.length === 0) return kept.length > 0 ? '' : 'No shard has an owner.';
   const [works, lost] = [all.filter((shard) => usable.has(shard)), all.filter((shard) => !usable.has(shard))];
-  if (kept.length > 0) return [worksText(works), unusableText(lost)].filter(Boolean).join(' ');
+  if (kept.length > 0) return sentences(worksText(works), unusableText(lost));
   if (lost.length === 0) return 'All shards still work.';
   return works.length === 0
     ? 'At the moment, clients can’t use any shard.'
-    : `${unusableText(lost)} ${works.length === 1 ? worksText(works) : 'The other shards still work.'}`;
+    : sentences(unusableText(lost), works.length === 1 ? worksText(works) : 'The other shards still work.');
 }
 
 function worksText(shards: readonly ShardId[]): string {
-  return shards.length === 0 ? '' : `${capital(shardsText(shards))} still ${shards.length === 1 ? 'works' : 'work'}.`;
+  if (shards.length === 0) return '';
+  return plural(shards.length, `${shardsTitle(shards)} still works.`, `${shardsTitle(shards)} still work.`);
 }
 
 function unusableText(shards: readonly ShardId[]): string {
-  return shards.length === 0 ? '' : `${capital(shardsText(shards))} can’t be read or written.`;
+  return shards.length === 0 ? '' : `${shardsTitle(shards)} can’t be read or written.`;
 }
 
 /** Shards that are frozen at one group until another has them. */
@@ -150,10 +162,7 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
   if (moves.length === 0) return null;
   const under = moves.filter(({ arrived }) => !arrived);
   if (under.length === 0) return arrived(world, moves);
-  const targets = [...new Set(under.map(({ to }) => to))];
-  const shards = shardsText(under.map(({ shard }) => shard));
   const isStuck = under.every((move) => cutOfMove(world, move, moves) !== null);
-  const verb = `${under.length === 1 ? 'is' : 'are'} ${isStuck ? 'due to move' : 'moving'}`;
   const served = under.filter(({ isServed, from }) => isServed && whyIdle(world, from) === null);
   const frozen = under.filter((move) => !served.includes(move));
   const usable = usableShards(world);
@@ -168,76 +177,117 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
       : others.every((shard) => usable.has(shard))
         ? 'All other shards still work.'
         : unusableText(lost);
-  const where = targets.length === 1 ? `${verb} to group ${targets[0]}` : `${verb} to other groups`;
   const gone = goneText(frozen.filter((move) => isGone(world, move)));
-  const sentences = [
+  const detail = sentences(
     // The reason for a wait comes first, because the last sentences may have no room.
     gone ? '' : movesCutText(world, under),
     waysText(under),
     gone || frozenText(frozen, under),
     servedText(served),
     rest,
-  ];
-  return { title: `${capital(shards)} ${where}.`, detail: sentences.filter((one) => one !== '').join(' ') };
+  );
+  return { title: movingTitle(under, isStuck), detail };
 }
+
+function movingTitle(moves: readonly Move[], isStuck: boolean): string {
+  const targets = [...new Set(moves.map(({ to }) => to))];
+  const where = plural(targets.length, groupsText(targets), 'other groups');
+  const shards = movedTitle(moves);
+  return isStuck
+    ? plural(moves.length, `${shards} is due to move to ${where}.`, `${shards} are due to move to ${where}.`)
+    : plural(moves.length, `${shards} is moving to ${where}.`, `${shards} are moving to ${where}.`);
+}
+
+const movedTitle = (moves: readonly Move[]) => shardsTitle(moves.map(({ shard }) => shard));
 
 /** Shards that their new owners serve already, while the old copies still exist. */
 function arrived(world: World, moves: readonly Move[]): Situation {
   const from = [...new Set(moves.map((move) => move.from))];
   const idle = from.filter((gid) => whyIdle(world, gid) !== null);
-  const [has, its, serve, copies] =
-    moves.length === 1 ? ['has', 'Its', 'owner serves it', 'copy'] : ['have', 'Their', 'owners serve them', 'copies'];
-  const when =
+  const n = moves.length;
+  const copies = plural(n, `The old copy on ${groupsText(from)}`, `The old copies on ${groupsText(from)}`);
+  const deletion =
     idle.length === 0
-      ? 'can now be deleted'
-      : `can only be deleted when ${groupsText(idle)} ${idle.length === 1 ? 'works' : 'work'} again`;
-  const cut = idle.length === 0 ? movesCutText(world, moves) : '';
+      ? sentences(`${copies} can now be deleted.`, movesCutText(world, moves))
+      : plural(
+          idle.length,
+          `${copies} can only be deleted when ${groupsText(idle)} works again.`,
+          `${copies} can only be deleted when ${groupsText(idle)} work again.`,
+        );
   return {
-    title: `${capital(shardsText(moves.map(({ shard }) => shard)))} ${has} arrived.`,
-    detail: `${its} new ${serve}. The old ${copies} on ${groupsText(from)} ${when}.${cut && ` ${cut}`}`,
+    title: plural(n, `${movedTitle(moves)} has arrived.`, `${movedTitle(moves)} have arrived.`),
+    detail: sentences(plural(n, 'Its new owner serves it.', 'Their new owners serve them.'), deletion),
   };
 }
 
-/** What has to wait because a link is cut; '': nothing. `cutOf`: the cut that holds one of them up. `who`: some of them, with their verb. */
-function cutText<T>(all: readonly T[], cutOf: (one: T) => Cut | null, who: (waiting: readonly T[]) => string): string {
+/**
+ * Which of some moves or groups have to wait because a link is cut; '': none.
+ * `cutOf` finds the cut that holds one of them up, and `title` names some of them at the beginning of a sentence.
+ */
+function cutText<T>(
+  all: readonly T[],
+  cutOf: (one: T) => Cut | null,
+  title: (waiting: readonly T[]) => string,
+): string {
   const cuts = all.map(cutOf);
   const first = cuts.find((cut) => cut !== null);
   if (!first) return '';
   const waiting = all.filter((_, i) => cuts[i] !== null);
-  const subject = waiting.length === all.length ? 'That has' : capital(who(waiting));
-  if (cuts.some((cut) => cut?.some((id) => !first.includes(id))))
-    return `${subject} to wait, because links between the groups’ leaders are cut.`;
-  return `${subject} to wait, because the link between the leaders ${listed(first)} is cut.`;
+  const [who, n] = waiting.length === all.length ? ['That', 1] : [title(waiting), waiting.length];
+  if (cuts.some((cut) => cut?.some((id) => !first.includes(id)))) {
+    return plural(
+      n,
+      `${who} has to wait, because links between the groups’ leaders are cut.`,
+      `${who} have to wait, because links between the groups’ leaders are cut.`,
+    );
+  }
+  return plural(
+    n,
+    `${who} has to wait, because the link between the leaders ${listed(first)} is cut.`,
+    `${who} have to wait, because the link between the leaders ${listed(first)} is cut.`,
+  );
 }
 
 function movesCutText(world: World, moves: readonly Move[]): string {
-  return cutText(
-    moves,
-    (move) => cutOfMove(world, move),
-    (waiting) => `${shardsText(waiting.map(({ shard }) => shard))} ${waiting.length === 1 ? 'has' : 'have'}`,
-  );
+  return cutText(moves, (move) => cutOfMove(world, move), movedTitle);
 }
 
 function goneText(gone: readonly Move[]): string {
   if (gone.length === 0) return '';
-  const [has, it] = gone.length === 1 ? ['has', 'it'] : ['have', 'they'];
-  return `${capital(shardsText(gone.map(({ shard }) => shard)))} ${has} been deleted everywhere, so ${it} will never arrive.`;
+  return plural(
+    gone.length,
+    `${movedTitle(gone)} has been deleted everywhere, so it will never arrive.`,
+    `${movedTitle(gone)} have been deleted everywhere, so they will never arrive.`,
+  );
 }
 
-/** Which of the shards under way nobody serves. */
+/** Which of the moving shards nobody serves. */
 function frozenText(frozen: readonly Move[], all: readonly Move[]): string {
   if (frozen.length === 0) return '';
-  const [are, them] = frozen.length === 1 ? ['is', 'it'] : ['are', 'them'];
-  const who = frozen.length < all.length ? `${capital(shardsText(frozen.map(({ shard }) => shard)))} ${are}` : null;
-  return `${who ?? (frozen.length === 1 ? 'It’s' : 'They’re')} unavailable until the new owner has ${them} in its log.`;
+  if (frozen.length === all.length) {
+    return plural(
+      frozen.length,
+      'It’s unavailable until the new owner has it in its log.',
+      'They’re unavailable until the new owner has them in its log.',
+    );
+  }
+  return plural(
+    frozen.length,
+    `${movedTitle(frozen)} is unavailable until the new owner has it in its log.`,
+    `${movedTitle(frozen)} are unavailable until the new owner has them in its log.`,
+  );
 }
 
-/** Which of them their old groups still serve, because they don't know yet that they have lost them. */
+/** Which of the moving shards their old groups still serve, because they don't know yet that they have lost them. */
 function servedText(served: readonly Move[]): string {
   if (served.length === 0) return '';
   const groups = [...new Set(served.map(({ from }) => from))];
-  const [has, serves] = groups.length === 1 ? ['hasn’t', 'serves'] : ['haven’t', 'serve'];
-  return `${capital(groupsText(groups))} ${has} switched to it yet and still ${serves} ${served.length === 1 ? 'it' : 'them'}.`;
+  const shards = plural(served.length, 'it', 'them');
+  return plural(
+    groups.length,
+    `${groupsTitle(groups)} hasn’t switched to it yet and still serves ${shards}.`,
+    `${groupsTitle(groups)} haven’t switched to it yet and still serve ${shards}.`,
+  );
 }
 
 /** A configuration change that clients carry out, or that nobody is working on. */
@@ -250,13 +300,11 @@ function carried(world: World, config: ShardConfig, announced: ShardConfig, move
     const lost = config.shards.flatMap((owner, shard) => (owner === NOBODY || usable.has(shard) ? [] : [shard]));
     return {
       title: `Nobody is finishing the change to configuration ${announced.num}.`,
-      detail: [
+      detail: sentences(
         'It has been announced, but no client is working on it.',
         lost.length > 0 ? `Until it’s finished, clients can’t use ${shardsText(lost)}.` : '',
         finishText(world),
-      ]
-        .filter(Boolean)
-        .join(' '),
+      ),
     };
   }
   return carriedText(
@@ -269,20 +317,22 @@ function carried(world: World, config: ShardConfig, announced: ShardConfig, move
   );
 }
 
-/** Who can finish a change. A client that waits for an answer, perhaps about a frozen shard, would never come to it. */
+/** Which client can finish a change. It has to be free: one that waits for a frozen shard would wait for ever. */
 function finishText({ nodes }: World): string {
   const clerks = clerksOf({ nodes });
   const free = clerks.findLast(({ health, pending }) => health === 'up' && pending === null);
   if (free) return `To finish it, send “recover” or another configuration change from ${free.id}.`;
   const down = clerks.find(({ health }) => health === 'down');
-  const one = down ? `Restart ${down.id}` : 'Crash one, restart it';
-  return `All running clients are waiting for answers themselves. ${one} and send “recover” from it.`;
+  return sentences(
+    'All running clients are waiting for answers themselves.',
+    down ? `Restart ${down.id} and send “recover” from it.` : 'Crash one, restart it and send “recover” from it.',
+  );
 }
 
 /** `Configuration 2 takes shard 4 from group 100 and shards 8 and 9 from group 101.` Groups can be at different configurations. */
 function waysText(moves: readonly Move[]): string {
   const nums = [...new Set(moves.map(({ num }) => num))].sort((a, b) => a - b);
-  return nums.map((num) => wayText(num, moves, nums.length > 1)).join(' ');
+  return sentences(...nums.map((num) => wayText(num, moves, nums.length > 1)));
 }
 
 function wayText(num: number, all: readonly Move[], isPart: boolean): string {
@@ -292,7 +342,7 @@ function wayText(num: number, all: readonly Move[], isPart: boolean): string {
     return `Configuration ${num} takes ${isPart ? shardsText(moves.map(({ shard }) => shard)) : 'them'} from ${sources.length} groups.`;
   const parts = sources.map((gid) => {
     const shards = moves.filter(({ from }) => from === gid).map(({ shard }) => shard);
-    return `${isPart || sources.length > 1 ? shardsText(shards) : moves.length === 1 ? 'it' : 'them'} from group ${gid}`;
+    return `${isPart || sources.length > 1 ? shardsText(shards) : plural(moves.length, 'it', 'them')} from group ${gid}`;
   });
   return `Configuration ${num} takes ${listed(parts)}.`;
 }
@@ -304,15 +354,15 @@ const MOST_SOURCES = 3;
 function late(world: World, config: ShardConfig): Situation | null {
   const behind = groupsBehind(world, config);
   if (behind.length === 0) return null;
-  const who = `${capital(groupsText(behind))} ${behind.length === 1 ? 'hasn’t' : 'haven’t'} switched to it yet.`;
-  const cut = cutText(
-    behind,
-    (gid) => cutFromController(world, gid),
-    (waiting) => `${groupsText(waiting)} ${waiting.length === 1 ? 'has' : 'have'}`,
+  const who = plural(
+    behind.length,
+    `${groupsTitle(behind)} hasn’t switched to it yet.`,
+    `${groupsTitle(behind)} haven’t switched to it yet.`,
   );
+  const cut = cutText(behind, (gid) => cutFromController(world, gid), groupsTitle);
   return {
     title: `Configuration ${config.num} is new.`,
-    detail: [who, cut, ownersText(config, 'will own')].filter(Boolean).join(' '),
+    detail: sentences(who, cut, ownersText(config, false)),
   };
 }
 
@@ -325,37 +375,52 @@ function owners(world: World, config: ShardConfig): Situation {
         title: 'No group owns a shard any more.',
         detail: 'All data went with the last group. Groups that join now begin with empty shards.',
       };
-    // Where clerks hand shards over, one announces the change that it was asked for.
-    const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
-    const gids = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP);
-    const isScripted = world.director.handStep === null && nextStatement(world.director, world.script) !== undefined;
-    const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
-    const but = dead.length === 0 ? '' : `, but ${groupsText(dead)} ${dead.length === 1 ? 'has' : 'have'} no majority`;
     return {
-      title: `No group owns a shard ${wasOwned ? 'any more' : 'yet'}.`,
+      title: wasOwned ? 'No group owns a shard any more.' : 'No group owns a shard yet.',
       detail: asking
         ? `${asking.id} has asked the shard controller for a change and is waiting for the answer.`
-        : announcing
-          ? `${announcing.id} is about to announce a new configuration.`
-          : gids.length === 0
-            ? 'Only the shard controller runs here. Clients can tell it about groups that join.'
-            : `${count(gids.length, 'group')} can join${but}.${isScripted ? '' : ' Send a join request from a client.'}`,
+        : joinText(world),
     };
   }
-  return { title: `Configuration ${config.num} is active.`, detail: ownersText(config) };
+  return { title: `Configuration ${config.num} is active.`, detail: ownersText(config, true) };
 }
 
-function ownersText(config: ShardConfig, owns: 'owns' | 'will own' = 'owns'): string {
+/** How the first group can join. */
+function joinText(world: World): string {
+  // Where clerks hand shards over, one announces the change that it was asked for.
+  const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
+  if (announcing) return `${announcing.id} is about to announce a new configuration.`;
+  const gids = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP);
+  if (gids.length === 0) return 'Only the shard controller runs here. Clients can tell it about groups that join.';
+  const isScripted = world.director.handStep === null && nextStatement(world.director, world.script) !== undefined;
+  const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
+  const groups = count(gids.length, 'group');
+  return sentences(
+    dead.length === 0
+      ? `${groups} can join.`
+      : plural(
+          dead.length,
+          `${groups} can join, but ${groupsText(dead)} has no majority.`,
+          `${groups} can join, but ${groupsText(dead)} have no majority.`,
+        ),
+    !isScripted && 'Send a join request from a client.',
+  );
+}
+
+/** `isActive`: all groups have switched to the configuration. */
+function ownersText(config: ShardConfig, isActive: boolean): string {
   const parts = gidsOf(config).map((gid) => {
-    const shards = ownedBy(config.shards, gid);
-    return `Group ${gid} ${owns} ${shards.length === 0 ? 'no shards' : shardsText(shards)}.`;
+    const owned = ownedBy(config.shards, gid);
+    const shards = owned.length === 0 ? 'no shards' : shardsText(owned);
+    return isActive ? `Group ${gid} owns ${shards}.` : `Group ${gid} will own ${shards}.`;
   });
-  return parts.length === 0 ? `No group ${owns} a shard.` : parts.join(' ');
+  if (parts.length > 0) return sentences(...parts);
+  return isActive ? 'No group owns a shard.' : 'No group will own a shard.';
 }
 
 /**
- * The change that these clients carry out. `reconfiguration` says how far the first one is, `isFrozen` and `isServed` whether the old owner
- * has already frozen the shard, and whether the new one serves it: then another client, or an earlier attempt, has got as far.
+ * The change that these clients carry out. `reconfiguration` says how far the first one is. Another client or an earlier attempt may
+ * have got further: `isFrozen` says that the old owner has already frozen the shard, and `isServed` that the new one serves it.
  */
 function carriedText(
   clerks: readonly NodeId[],
@@ -363,9 +428,13 @@ function carriedText(
   isFrozen: boolean,
   isServed: boolean,
 ): Situation {
-  const are = clerks.length === 1 ? 'is' : 'are';
+  const { num } = reconfiguration.next;
   return {
-    title: `${listed(clerks)} ${are} changing to configuration ${reconfiguration.next.num}.`,
+    title: plural(
+      clerks.length,
+      `${listed(clerks)} is changing to configuration ${num}.`,
+      `${listed(clerks)} are changing to configuration ${num}.`,
+    ),
     detail: detailOf(reconfiguration, isFrozen, isServed),
   };
 }
@@ -375,21 +444,20 @@ function detailOf(
   isFrozen: boolean,
   isServed: boolean,
 ): string {
-  const from = `group ${config.shards[shard]}`;
-  const to = `group ${next.shards[shard]}`;
+  const [from, to] = [config.shards[shard], next.shards[shard]];
   const isNew = (config.shards[shard] ?? NOBODY) === NOBODY;
   switch (stage) {
     case 'freezes':
       if (isFrozen)
-        return `${capital(from)} has frozen shard ${shard}, so it’s unavailable until ${to} has it. Now the client asks for its data.`;
-      return `${capital(from)} has to freeze shard ${shard} and return its data. After that, the shard is unavailable until ${to} has it. All other shards still work.`;
+        return `Group ${from} has frozen shard ${shard}, so it’s unavailable until group ${to} has it. Now the client asks for its data.`;
+      return `Group ${from} has to freeze shard ${shard} and return its data. After that, the shard is unavailable until group ${to} has it. All other shards still work.`;
     case 'installs':
-      if (isServed) return `${capital(to)} already has shard ${shard}. The client makes sure of that.`;
+      if (isServed) return `Group ${to} already has shard ${shard}. The client makes sure of that.`;
       return isNew
-        ? `Shard ${shard} doesn’t have an owner yet. ${capital(to)} gets it empty.`
-        : `${capital(from)} has frozen shard ${shard}, and the client now sends it to ${to}. The shard is unavailable until that group has it in its log. All other shards still work.`;
+        ? `Shard ${shard} doesn’t have an owner yet. Group ${to} gets it empty.`
+        : `Group ${from} has frozen shard ${shard}, and the client now sends it to group ${to}. The shard is unavailable until that group has it in its log. All other shards still work.`;
     case 'deletes':
-      return `${capital(to)} has shard ${shard}. The old copy on ${from} can now be deleted.`;
+      return `Group ${to} has shard ${shard}. The old copy on group ${from} can now be deleted.`;
     case 'publishes':
       return 'All shards have moved. The new configuration becomes active when it is published.';
     default:

@@ -121,19 +121,19 @@ function serves(world: Seen, gid: GroupId, shard: ShardId): boolean {
   return machine?.kind === 'shardKv' && machine.shards[shard]?.phase === 'serving';
 }
 
-/** Why a group can't do anything now, as the end of `group 102 …`; null: it can. */
-export function whyIdle(world: Linked, gid: GroupId): string | null {
+export type Idle = 'no-server' | 'no-majority' | 'no-leader' | 'leader-paused' | 'leader-cut-off';
+
+/** Why a group can't do anything now; null: it can. */
+export function whyIdle(world: Linked, gid: GroupId): Idle | null {
   const members = groupMembers(world, gid);
-  if (members.every(({ health }) => health !== 'up')) return 'has no running server';
-  if (!hasRunningMajority(world, gid)) return 'has no majority';
+  if (members.every(({ health }) => health !== 'up')) return 'no-server';
+  if (!hasRunningMajority(world, gid)) return 'no-majority';
   const acting = actingLeaders(world, gid);
   const leaders = acting.filter(({ health }) => health === 'up');
-  if (leaders.length === 0) return acting.length === 0 ? 'has no leader' : 'has a paused leader';
+  if (leaders.length === 0) return acting.length === 0 ? 'no-leader' : 'leader-paused';
   const reached = ({ id }: ServerNode) =>
     members.filter((one) => one.id === id || (one.health === 'up' && !isCut(world, id, one.id)));
-  return leaders.some((leader) => isEnough(listsOf(world, gid), reached(leader)))
-    ? null
-    : 'has a leader that can’t reach a majority';
+  return leaders.some((leader) => isEnough(listsOf(world, gid), reached(leader))) ? null : 'leader-cut-off';
 }
 
 /** The shards that all clients can use: their owner by the newest configuration serves them, and has a leader and a majority. */

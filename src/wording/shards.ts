@@ -3,7 +3,7 @@ import type { EventOf } from '../model/event.ts';
 import type { LogIndex, NodeId } from '../model/ids.ts';
 import { gidsOf, NOBODY, type ShardConfig, type ShardOp } from '../model/shard.ts';
 import { keysText, shardsText } from './groupWords.ts';
-import { entries, report, type Sentence, write } from './richText.ts';
+import { entries, paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events of the sharded store that aren't log entries. */
@@ -13,41 +13,37 @@ export function shardSentence(event: ShardEvent): Sentence {
   switch (event.type) {
     case 'OwnerLearned': {
       const { clerk, shard, num, gid } = event;
-      const owner =
-        gid === 0 ? write`${{ strong: 'no group' }} yet, so it waits` : write`group ${{ strong: `${gid}` }}`;
       return report(
-        write`${{ node: clerk }} learns from configuration ${num} that shard ${shard} belongs to ${owner}.`,
+        gid === NOBODY
+          ? write`${{ node: clerk }} learns from configuration ${num} that shard ${shard} belongs to **no group** yet, so it waits.`
+          : write`${{ node: clerk }} learns from configuration ${num} that shard ${shard} belongs to group **${gid}**.`,
       );
     }
     case 'ShardSent': {
       const { node, shard, num, gid, to } = event;
       return decision(
-        write`${{ node }} sends ${{ strong: `shard ${shard}` }} to ${{ node: to }}, because configuration ${num} gives it to group ${gid}. It has to keep a frozen copy until that group has it.`,
+        write`${{ node }} sends **shard ${shard}** to ${{ node: to }}, because configuration ${num} gives it to group ${gid}. It has to keep a frozen copy until that group has it.`,
         'keepUntilInstalled',
         WHY.keepUntilInstalled,
       );
     }
-    case 'ShardOffered': {
-      const { node, from, shard } = event;
-      return decision(
-        write`${{ node }} receives shard ${shard} from ${{ node: from }}${outcome(event)}.`,
-        'acceptShard',
-        WHY.acceptShard,
-      );
-    }
+    case 'ShardOffered':
+      return decision(offered(event), 'acceptShard', WHY.acceptShard);
   }
 }
 
-function outcome({ verdict, num, own }: EventOf<'ShardOffered'>) {
+function offered(event: EventOf<'ShardOffered'>): readonly TextSpan[] {
+  const { shard, verdict, num, own } = event;
+  const [node, from] = [{ node: event.node }, { node: event.from }];
   switch (verdict) {
     case 'taken':
-      return write` and ${{ strong: 'adds it to its log' }}. Once that is committed, its group serves the shard`;
+      return write`${node} receives shard ${shard} from ${from} and **adds it to its log**. Once that is committed, its group serves the shard.`;
     case 'installed':
-      return write`, but its group ${{ strong: 'already has it' }} (configuration ${own}, sent for ${num})`;
+      return write`${node} receives shard ${shard} from ${from}, but its group **already has it** (configuration ${own}, sent for ${num}).`;
     case 'waiting':
-      return write`, but ${{ strong: 'can’t take it yet' }}: it’s still at configuration ${own}, and the shard is for ${num}`;
+      return write`${node} receives shard ${shard} from ${from}, but **can’t take it yet**: it’s still at configuration ${own}, and the shard is for ${num}.`;
     case 'not-leader':
-      return write`, but ${{ strong: 'isn’t the leader' }}`;
+      return write`${node} receives shard ${shard} from ${from}, but **isn’t the leader**.`;
   }
 }
 
@@ -70,41 +66,41 @@ export function handOverPhrase(op: ShardOp): string {
  * too late or too early and changes nothing.
  */
 export function handOverSentence(node: NodeId, index: LogIndex, op: ShardOp, done: boolean): Sentence {
-  const lead = write`${{ node }} applies ${entries(node, index, index)}`;
+  const entry = entries(node, index, index);
   switch (op.type) {
     case 'reconfigure': {
       const { num } = op.config;
       const text = done
-        ? write`${lead}: ${{ strong: `configuration ${num}` }}. ${owned(op.config, node)}.`
-        : write`${lead}: configuration ${num}. This changes nothing, because it isn’t the next one or shards are still moving.`;
+        ? paragraph(write`${{ node }} applies ${entry}: **configuration ${num}**.`, owned(op.config, node))
+        : write`${{ node }} applies ${entry}: configuration ${num}. This changes nothing, because it isn’t the next one or shards are still moving.`;
       return decision(text, 'acceptConfig', WHY.acceptConfig);
     }
     case 'freezeShard': {
       const text = done
-        ? write`${lead} and freezes ${{ strong: `shard ${op.shard}` }}. The client that moves it for configuration ${op.num} can now copy it.`
-        : write`${lead}: freeze shard ${op.shard}. This changes nothing, because configuration ${op.num} is out of date.`;
+        ? write`${{ node }} applies ${entry} and freezes **shard ${op.shard}**. The client that moves it for configuration ${op.num} can now copy it.`
+        : write`${{ node }} applies ${entry}: freeze shard ${op.shard}. This changes nothing, because configuration ${op.num} is out of date.`;
       return decision(text, 'fenceShard', WHY.fenceShard);
     }
     case 'installShard': {
       const keys = keysText(op.kv.data);
       const text = done
-        ? write`${lead} and takes over ${{ strong: `shard ${op.shard}` }} with ${keys} from ${{ node: op.from }}. From now on its group serves this shard.`
-        : write`${lead}: shard ${op.shard} for configuration ${op.num}. This changes nothing, because the group already has it or isn’t waiting for it.`;
+        ? write`${{ node }} applies ${entry} and takes over **shard ${op.shard}** with ${keys} from ${{ node: op.from }}. From now on its group serves this shard.`
+        : write`${{ node }} applies ${entry}: shard ${op.shard} for configuration ${op.num}. This changes nothing, because the group already has it or isn’t waiting for it.`;
       return decision(text, 'acceptShard', WHY.acceptShard);
     }
     case 'deleteShard': {
       const text = done
-        ? write`${lead} and deletes its copy of ${{ strong: `shard ${op.shard}` }}. The new owner has it (configuration ${op.num}).`
-        : write`${lead}: delete shard ${op.shard}. This changes nothing, because it’s already deleted (configuration ${op.num}).`;
+        ? write`${{ node }} applies ${entry} and deletes its copy of **shard ${op.shard}**. The new owner has it (configuration ${op.num}).`
+        : write`${{ node }} applies ${entry}: delete shard ${op.shard}. This changes nothing, because it’s already deleted (configuration ${op.num}).`;
       return decision(text, 'keepUntilInstalled', WHY.keepUntilInstalled);
     }
   }
 }
 
-/** What the server's group owns in a configuration: `Group 101 now owns shards 3 and 4`. */
+/** What the server's group owns in a configuration: `Group 101 now owns shards 3 and 4.` */
 function owned(config: ShardConfig, node: NodeId): string {
   const gid = gidsOf(config).find((one) => config.groups[one]?.includes(node)) ?? NOBODY;
-  if (gid === NOBODY) return 'Its group now owns no shards';
+  if (gid === NOBODY) return 'Its group now owns no shards.';
   const shards = config.shards.flatMap((owner, shard) => (owner === gid ? [shard] : []));
-  return `Group ${gid} now owns ${shards.length === 0 ? 'no shards' : shardsText(shards)}`;
+  return `Group ${gid} now owns ${shards.length === 0 ? 'no shards' : shardsText(shards)}.`;
 }

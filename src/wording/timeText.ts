@@ -1,8 +1,3 @@
-// Virtual time as the page writes it.
+// Virtual time and large numbers as the page writes them.
 
-export { secondsText } from './richText.ts';
-
-/** A count with thin spaces between thousands: `1 318`. */
-export function countText(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, '\u2009');
-}
+export { countText, secondsText } from './richText.ts';

@@ -70,7 +70,7 @@ describe('a standstill explains itself:', () => {
     call(run, 'c1', 'put', 'x', '2');
     runTo(run, 25);
     expect(wait(run)).toMatch(/^The server that it asked has refused. c1 asks n\d next, in \d+ ms.$/);
-    expect(seen(run)).toMatch(/c1 has no answer yet: the server that it asked has refused. c1 asks n\d next/);
+    expect(seen(run)).toMatch(/c1 has no answer yet\. The server that it asked has refused. c1 asks n\d next/);
   });
 
   it('a leader is handing over, and takes no requests meanwhile', () => {
@@ -89,7 +89,7 @@ describe('a standstill explains itself:', () => {
     call(run, 'c1', 'get', 'x');
     runTo(run, 300);
     expect(wait(run)).toBe(
-      'n1 can’t answer yet: a majority has to answer round 1 of its heartbeats. So far, 1 of 3 servers has, n1 included.',
+      'n1 can’t answer yet. A majority has to answer round 1 of its heartbeats. So far, 1 of 3 servers has, n1 included.',
     );
   });
 
@@ -139,7 +139,7 @@ describe('a standstill explains itself:', () => {
       fault(run);
       call(run, 'c1', 'put', 'x', '2');
       runTo(run, 350);
-      expect(seen(run)).toContain('c1 has no answer yet: ');
+      expect(seen(run)).toContain('c1 has no answer yet. ');
       return wait(run);
     };
     expect(asking((run) => order(run, { type: 'crash', nodes: named('n1') }))).toMatch(

@@ -20,9 +20,7 @@ import {
 import { committed } from './clusterSummary.ts';
 import { hasEntry } from './lostEntries.ts';
 import { opPhrase } from './op.ts';
-import { capital, listed } from './richText.ts';
-
-const AWAY = { up: '', down: 'has crashed', paused: 'is paused' } as const;
+import { listed, plural, sentences } from './richText.ts';
 
 /** What is left until an instant, in words. */
 function left(until: Tick, at: Tick): string {
@@ -62,18 +60,26 @@ export function commitWait(world: World, leader: ServerNode, at: Tick): string {
   const { index } = own ?? next;
   const has = (id: NodeId) => (id === leader.id ? durableIndex : (progressOf(role, id)?.matchIndex ?? 0)) >= index;
   const [voters = [], old] = votingLists(leader.raft.members);
-  const copies = (list: readonly NodeId[]) => `${countOf(list, has)} of ${list.length}`;
-  const confirmed = `is confirmed by ${copies(voters)} ${old ? `new voters and ${copies(old)} old ones` : 'servers'}`;
-  const name = (entry: Entry) => `entry ${entry.index}${entry.op.type === 'untold' ? '' : ` (${opPhrase(entry.op)})`}`;
+  const copies = old
+    ? `${countOf(voters, has)} of ${voters.length} new voters and ${countOf(old, has)} of ${old.length} old ones`
+    : `${countOf(voters, has)} of ${voters.length} servers`;
   if (!own) {
-    return `${capital(name(next))} ${confirmed}. It’s from term ${next.term}, so ${leader.id} can only commit it together with an entry from term ${currentTerm}.`;
+    return `Entry ${entryLabel(next)} is confirmed by ${copies}. It’s from term ${next.term}, so ${leader.id} can only commit it together with an entry from term ${currentTerm}.`;
   }
   const members = serversOf(world).filter(({ id }) => everyVoter(leader.raft.members).includes(id));
   const disks = members.flatMap((s) => (has(s.id) ? [] : (slowDisk(world, s, own, at) ?? [])));
-  const slow = disks.length > 0 ? ` It’s waiting for ${listed(disks)}.` : '';
-  const before =
-    own === next ? '' : `${name(next)} is from term ${next.term}, so it can only be committed together with `;
-  return `${capital(`${before}${name(own)}`)}${own === next ? '' : ', which'} ${confirmed} and needs ${old ? 'a majority of both' : `${majority(voters.length)} of them`}.${slow}`;
+  const needed = old ? 'a majority of both' : `${majority(voters.length)} of them`;
+  return sentences(
+    own === next
+      ? `Entry ${entryLabel(own)} is confirmed by ${copies} and needs ${needed}.`
+      : `Entry ${entryLabel(next)} is from term ${next.term}, so it can only be committed together with entry ${entryLabel(own)}, which is confirmed by ${copies} and needs ${needed}.`,
+    disks.length > 0 && `It’s waiting for ${listed(disks)}.`,
+  );
+}
+
+/** `4 (put x 1)`, or only the index if a recording doesn't have the command. */
+function entryLabel({ index, op }: Entry): string {
+  return op.type === 'untold' ? `${index}` : `${index} (${opPhrase(op)})`;
 }
 
 /**
@@ -96,80 +102,94 @@ export function voteWait(server: ServerNode, at: Tick): string | null {
   if (until === null) return null;
   const saving = `${id} must save its new term and its own vote to disk before it may ask.`;
   if (electionTimer && electionTimer.firesAt <= until) {
-    return `${saving} The disk needs another ${left(until, at)}, but ${id} would time out again in ${left(electionTimer.firesAt, at)} and start over in a new term.`;
+    return sentences(
+      saving,
+      `The disk needs another ${left(until, at)}, but ${id} would time out again in ${left(electionTimer.firesAt, at)} and start over in a new term.`,
+    );
   }
-  return `${saving} That takes another ${left(until, at)}.`;
+  return sentences(saving, `That takes another ${left(until, at)}.`);
 }
 
 /** What keeps a client's request from the leader; null: nothing, or there is no request. */
 function obstacle(world: World, { id, pending, health }: ClerkNode): string | null {
   if (!pending) return null;
-  if (health !== 'up') return `${id} ${AWAY[health]}.`;
+  if (health !== 'up') return health === 'down' ? `${id} has crashed.` : `${id} is paused.`;
   const { requestId } = pending.op;
   const isAnswer = ({ to, message }: Envelope) =>
     to === id && message.type === 'ClerkReply' && message.requestId === requestId;
   if (world.bus.some((one) => isAnswer(one) && !linkRule(world, one.from, id).cut)) return null;
   const { server: asked, backingOff } = pending;
-  // `asked` is already the next server: the one that refused isn't known any more, only that it can't take requests now.
+  // After a refusal, `asked` is already the next server. The client doesn't remember which one refused.
   if (backingOff === 'not-leader')
     return pending.via === null
-      ? 'the server that it asked has refused.'
+      ? 'The server that it asked has refused.'
       : `${pending.via} has refused it, and the request is only for ${pending.via}.`;
   if (backingOff === 'wrong-group') return `${asked} doesn’t serve this key.`;
-  if (backingOff === 'no-owner') return 'no group owned its shard when it asked.';
+  if (backingOff === 'no-owner') return 'No group owned its shard when it asked.';
   const server = nodeOf(world, asked);
-  if (server && server.health !== 'up') return `the request went to ${asked}, which ${AWAY[server.health]}.`;
+  if (server?.health === 'down') return `The request went to ${asked}, which has crashed.`;
+  if (server?.health === 'paused') return `The request went to ${asked}, which is paused.`;
   if (isCut(world, id, asked)) return `${id} can’t reach ${asked}, because the link is cut.`;
   const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
   return pending.via !== null && pending.attempts > 1 && isFollower ? `${asked} isn’t the leader.` : null;
 }
 
+/** When a client sends its request again; '': it won't. */
 function retry({ labrpc }: World, { id, health, retryTimer, pending }: ClerkNode, at: Tick): string {
   if (health !== 'up' || !retryTimer) return '';
-  const isRefused = pending?.backingOff === 'not-leader';
-  const only = pending?.via && !isRefused ? ` The request is only for ${pending.via}.` : '';
-  const next = isRefused ? `asks ${pending.server} next,` : 'tries again';
-  const timed = `in ${left(retryTimer.firesAt, at)}`;
-  if (labrpc === null || pending?.backingOff) return `${only} ${id} ${next} ${timed}.`;
+  const time = left(retryTimer.firesAt, at);
+  if (pending?.backingOff === 'not-leader') return `${id} asks ${pending.server} next, in ${time}.`;
+  const only = pending?.via && `The request is only for ${pending.via}.`;
+  if (labrpc === null || pending?.backingOff) return sentences(only, `${id} tries again in ${time}.`);
   // The labs' network tells a client when its call has failed, and then it doesn't wait for its timer.
   const failed = labrpc.failed.find(({ caller, server }) => caller === id && server === pending?.server);
-  const when = failed ? `in ${left(Math.min(failed.at, retryTimer.firesAt), at)}` : `if the call fails, or ${timed}`;
-  return `${only} ${id} ${next} ${when}.`;
+  if (!failed) return sentences(only, `${id} tries again if the call fails, or in ${time}.`);
+  return sentences(only, `${id} tries again in ${left(Math.min(failed.at, retryTimer.firesAt), at)}.`);
 }
 
-/** What a read waits for, without a full stop: `a majority has to answer round 3 of its heartbeats`. */
+/** What a read waits for, as a sentence about the server that holds it. */
 export function readWaitText(
   waitsFor: ReadWait,
   { round, readIndex }: { readonly round: number; readonly readIndex: number },
 ): string {
   switch (waitsFor) {
     case 'own-entry':
-      return 'it’s a new leader and first has to commit an entry of its own term';
+      return 'It’s a new leader and first has to commit an entry of its own term.';
     case 'round':
-      return `a majority has to answer round ${round} of its heartbeats`;
+      return `A majority has to answer round ${round} of its heartbeats.`;
     case 'leader':
-      return 'the leader has to say how new the answer must be';
+      return 'The leader has to say how new the answer must be.';
     case 'apply':
-      return `it first has to apply entry ${readIndex}`;
+      return `It first has to apply entry ${readIndex}.`;
   }
 }
 
-/** Why a read has no answer yet that doesn't go through the log; null: it isn't at this server. */
+/** Why a read that skips the log has no answer yet. `from`: the client, or the follower that asks for it. Null: this server doesn't hold it. */
 function readWait(world: World, server: ServerNode, client: NodeId, from: NodeId): string | null {
   const read = server.reads?.find(({ op, from: asker }) => op.clientId === client && asker === from);
   if (!read) return null;
   const { role, members } = server.raft;
   const { id } = server;
-  const why = `${id} can’t ${from === client ? 'answer' : 'say'} yet: ${readWaitText(read.waitsFor, read)}.`;
+  const why = sentences(
+    from === client ? `${id} can’t answer yet.` : `${id} can’t say yet.`,
+    readWaitText(read.waitsFor, read),
+  );
   if (read.waitsFor === 'leader') {
     const leader = serversOf(world).find((other) => other !== server && readWait(world, other, client, id) !== null);
-    return leader ? `${why} ${readWait(world, leader, client, id)}` : why;
+    return sentences(why, leader && readWait(world, leader, client, id));
   }
   if (read.waitsFor !== 'round' || role.kind !== 'leader' || role.rounds?.round !== read.round) return why;
   const { answered } = role.rounds;
   const voters = everyVoter(members);
   const have = voters.filter((voter) => voter === id || answered.includes(voter));
-  return `${why} So far, ${have.length} of ${voters.length} servers ${have.length === 1 ? 'has' : 'have'}, ${id} included.`;
+  return sentences(
+    why,
+    plural(
+      have.length,
+      `So far, 1 of ${voters.length} servers has, ${id} included.`,
+      `So far, ${have.length} of ${voters.length} servers have, ${id} included.`,
+    ),
+  );
 }
 
 /** What a client's request is waiting for; null: it has none. */
@@ -183,14 +203,14 @@ export function requestWait(world: World, clerk: ClerkNode, at: Tick): string | 
   const read = server?.kind === 'server' && !stuck ? readWait(world, server, id, id) : null;
   if (read) return read;
   if (waiter && !stuck) return `${pending.server} answers as soon as entry ${waiter.index} is committed and applied.`;
-  return `${capital(stuck ?? `${id} is waiting for an answer from ${pending.server}.`)}${retry(world, clerk, at)}`;
+  return sentences(stuck ?? `${id} is waiting for an answer from ${pending.server}.`, retry(world, clerk, at));
 }
 
 /** What the first client is waiting for that does not get through to a leader; '' when all do. */
 export function stuckRequest(world: World, at: Tick): string {
   for (const clerk of clerksOf(world)) {
     const stuck = obstacle(world, clerk);
-    if (stuck) return `${clerk.id} has no answer yet: ${stuck}${retry(world, clerk, at)}`;
+    if (stuck) return sentences(`${clerk.id} has no answer yet.`, stuck, retry(world, clerk, at));
   }
   return '';
 }

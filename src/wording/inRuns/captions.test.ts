@@ -151,9 +151,9 @@ it('a headline says who has been removed, also while another change isn’t comm
   const page = open('joint-consensus');
   page.goTo(1330);
   const said = () => situation(page.state().world as World, page.state().shownAt);
-  expect(said().detail).toContain('n2 and n3 have been removed, but don’t know it yet, so n3 still asks for votes.');
+  expect(said().detail).toContain('n2 and n3 have been removed, but don’t know it yet. So n3 still asks for votes.');
   page.perform({ type: 'add', nodes: [{ kind: 'id', id: 'n2' }], as: 'voter' });
-  expect(said().detail).toContain('n3 has been removed, but doesn’t know it yet, so it still asks for votes.');
+  expect(said().detail).toContain('n3 has been removed, but doesn’t know it yet. So n3 still asks for votes.');
   for (let at = 1340; at < 2000 && !said().title.startsWith('No leader'); at += 10) page.goTo(at);
   expect(said().title).toBe('No leader: every member is waiting for its election timeout.');
 });

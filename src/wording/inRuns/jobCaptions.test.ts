@@ -66,5 +66,5 @@ it('a task that was lost on its way isn’t blamed on a restart', async () => {
   for (let world = run.start; world.tally.doneAt === null; world = run.step(world).world)
     said.add(situation(world, world.now).title.replace(/\d+/g, 'N'));
   expect([...said].filter((title) => /restart|crash/.test(title))).toEqual([]);
-  expect(said).toContain('wN doesn’t have map N, but the coordinator doesn’t know yet.');
+  expect(said).toContain('wN doesn’t have map N. The coordinator doesn’t know yet.');
 });

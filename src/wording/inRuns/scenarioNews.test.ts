@@ -19,7 +19,7 @@ it('tells what the scenario does after the user has changed the run', () => {
     '',
     'It was the scenario that crashed n3 and n4.',
     'It was the scenario that crashed n3 and n4.',
-    'It was the scenario that restarted n3 and n4, and split the network.',
+    'It was the scenario that restarted n3 and n4. It also split the network.',
     '',
   ]);
 });

@@ -17,9 +17,8 @@ import type { Missing } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
-import { bytes, count } from '../../../wording/amounts.ts';
+import { bytes, count, range } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
-import { span } from '../../../wording/command.ts';
 import { meaningOf } from '../../../wording/glossary.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { heldText, membersText } from '../../../wording/op.ts';
@@ -294,7 +293,7 @@ export function processFacts(server: ServerNode, setup: Setup): Fact[] {
     facts.push(fact('inbox', count(inbox.length, 'message'), 'Messages that arrived during the pause'));
   if (rate !== 1000) facts.push(fact('clock', `${rate / 1000}× speed`, 'The speed of its clock'));
   if (disk.delay[0] !== setup.disk[0] || disk.delay[1] !== setup.disk[1]) {
-    facts.push(fact('disk delay', disk.delay[1] === 0 ? 'none' : span(disk.delay)));
+    facts.push(fact('disk delay', disk.delay[1] === 0 ? 'none' : range(disk.delay)));
   }
   if (disk.fault) facts.push(fact('disk', disk.fault.kind === 'lying' ? 'lies about its writes' : 'next write fails'));
   if (disk.backup) {

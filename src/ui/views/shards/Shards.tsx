@@ -1,4 +1,5 @@
 // The sharded store: which group has which shard, what is on its way, and how it came to that.
+
 import { type CSSProperties, useState } from 'react';
 import type { ControlCall } from '../../../model/command.ts';
 import { announcedConfig, configsOf, groupMachine, groupMembers, newestConfig } from '../../../model/group.ts';
@@ -16,6 +17,7 @@ import {
 } from '../../../model/shard.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
+import { IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
 import { listed } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
@@ -139,8 +141,7 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
       {having.map(({ gid, idle, cell, kv }) => (
         <span key={gid}>
           {' '}
-          Group {gid}{' '}
-          {idle !== null && cell.phase === 'serving' ? `${idle}, but has the shard on disk` : PHASES[cell.phase]}
+          Group {gid} {idle !== null && cell.phase === 'serving' ? IDLE_WITH_SHARD[idle] : PHASES[cell.phase]}
           {cell.phase === 'arriving' ? '.' : <Content cell={cell} kv={kv} />}
         </span>
       ))}

@@ -15,7 +15,7 @@ import { kvBytes } from '../../../model/kv.ts';
 import { groupIds } from '../../../model/processes.ts';
 import { firstConfig, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../../../model/shard.ts';
 import type { World } from '../../../model/world.ts';
-import { type Holding, holdingsOf, whyIdle } from '../../../wording/shardSummary.ts';
+import { type Holding, holdingsOf, type Idle, whyIdle } from '../../../wording/shardSummary.ts';
 
 /** A shard as a group stands to it: what it has of it, or nothing. */
 export interface Standing {
@@ -39,7 +39,7 @@ export interface GroupRow {
   readonly isIn: boolean;
   readonly leader: NodeId | null;
   /** Why it can't do anything now (see `whyIdle`); null: it can. */
-  readonly idle: string | null;
+  readonly idle: Idle | null;
   readonly up: number;
   readonly servers: number;
   /** In the order of the shards. */
