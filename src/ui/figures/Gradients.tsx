@@ -1,4 +1,4 @@
-// The colours of glows and of messages' tails.
+// The colours of messages' tails.
 import { memo } from 'react';
 import { FIRST_GROUP } from '../../model/shard.ts';
 import { GROUP_COLOURS, groupLine } from '../theme/groupColor.ts';
@@ -15,17 +15,11 @@ const OTHER_INKS = [
   })),
 ];
 
-/** Gradients, one per hue of the terms, so that a glow costs no filter. */
+/** Gradients, one per hue of the terms. */
 export const Paints = memo(function Paints() {
   const hues = Array.from({ length: TERM_HUES + 1 }, (_, hue) => ({ name: `${hue}`, color: `var(--term-${hue})` }));
   return (
     <defs>
-      {hues.map(({ name, color }) => (
-        <radialGradient key={name} id={`halo-${name}`} style={{ color }}>
-          <stop offset="0.3" className="halo-in" />
-          <stop offset="1" className="fade-out" />
-        </radialGradient>
-      ))}
       {[...hues, ...OTHER_INKS].map(({ name, color }) => (
         <linearGradient key={name} id={`tail-${name}`} style={{ color }}>
           <stop offset="0" className="fade-out" />

@@ -1,7 +1,8 @@
-// What stands for a server's role: its shape, the bars of a pause, the votes of a candidate.
+// What stands for a server's role: its shape, the bars of a pause, the votes of a candidate. And the badge with its term.
 import type { Part } from '../../model/members.ts';
 import type { ServerNode } from '../../model/world.ts';
-import { round } from './geometry.ts';
+import { clamp, round } from './geometry.ts';
+import { CORNER } from './serverShape.ts';
 import './server.css';
 
 /** How a server is drawn: its role, or that it does not run. */
@@ -12,20 +13,23 @@ export function shapeOf(server: ServerNode): Shape {
   return server.health === 'down' ? 'crashed' : server.raft.role.kind;
 }
 
+/** How large a learner is beside a follower. */
+export const LEARNER = 0.8;
+
 /** Square leads, diamond stands for election, circle follows, a dashed one has crashed. A witness has eight corners, a learner is small. */
 export function Body({ shape, radius, part = 'voter' }: { shape: Shape; radius: number; part?: Part }) {
-  const r = radius * 0.8;
+  const r = radius * 0.84;
   if (shape === 'leader') {
-    const half = radius * 0.97;
+    const half = radius * 0.98;
     return (
       <>
-        <rect className="frame" x={-half} y={-half} width={2 * half} height={2 * half} rx={half * 0.42} />
-        <rect className="body" x={-r * 0.97} y={-r * 0.97} width={r * 1.94} height={r * 1.94} rx={r * 0.34} />
+        <rect className="frame" x={-half} y={-half} width={2 * half} height={2 * half} rx={half * CORNER} />
+        <rect className="body" x={-r * 0.97} y={-r * 0.97} width={r * 1.94} height={r * 1.94} rx={r * 0.32} />
       </>
     );
   }
   if (shape === 'candidate') {
-    const half = radius * 0.63;
+    const half = radius * 0.68;
     return (
       <rect
         className="body"
@@ -44,7 +48,7 @@ export function Body({ shape, radius, part = 'voter' }: { shape: Shape; radius: 
       {part === 'witness' ? (
         <polygon className="body" points={octagon(r)} />
       ) : (
-        <circle className="body" r={part === 'learner' ? r * 0.72 : r} />
+        <circle className="body" r={part === 'learner' ? r * LEARNER : r} />
       )}
       {shape === 'crashed' && (
         <path className="cross" d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
@@ -69,15 +73,38 @@ function octagon(r: number): string {
   return corners.map((corner) => corner.join()).join(' ');
 }
 
-/** Two bars below the term. */
+/** Two bars at the upper left. */
 export function PauseBars({ radius }: { radius: number }) {
-  const [width, height] = [round(radius * 0.1), round(radius * 0.27)];
+  const at = round(-radius * 0.8);
   return (
-    <g className="bars" transform={`translate(0 ${round(radius * 0.26)})`}>
-      <rect x={-width * 1.7} width={width} height={height} rx={1} />
-      <rect x={width * 0.7} width={width} height={height} rx={1} />
+    <g className="bars" transform={`translate(${at} ${at}) scale(${round(clamp(radius / 30, 0.6, 1.2))})`}>
+      <circle r={9} />
+      <path d="M-2.4-4v8M2.4-4v8" />
     </g>
   );
+}
+
+/** The width of a badge's letters, in font sizes. */
+const BADGE_LETTER = 0.54;
+
+/** A term in words, about the origin. */
+export function TermBadge({ text, fontSize, height }: { text: string; fontSize: number; height: number }) {
+  const width = round(text.length * fontSize * BADGE_LETTER + height * 0.55);
+  return (
+    <>
+      <rect className="badge" x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+      <text className="term" fontSize={fontSize}>
+        {text}
+      </text>
+    </>
+  );
+}
+
+/** A line around a server's shape, so far from its centre. */
+export function Outline({ className, shape, reach }: { className: string; shape: Shape; reach: number }) {
+  const r = round(reach);
+  const corner = shape === 'leader' ? round(r * (CORNER + 0.06)) : r;
+  return <rect className={className} x={-r} y={-r} width={2 * r} height={2 * r} rx={corner} />;
 }
 
 /** What a candidate has from a server: a vote, a refusal, or nothing yet (undefined). */

@@ -98,7 +98,7 @@ function reply(family: MessageLook['family'], term: Term | null, yes: boolean, r
   return { ...request(family, term, radius), verdict: yes ? 'yes' : 'no' };
 }
 
-/** With a plus, so that nobody takes it for a term: that is what the number in a server is. */
+/** With a plus, so that nobody takes it for a term or a value. */
 function countText(count: number): string {
   return count === 0 ? '' : `+${Math.min(count, 99)}`;
 }

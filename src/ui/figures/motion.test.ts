@@ -14,11 +14,11 @@ describe('a message', () => {
     expect([progress({ sentAt: 5, deliverAt: 5 }, 4), progress({ sentAt: 5, deliverAt: 5 }, 5)]).toEqual([0, 1]);
   });
 
-  it('on a cut link stops in the middle and fades there', () => {
-    expect([drawnProgress(message, 105, true), drawnProgress(message, 118, true)]).toEqual([0.25, 0.5]);
-    expect(drawnProgress(message, 118, false)).toBeCloseTo(0.9);
-    expect([strength(message, 110, true), strength(message, 119, false)]).toEqual([1, 1]);
-    expect(strength(message, 120, true)).toBeCloseTo(1 / 3);
+  it('on a cut link stops at the cut and fades there', () => {
+    expect([drawnProgress(message, 105, 0.5), drawnProgress(message, 118, 0.5)]).toEqual([0.25, 0.5]);
+    expect(drawnProgress(message, 118, 1)).toBeCloseTo(0.9);
+    expect([strength(message, 110, 0.5), strength(message, 119, 1)]).toEqual([1, 1]);
+    expect(strength(message, 120, 0.5)).toBeCloseTo(0.6);
   });
 });
 

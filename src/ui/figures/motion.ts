@@ -4,29 +4,28 @@ import type { Tick } from '../../model/ids.ts';
 import type { Envelope, Timer, Write } from '../../model/world.ts';
 import { clamp } from './geometry.ts';
 
-/** A message on a link that is cut goes no further than this share of its way. */
-export const CUT_AT = 0.5;
-
 /** The share of its way that a message has behind it at an instant, 0 to 1. */
 export function progress(e: Pick<Envelope, 'sentAt' | 'deliverAt'>, shownAt: number): number {
   if (e.deliverAt <= e.sentAt) return shownAt < e.sentAt ? 0 : 1;
   return clamp((shownAt - e.sentAt) / (e.deliverAt - e.sentAt), 0, 1);
 }
 
-/** Where a message is drawn on its way: links are checked on delivery, but a cut one shows already where it will end. */
-export function drawnProgress(e: Pick<Envelope, 'sentAt' | 'deliverAt'>, shownAt: number, cut: boolean): number {
-  const done = progress(e, shownAt);
-  return cut ? Math.min(done, CUT_AT) : done;
+/**
+ * Where a message is drawn on its way: links are checked on delivery, but a cut one shows already where it will end.
+ * `stopAt`: the share of the way that it gets; 1 if the link is open.
+ */
+export function drawnProgress(e: Pick<Envelope, 'sentAt' | 'deliverAt'>, shownAt: number, stopAt: number): number {
+  return Math.min(progress(e, shownAt), stopAt);
 }
 
-/** How strongly a message is drawn: one that waits at a cut for its end fades to a third. */
-export function strength(e: Pick<Envelope, 'sentAt' | 'deliverAt'>, shownAt: number, cut: boolean): number {
+/** How strongly a message is drawn: one that waits at a cut for its end fades a little. */
+export function strength(e: Pick<Envelope, 'sentAt' | 'deliverAt'>, shownAt: number, stopAt: number): number {
   const done = progress(e, shownAt);
-  return cut && done > CUT_AT ? 1 - (2 / 3) * ((done - CUT_AT) / (1 - CUT_AT)) : 1;
+  return done > stopAt ? 1 - (0.4 * (done - stopAt)) / (1 - stopAt) : 1;
 }
 
 /**
- * The share of a full circle that an election timer's arc still has. The circle is the longest timeout of the setup, so
+ * The share of its arc that an election timer still has. The whole arc is the longest timeout of the setup, so
  * that the arcs of different servers can be compared: the shortest fires first.
  */
 export function timerShare(timer: Pick<Timer, 'armedAt' | 'firesAt'>, shownAt: number, longest: Tick): number {

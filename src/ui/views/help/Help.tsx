@@ -16,7 +16,7 @@ export default function Help() {
   return (
     <Dialog title="Help" className="help" onClose={() => openDialog(null)}>
       <p className="help-intro">
-        This page runs a Raft cluster in your browser. Play it, step through it, or drag the timeline to go back. Click
+        This page runs a Raft cluster in your browser. Play it, step through it, or drag the timeline to go back. Select
         a server or a message to see its details and change what happens. If you change something in the past, the old
         course of the run stays as a branch.
       </p>

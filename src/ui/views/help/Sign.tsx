@@ -5,7 +5,8 @@ import type { Message } from '../../../model/world.ts';
 import { EntrySample } from '../../figures/EntryFigure.tsx';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLook } from '../../figures/messageLook.ts';
-import { Body, VoteBead } from '../../figures/ServerFigure.tsx';
+import { Body, TermBadge, VoteBead } from '../../figures/ServerFigure.tsx';
+import { beadAt, gaugePath } from '../../figures/serverShape.ts';
 import { termColor, termInk, termSoft } from '../../theme/termColor.ts';
 import { MESSAGES, type Sign as SignData } from './legend.ts';
 import './sign.css';
@@ -33,22 +34,45 @@ function colours(term: Term): CSSProperties {
 function drawing(sign: SignData): ReactNode {
   switch (sign.kind) {
     case 'terms':
-      return [1, 2, 3].map((term) => (
-        <g key={term} style={colours(term)} transform={`translate(${(term - 2) * 13} 0)`}>
-          <circle className="term-disc" r="5.5" />
-          <text>{term}</text>
+      return (
+        <g className="server" style={colours(2)}>
+          <TermBadge text="term 2" fontSize={10} height={14} />
         </g>
-      ));
+      );
+    case 'data':
+      return (
+        <g className="server" style={colours(1)}>
+          <text className="data" wordSpacing={-3}>
+            x = 1
+          </text>
+        </g>
+      );
+    case 'pointer':
+      return <path className="wall" d="M-11-5v-6h6M5-11h6v6M11 5v6h-6M-5 11h-6v-6" />;
+    case 'wall':
+      return <path className="wall" d="M-3-12l6 6l-6 6l6 6l-6 6" />;
+    case 'one-way':
+      return (
+        <>
+          <path className="cut-line" d="M-18-6h34m-6-4l6 4l-6 4M18 7h-4m-3 0h-3" />
+          <Cut y={7} />
+        </>
+      );
     case 'server':
       return (
         <g style={colours(sign.term)}>
-          <Server shape={sign.shape} term={sign.term} part={sign.part ?? 'voter'} />
+          <Server shape={sign.shape} part={sign.part ?? 'voter'} />
         </g>
       );
     case 'messages':
       return <Messages messages={MESSAGES[sign.of]} />;
     case 'cut':
-      return <path className="cut-line" d="M-18 0h11M7 0h11M-3.5-3.5l7 7m0-7l-7 7" />;
+      return (
+        <>
+          <path className="cut-line" d="M-18 0h4m3 0h3M18 0h-4m-3 0h-3" />
+          <Cut y={0} />
+        </>
+      );
     case 'entry':
       return (
         <>
@@ -76,22 +100,28 @@ function drawing(sign: SignData): ReactNode {
   }
 }
 
+function Cut({ y }: { readonly y: number }) {
+  return (
+    <g className="cut" transform={`translate(0 ${y})`}>
+      <circle r="6" />
+      <path d="M-2.4-2.4l4.8 4.8m0-4.8l-4.8 4.8" />
+    </g>
+  );
+}
+
 /** Half the width of a server here, and how much it is made smaller: lines of the stage's width would be too thick. */
 const [RADIUS, SERVER_SCALE] = [16, 0.7];
 
-function Server({ shape, term, part = 'voter' }: Omit<Extract<SignData, { kind: 'server' }>, 'kind'>) {
+function Server({ shape, part = 'voter' }: Omit<Extract<SignData, { kind: 'server' }>, 'kind' | 'term'>) {
   const isStale = shape === 'stale';
   const isWaiting = shape === 'follower' || shape === 'candidate';
   return (
     <g className={`server ${isStale ? 'leader stale' : shape} is-${part}`} transform={`scale(${SERVER_SCALE})`}>
-      {isWaiting && <circle className="timer-track" r={RADIUS} />}
-      {shape === 'follower' && part !== 'none' && (
-        <circle className="timer-arc" r={RADIUS} pathLength="1" strokeDasharray="0.62 1" transform="rotate(-90)" />
-      )}
+      {isWaiting && <path className="timer-track" d={gaugePath(RADIUS)} />}
+      {shape === 'follower' && part !== 'none' && <path className="timer-arc" d={gaugePath(RADIUS, 0.62)} />}
       <Body shape={isStale ? 'leader' : shape} radius={RADIUS} part={part} />
-      {shape !== 'crashed' && <text className="term">{term}</text>}
       {shape === 'candidate' &&
-        VOTES.map(([vote, x, y]) => (
+        VOTES.map(({ vote, x, y }) => (
           <g key={x} transform={`translate(${x} ${y})`}>
             <VoteBead vote={vote} radius={3.2} />
           </g>
@@ -101,12 +131,7 @@ function Server({ shape, term, part = 'voter' }: Omit<Extract<SignData, { kind: 
 }
 
 /** What a candidate has from four servers, and where that stands. */
-const VOTES = [
-  [true, 0, -16],
-  [true, 15, -5],
-  [undefined, -15, -5],
-  [false, 11, 12],
-] as const;
+const VOTES = [true, true, undefined, false].map((vote, i) => ({ vote, ...beadAt(RADIUS, i, 4, 9.5) }));
 
 /** Beside one another, a little smaller than on the stage. */
 function Messages({ messages }: { readonly messages: readonly Message[] }) {

@@ -3,10 +3,14 @@ import { LEGEND, MESSAGES, RAFT_IN_FIVE_LINES, type Sign } from './legend.ts';
 
 /** Every sign that can be drawn: one that is missing here is a compile error. */
 const DRAWN: { readonly [K in Sign['kind']]: readonly string[] } = {
+  data: [''],
   terms: [''],
+  pointer: [''],
   server: ['leader', 'stale', 'follower', 'candidate', 'crashed', 'none', 'learner', 'witness'],
   messages: Object.keys(MESSAGES),
   cut: [''],
+  'one-way': [''],
+  wall: [''],
   entry: ['memory', 'stored', 'committed', 'applied', 'compacted'],
   belief: ['matchIndex', 'nextIndex'],
   tasks: [''],

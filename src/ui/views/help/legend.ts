@@ -65,7 +65,9 @@ export const MESSAGES = {
 
 /** A sign, as far as it takes to draw a sample of it. */
 export type Sign =
+  | { readonly kind: 'data' }
   | { readonly kind: 'terms' }
+  | { readonly kind: 'pointer' }
   | {
       readonly kind: 'server';
       readonly shape: 'leader' | 'stale' | 'follower' | 'candidate' | 'crashed';
@@ -74,6 +76,8 @@ export type Sign =
     }
   | { readonly kind: 'messages'; readonly of: keyof typeof MESSAGES }
   | { readonly kind: 'cut' }
+  | { readonly kind: 'one-way' }
+  | { readonly kind: 'wall' }
   | { readonly kind: 'entry'; readonly state: EntryLook | 'compacted' }
   | { readonly kind: 'belief'; readonly of: 'matchIndex' | 'nextIndex' }
   | { readonly kind: 'tasks' }
@@ -92,8 +96,14 @@ export const LEGEND: readonly SignGroup[] = [
     title: 'Servers',
     signs: [
       {
+        sign: { kind: 'data' },
+        meaning:
+          'Inside a server is its data, as far as it has applied its log. Where there are no keys, it’s the last value applied.',
+      },
+      {
         sign: { kind: 'terms' },
-        meaning: 'The number is the term. Each term has its own colour.',
+        meaning:
+          'The badge is the server’s term. Each term has its own colour. Among many servers, “t2” is short for it, and those without a badge are in their leader’s term.',
       },
       {
         sign: { kind: 'server', shape: 'follower', term: 1 },
@@ -128,6 +138,7 @@ export const LEGEND: readonly SignGroup[] = [
         sign: { kind: 'server', shape: 'follower', part: 'witness', term: 1 },
         meaning: 'Eight corners: a witness. It votes, but never leads.',
       },
+      { sign: { kind: 'pointer' }, meaning: 'Corners: this is what the lesson is speaking of.' },
     ],
   },
   {
@@ -149,6 +160,14 @@ export const LEGEND: readonly SignGroup[] = [
       },
       { sign: { kind: 'messages', of: 'replies' }, meaning: 'Hollow: a reply, with + for yes and − for no.' },
       { sign: { kind: 'cut' }, meaning: 'A cut link. All messages sent over it are lost.' },
+      {
+        sign: { kind: 'one-way' },
+        meaning: 'A link that is cut in one direction. The arrow is the one that still works.',
+      },
+      {
+        sign: { kind: 'wall' },
+        meaning: 'A partition. No message crosses it. Each side says how many of the voters it has running.',
+      },
     ],
   },
   {

@@ -75,7 +75,10 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
       </text>
       {letters > 4 && (
         <text className="call" x={callX} y={line}>
-          {op === null ? unaskedText(state, small) : callWithin(op, letters)}
+          {op === null
+            ? unaskedText(state, small)
+            : callWithin(op, letters) +
+              (small ? gotText(state, status[0], letters - callWithin(op, letters).length) : '')}
         </text>
       )}
       {!small && op && (
@@ -88,6 +91,12 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
     </g>
   );
 });
+
+/** What a card of one line adds to a read that is answered, if it fits in so many letters: ` → 1`. */
+function gotText(state: ClerkFacts['state'], status: string | undefined, letters: number): string {
+  const text = state === 'answered' && status?.startsWith('got ') ? ` → ${status.slice(4)}` : '';
+  return text.length <= letters ? text : '';
+}
 
 /** What the card of a clerk says that hasn't asked for anything. */
 function unaskedText(state: ClerkFacts['state'], small: boolean): string {

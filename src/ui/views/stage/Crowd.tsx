@@ -26,7 +26,7 @@ export function isCrowd({ world, playing }: Pick<PageState, 'world' | 'playing'>
   return playing && world !== null && world.bus.length > CROWD;
 }
 
-const isNearlyCrowd = ({ world }: PageState) => world !== null && world.bus.length > NEARLY;
+export const isNearlyCrowd = ({ world }: PageState) => world !== null && world.bus.length > NEARLY;
 
 /** Whether a message is a mark even in a crowd. */
 export function standsOut(envelope: Envelope, { selection, hover }: Pick<PageState, 'selection' | 'hover'>): boolean {

@@ -63,7 +63,12 @@ const EffectMark = memo(
     if (!figure) return null;
     const { place, color, shapes } = figure;
     return (
-      <g ref={ref} style={{ color }} transform={`translate(${round(place.x)} ${round(place.y)})`}>
+      <g
+        ref={ref}
+        className={'envelope' in effect ? 'of-message' : undefined}
+        style={{ color }}
+        transform={`translate(${round(place.x)} ${round(place.y)})`}
+      >
         {shapes.map(({ line, dashes }) =>
           line === null ? (
             <path key="filled" fill="currentcolor" opacity={FAINT} />

@@ -4,17 +4,19 @@ import { memo, useMemo } from 'react';
 import { linkId, type MessageId } from '../../../model/ids.ts';
 import { endsAtCut } from '../../../model/labrpc.ts';
 import { type Envelope, messageId } from '../../../model/world.ts';
-import { clamp, type Point, round, type Size } from '../../figures/geometry.ts';
+import { type Point, round, type Size } from '../../figures/geometry.ts';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLabel, messageLook, messageName } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
+import { progress } from '../../figures/motion.ts';
 import { isHovered } from '../../store/hover.ts';
 import { selectAbout, selectHover, selectPlaying, selectSelection, selectShownAt } from '../../store/selectors.ts';
 import { type Selection, usePage } from '../../store/store.ts';
 import { isCrowd, standsOut } from './Crowd.tsx';
+import { namesOn } from './channel.ts';
+import { boxAt, distanceToBox, figureBox, overlap } from './footprint.ts';
 import type { Box } from './layoutGroups.ts';
-import { outline } from './layoutRing.ts';
-import { isRoomy, messageScale, namesOn, type StageLayout } from './layoutStage.ts';
+import { isRoomy, messageScale, type StageLayout } from './layoutStage.ts';
 import type { Wiring } from './sides.ts';
 import { type Placed, placeOn, waysOf } from './ways.ts';
 import './message.css';
@@ -52,8 +54,8 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
   const shownAt = usePage(marked.length > 0 ? selectShownAt : selectNoInstant);
   const scale = messageScale(layout);
   const about = usePage(selectAbout);
-  const isFaded = ({ from, to }: Envelope) =>
-    about?.kind === 'messages' && !((about.from?.includes(from) ?? true) && (about.to?.includes(to) ?? true));
+  const isNamed = ({ from, to }: Envelope) =>
+    about?.kind === 'messages' && (about.from?.includes(from) ?? true) && (about.to?.includes(to) ?? true);
   const mine = (kind: Selection | null, id: MessageId) => kind?.kind === 'message' && kind.id === id;
   const shown = marked.flatMap((envelope) => {
     const way = wayOf(envelope);
@@ -61,17 +63,21 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
     const id = messageId(envelope);
     const isCut = endsAtCut(wiring, envelope);
     const placed = placeOn(way, envelope, shownAt, isCut);
-    return [
-      { envelope, id, placed, isCut, isChosen: mine(selection, id) || isHovered(hover, { kind: 'message', id }) },
-    ];
+    const isChosen = mine(selection, id) || isHovered(hover, { kind: 'message', id });
+    // It has got as far as it ever will.
+    const isLost = isCut && progress(envelope, shownAt) >= way.stopAt;
+    return [{ envelope, id, placed, isCut, isChosen, text: isLost && !isChosen ? 'lost' : messageLabel(envelope) }];
   });
   const sayings = shown
-    .filter(({ id, isChosen }) => isChosen || spokesmen.has(id))
-    .map(({ envelope, id, placed, isChosen }): Saying & { readonly rank: number } => {
+    .filter(
+      ({ id, envelope, isChosen }) =>
+        isChosen || (spokesmen.has(id) && (about?.kind !== 'messages' || isNamed(envelope))),
+    )
+    .map(({ envelope, id, placed, isChosen, text }): Saying & { readonly rank: number } => {
       const { radius, light } = messageLook(envelope.message);
       const said = isChosen ? id : (spokesmen.get(id) ?? id);
       const rank = isChosen ? 0 : light ? 2 : 1;
-      return { id, said, placed, text: messageLabel(envelope), radius, scale, rank, isChosen };
+      return { id, said, placed, text, radius, scale, rank, isChosen };
     })
     .sort((a, b) => a.rank - b.rank);
   const figures = shown.map(({ envelope, id, placed: { x, y } }): Figure => {
@@ -82,18 +88,18 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
     // biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself
     <g className="messages" role="group" aria-label="Messages in flight">
-      {shown.map(({ envelope, id, placed, isCut }) => (
-        <g key={id} className={isFaded(envelope) ? 'faded' : undefined}>
-          <MessageMark
-            envelope={envelope}
-            placed={placed}
-            isCut={isCut}
-            scale={scale}
-            labelled={labelled.has(id)}
-            selected={mine(selection, id)}
-            tabIndex={envelope === tabbed ? 0 : -1}
-          />
-        </g>
+      {shown.map(({ envelope, id, placed, isCut, text }) => (
+        <MessageMark
+          key={id}
+          pointed={isNamed(envelope) || isHovered(hover, { kind: 'message', id })}
+          envelope={envelope}
+          placed={placed}
+          isCut={isCut}
+          scale={scale}
+          label={labelled.has(id) ? text : null}
+          selected={mine(selection, id)}
+          tabIndex={envelope === tabbed ? 0 : -1}
+        />
       ))}
     </g>
   );
@@ -133,13 +139,15 @@ interface MessageMarkProps {
   readonly isCut: boolean;
   /** Share of the usual size. */
   readonly scale: number;
-  readonly labelled: boolean;
+  readonly label: string | null;
+  /** A lesson is about it, or the pointer is over it or over its name. */
+  readonly pointed: boolean;
   readonly selected: boolean;
   readonly tabIndex: 0 | -1;
 }
 
 /** A message at the instant shown. */
-function MessageMark({ envelope, placed, isCut, scale, labelled, selected, tabIndex }: MessageMarkProps) {
+function MessageMark({ envelope, placed, isCut, scale, label, pointed, selected, tabIndex }: MessageMarkProps) {
   const { x, y, angle, travelled, strength } = placed;
   return (
     <g transform={`translate(${x} ${y})${scale === 1 ? '' : ` scale(${scale})`}`} opacity={strength}>
@@ -148,7 +156,8 @@ function MessageMark({ envelope, placed, isCut, scale, labelled, selected, tabIn
         isCut={isCut}
         angle={angle}
         travelled={travelled}
-        labelled={labelled}
+        label={label}
+        pointed={pointed}
         selected={selected}
         tabIndex={tabIndex}
       />
@@ -162,12 +171,23 @@ interface GlyphProps {
   readonly angle: number;
   /** How much of its tail has left the sender, in stage units. */
   readonly travelled: number;
-  readonly labelled: boolean;
+  readonly label: string | null;
+  /** A lesson is about it, or the pointer is over it or over its name. */
+  readonly pointed: boolean;
   readonly selected: boolean;
   readonly tabIndex: 0 | -1;
 }
 
-const Glyph = memo(function Glyph({ envelope, isCut, angle, travelled, labelled, selected, tabIndex }: GlyphProps) {
+const Glyph = memo(function Glyph({
+  envelope,
+  isCut,
+  angle,
+  travelled,
+  label,
+  pointed,
+  selected,
+  tabIndex,
+}: GlyphProps) {
   const look = messageLook(envelope.message);
   const { radius } = look;
   const { tail } = messageInks(look);
@@ -189,10 +209,11 @@ const Glyph = memo(function Glyph({ envelope, isCut, angle, travelled, labelled,
       >
         <circle className="hit" r={10} />
         <circle className="focus-ring" r={radius + 6} />
+        {pointed && <circle className="pointer" r={radius + 4.5} />}
         {selected && <circle className="selected-ring" r={radius + 4.5} />}
         <MessageFigure look={look} />
       </g>
-      {labelled && <MessageLabel text={messageLabel(envelope)} radius={radius} angle={angle} />}
+      {label !== null && <MessageLabel text={label} radius={radius} angle={angle} />}
     </g>
   );
 });
@@ -298,22 +319,23 @@ const beyond = ({ width, height }: Size): readonly Box[] => [
 export function standingOn(layout: StageLayout): readonly Box[] {
   const found = known.get(layout);
   if (found) return found;
-  const servers = layout.servers.map(({ centre: { x, y }, radius }) => {
-    const half = outline(radius);
-    return { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
-  });
-  const boxes = [...servers, ...namesOn(layout), ...layout.cards, layout.words, ...beyond(layout.size)];
+  const servers = layout.servers.map((server) => boxAt(figureBox(server), server.centre));
+  const headings = layout.columns.map(({ heading }) => heading);
+  const walls = layout.walls.map(({ x, top, bottom }) => ({ x: x - 4, y: top, width: 8, height: bottom - top }));
+  const boxes = [
+    ...servers,
+    ...namesOn(layout),
+    ...headings,
+    ...walls,
+    ...layout.cards,
+    layout.words,
+    ...beyond(layout.size),
+  ];
   known.set(layout, boxes);
   return boxes;
 }
 
 /** How far words are from a message; negative: they cover it. */
 export function between(box: Box, { x, y, radius }: Omit<Figure, 'id'>): number {
-  const [across, down] = [clamp(x, box.x, box.x + box.width) - x, clamp(y, box.y, box.y + box.height) - y];
-  return Math.hypot(across, down) - radius;
-}
-
-/** Whether two boxes have a part in common. */
-export function overlap(a: Box, b: Box): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+  return distanceToBox({ x, y }, box) - radius;
 }

@@ -1,7 +1,7 @@
 // The picture: servers, clerks and messages at the instant shown, and the gestures that act on them.
 
-import { type FocusEvent, type KeyboardEvent, memo, type ReactNode, useMemo, useState } from 'react';
-import { membersInUse } from '../../../model/group.ts';
+import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
+import { leadersOf, membersInUse } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { workersOf } from '../../../model/jobNodes.ts';
 import { groupIds, idsOfKind, memberIds } from '../../../model/processes.ts';
@@ -11,7 +11,7 @@ import { Paints } from '../../figures/Gradients.tsx';
 import { cubicPath } from '../../figures/geometry.ts';
 import { messageLook } from '../../figures/messageLook.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
-import { selectAbout, selectArea, selectMissing, selectSelection } from '../../store/selectors.ts';
+import { selectAbout, selectArea, selectIsLesson, selectMissing, selectSelection } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { groupLine } from '../../theme/groupColor.ts';
 import { Words } from './Caption.tsx';
@@ -22,15 +22,20 @@ import { GestureLines, PartitionQuestion } from './Gestures.tsx';
 import { GroupNames, Lands } from './GroupLands.tsx';
 import type { JobMarks } from './JobCards.tsx';
 import type { JobLegend } from './JobStage.tsx';
-import { orbitPath } from './layoutGroups.ts';
 import type { jobWires, layoutJob } from './layoutJob.ts';
 import { cardPlace, layoutStage, type StageLayout, serverPlace } from './layoutStage.ts';
 import { Messages } from './Messages.tsx';
+import { Orbits } from './Orbits.tsx';
+import { Partition } from './Partition.tsx';
+import { Pointers } from './Pointers.tsx';
+import { type About, clerksInLesson, linksOf, pointedAt } from './pointing.ts';
 import { ServerMark } from './ServerMark.tsx';
 import { Names } from './ServerNames.tsx';
-import { oldLeaders, partsIn } from './serverFacts.ts';
-import { isRestOfStore, sidesOf, tintsOf } from './sides.ts';
+import { selectedKeys, shownKey, wordsOf } from './serverData.ts';
+import { badgeText, oldLeaders, partsIn } from './serverFacts.ts';
+import { isRestOfStore, type Side, splitOf } from './sides.ts';
 import { targetOf, useGestures } from './useGestures.ts';
+import { useGlide } from './useGlide.ts';
 import { Links, RequestLine, SideArea } from './Wires.tsx';
 import { waysOf } from './ways.ts';
 import './stage.css';
@@ -53,19 +58,24 @@ export interface RingProps {
 
 /** The picture of a run. `job`: null where there is none. */
 export function Ring({ world, width, height, unit, job }: RingProps & { readonly job: JobPicture | null }) {
-  const { setup, processes, link, links, unplugged, bus, nodes } = world;
+  const { setup, processes, link, links, unplugged, bus } = world;
   const selection = usePage(selectSelection);
   const isSilent = usePage(selectArea) === 'learn';
+  const isLesson = usePage(selectIsLesson);
   const about = usePage(selectAbout);
   const untold = usePage(selectMissing);
   const ids = useMemo(() => idsOf(processes), [processes]);
   const near = usePage(selectGroupInFocus);
-  const layout = useMemo(() => {
-    const size = { width: width / unit, height: height / unit, isSilent };
-    return job ? job.layout(ids, size) : layoutStage(ids.groups, ids.clerks, size, near);
-  }, [ids, width, height, unit, job, near, isSilent]);
   const wiring = useMemo(() => ({ setup, link, links, unplugged }), [setup, link, links, unplugged]);
-  const sides = useMemo(() => sidesOf(wiring, ids.servers), [wiring, ids]);
+  const clerks = useStable(isSilent && isLesson ? clerksInLesson(world) : ids.clerks);
+  const split = useStable(useMemo(() => splitOf(wiring, ids.servers, ids.clerks), [wiring, ids]));
+  const sides = split?.sides ?? WHOLE;
+  const layout = useGlide(
+    useMemo(() => {
+      const size = { width: width / unit, height: height / unit, isSilent };
+      return job ? job.layout({ ...ids, clerks }, size) : layoutStage(ids.groups, clerks, size, near, split);
+    }, [ids, clerks, split, width, height, unit, job, near, isSilent]),
+  );
   const { gesture, handlers, confirm, cancel } = useGestures(layout, wiring, unit);
   const [focus, setFocus] = useState<{ readonly node: NodeId | null; readonly message: string | null }>({
     node: null,
@@ -73,12 +83,11 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   });
   const lasts = useMemo(() => lastOperations(world.operations, ids.clerks), [world.operations, ids]);
 
-  const pointed = about && pointedAt(about);
-  const isFaded = (id: NodeId) => pointed !== null && !pointed.has(id);
-  const tints = sides.length > 1 ? tintsOf(sides, nodes) : [];
+  const named = [...selectedKeys(world, selection), ...wordsOf(isLesson ? world.director.stop : null)];
+  const keys = new Map(ids.groups.map(({ group }) => [group, shownKey(world, group, named)]));
+  const leaders = leadersOf(world);
   const servers = serversOf(world);
   const parts = partsIn(world, servers);
-  const { voters, outgoing } = membersInUse(world, CLUSTER);
   const stale = oldLeaders(world);
   const alarmed = new Set(world.ghost.violations.flatMap((violation) => violation.nodes));
   const picked = selection?.kind === 'node' ? selection.id : null;
@@ -109,37 +118,22 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
       >
         <Paints />
         {layout.rings.length > 1 && <Lands layout={layout} world={world} />}
-        {sides.length > 1 && (
-          <g className="sides">
-            {sides.map((side, i) =>
-              isRestOfStore(layout, side) ? null : (
-                <SideArea key={side.join()} layout={layout} side={side} term={tints[i] ?? null} />
-              ),
-            )}
-          </g>
-        )}
-        {sides.length <= 1 && about === null && outgoing && (
-          <g className="sides">
-            {[voters, outgoing].map((side) => (
-              <SideArea key={side.join()} layout={layout} side={side} term={null} />
-            ))}
-          </g>
-        )}
-        {about?.kind === 'nodes' && about.sets.length > 1 && (
-          <g className="sides">
-            {about.sets.map((set) => (
-              <SideArea key={set.join()} layout={layout} side={set} term={null} />
-            ))}
-          </g>
-        )}
-        {layout.dense && layout.rings.map((ring) => <path key={ring.group} className="orbit" d={orbitPath(ring)} />)}
+        {layout.columns.length > 0 && <Partition layout={layout} world={world} />}
+        <g className="sides">
+          {areasOf(world, layout, sides, about).map(({ side, look }) => (
+            <SideArea key={`${look} ${side.join()}`} layout={layout} side={side} look={look} />
+          ))}
+        </g>
+        {layout.dense && <Orbits layout={layout} keys={keys} />}
+        <Pointers layout={layout} pointed={pointedAt(about, world).join(' ')} />
         <Links
           wiring={wiring}
           layout={layout}
           sides={sides}
           wires={job?.wires}
-          selected={selection?.kind === 'link' ? `${selection.from}>${selection.to}` : linkOf(about)}
+          selected={selection?.kind === 'link' ? `${selection.from}>${selection.to}` : linksOf(about)}
         />
+        <Effects layout={layout} />
         {openRequests(world).map(({ from, to }) => (
           <RequestLine key={from} layout={layout} clerk={from} server={to} cut={isCut(wiring, from, to)} />
         ))}
@@ -161,21 +155,21 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
             const place = serverPlace(layout, server.id);
             return (
               place && (
-                <Faded key={server.id} when={isFaded(server.id)}>
-                  <ServerMark
-                    server={server}
-                    place={place}
-                    layout={layout}
-                    setup={world.setup}
-                    stale={stale.has(server.id)}
-                    untold={untold}
-                    alarmed={alarmed.has(server.id)}
-                    selected={picked === server.id}
-                    marked={marked.includes(server.id)}
-                    part={parts.get(server.id) ?? 'voter'}
-                    tabIndex={focused === server.id ? 0 : -1}
-                  />
-                </Faded>
+                <ServerMark
+                  key={server.id}
+                  server={server}
+                  place={place}
+                  setup={world.setup}
+                  dataKey={keys.get(server.group) ?? null}
+                  badge={badgeText(server, place, leaders)}
+                  stale={stale.has(server.id)}
+                  untold={untold}
+                  alarmed={alarmed.has(server.id)}
+                  selected={picked === server.id}
+                  marked={marked.includes(server.id)}
+                  part={parts.get(server.id) ?? 'voter'}
+                  tabIndex={focused === server.id ? 0 : -1}
+                />
               )
             );
           })}
@@ -183,35 +177,25 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
             const place = cardPlace(layout, clerk.id);
             return (
               place && (
-                <Faded key={clerk.id} when={isFaded(clerk.id)}>
-                  <ClerkCard
-                    place={place}
-                    clerk={clerk}
-                    last={lasts[clerk.id]}
-                    selected={picked === clerk.id}
-                    marked={marked.includes(clerk.id)}
-                    tabIndex={focused === clerk.id ? 0 : -1}
-                  />
-                </Faded>
+                <ClerkCard
+                  key={clerk.id}
+                  place={place}
+                  clerk={clerk}
+                  last={lasts[clerk.id]}
+                  selected={picked === clerk.id}
+                  marked={marked.includes(clerk.id)}
+                  tabIndex={focused === clerk.id ? 0 : -1}
+                />
               )
             );
           })}
         </g>
         {layout.rings.length > 1 && <FlightWays bus={bus} layout={layout} />}
-        <Effects layout={layout} />
         <Messages bus={bus} wiring={wiring} layout={layout} focused={focus.message} />
         <GestureLines gesture={gesture} layout={layout} wiring={wiring} />
       </svg>
       <Crowd layout={layout} width={width} height={height} unit={unit} />
-      <Names
-        parts={parts}
-        servers={servers}
-        stale={stale}
-        isFaded={isFaded}
-        layout={layout}
-        width={width}
-        height={height}
-      />
+      <Names parts={parts} servers={servers} stale={stale} layout={layout} width={width} height={height} />
       {!isSilent && <Words layout={layout} unit={unit} />}
       {job && <job.Legend layout={layout} unit={unit} />}
       <PartitionQuestion gesture={gesture} layout={layout} unit={unit} onConfirm={confirm} onCancel={cancel} />
@@ -219,21 +203,24 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   );
 }
 
-/** What a lesson's sentence isn't about. */
-function Faded({ when, children }: { readonly when: boolean; readonly children: ReactNode }) {
-  return <g className={when ? 'faded' : undefined}>{children}</g>;
+const WHOLE: readonly Side[] = [];
+
+/** The same object for as long as it holds the same, so that what is computed from it is kept. */
+function useStable<T>(value: T): T {
+  const kept = useRef(value);
+  if (value !== kept.current && JSON.stringify(value) !== JSON.stringify(kept.current)) kept.current = value;
+  return kept.current;
 }
 
-type About = NonNullable<ReturnType<typeof selectAbout>>;
-
-/** The processes that a lesson's sentence is about; null: all of them. */
-function pointedAt(about: About): ReadonlySet<NodeId> | null {
-  if (about.kind === 'nodes') return new Set(about.sets.flat());
-  if (about.kind === 'link') return new Set([...about.from, ...about.to]);
-  return about.kind === 'messages' ? null : new Set(about.nodes);
+/** The sets of servers that have a shape around them: those of a lesson, sides without columns, or the old and the new voters. */
+function areasOf(world: World, layout: StageLayout, sides: readonly Side[], about: About | null) {
+  if (layout.columns.length > 0) return [];
+  if (sides.length > 1)
+    return sides.flatMap((side) => (isRestOfStore(layout, side) ? [] : [{ side, look: 'apart' as const }]));
+  const { voters, outgoing } = membersInUse(world, CLUSTER);
+  const sets = about?.kind === 'nodes' && about.sets.length > 1 ? about.sets : outgoing ? [voters, outgoing] : [];
+  return sets.map((side, i) => ({ side, look: i % 2 === 0 ? ('first' as const) : ('second' as const) }));
 }
-
-const linkOf = (about: About | null) => (about?.kind === 'link' ? `${about.from[0]}>${about.to[0]}` : null);
 
 /** The processes, in order: servers by their groups, and clerks. */
 function idsOf(processes: World['processes']) {

@@ -3,6 +3,7 @@
 import type { Write } from '../../../model/world.ts';
 import { round } from '../../figures/geometry.ts';
 import { timerShare, writeShare } from '../../figures/motion.ts';
+import { gaugePath, squareGaugePath } from '../../figures/serverShape.ts';
 import { usePage } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { isCrowd } from './Crowd.tsx';
@@ -11,36 +12,35 @@ import type { Arc } from './timers.ts';
 /** So many steps make a full circle: half a degree each, a third of a pixel. */
 const FINEST = 720;
 
-function showShare(circle: SVGCircleElement, share: number): void {
+function showShare(circle: SVGElement, share: number): void {
   setChanged(circle, 'stroke-dasharray', `${Math.round(share * FINEST) / FINEST} 1`);
 }
 
 /** What is left of the election timer or the lease. `isPainted`: with a crowd of messages, its canvas shows it. */
 export function TimerArc({ arc, isPainted }: { readonly arc: Arc; readonly isPainted: boolean }) {
   const isElsewhere = usePage(isCrowd) && isPainted;
-  const ref = useInstant<SVGCircleElement>((circle, shownAt) => {
+  const ref = useInstant<SVGPathElement>((circle, shownAt) => {
     const share = timerShare(arc.timer, shownAt, arc.longest);
     showShare(circle, share);
     setChanged(circle, 'opacity', share === 0 ? '0' : '1');
   });
   if (isElsewhere) return null;
   return (
-    <circle
+    <path
       ref={ref}
       className={arc.isLease ? 'lease-arc' : 'timer-arc'}
-      r={arc.radius}
+      d={arc.isLease ? squareGaugePath(arc.radius) : gaugePath(arc.radius)}
       pathLength={1}
-      transform="rotate(-90)"
     />
   );
 }
 
-/** A disk write under way: a small disk with a ring that closes when the write is durable. */
+/** A disk write under way: a small disk with a ring that closes when the write is durable. `isOutside`: votes are in its way. */
 export function WriteRing({ write, radius, isOutside }: { write: Write; radius: number; isOutside: boolean }) {
   const ref = useInstant<SVGCircleElement>((circle, shownAt) => showShare(circle, writeShare(write, shownAt)));
-  const at = round(isOutside ? radius * 0.8 + 11 : radius * 0.74);
+  const at = isOutside ? `${round(radius + 8)} 0` : `${round(radius * 0.8 + 2)} ${round(-radius * 0.8)}`;
   return (
-    <g className="write" transform={`translate(${at} ${at})`}>
+    <g className="write" transform={`translate(${at})`}>
       <circle className="write-ground" r={10} />
       <circle className="write-track" r={8} />
       <circle ref={ref} className="write-ring" r={8} pathLength={1} transform="rotate(-90)" />

@@ -1,40 +1,29 @@
-// What lies beneath the servers: the sides of a partition, the lines between servers, the clerks' open requests.
+// What lies beneath the servers: the shapes around sets of them, the lines between servers, the clerks' open requests.
 
 import { memo, useMemo } from 'react';
-import type { NodeId, Term } from '../../../model/ids.ts';
+import type { NodeId } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
-import {
-  along,
-  cubicPath,
-  degrees,
-  direction,
-  moved,
-  onCubic,
-  openPath,
-  type Point,
-  round,
-} from '../../figures/geometry.ts';
-import { CUT_AT } from '../../figures/motion.ts';
-import { termColor } from '../../theme/termColor.ts';
+import { cubicDirection, cubicPath, degrees, onCubic, openPath, type Point, round } from '../../figures/geometry.ts';
+import { betweenServers, LANE } from './channel.ts';
 import type { jobWires } from './layoutJob.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';
-import { areaReach, isApart, type Side, sideShape, type Wiring } from './sides.ts';
+import { isApart, type Side, sideShape, type Wiring } from './sides.ts';
 import { waysOf } from './ways.ts';
 import './wires.css';
 
 interface SideAreaProps {
   readonly layout: StageLayout;
   readonly side: Side;
-  /** null: neutral. */
-  readonly term: Term | null;
+  /** apart: a side of a partition that has no column of its own. The others tell sets apart that overlap. */
+  readonly look: 'apart' | 'first' | 'second';
 }
 
-/** One side of a partition: a soft shape around its servers. */
-export const SideArea = memo(function SideArea({ layout, side, term }: SideAreaProps) {
+/** A shape around some servers. */
+export const SideArea = memo(function SideArea({ layout, side, look }: SideAreaProps) {
   const { areas, bridges } = useMemo(() => sideShape(layout, side), [layout, side]);
   return (
-    <g className="side" style={{ color: term === null ? 'var(--text)' : termColor(term) }}>
-      <path className="area" d={areas} strokeWidth={round(2 * areaReach(layout.radius))} />
+    <g className={`side ${look}`}>
+      <path className="area" d={areas} />
       {bridges && <path className="bridge" d={bridges} strokeWidth={round(layout.radius * 0.5)} />}
     </g>
   );
@@ -46,8 +35,8 @@ interface LinksProps {
   readonly sides: readonly Side[];
   /** The lines between the processes of a job; undefined: there is none. */
   readonly wires: typeof jobWires | undefined;
-  /** The pair that the reader has picked, as `n1>n2`. */
-  readonly selected: string | null;
+  /** The pairs that the reader has picked or a lesson is about, as `n1>n2 n1>n3`. */
+  readonly selected: string;
 }
 
 /** The lines between the servers, and between the processes of a job. */
@@ -65,8 +54,8 @@ export const Links = memo(function Links({ wiring, layout, sides, wires, selecte
   );
 });
 
-function isPair(selected: string | null, { a, b }: LinkShape): boolean {
-  return selected === `${a}>${b}` || selected === `${b}>${a}`;
+function isPair(selected: string, { a, b }: LinkShape): boolean {
+  return selected.split(' ').some((pair) => pair === `${a}>${b}` || pair === `${b}>${a}`);
 }
 
 function LinkLine({ shape, selected }: { shape: LinkShape; selected: boolean }) {
@@ -80,16 +69,11 @@ function LinkLine({ shape, selected }: { shape: LinkShape; selected: boolean }) 
       {arrow && (
         <path
           className="arrow"
-          d="M-5-3.5L0 0L-5 3.5"
+          d="M-10-5.5L1 0L-10 5.5Z"
           transform={`translate(${round(arrow.at.x)} ${round(arrow.at.y)}) rotate(${round(degrees(arrow.towards))})`}
         />
       )}
-      {mark && (
-        <g className="cut-mark" transform={`translate(${round(mark.x)} ${round(mark.y)})`}>
-          <circle r={8} />
-          <path d="M-3.6-3.6L3.6 3.6M3.6-3.6L-3.6 3.6" />
-        </g>
-      )}
+      {mark && <CutMark at={mark} />}
     </g>
   );
 }
@@ -103,30 +87,33 @@ interface RequestLineProps {
 
 /** The curve from a clerk to the server that it waits for. */
 export const RequestLine = memo(function RequestLine({ layout, clerk, server, cut }: RequestLineProps) {
-  const way = waysOf(layout)({ from: clerk, to: server })?.curve;
+  const way = waysOf(layout)({ from: clerk, to: server });
   if (!way) return null;
-  const mark = onCubic(way, CUT_AT);
   return (
     <g>
-      <path className={`request-line${cut ? ' cut' : ''}`} d={cubicPath(way)} />
-      {cut && (
-        <g className="cut-mark" transform={`translate(${round(mark.x)} ${round(mark.y)})`}>
-          <circle r={8} />
-          <path d="M-3.6-3.6L3.6 3.6M3.6-3.6L-3.6 3.6" />
-        </g>
-      )}
+      <path className={`request-line${cut ? ' cut' : ''}`} d={cubicPath(way.curve)} />
+      {cut && <CutMark at={onCubic(way.curve, way.cutAt)} />}
     </g>
   );
 });
 
-// The lines between servers: open, broken, broken one way, or across a partition.
+function CutMark({ at }: { readonly at: Point }) {
+  return (
+    <g className="cut-mark" transform={`translate(${round(at.x)} ${round(at.y)})`}>
+      <circle r={8} />
+      <path d="M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2" />
+    </g>
+  );
+}
+
+// The lines between servers: open, broken, or broken one way.
 
 /** The line of one pair of servers. */
 export interface LinkShape {
   readonly a: NodeId;
   readonly b: NodeId;
-  /** apart: it crosses a partition. one-way: only `open` still works. lossy: open, but some messages are lost. */
-  readonly kind: 'open' | 'lossy' | 'apart' | 'cut' | 'one-way';
+  /** one-way: only `path` still works. lossy: open, but some messages are lost. */
+  readonly kind: 'open' | 'lossy' | 'cut' | 'one-way';
   readonly path: string;
   /** one-way: the way of the cut direction, beside `path`. */
   readonly cutPath: string | null;
@@ -138,45 +125,59 @@ export interface LinkShape {
   readonly cutFrom: NodeId | null;
 }
 
-/** The lines to be drawn. On a dense stage only those that are not as they should be. */
+/** The lines to be drawn. None crosses a wall. On a dense stage there are only those that are not as they should be. */
 export function linkShapes(wiring: Wiring, layout: StageLayout, sides: readonly Side[]): readonly LinkShape[] {
-  const { servers } = layout;
-  const sideOf = new Map(sides.flatMap((side, i) => side.map((id) => [id, i] as const)));
+  const { servers, columns, dense } = layout;
+  const offsets = (sets: readonly Side[]) => new Map(sets.flatMap((set, i) => set.map((id) => [id, i] as const)));
+  const [sideOf, columnOf] = [offsets(sides), offsets(columns.map(({ ids }) => ids))];
   return servers.flatMap((a, i) =>
     servers.slice(i + 1).flatMap((b) => {
-      const across = sideOf.get(a.id) !== sideOf.get(b.id);
-      const shape = linkShape(wiring, layout, a, b, across);
-      return layout.dense && (shape.kind === 'open' || shape.kind === 'apart') ? [] : [shape];
+      if (columnOf.get(a.id) !== columnOf.get(b.id)) return [];
+      const kind = kindOf(wiring, a.id, b.id);
+      const isAcross = sideOf.get(a.id) !== sideOf.get(b.id);
+      return dense && (kind === 'open' || isAcross) ? [] : [linkShape(wiring, layout, a, b, kind)];
     }),
   );
 }
 
-function linkShape(wiring: Wiring, layout: StageLayout, a: ServerPlace, b: ServerPlace, across: boolean): LinkShape {
-  const [out, back] = [linkRule(wiring, a.id, b.id), linkRule(wiring, b.id, a.id)];
-  const straight = { a: a.id, b: b.id, path: line(a, b, 0), cutPath: null, mark: null, arrow: null, cutFrom: null };
-  if (isApart(wiring, a.id, b.id)) {
-    return across ? { ...straight, kind: 'apart' } : { ...straight, kind: 'cut', mark: along(a.centre, b.centre, 0.5) };
-  }
-  if (!out.cut && !back.cut) return { ...straight, kind: out.loss > 0 || back.loss > 0 ? 'lossy' : 'open' };
-  const [from, to] = out.cut ? [a, b] : [b, a];
-  const apart = layout.radius * 0.17;
-  const towards = direction(to.centre, from.centre);
-  return {
-    ...straight,
-    kind: 'one-way',
-    path: line(to, from, apart),
-    cutPath: line(from, to, apart),
-    mark: moved(along(from.centre, to.centre, 0.5), direction(from.centre, to.centre), 0, apart),
-    arrow: { at: moved(from.centre, towards, -from.radius - 16, apart), towards },
-    cutFrom: from.id,
-  };
+function kindOf(wiring: Wiring, a: NodeId, b: NodeId): LinkShape['kind'] {
+  const [out, back] = [linkRule(wiring, a, b), linkRule(wiring, b, a)];
+  if (out.cut || back.cut) return isApart(wiring, a, b) ? 'cut' : 'one-way';
+  return out.loss > 0 || back.loss > 0 ? 'lossy' : 'open';
 }
 
-/** From edge to edge, `aside` to the right of the direct line. */
-function line(from: ServerPlace, to: ServerPlace, aside: number): string {
-  const towards = direction(from.centre, to.centre);
-  return openPath([
-    moved(from.centre, towards, from.radius + 6, aside),
-    moved(to.centre, towards, -to.radius - 6, aside),
-  ]);
+/** Between a server and the end of its link. */
+const AIR = 5;
+
+function linkShape(
+  wiring: Wiring,
+  layout: StageLayout,
+  a: ServerPlace,
+  b: ServerPlace,
+  kind: LinkShape['kind'],
+): LinkShape {
+  const line = betweenServers(layout, a, b, 0, AIR);
+  const plain = {
+    a: a.id,
+    b: b.id,
+    kind,
+    path: cubicPath(line),
+    cutPath: null,
+    mark: null,
+    arrow: null,
+    cutFrom: null,
+  };
+  if (kind !== 'one-way') return kind === 'cut' ? { ...plain, mark: onCubic(line, 0.5) } : plain;
+  const [from, to] = linkRule(wiring, a.id, b.id).cut ? [a, b] : [b, a];
+  const lane = Math.max(6, layout.radius * LANE);
+  const [open, cut] = [betweenServers(layout, to, from, lane, AIR), betweenServers(layout, from, to, lane, AIR)];
+  return {
+    ...plain,
+    path: cubicPath(open),
+    // It ends at its cut.
+    cutPath: openPath([0, 0.125, 0.25, 0.375, 0.5].map((share) => onCubic(cut, share))),
+    mark: onCubic(cut, 0.5),
+    arrow: { at: open.d, towards: cubicDirection(open, 1) },
+    cutFrom: from.id,
+  };
 }

@@ -2,12 +2,12 @@
 // A mark lasts so many ms of the reader's own time, whatever the speed; paused on a step, it stands at its beginning.
 import type { Event, LossReason } from '../../../model/event.ts';
 import type { NodeId, Term } from '../../../model/ids.ts';
+import { isKvOp } from '../../../model/kv.ts';
 import type { TaskKind } from '../../../model/mapreduce.ts';
 import type { Envelope } from '../../../model/world.ts';
 import { type Cubic, clamp, cubicDirection, onCubic, type Point, round } from '../../figures/geometry.ts';
 import { messageLook } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
-import { CUT_AT } from '../../figures/motion.ts';
 import type { PageState } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { PaintedShape } from './crowdPicture.ts';
@@ -17,7 +17,7 @@ import { waysOf } from './ways.ts';
 /** One fading mark of an event; `age` runs from 0 (now) to 1 (gone). */
 export type Effect = { readonly event: Event; readonly age: number } & (
   | {
-      readonly kind: 'elected' | 'candidate' | 'commit' | 'crash' | 'restart';
+      readonly kind: 'elected' | 'candidate' | 'commit' | 'applied' | 'crash' | 'restart';
       readonly node: NodeId;
       readonly term: Term;
     }
@@ -34,6 +34,7 @@ const LASTS: Readonly<Record<Effect['kind'], number>> = {
   elected: 900,
   candidate: 500,
   commit: 650,
+  applied: 900,
   crash: 600,
   restart: 500,
   lost: 450,
@@ -66,9 +67,12 @@ export function effectsAt(events: readonly Event[], shownAt: number, speed: numb
   return effects;
 }
 
+const ONLY_MOVING: readonly Effect['kind'][] = ['arrived', 'answered', 'commit'];
+
 /**
  * The marks to show. While time stands still, that's what the last step did, without those that would be mistaken if they didn't
- * fade: the ripple of what arrived looks like a message, and the frame of a client with its answer as if it were selected.
+ * fade: the ripple of what arrived looks like a message, and the frame of a client with its answer, or the wave of
+ * a commit, as if it were selected.
  */
 export function marksOf(
   state: Pick<PageState, 'events' | 'shownAt' | 'speed' | 'playing' | 'step'>,
@@ -76,7 +80,7 @@ export function marksOf(
   const { events, shownAt, speed, playing, step } = state;
   const all = effectsAt(events, shownAt, speed);
   if (playing) return all;
-  return all.filter(({ kind, event }) => kind !== 'arrived' && kind !== 'answered' && event.step === step);
+  return all.filter(({ kind, event }) => !ONLY_MOVING.includes(kind) && event.step === step);
 }
 
 /** The age of a mark at an instant not before it, 0 to 1. */
@@ -100,6 +104,8 @@ function markOf(event: Event): Mark | null {
       return { kind: 'candidate', node: event.node, term: event.term };
     case 'CommitAdvanced':
       return { kind: 'commit', node: event.node, term: event.term };
+    case 'EntryApplied':
+      return isWrite(event) ? { kind: 'applied', node: event.node, term: event.entry.term } : null;
     case 'NodeCrashed':
       return { kind: 'crash', node: event.node, term: 0 };
     case 'NodeRestarted':
@@ -119,6 +125,11 @@ function markOf(event: Event): Mark | null {
     default:
       return null;
   }
+}
+
+/** Whether an entry that is applied can change the data that a server shows. */
+function isWrite({ entry: { op }, repeated }: Extract<Event, { type: 'EntryApplied' }>): boolean {
+  return !repeated && (op.type === 'value' || (isKvOp(op) && op.type !== 'get'));
 }
 
 /** The rest of a mark's strength: quick at first, then slowly, from 1 to 0. */
@@ -163,6 +174,7 @@ const RUNS = {
   elected: [1.3, 2.3],
   candidate: [1.06, 1.36],
   commit: [1.3, 1.36],
+  applied: [1.3, 1.7],
   crash: [1.06, 1.36],
   restart: [1.06, 1.36],
 } as const;
@@ -199,7 +211,9 @@ export function effectFigure(effect: Effect, layout: StageLayout): EffectFigure 
       };
       const flood: Shape = { line: null, path: (spread) => circlePath(radius * (1.2 + spread)) };
       const color = kind === 'crash' ? 'var(--text-faint)' : termColor(term);
-      return { place: centre, color, strength: 1, shapes: kind === 'elected' ? [flood, wave] : [wave] };
+      const glow: Shape = { ...wave, line: null };
+      const shapes = kind === 'elected' ? [flood, wave] : kind === 'applied' ? [glow] : [wave];
+      return { place: centre, color, strength: 1, shapes };
     }
   }
 }
@@ -226,14 +240,14 @@ function cardFrame(layout: StageLayout, id: NodeId, color: string): EffectFigure
 /** A message that arrived is a ripple at the receiver's edge; a lost one bursts where it got to. */
 function messageEnd(effect: Extract<Effect, { kind: 'lost' | 'arrived' }>, layout: StageLayout): EffectFigure | null {
   const { message } = effect.envelope;
-  const way = waysOf(layout)(effect.envelope)?.curve;
+  const way = waysOf(layout)(effect.envelope);
   if (!way) return null;
   const look = messageLook(message);
   const { edge: color } = messageInks(look);
   const size = look.radius * messageScale(layout);
-  if (effect.kind === 'lost') return burstOn(way, effect.reason === 'cut' ? CUT_AT : 1, size, color);
+  if (effect.kind === 'lost') return burstOn(way.curve, effect.reason === 'cut' ? way.stopAt : 1, size, color);
   const ripple: Shape = { line: 1.5, path: (spread) => circlePath(size * (0.7 + spread)) };
-  return { place: onCubic(way, 1), color, strength: look.light ? 0.5 : 1, shapes: [ripple] };
+  return { place: onCubic(way.curve, 1), color, strength: look.light ? 0.5 : 1, shapes: [ripple] };
 }
 
 function burstOn(way: Cubic, done: number, size: number, color: string): EffectFigure {

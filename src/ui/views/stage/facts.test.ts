@@ -9,7 +9,7 @@ import { sentencesOf } from '../../widgets/Sentences.tsx';
 import { headline } from './Caption.tsx';
 import { clerkFacts, lastOperations, roomOf } from './ClerkCard.tsx';
 import { fitting } from './fitting.ts';
-import { CARD, SMALL_CARD } from './layoutStage.ts';
+import { CARD, SMALL_CARD } from './layoutCards.ts';
 import { oldLeaders, remark, replacedRules, roleWord, serverName } from './serverFacts.ts';
 
 const leading = { role: { kind: 'leader', peers: [] } } as const;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { baseLine, labelBox } from './footprint.ts';
 import { labelRoom, labelWords } from './labelRoom.ts';
-import { labelLines } from './layoutRing.ts';
 import { layoutStage } from './layoutStage.ts';
 
 describe('the words above and below a server', () => {
@@ -17,9 +17,14 @@ describe('the words above and below a server', () => {
           ({ label, isBrief }) => !isBrief && (label === 'above' || label === 'below'),
         );
         const lines = upright.map((place) => {
-          const { words, middle } = labelWords(labelRoom(layout, place), place.id, ['paused follower', '12 waiting']);
+          const { words, middle } = labelWords(
+            labelRoom(layout, place),
+            place.id,
+            ['paused follower', '12 waiting'],
+            12,
+          );
           const half = (18 + (words === '' ? 0 : 6 + 5.9 * words.length)) / 2;
-          const base = place.centre.y + labelLines(place.radius, place.label === 'below' ? 'below' : 'above').words;
+          const base = place.centre.y + baseLine(labelBox(place)!, place);
           return {
             id: place.id,
             left: place.centre.x + middle - half,
@@ -48,10 +53,13 @@ describe('the words above and below a server', () => {
 
   it('are left out from the end where there is no room, and move aside before that', () => {
     const remarks = ['paused follower', '5 waiting'];
-    expect(labelWords({ left: -150, right: 150 }, 'n5', remarks)).toEqual({ words: remarks.join(' · '), middle: 0 });
-    const beside = labelWords({ left: -110, right: 50 }, 'n5', remarks);
+    expect(labelWords({ left: -150, right: 150 }, 'n5', remarks, 12)).toEqual({
+      words: remarks.join(' · '),
+      middle: 0,
+    });
+    const beside = labelWords({ left: -110, right: 50 }, 'n5', remarks, 12);
     expect(beside.words).toBe('paused follower');
     expect(beside.middle).toBeLessThan(0);
-    expect(labelWords({ left: -30, right: 30 }, 'n5', remarks)).toEqual({ words: '', middle: 0 });
+    expect(labelWords({ left: -30, right: 30 }, 'n5', remarks, 12)).toEqual({ words: '', middle: 0 });
   });
 });

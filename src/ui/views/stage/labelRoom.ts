@@ -2,16 +2,14 @@
 // Arithmetic alone; lengths in stage units, from the server's centre.
 import { clamp } from '../../figures/geometry.ts';
 import { fitting } from './fitting.ts';
-import { labelLines, outline } from './layoutRing.ts';
+import { boxAt, distanceToBox, labelBox, outline, overlap, textBoxes } from './footprint.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';
 
-/** The usual widths of a letter of the name and of the words after it, and the gap between them. */
-const NAME_LETTER = 9;
-const LETTER = 6.2;
-const GAP = 6;
-/** How far letters reach above and below their base line. */
-const [ASCENT, DESCENT] = [12, 4];
-const AIR = 4;
+/** The usual widths of a letter of the name and of the words after it, in font sizes, and the gap between them. */
+const NAME_LETTER = 0.7;
+const LETTER = 0.5;
+const GAP = 5;
+const AIR = 3;
 
 /** What is free on the line of a server's words. */
 export interface Free {
@@ -19,44 +17,37 @@ export interface Free {
   readonly right: number;
 }
 
-/** A line of words, by its height on the stage. */
-function lineOf({ centre, radius, label }: ServerPlace) {
-  const base = centre.y + labelLines(radius, label === 'below' ? 'below' : 'above').words;
-  return { top: base - ASCENT, bottom: base + DESCENT };
-}
-
-export function labelRoom({ size, servers }: Pick<StageLayout, 'size' | 'servers'>, place: ServerPlace): Free {
+export function labelRoom({ size, servers, walls }: StageLayout, place: ServerPlace): Free {
   const { x } = place.centre;
-  const line = lineOf(place);
+  const own = labelBox(place);
+  if (!own) return { left: 0, right: 0 };
+  const line = { ...boxAt(own, place.centre), x: 0, width: size.width };
   let [left, right] = [AIR - x, size.width - AIR - x];
-  const keepOff = (from: number, to: number, isLeft: boolean) => {
-    if (isLeft) left = Math.max(left, to + AIR - x);
-    else right = Math.min(right, from - AIR - x);
+  const keepOff = (middle: number, half: number) => {
+    if (middle < x) left = Math.max(left, middle + half + AIR - x);
+    else right = Math.min(right, middle - half - AIR - x);
   };
+  for (const wall of walls) keepOff(wall.x, 2 * AIR);
   for (const other of servers) {
     if (other === place) continue;
     const { centre } = other;
-    const isLeft = centre.x < x;
-    const away = Math.max(0, line.top - centre.y, centre.y - line.bottom);
-    const reach = outline(other.radius);
-    if (away < reach) {
-      const half = Math.sqrt(reach ** 2 - away ** 2);
-      keepOff(centre.x - half, centre.x + half, isLeft);
-    }
-    const theirs = lineOf(other);
-    const isBeside = other.label === 'left' || other.label === 'right' || other.label === 'none';
-    if (isBeside || theirs.top >= line.bottom || theirs.bottom <= line.top) continue;
-    // They share the line, each its half.
-    keepOff((centre.x + x) / 2, (centre.x + x) / 2, isLeft);
+    const [away, reach] = [distanceToBox(centre, line), outline(other.radius)];
+    if (away < reach) keepOff(centre.x, Math.sqrt(reach ** 2 - away ** 2));
+    const [badge, label] = textBoxes(other).map((box) => boxAt(box, centre));
+    if (badge && overlap(badge, line)) keepOff(centre.x, badge.width / 2);
+    if (!label || !overlap(label, line)) continue;
+    // Two that are above or below their servers share the line, each its half.
+    if (other.label === 'above' || other.label === 'below') keepOff((centre.x + x) / 2, 0);
+    else keepOff(label.x + label.width / 2, label.width / 2);
   }
   return { left, right };
 }
 
 /** The words after a server's name, as far as there is room, and where the middle of the line is: above the server if possible. */
-export function labelWords(free: Free, name: string, remarks: readonly string[]) {
-  const named = name.length * NAME_LETTER;
-  const words = fitting(remarks, (free.right - free.left - named - GAP) / LETTER);
-  const half = (named + (words === '' ? 0 : GAP + words.length * LETTER)) / 2;
+export function labelWords(free: Free, name: string, remarks: readonly string[], fontSize: number) {
+  const [named, letter] = [name.length * NAME_LETTER * fontSize, LETTER * fontSize];
+  const words = fitting(remarks, (free.right - free.left - named - GAP) / letter);
+  const half = (named + (words === '' ? 0 : GAP + words.length * letter)) / 2;
   const [first, last] = [free.left + half, free.right - half];
   return { words, middle: first > last ? 0 : clamp(0, first, last) };
 }

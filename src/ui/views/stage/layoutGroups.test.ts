@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { groupIds, idsOfKind, memberIds, processesOf } from '../../../model/processes.ts';
 import { DEFAULT_SETUP, LIMITS, SETUP_OPTIONS } from '../../../model/setup.ts';
 import { distance, onCubic } from '../../figures/geometry.ts';
+import { channel } from './channel.ts';
 import { isNumbered, squaresOn } from './GroupLands.tsx';
 import { type Box, orbitPath } from './layoutGroups.ts';
-import { channel, layoutStage } from './layoutStage.ts';
+import { layoutStage } from './layoutStage.ts';
 
 function storeOf(
   groups: number,

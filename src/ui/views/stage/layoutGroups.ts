@@ -40,7 +40,7 @@ const SLIM = 1.2;
 const NAMES = 34;
 const SHARE = 0.13;
 /** The smallest server, and the largest; its share of the way to its neighbour. */
-const RADIUS = [3.5, 22] as const;
+const RADIUS = [3.5, 28] as const;
 const NEAR = 0.27;
 /** The same on a bare land, which is small. */
 const BARE_NEAR = 0.36;

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distance, onCubic } from '../../figures/geometry.ts';
+import { channel } from './channel.ts';
 import { jobChannel } from './jobWays.ts';
 import { type JobCast, layoutJob } from './layoutJob.ts';
-import { type CardPlace, centreOf, channel, type StageLayout } from './layoutStage.ts';
+import { type CardPlace, centreOf, type StageLayout } from './layoutStage.ts';
 
 const ids = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 

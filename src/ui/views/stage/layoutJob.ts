@@ -5,9 +5,9 @@ import type { NodeId } from '../../../model/ids.ts';
 import { CLUSTER } from '../../../model/setup.ts';
 import { linkRule } from '../../../model/world.ts';
 import { clamp, cubicDirection, cubicPath, onCubic, onEllipse, type Point, type Size } from '../../figures/geometry.ts';
+import { extent, type Footprint } from './footprint.ts';
 import { jobChannel } from './jobWays.ts';
 import type { Box } from './layoutGroups.ts';
-import { extent } from './layoutRing.ts';
 import {
   bottomOf,
   type CardPlace,
@@ -91,6 +91,8 @@ export function layoutJob(cast: JobCast, size: StageSize): StageLayout {
     dense: false,
     ...ring,
     cards,
+    columns: [],
+    walls: [],
     serverAt: Object.fromEntries(cast.servers.map((id, i) => [id, i])),
     cardAt: Object.fromEntries(cards.map(({ id }, i) => [id, i])),
   };
@@ -200,10 +202,11 @@ const LOW_RING = 60;
 /** The Raft servers on a flat ring. The labels of the lower ones are beside them, that of the upper one above it, where there's room. */
 function ringOf(servers: readonly NodeId[], { left, right }: Span, top: number, height: number) {
   const radius = clamp(height * 0.15, 10, 24);
-  const label = 84;
+  const label = 92;
   const isUpperAbove = servers.length > 1 && height > LOW_RING;
-  const up = isUpperAbove ? extent('above', radius, false).up : radius + 4;
-  const down = radius + 4;
+  const server: Footprint = { radius, label: 'above', isBrief: false, dense: false, fontSize: 12 };
+  const up = isUpperAbove ? extent(server).up : radius + 4;
+  const down = extent(server).down - 3;
   const ry = Math.max(8, (height - up - down) / 2);
   const centre = { x: (left + right) / 2, y: top + up + (height - up - down) / 2 };
   // On a flat ring, the words of the upper server stand between the lower ones.
@@ -212,7 +215,7 @@ function ringOf(servers: readonly NodeId[], { left, right }: Span, top: number, 
     const angle = (2 * Math.PI * i) / servers.length;
     const at = servers.length === 1 ? centre : onEllipse(centre, rx, ry, angle);
     const beside = Math.sin(angle) < -0.01 ? 'left' : 'right';
-    return { id, centre: at, radius, label: i === 0 && isUpperAbove ? 'above' : beside, isBrief: false, ring: 0 };
+    return { ...server, id, centre: at, label: i === 0 && isUpperAbove ? 'above' : beside, ring: 0 };
   });
   const rings: RingPlace[] =
     servers.length === 0 ? [] : [{ group: CLUSTER, ids: servers, centre, rx, ry, radius, land: null }];

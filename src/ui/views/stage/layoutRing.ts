@@ -1,64 +1,164 @@
-// The ring of a cluster that has the whole stage: the largest ellipse whose servers, with their labels, stay within the room that
-// the words and the cards leave. Arithmetic alone; lengths in stage units.
+// Where the servers of a cluster, or of one side of a partition, stand in the room that they have: on the ring that makes them
+// largest while nothing of one covers anything of another. Arithmetic alone; lengths in stage units.
 import { clamp, distance, onEllipse, type Point } from '../../figures/geometry.ts';
-import type { Box } from './layoutGroups.ts';
+import {
+  boxAt,
+  distanceToBox,
+  type Extent,
+  extent,
+  type Footprint,
+  type LabelSide,
+  labelSide,
+  outline,
+  overlap,
+  textBoxes,
+} from './footprint.ts';
 import type { Room } from './layoutStage.ts';
 
-/** A server's radius as a share of the room's height and width, and its bounds; among many servers it is small. */
-const SHARE = { tall: 0.1, wide: 0.09 };
-const RADIUS = [17, 46] as const;
-const DENSE_RADIUS = 17;
-/** A server's radius is at most this share of the way to its neighbour. */
-const NEAR = 0.36;
-/** A ring is at most so many times as tall as it is wide, and as wide as it is tall. */
-const TALL = 1.3;
-const WIDE = 1.5;
-const DENSE_WIDE = 2.2;
-/** Between two labels. */
-const AIR = 4;
+/** The radius that servers have if there is room: as a share of the room's height and width, and its bounds. */
+const SHARE = { tall: 0.11, wide: 0.1 };
+const WISHED = [28, 52] as const;
+/** A smaller server has no room for its data. */
+const SMALLEST = 15;
+/** Among many servers: the largest radius, and its share of the way to the neighbour. */
+const DENSE_RADIUS = 19;
+const NEAR = 0.38;
+/** A ring is at most so many times as tall as it is wide, and if possible at most so many times as wide as it is tall. */
+const TALL = 1.8;
+const WIDE = [1.45, 2.4, Number.POSITIVE_INFINITY];
+const DENSE = { tall: 3, wide: 2.2 };
 /** So many parts of an ellipse are measured. */
 const PARTS = 720;
-/** The smallest ellipse. */
-const LEAST = 24;
 
-/** How a ring is drawn. */
-interface RingLook {
-  /** Many servers: small shapes and names alone. */
-  readonly dense: boolean;
+/** A server's place on a ring. */
+export interface Seat extends Footprint {
+  readonly centre: Point;
+}
+
+/** An ellipse with its seats, clockwise. */
+export interface SeatedRing {
+  readonly centre: Point;
+  readonly rx: number;
+  readonly ry: number;
+  readonly radius: number;
+  readonly seats: readonly Seat[];
+}
+
+/** What is asked of a ring. */
+export interface RingWish {
+  /** The servers are no larger than this. */
+  readonly radius: number;
+  readonly fontSize: number;
   /** Labels stand above and below the servers alone. */
   readonly upright: boolean;
 }
 
-/** The ellipse of so many servers in this room, and the radius of each. It stands in the middle, labels included. */
-export function layoutRing(count: number, room: Room, { dense, upright }: RingLook) {
-  const [tall, wide] = [Math.max(60, room.bottom - room.top), Math.max(60, room.right - room.left)];
-  const wished = dense ? DENSE_RADIUS : clamp(Math.min(tall * SHARE.tall, wide * SHARE.wide), ...RADIUS);
-  const angles = anglesOn({ rx: 1, ry: 1 }, count, false);
-  const extents = angles.map((angle) => extent(labelSide(angle, upright), wished, dense));
-  const [across, down] = [angles.map(Math.sin), angles.map((angle) => -Math.cos(angle))];
-  const ryMost = Math.max(LEAST, spread(down, extents, 'up', 'down', tall));
-  const rxMost = Math.max(LEAST, spread(across, extents, 'left', 'right', wide));
-  const ry = count === 1 ? wished : Math.min(ryMost, rxMost * TALL);
-  // Wider than that where two labels stand side by side below it.
-  const labels = upright && !dense && count > 2 ? AIR + 2 * (extents[0]?.right ?? 0) : 0;
-  const widest = Math.max(ry * (dense ? DENSE_WIDE : WIDE), labels / chord(1, count));
-  const rx = count === 1 ? wished : Math.min(rxMost, widest);
-  const centre: Point = {
-    x: (room.left + room.right) / 2 - middle(across, rx, extents, 'left', 'right'),
-    y: (room.top + room.bottom) / 2 - middle(down, ry, extents, 'up', 'down'),
-  };
-  const places = anglesOn({ rx, ry }, count, dense).map((angle) => onEllipse(centre, rx, ry, angle));
-  const gaps = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place)).filter((gap) => gap > 0);
-  return { centre, rx, ry, radius: Math.min(wished, Math.max(5, Math.min(...gaps) * NEAR)) };
+/** A server that is alone is larger. */
+export function wishedRadius(count: number, { left, right, top, bottom }: Room): number {
+  const radius = clamp(Math.min((bottom - top) * SHARE.tall, (right - left) * SHARE.wide), ...WISHED);
+  return Math.round(count === 1 ? radius * 1.4 : radius);
 }
 
-/** From one server to the next on a circle, or between the two that stand side by side at the foot of an ellipse. */
-export const chord = (rx: number, count: number): number => 2 * rx * Math.sin(Math.PI / count);
+/** One way to seat servers. `units`: their places on a ring of radius 1. `merit`: what a unit of radius is worth in it. */
+interface Seating {
+  readonly units: readonly Point[];
+  readonly labels: readonly LabelSide[];
+  readonly isBrief: boolean;
+  readonly merit: number;
+}
 
-/** Angles of the servers on an ellipse, from 12 o'clock on. `even`: many keep as far apart at its narrow ends as at its broad sides. */
-export function anglesOn({ rx, ry }: { rx: number; ry: number }, count: number, even: boolean): number[] {
-  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count);
-  if (!even) return angles;
+/** A ring from 12 o'clock, the same turned by half a step, and for the lowest rooms a zigzag; each with several kinds of label. */
+function seatings(count: number, upright: boolean): Seating[] {
+  const turned = (by: number) => Array.from({ length: count }, (_, i) => (2 * Math.PI * (i + by)) / count);
+  const zigzag = Array.from({ length: count }, (_, i) => ({ x: (2 * i) / (count - 1) - 1, y: i % 2 === 0 ? -1 : 1 }));
+  // At 3 and at 9 o'clock, a label above its server would stand in the way to the neighbour.
+  const isSquare = upright && count % 4 === 0;
+  const shapes = [
+    { units: turned(0).map(onUnitCircle), merit: 1 },
+    ...(count > 1 ? [{ units: turned(-0.5).map(onUnitCircle), merit: isSquare ? 1.15 : 0.9 }] : []),
+    ...(count > 2 ? [{ units: zigzag, merit: 0.4 }] : []),
+  ];
+  return shapes.flatMap(({ units, merit }) => {
+    const outside = (isUpright: boolean) => units.map(({ x, y }) => labelSide(Math.atan2(x, -y), isUpright));
+    const above = units.map((): LabelSide => 'above');
+    return [
+      ...(upright ? [] : [{ units, labels: outside(false), isBrief: false, merit }]),
+      { units, labels: outside(true), isBrief: false, merit: merit * 0.95 },
+      { units, labels: outside(true), isBrief: true, merit: merit * 0.84 },
+      { units, labels: above, isBrief: false, merit: merit * 0.82 },
+      { units, labels: above, isBrief: true, merit: merit * 0.74 },
+    ];
+  });
+}
+
+const onUnitCircle = (angle: number): Point => onEllipse({ x: 0, y: 0 }, 1, 1, angle);
+
+/** The best ring of so many servers, in the middle of the room; null: they don't fit. */
+export function layoutRing(count: number, room: Room, wish: RingWish): SeatedRing | null {
+  let [best, most]: [SeatedRing | null, number] = [null, 0];
+  for (const seating of seatings(count, wish.upright)) {
+    for (let radius = wish.radius; radius >= SMALLEST && radius * seating.merit > most; radius--) {
+      const ring = seated(seating, room, radius, wish.fontSize);
+      if (ring) [best, most] = [ring, radius * seating.merit];
+    }
+  }
+  return best;
+}
+
+function seated({ units, labels, isBrief }: Seating, room: Room, radius: number, fontSize: number): SeatedRing | null {
+  const servers = labels.map((label): Footprint => ({ radius, label, isBrief, dense: false, fontSize }));
+  const { across, down } = axes(units, servers.map(extent), room);
+  if (across.most < 0 || down.most < 0) return null;
+  // Two servers side by side, or one above the other, keep near enough to be seen together.
+  const ry = Math.min(down.most, across.most * TALL, radius * (units.length > 2 ? 5 : 3));
+  for (const wide of WIDE) {
+    const rx = Math.min(across.most, Math.max(ry, 2 * radius) * wide);
+    const centre = { x: across.middle(rx), y: down.middle(ry) };
+    const seats = servers.map((server, i) => {
+      const { x = 0, y = 0 } = units[i] ?? {};
+      return { ...server, centre: { x: centre.x + x * rx, y: centre.y + y * ry } };
+    });
+    // A wider ring is better than one with short ways for the messages.
+    const air = rx < across.most ? 1.6 * radius : Math.max(18, 1.8 * radius - 18);
+    if (seats.every((a, i) => seats.slice(i + 1).every((b) => isClear(a, b, air))))
+      return { centre, rx, ry, radius, seats };
+  }
+  return null;
+}
+
+/** Whether two servers have so much air between their shapes, and no text of one lies on anything of the other. */
+function isClear(a: Seat, b: Seat, air: number): boolean {
+  if (distance(a.centre, b.centre) < a.radius + b.radius + air) return false;
+  const textsOf = (seat: Seat) => textBoxes(seat).map((box) => boxAt(box, seat.centre));
+  const [ours, theirs] = [textsOf(a), textsOf(b)];
+  return (
+    ours.every((box) => distanceToBox(b.centre, box) > outline(b.radius) && !theirs.some((it) => overlap(box, it))) &&
+    theirs.every((box) => distanceToBox(a.centre, box) > outline(a.radius))
+  );
+}
+
+/** The ring of many servers, or of those that `layoutRing` has no room for: small shapes with their names, evenly apart. */
+export function layoutDenseRing(count: number, room: Room, { radius: most, fontSize }: RingWish): SeatedRing {
+  const wished = Math.min(most, DENSE_RADIUS);
+  const footprint = (angle: number, radius: number): Footprint => {
+    return { radius, label: labelSide(angle, false), isBrief: true, dense: true, fontSize };
+  };
+  const angles = anglesOn({ rx: 1, ry: 1 }, count);
+  const extents = angles.map((angle) => extent(footprint(angle, wished)));
+  const { across, down } = axes(angles.map(onUnitCircle), extents, room);
+  const [rxMost, ryMost] = [clamp(across.most, 16, 40 * count), clamp(down.most, 16, 40 * count)];
+  const [rx, ry] = [Math.min(rxMost, ryMost * DENSE.wide), Math.min(ryMost, rxMost * DENSE.tall)];
+  const centre = { x: across.middle(rx), y: down.middle(ry) };
+  const even = anglesOn({ rx, ry }, count);
+  const places = even.map((angle) => onEllipse(centre, rx, ry, angle));
+  const gaps = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place)).filter((gap) => gap > 0);
+  const radius = Math.min(wished, Math.max(5, Math.min(...gaps) * NEAR));
+  const seats = even.map((angle, i) => ({ ...footprint(angle, radius), centre: places[i] ?? centre }));
+  return { centre, rx, ry, radius, seats };
+}
+
+/** Angles of servers on an ellipse, from 12 o'clock on, as far apart at its narrow ends as at its broad sides. */
+function anglesOn({ rx, ry }: { rx: number; ry: number }, count: number): number[] {
   const turn = (2 * Math.PI) / PARTS;
   const lengths = Array.from({ length: PARTS }, (_, i) => {
     const angle = (i + 0.5) * turn;
@@ -66,129 +166,45 @@ export function anglesOn({ rx, ry }: { rx: number; ry: number }, count: number, 
   });
   const step = lengths.reduce((sum, length) => sum + length, 0) / count;
   let [part, gone] = [0, 0];
-  return angles.map((_, i) => {
+  return Array.from({ length: count }, (_, i) => {
     while (part < PARTS && gone + (lengths[part] ?? 0) <= i * step) gone += lengths[part++] ?? 0;
     return turn * (part + (i * step - gone) / (lengths[part] ?? 1));
   });
 }
 
-/** The largest half axis: places `units[i]` half axes from the middle, each reaching a little further, fit into `room`. */
-function spread(units: number[], extents: Extent[], before: keyof Extent, after: keyof Extent, room: number): number {
-  let most = Number.MAX_VALUE;
-  units.forEach((from, i) => {
-    units.forEach((to, j) => {
-      const taken = (extents[i]?.[before] ?? 0) + (extents[j]?.[after] ?? 0);
-      if (to - from > 1e-6) most = Math.min(most, (room - taken) / (to - from));
-    });
-  });
-  return most;
-}
-
-/** The middle of what such places reach, from the middle of the ellipse. */
-function middle(units: number[], axis: number, extents: Extent[], before: keyof Extent, after: keyof Extent): number {
-  const least = Math.min(...units.map((unit, i) => unit * axis - (extents[i]?.[before] ?? 0)));
-  const most = Math.max(...units.map((unit, i) => unit * axis + (extents[i]?.[after] ?? 0)));
-  return units.length === 0 ? 0 : (least + most) / 2;
-}
-
-// How much room a server takes with what stands about it: its name, its role and the end of its log, and the rings that tell it
-// is picked or alarmed. Arithmetic alone; lengths in stage units, from the server's centre.
-
-/** Where a server's label stands, seen from the server; none: there is no room for it. */
-export type LabelSide = 'above' | 'below' | 'left' | 'right' | 'none';
-
-/** How far something reaches to each side. */
-interface Extent {
-  readonly left: number;
-  readonly right: number;
-  readonly up: number;
-  readonly down: number;
-}
-
-/** The width of the words beside a server. */
-const WORDS = 88;
-/** Half the width of the words above or below a server. */
-export const HALF = 46;
-/** What stands between the ring of a picked server and its label. */
-const GAP = 6;
-/** The end of the log, and the line of name and role with its air. */
-const STRIP = 5;
-const LINE = 17;
-/** The lines beside a server, downwards: role, remark, log. */
-const LINES = 42;
-/** A name alone, of a server among many. */
-const NAME = { beside: 36, half: 13, up: 18, down: 19 };
-
-/** The ring about a server that is picked or alarmed: outside the corners of a leader's square. */
-export function outline(radius: number): number {
-  return radius * 1.2 + 3;
-}
-
-/** Where the words beside a server begin: further out than others, because the area of a side reaches out between two servers. */
-export function besideStart(radius: number): number {
-  return outline(radius) + GAP + 5;
-}
-
-/** Where the label above or below a server begins, with the end of the log. */
-function labelStart(radius: number): number {
-  return outline(radius) + GAP;
-}
-
-/** Base line of the words above or below a server, and the upper edge of the end of its log. */
-export function labelLines(
-  radius: number,
-  side: 'above' | 'below',
-): { readonly words: number; readonly strip: number } {
-  const start = labelStart(radius);
-  if (side === 'above') return { words: -(start + STRIP + 5), strip: -(start + STRIP) };
-  return { words: start + 10, strip: start + 16 };
-}
-
-/** How far a server reaches with its label at that side. */
-export function extent(side: LabelSide, radius: number, dense: boolean): Extent {
-  const ring = outline(radius) + 2;
-  if (dense) {
-    const beside = radius + NAME.beside;
-    const half = Math.max(ring, NAME.half);
-    return {
-      left: side === 'left' ? beside : half,
-      right: side === 'right' ? beside : half,
-      up: side === 'above' ? radius + NAME.up : ring,
-      down: side === 'below' ? radius + NAME.down : ring,
-    };
-  }
-  const beside = besideStart(radius) + WORDS;
-  const isBeside = side === 'left' || side === 'right';
-  const half = isBeside ? ring : Math.max(ring, HALF);
-  const over = labelStart(radius) + STRIP + LINE;
+function axes(units: readonly Point[], extents: readonly Extent[], room: Room) {
+  const along = (unit: keyof Point, before: keyof Extent, after: keyof Extent) =>
+    extents.map((reach, i) => ({ unit: units[i]?.[unit] ?? 0, before: reach[before], after: reach[after] }));
   return {
-    left: side === 'left' ? beside : half,
-    right: side === 'right' ? beside : half,
-    up: side === 'above' ? over : ring,
-    down: side === 'below' ? over : isBeside ? Math.max(ring, LINES) : ring,
+    across: axis(along('x', 'left', 'right'), room.left, room.right),
+    down: axis(along('y', 'up', 'down'), room.top, room.bottom),
   };
 }
 
-/** The part of that which is the label's own; null: it has none. */
-export function labelBox(side: LabelSide, radius: number, dense: boolean): Box | null {
-  if (side === 'none') return null;
-  const { left, right, up, down } = extent(side, radius, dense);
-  if (side === 'above' || side === 'below') {
-    const start = dense ? radius + 4 : labelStart(radius);
-    const half = dense ? NAME.half : HALF;
-    const height = (side === 'above' ? up : down) - start;
-    return { x: -half, y: side === 'above' ? -up : start, width: 2 * half, height };
-  }
-  const start = dense ? radius + 4 : besideStart(radius);
-  const height = dense ? 16 : 16 + LINES;
-  return side === 'left'
-    ? { x: -left, y: dense ? -8 : -16, width: left - start, height }
-    : { x: start, y: dense ? -8 : -16, width: right - start, height };
+/** A server along one axis: so many half axes from the middle, and reaching so far before and after that. */
+interface Reach {
+  readonly unit: number;
+  readonly before: number;
+  readonly after: number;
 }
 
-/** Labels stand outside the ring, so that no link runs through them; `upright`: above or below alone. */
-export function labelSide(angle: number, upright: boolean, beside = 0.55): LabelSide {
-  const [across, up] = [Math.sin(angle), Math.cos(angle)];
-  if (upright || Math.abs(across) < beside) return up > -0.01 ? 'above' : 'below';
-  return across > 0 ? 'right' : 'left';
+/** Longer than any stage. */
+const UNBOUNDED = 100_000;
+
+/** `most`: the largest half axis with which all stay between two edges; negative: there is none. `middle`: what centres them. */
+function axis(servers: readonly Reach[], from: number, to: number) {
+  let most = UNBOUNDED;
+  for (const first of servers) {
+    for (const last of servers) {
+      const spare = to - from - first.before - last.after;
+      if (last.unit - first.unit > 1e-6) most = Math.min(most, spare / (last.unit - first.unit));
+      else if (last.unit - first.unit > -1e-6 && spare < 0) most = -1;
+    }
+  }
+  const middle = (half: number) => {
+    const least = Math.min(...servers.map(({ unit, before }) => unit * half - before));
+    const furthest = Math.max(...servers.map(({ unit, after }) => unit * half + after));
+    return (from + to) / 2 - (servers.length === 0 ? 0 : (least + furthest) / 2);
+  };
+  return { most, middle };
 }

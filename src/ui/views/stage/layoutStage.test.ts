@@ -2,9 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { idsOfKind, processesOf, serverIds } from '../../../model/processes.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
-import { distance, onCubic } from '../../figures/geometry.ts';
-import { extent, labelBox } from './layoutRing.ts';
-import { channel, layoutStage, namesOn, type StageLayout, serverPlace } from './layoutStage.ts';
+import { distance, onCubic, round } from '../../figures/geometry.ts';
+import { channel, namesOn } from './channel.ts';
+import { boxAt, distanceToBox, extent, overlap, textBoxes } from './footprint.ts';
+import { layoutStage, type StageLayout, serverPlace } from './layoutStage.ts';
+import { waysOf } from './ways.ts';
 
 function stageOf(servers: number, clerks: number, width: number, height: number) {
   const setup = { ...DEFAULT_SETUP, servers, clerks };
@@ -12,9 +14,10 @@ function stageOf(servers: number, clerks: number, width: number, height: number)
 }
 
 /** What the servers reach with their labels. */
-function boundsOf({ servers, dense }: StageLayout) {
-  const reach = servers.map(({ centre: { x, y }, radius, label }) => {
-    const { left, right, up, down } = extent(label, radius, dense);
+function boundsOf({ servers }: StageLayout) {
+  const reach = servers.map((server) => {
+    const { x, y } = server.centre;
+    const { left, right, up, down } = extent(server);
     return { left: x - left, right: x + right, top: y - up, bottom: y + down };
   });
   return {
@@ -112,35 +115,7 @@ describe('the ring', () => {
       false,
     ]);
     const phone = stageOf(5, 1, 390, 357);
-    expect(boundsOf(phone).top).toBeGreaterThanOrEqual(phone.words.y + phone.words.height);
-  });
-
-  it('keeps labels apart from one another on phones and in low windows', () => {
-    for (const [width, height] of [
-      [390, 318],
-      [360, 316],
-      [430, 360],
-      [464, 281],
-      [367, 262],
-      [352, 260],
-      [757, 290],
-    ] as const) {
-      for (const count of [2, 3, 5]) {
-        const { servers } = stageOf(count, 2, width, height);
-        const labels = servers.flatMap(({ id, centre, radius, label, isBrief }) => {
-          const box = labelBox(label, radius, isBrief);
-          return box ? [{ ...box, id, x: box.x + centre.x, y: box.y + centre.y }] : [];
-        });
-        const overlapping = labels.flatMap((a, i) =>
-          labels
-            .slice(i + 1)
-            .filter((b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 1)
-            .filter((b) => Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 1)
-            .map((b) => `${a.id} ${b.id}`),
-        );
-        expect(overlapping, `${count} servers on ${width} x ${height}`).toEqual([]);
-      }
-    }
+    expect(round(boundsOf(phone).top)).toBeGreaterThanOrEqual(phone.words.y + phone.words.height);
   });
 
   it('on a narrow stage has the clerks below and the labels above and below', () => {
@@ -180,10 +155,93 @@ describe('the ring', () => {
   });
 });
 
+describe('a lesson’s stage, whole or split', () => {
+  const SIZES = [
+    [824, 675],
+    [824, 460],
+    [824, 225],
+    [390, 480],
+    [390, 300],
+    [390, 207],
+    [390, 160],
+  ] as const;
+  const IDS = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  const SPLITS = ['', 'n1 n2|n3 n4 n5', 'n1|n2 n3 n4 n5', 'n1 n3|n2 n4 n5', 'n1 n2|n3|n4 n5', 'n1|n2|n3|n4|n5'];
+  const stages = SIZES.flatMap(([width, height]) =>
+    SPLITS.map((text) => {
+      const sides = text.split('|').map((side) => side.split(' '));
+      const split = text === '' ? null : { sides, clerks: { c1: 'n1' } };
+      const clerks = height > 200 ? ['c1'] : [];
+      const layout = layoutStage([{ group: 1, ids: IDS }], clerks, { width, height, isSilent: true }, null, split);
+      return { layout, name: `${text} on ${width} x ${height}`, sides: split?.sides ?? [IDS] };
+    }),
+  );
+  const textsOn = ({ servers }: StageLayout) =>
+    servers.flatMap((server) => textBoxes(server).map((box) => ({ ...boxAt(box, server.centre), id: server.id })));
+
+  it('has room for every name, badge and value, with up to two sides', () => {
+    const cramped = stages.filter(({ layout, sides }) => sides.length < 3 && layout.dense);
+    expect(cramped.map(({ name }) => name)).toEqual([]);
+    for (const { layout } of stages)
+      for (const { fontSize } of layout.servers) expect(fontSize).toBe(layout.size.width > 400 ? 14 : 12);
+  });
+
+  it('has no text on another, on a server or a card, or beyond its edge', () => {
+    const wrong = stages.flatMap(({ layout, name }) => {
+      const { servers, cards, columns, size } = layout;
+      const texts = layout.dense ? [] : textsOn(layout);
+      const fixed = [...cards, ...columns.map(({ heading }) => heading)];
+      const isWrong = (box: (typeof texts)[number]) =>
+        texts.some((other) => other.id !== box.id && overlap(box, other)) ||
+        servers.some(({ id, centre, radius }) => id !== box.id && distanceToBox(centre, box) < radius) ||
+        fixed.some((other) => overlap(box, other)) ||
+        Math.min(box.x, box.y, size.width - box.x - box.width, size.height - box.y - box.height) < 0;
+      return texts.filter(isWrong).map(({ id }) => `${id}: ${name}`);
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  it('has a wall between any two of up to three sides, and none within one', () => {
+    for (const { layout, name, sides } of stages.filter(({ sides }) => sides.length <= 3)) {
+      const wallsLeftOf = (id: string) =>
+        layout.walls.filter(({ x }) => x < (serverPlace(layout, id)?.centre.x ?? 0)).length;
+      const places = sides.map((side) => [...new Set(side.map(wallsLeftOf))]);
+      expect(places.flat().toSorted(), name).toEqual(sides.map((_, i) => i));
+    }
+  });
+
+  it('stops a message before the first wall on its way', () => {
+    for (const { layout, name, sides } of stages.filter(({ sides }) => sides.length === 2)) {
+      const wall = layout.walls[0]?.x ?? 0;
+      const way = waysOf(layout)({ from: sides[0]?.[0] ?? '', to: sides[1]?.[1] ?? '' });
+      if (!way) throw new Error('no way');
+      const { x } = onCubic(way.curve, way.stopAt);
+      const sender = serverPlace(layout, sides[0]?.[0] ?? '')?.centre.x ?? 0;
+      expect([x < wall, Math.abs(x - wall) < 30], name).toEqual([sender < wall, true]);
+    }
+  });
+
+  it('lets no message begin on its sender or its texts, where there is room', () => {
+    const wrong = stages
+      .filter(({ layout }) => layout.size.height >= 460 && !layout.dense)
+      .flatMap(({ layout, name }) =>
+        layout.servers.flatMap(({ id, centre, radius }) => {
+          const own = textsOn(layout).filter((box) => box.id === id);
+          const starts = IDS.flatMap((to) => (to === id ? [] : (channel(layout, id, to)?.a ?? [])));
+          const isOn = starts.some(
+            (at) => distance(at, centre) < radius + 8 || own.some((box) => distanceToBox(at, box) < 6),
+          );
+          return isOn ? [`${id}: ${name}`] : [];
+        }),
+      );
+    expect(wrong).toEqual([]);
+  });
+});
+
 describe('the way of a message', () => {
   const layout = stageOf(5, 2, 964, 400);
 
-  it('runs from the edge of one server to the edge of the other', () => {
+  it('begins near one server and ends near the other', () => {
     const way = channel(layout, 'n1', 'n3');
     const [n1, n3] = [serverPlace(layout, 'n1'), serverPlace(layout, 'n3')];
     if (!way || !n1 || !n3) throw new Error('no way');
@@ -193,7 +251,7 @@ describe('the way of a message', () => {
     ] as const) {
       const gap = distance(end, place.centre) - place.radius;
       expect(gap).toBeGreaterThan(0);
-      expect(gap).toBeLessThan(12);
+      expect(gap).toBeLessThan(distance(n1.centre, n3.centre) / 4);
     }
   });
 

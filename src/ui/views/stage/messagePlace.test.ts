@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { channel, layoutStage, messageScale, serverPlace } from './layoutStage.ts';
+import { channel } from './channel.ts';
+import { layoutStage, messageScale, serverPlace } from './layoutStage.ts';
 
 it('a message keeps to the right of the line between two servers', () => {
   const layout = layoutStage([{ group: 1, ids: ['n1', 'n2', 'n3'] }], [], { width: 900, height: 600 }, null);

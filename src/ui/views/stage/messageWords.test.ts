@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { idsOfKind, processesOf, serverIds } from '../../../model/processes.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import type { Envelope } from '../../../model/world.ts';
-import { labelBox } from './layoutRing.ts';
+import { labelBox, overlap } from './footprint.ts';
 import { layoutStage, messageScale } from './layoutStage.ts';
-import { between, overlap, type Saying, standingOn, withRoom, wordsBox } from './Messages.tsx';
+import { between, type Saying, standingOn, withRoom, wordsBox } from './Messages.tsx';
 import { placeOn, waysOf } from './ways.ts';
 
 const TEXTS = ['heartbeat', 'vote ✓', '1 entry', 'put x 1', 'append x a-long-value'];
@@ -69,8 +69,9 @@ describe('the words beside messages', () => {
             });
           expect(nearest).toEqual(sayings.map(({ id }) => id).filter((id) => labelled.has(id)));
           const boxes = sayings.filter(({ id }) => labelled.has(id)).map(wordsBox);
-          const names = layout.servers.flatMap(({ centre: { x, y }, radius, label }) => {
-            const box = labelBox(label, radius, layout.dense);
+          const names = layout.servers.flatMap((place) => {
+            const { x, y } = place.centre;
+            const box = labelBox(place);
             return box ? [{ ...box, x: x + box.x, y: y + box.y }] : [];
           });
           const still = [...names, ...layout.cards, layout.words];

@@ -5,7 +5,10 @@ import type { Part } from '../../../model/members.ts';
 import type { BugId } from '../../../model/setup.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { asksFirst } from '../../../wording/clusterSummary.ts';
+import { clip } from '../../../wording/op.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
+import type { ServerPlace } from './layoutStage.ts';
+import { dataText, type ServerData } from './serverData.ts';
 
 /** The servers that think they lead, although a majority is in a later term. */
 export function oldLeaders(world: Pick<World, 'nodes'>): ReadonlySet<NodeId> {
@@ -33,6 +36,23 @@ export function roleWord(server: ServerNode, stale: boolean, part: Part = 'voter
   return kind === 'candidate' || role.includes(' ') ? 'paused' : `paused ${role}`;
 }
 
+/**
+ * What the badge of a server says; null: it has none. Among many there's no room for all, so a server has none while it is in its
+ * leader's term, and the others have short ones. `leaders`: of all groups, the one with the highest term first.
+ */
+export function badgeText(
+  server: ServerNode,
+  { dense, label }: ServerPlace,
+  leaders: readonly ServerNode[],
+): string | null {
+  const term = server.raft.currentTerm;
+  if (!dense) return `term ${term}`;
+  const leader = leaders.find(({ group }) => group === server.group);
+  if (label === 'none' || term === 0 || server.health === 'down') return null;
+  if (leader === server) return label === 'above' || label === 'below' ? `term ${term}` : `t${term}`;
+  return leader?.raft.currentTerm === term ? null : `t${term}`;
+}
+
 /** What else is out of the ordinary; null: nothing. */
 export function remark(server: ServerNode): string | null {
   const remarks = [
@@ -42,8 +62,14 @@ export function remark(server: ServerNode): string | null {
   return remarks.length > 0 ? remarks.join(' · ') : null;
 }
 
-/** `n4, leader of term 3, log to index 6, commit 6`. */
-export function serverName(server: ServerNode, stale: boolean, part: Part = 'voter', isLogKnown = true): string {
+/** `n4, leader of term 3, log to index 6, commit 6, x = 1`. */
+export function serverName(
+  server: ServerNode,
+  stale: boolean,
+  part: Part = 'voter',
+  isLogKnown = true,
+  data: ServerData | null = null,
+): string {
   const { currentTerm, commitIndex, log } = server.raft;
   const end = isLogKnown ? `, log to index ${log.base + log.entries.size}` : '';
   const role =
@@ -55,7 +81,7 @@ export function serverName(server: ServerNode, stale: boolean, part: Part = 'vot
   const paused = server.health === 'paused' ? ', paused' : '';
   const more = remark(server);
   const member = PART_WORDS[part] ? `, ${PART_WORDS[part]}` : '';
-  return `${server.id}, ${role}${member}${paused}${end}, commit ${commitIndex}${more ? `, ${more}` : ''}`;
+  return `${server.id}, ${role}${member}${paused}${end}, commit ${commitIndex}${more ? `, ${more}` : ''}${data ? `, ${clip(dataText(data))}` : ''}`;
 }
 
 /** The rules that are replaced, each with where: nothing when it is everywhere, else ` on n3`. */

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkRule } from '../../../model/command.ts';
+import type { Configuration } from '../../../model/members.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { distanceToLine } from '../../figures/geometry.ts';
 import { server } from '../../sampleWorld.fixture.ts';
-import { besideStart, labelLines } from './layoutRing.ts';
 import { layoutStage } from './layoutStage.ts';
-import { areaReach, sideShape, sidesOf, tintsOf } from './sides.ts';
+import { sideShape, sidesOf, splitOf } from './sides.ts';
+import { columnWords } from './sideWords.ts';
 import { linkShapes } from './Wires.tsx';
 
 const OPEN: LinkRule = { cut: false, loss: 0, duplicate: 0, latency: [10, 30] };
@@ -29,35 +30,6 @@ function between(left: readonly string[], right: readonly string[]): string[] {
 }
 
 describe('sides', () => {
-  it('touch no name beside the servers of a wide stage, whoever is on them', () => {
-    for (const [width, height] of [
-      [900, 480],
-      [946, 355],
-      [1233, 760],
-    ] as const) {
-      for (const count of [3, 4, 5, 7]) {
-        const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-        const { servers, radius } = layoutStage([{ group: 1, ids }], [], { width, height, isSilent: true });
-        const touched = servers.flatMap(({ id, centre, label, radius: own }) => {
-          const start = besideStart(own);
-          const lines = label === 'above' || label === 'below' ? labelLines(own, label).words : 0;
-          // The nearest corners of the letters: of a name beside its server, or of the line above or below it.
-          const corners =
-            label === 'left' || label === 'right'
-              ? [-14, 16].map((y) => ({ x: centre.x + (label === 'left' ? -start : start), y: centre.y + y }))
-              : [-20, 20].map((x) => ({ x: centre.x + x, y: centre.y + lines - (label === 'below' ? 11 : 0) }));
-          return servers.flatMap((a, i) =>
-            servers
-              .slice(i)
-              .filter((b) => corners.some((corner) => distanceToLine(corner, a.centre, b.centre) < areaReach(radius)))
-              .map((b) => `${id} by ${a.id} ${b.id}`),
-          );
-        });
-        expect(touched, `${count} servers on ${width} x ${height}`).toEqual([]);
-      }
-    }
-  });
-
   it('are one while everybody can be reached', () => {
     expect(sidesOf(cut(), IDS)).toEqual([IDS]);
     expect(sidesOf(cut('n1>n2', 'n2>n1', 'n3>n4'), IDS)).toEqual([IDS]);
@@ -69,6 +41,11 @@ describe('sides', () => {
       ['n1', 'n4'],
       ['n2', 'n3', 'n5'],
     ]);
+  });
+
+  it('have the clients that reach nobody else', () => {
+    const wiring = cut(...between(['n1', 'n2', 'c1'], ['n3', 'n4', 'n5']));
+    expect(splitOf(wiring, IDS, ['c1', 'c2'])?.clerks).toEqual({ c1: 'n1' });
   });
 
   it('stay one as long as one direction is open', () => {
@@ -85,7 +62,6 @@ describe('sides', () => {
       areas: expect.stringMatching(/^M[^M]*Z$/),
       bridges: '',
     });
-    expect(sideShape(layout, ['n1']).areas).toMatch(/^M[\d. ]+L[\d. ]+$/);
     expect(sideShape(layout, IDS).areas).toMatch(/^M[^M]*Z$/);
   });
 
@@ -113,34 +89,62 @@ describe('sides', () => {
   });
 });
 
-describe('the tint of a side', () => {
-  const leading = { role: { kind: 'leader', peers: [] } } as const;
+describe('the words of a side', () => {
+  const voters = IDS;
+  const said = (side: string, members: Configuration, down = '') => {
+    const nodes = [...IDS, 'n6'].map((id) =>
+      server(id, { members: { ...members, index: 0 } }, { health: down.includes(id) ? 'down' : 'up' }),
+    );
+    const { counts, verdict } = columnWords(
+      { nodes },
+      1,
+      side.split('|').map((ids) => ids.split(' ')),
+    );
+    return `${counts[0]}: ${verdict}`;
+  };
 
-  it('is its highest running term', () => {
-    const nodes = [
-      server('n1', { currentTerm: 4 }, { health: 'down' }),
-      server('n2', { currentTerm: 2 }),
-      server('n3', { currentTerm: 3 }),
-    ];
-    expect(tintsOf([['n1', 'n2'], ['n3']], nodes)).toEqual([2, 3]);
-  });
+  it.each([
+    ['n1 n2', { voters }, '', '2 of 5: no majority'],
+    ['n3 n4 n5', { voters }, '', '3 of 5: a majority'],
+    ['n1 n2', { voters: ['n1', 'n2', 'n3', 'n4'] }, '', '2 of 4: no majority'],
+    ['n3 n4 n5', { voters }, 'n4', '2 of 5 running: no majority'],
+    ['n1 n2 n6', { voters, learners: ['n6'] }, '', '2 of 5 voters: no majority'],
+    ['n1 n2 n6', { voters, learners: ['n6'] }, 'n6', '2 of 5 voters: no majority'],
+    ['n1 n2 n3', { voters, witnesses: ['n3'] }, '', '3 of 5: a majority'],
+    [
+      'n1 n2 n3',
+      { voters: ['n3', 'n4', 'n5'], outgoing: ['n1', 'n2', 'n3'] },
+      '',
+      '3 of 3 old, 1 of 3 new: no majority',
+    ],
+    [
+      'n2 n3 n4',
+      { voters: ['n3', 'n4', 'n5'], outgoing: ['n1', 'n2', 'n3'] },
+      '',
+      '2 of 3 old, 2 of 3 new: a majority',
+    ],
+    ['n1 n2 n3', { voters: [] }, '', '3 of 6: no majority'],
+    ['n1|n2|n3', { voters }, '', 'each alone: no majority'],
+  ])('%s of %j, crashed: %j', (side, members, down, words) => expect(said(side, members, down)).toBe(words));
 
-  it('in a term that two sides share belongs to the one with the leader', () => {
-    const nodes = [server('n1', { currentTerm: 2 }), server('n2', { currentTerm: 2, ...leading })];
-    expect(tintsOf([['n1'], ['n2']], nodes)).toEqual([null, 2]);
-    expect(
-      tintsOf(
-        [['n1'], ['n2']],
-        [nodes[0], server('n2', { currentTerm: 2 })].flatMap((n) => n ?? []),
-      ),
-    ).toEqual([2, null]);
+  it('go by the configuration that the side itself has', () => {
+    const old = { members: { voters: ['n1', 'n2', 'n3'], index: 0 } };
+    const nodes = IDS.map((id, i) => server(id, i < 2 ? old : { members: { voters, index: 1 } }));
+    expect([IDS.slice(0, 2), IDS.slice(2)].map((side) => columnWords({ nodes }, 1, [side]).verdict)).toEqual([
+      'a majority',
+      'a majority',
+    ]);
   });
 });
 
 describe('lines between servers', () => {
   const kinds = (wiring: ReturnType<typeof cut>) =>
     Object.fromEntries(
-      linkShapes(wiring, layout, sidesOf(wiring, IDS)).map(({ a, b, kind }) => [`${a} ${b}`, kind] as const),
+      linkShapes(
+        wiring,
+        layoutStage([{ group: 1, ids: IDS }], [], layout.size, null, splitOf(wiring, IDS, [])),
+        sidesOf(wiring, IDS),
+      ).map(({ a, b, kind }) => [`${a} ${b}`, kind] as const),
     );
 
   it('join every pair once', () => {
@@ -155,7 +159,7 @@ describe('lines between servers', () => {
       'n1 n3': 'open',
     });
     const wiring = cut(...between(['n1', 'n2'], ['n3', 'n4', 'n5']), 'n4>n5', 'n5>n4');
-    expect(kinds(wiring)).toMatchObject({ 'n1 n2': 'open', 'n1 n3': 'apart', 'n4 n5': 'cut' });
+    expect(kinds(wiring)).toEqual({ 'n1 n2': 'open', 'n3 n4': 'open', 'n3 n5': 'open', 'n4 n5': 'cut' });
   });
 
   it('show which direction of a one-way cut still works', () => {

@@ -1,7 +1,9 @@
-// Which servers can talk to one another: the sides of a partition, and the shape drawn around each.
-import type { NodeId, Term } from '../../../model/ids.ts';
-import { linkRule, type Node, type ServerNode, type World } from '../../../model/world.ts';
-import { closedPath, distance, distanceToLine, openPath, type Point } from '../../figures/geometry.ts';
+// Which servers can talk to one another: the sides of a partition. And the shape drawn around a set of servers.
+import { polygonHull } from 'd3-polygon';
+import type { NodeId } from '../../../model/ids.ts';
+import { linkRule, type World } from '../../../model/world.ts';
+import { closedPath, distance, distanceToLine, onEllipse, openPath, type Point } from '../../figures/geometry.ts';
+import { outline } from './footprint.ts';
 import type { ServerPlace, StageLayout } from './layoutStage.ts';
 
 /** One side of a partition: its servers, in order. */
@@ -38,22 +40,22 @@ export function sidesOf(wiring: Wiring, servers: readonly NodeId[]): readonly Si
   return sides;
 }
 
-/**
- * The term whose colour each side has: the highest among its running servers. Of several sides in one term only one has
- * the colour (the one with a leader, else the first), and the others, null, are neutral, so that they can be told apart.
- */
-export function tintsOf(sides: readonly Side[], nodes: readonly Node[]): readonly (Term | null)[] {
-  const facts = sides.map((side) => {
-    const running = nodes.filter(
-      (n): n is ServerNode => n.kind === 'server' && n.health !== 'down' && side.includes(n.id),
-    );
-    const term = Math.max(0, ...running.map(({ raft }) => raft.currentTerm));
-    return { term, leads: running.some(({ raft }) => raft.role.kind === 'leader' && raft.currentTerm === term) };
+/** A partition. */
+export interface Split {
+  readonly sides: readonly Side[];
+  /** For each clerk that reaches only one side, a server of that side. */
+  readonly clerks: Readonly<Record<NodeId, NodeId>>;
+}
+
+/** The partition of these servers; null: there is none. */
+export function splitOf(wiring: Wiring, servers: readonly NodeId[], clerks: readonly NodeId[]): Split | null {
+  const sides = sidesOf(wiring, servers);
+  if (sides.length < 2) return null;
+  const placed = clerks.flatMap((clerk) => {
+    const [only, another] = sides.filter((side) => side.some((id) => !isApart(wiring, clerk, id)));
+    return only?.[0] && !another ? [[clerk, only[0]] as const] : [];
   });
-  return facts.map((fact) => {
-    const rivals = facts.filter(({ term }) => term === fact.term);
-    return fact === (rivals.find(({ leads }) => leads) ?? rivals[0]) ? fact.term : null;
-  });
+  return { sides, clerks: Object.fromEntries(placed) };
 }
 
 /** Whether a side is the rest of a sharded store: most of its servers. A shape around them would only hide who is cut off. */
@@ -63,14 +65,11 @@ export function isRestOfStore({ rings, servers }: StageLayout, side: Side): bool
 
 /** How a side is drawn. */
 export interface SideShape {
-  /** To be filled and stroked broadly, which makes soft areas: one for each stretch of neighbours. */
+  /** One outline for each stretch of neighbours. */
   readonly areas: string;
-  /** To be stroked narrowly: lines that join the areas. */
+  /** Lines that join the areas. */
   readonly bridges: string;
 }
-
-/** How far an area reaches beyond the middle of its servers: round their shapes, and not as far as their names. */
-export const areaReach = (radius: number): number => radius * 1.2;
 
 /** The shape around a side's servers. Areas hold nobody else: what stands between them is bridged instead. */
 export function sideShape(layout: StageLayout, side: Side): SideShape {
@@ -79,7 +78,10 @@ export function sideShape(layout: StageLayout, side: Side): SideShape {
   const bridges = stretches
     .slice(1)
     .map((stretch, i) => openPath(bridge(stretches[i] ?? stretch, stretch, others, layout.radius)));
-  return { areas: stretches.map(area).join(''), bridges: bridges.join('') };
+  return {
+    areas: stretches.map((points) => area(points, outline(layout.radius) + 1)).join(''),
+    bridges: bridges.join(''),
+  };
 }
 
 /** A side's places, in stretches of neighbours on their rings. */
@@ -111,8 +113,14 @@ function stretchesOn(servers: readonly ServerPlace[], side: Side): readonly (rea
 }
 
 /** Neighbours on a ring are the corners of a convex area that no other server stands in. */
-function area(points: readonly Point[]): string {
-  return points.length > 2 ? closedPath(points) : openPath(points);
+function area(points: readonly Point[], reach: number): string {
+  const rims = points.flatMap((centre) =>
+    Array.from({ length: 48 }, (_, i): [number, number] => {
+      const { x, y } = onEllipse(centre, reach, reach, (i * Math.PI) / 24);
+      return [x, y];
+    }),
+  );
+  return closedPath((polygonHull(rims) ?? []).map(([x, y]) => ({ x, y })));
 }
 
 /** The shortest line from one stretch to another that no stranger stands on, if there is one. */

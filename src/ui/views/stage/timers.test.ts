@@ -13,12 +13,13 @@ const pathsAt = (shownAt: number, ...nodes: Parameters<typeof worldOf>[0] & obje
   paintedTimers(worldOf(nodes, { setup }), layout, shownAt).map(({ path }) => path);
 
 describe('the timers on a canvas', () => {
-  it('are arcs from 12 o’clock, as long as what is left of the longest timeout', () => {
+  it('are arcs from the lower left, as long as what is left of the longest timeout', () => {
     const radius = round(serverPlace(layout, 'n1')?.radius ?? 0);
     const n1 = server('n1', {}, { electionTimer });
-    // A half circle ends at 6 o'clock, a quarter at 3.
-    expect(pathsAt(1000, n1)).toEqual([`M0 ${-radius}A${radius} ${radius} 0 0 1 0 ${radius}`]);
-    expect(pathsAt(1100, n1)).toEqual([`M0 ${-radius}A${radius} ${radius} 0 0 1 ${radius} 0`]);
+    // Half of the arc ends at 12 o'clock.
+    const [end, top] = [round(radius * Math.SQRT1_2), -radius];
+    expect(pathsAt(1000, n1)).toEqual([`M${-end} ${end}A${radius} ${radius} 0 0 1 0 ${top}`]);
+    expect(pathsAt(1200, n1)).toEqual([`M${-end} ${end}A${radius} ${radius} 0 0 1 ${-end} ${end}`]);
   });
 
   it('are those of servers that wait for a leader, not of crashed ones, nor below the votes of a candidate', () => {

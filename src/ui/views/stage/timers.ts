@@ -7,15 +7,15 @@ import type { ClerkNode, ServerNode, Timer, World } from '../../../model/world.t
 import { round } from '../../figures/geometry.ts';
 import { timerShare } from '../../figures/motion.ts';
 import { shapeOf } from '../../figures/ServerFigure.tsx';
+import { gaugePath } from '../../figures/serverShape.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { PaintedShape } from './crowdPicture.ts';
-import { outline } from './layoutRing.ts';
 import { type CardPlace, cardPlace, type StageLayout, serverPlace } from './layoutStage.ts';
 
-/** What is left of a timer, as an arc from 12 o'clock. */
+/** What is left of a timer, as an arc. */
 export interface Arc {
   readonly timer: Pick<Timer, 'armedAt' | 'firesAt'>;
-  /** Such a timer is a full circle. */
+  /** Such a timer is the whole arc. */
   readonly longest: Tick;
   readonly radius: number;
   /** A leader's lease, not an election timer. */
@@ -27,7 +27,7 @@ export function arcOf(server: ServerNode, setup: Setup, radius: number): Arc | n
   const shape = shapeOf(server);
   const isLease = shape === 'leader';
   const timer = shape === 'crashed' ? null : isLease ? leaseOf(server, setup) : server.electionTimer;
-  return timer && { timer, longest: setup.election[1], radius: isLease ? round(outline(radius) + 5) : radius, isLease };
+  return timer && { timer, longest: setup.election[1], radius: isLease ? radius + 4 : radius, isLease };
 }
 
 /** The room at both ends of a client's line, which runs along the lower edge of its card. */
@@ -38,9 +38,9 @@ export function retryLength(timer: Timer, { width }: Pick<CardPlace, 'width'>, s
   return Math.max(0, (width - 2 * RETRY_INSET) * timerShare(timer, shownAt, 0));
 }
 
-/** Whether a canvas paints a server's arc with a crowd of messages. A candidate's lies below its votes, and stays there. */
+/** Whether a canvas paints a server's arc with a crowd of messages. A candidate's lies below its votes, and a leader's is square: they stay. */
 export function hasPaintedArc(server: ServerNode): boolean {
-  return shapeOf(server) !== 'candidate';
+  return shapeOf(server) === 'follower';
 }
 
 /** All timers of an instant, for a canvas. */
@@ -64,9 +64,9 @@ function paintedArc(server: ServerNode, setup: Setup, layout: StageLayout, shown
     x: place.centre.x,
     y: place.centre.y,
     line: 3,
-    path: arcPath(arc.radius, timerShare(arc.timer, shownAt, arc.longest)),
+    path: gaugePath(arc.radius, timerShare(arc.timer, shownAt, arc.longest)),
     color: termColor(server.raft.currentTerm),
-    strength: arc.isLease ? 0.7 : server.health === 'paused' ? 0.45 : 1,
+    strength: server.health === 'paused' ? 0.45 : 1,
   };
 }
 
@@ -75,11 +75,4 @@ function paintedRetry(clerk: ClerkNode, layout: StageLayout, shownAt: number): P
   if (!card || !clerk.retryTimer || !clerk.pending || clerk.health !== 'up') return null;
   const path = `M${RETRY_INSET} ${card.height}h${round(retryLength(clerk.retryTimer, card, shownAt))}`;
   return { x: card.x, y: card.y, line: 1.75, path, color: 'var(--text-muted)', strength: 1 };
-}
-
-/** From 12 o'clock. A whole circle ends a little before its beginning: an arc between equal points would be none. */
-function arcPath(radius: number, share: number): string {
-  const turn = 2 * Math.PI * Math.min(share, 0.9998);
-  const r = round(radius);
-  return `M0 ${-r}A${r} ${r} 0 ${share > 0.5 ? 1 : 0} 1 ${round(r * Math.sin(turn))} ${round(-r * Math.cos(turn))}`;
 }

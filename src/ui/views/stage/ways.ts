@@ -5,7 +5,8 @@ import { type Envelope, messageId } from '../../../model/world.ts';
 import { type Cubic, cubicDirection, degrees, distance, onCubic, type Point, round } from '../../figures/geometry.ts';
 import { drawnProgress, strength } from '../../figures/motion.ts';
 import type { MessagePose } from '../../figures/paintMessage.ts';
-import { channel, type StageLayout } from './layoutStage.ts';
+import { channel } from './channel.ts';
+import type { StageLayout } from './layoutStage.ts';
 import type { Wiring } from './sides.ts';
 
 /** No tail is longer, in stage units. */
@@ -16,6 +17,9 @@ export interface Way {
   readonly curve: Cubic;
   /** The direction of a straight way, in degrees as SVG's rotate takes them: what goes on it is never turned. null: a bend. */
   readonly angle: number | null;
+  /** If the link is cut: the share of the way at which the cut is, a wall or else the middle, and at which messages stop before it. */
+  readonly cutAt: number;
+  readonly stopAt: number;
 }
 
 /** The way of a message; null: one of its ends does not stand on the stage. */
@@ -37,7 +41,7 @@ export function waysOf(layout: StageLayout): Ways {
     let way = starting.get(to);
     if (way === undefined) {
       const curve = channel(layout, from, to);
-      way = curve && { curve, angle: isStraight(curve) ? angleAt(curve, 0.5) : null };
+      way = curve && { curve, angle: isStraight(curve) ? angleAt(curve, 0.5) : null, ...cutOn(curve, layout) };
       starting.set(to, way);
     }
     return way;
@@ -46,10 +50,25 @@ export function waysOf(layout: StageLayout): Ways {
   return ways;
 }
 
+/** From a cut to the middle of a message that has stopped at it. */
+const BEFORE_CUT = 17;
+const STEPS = 100;
+
+function cutOn(curve: Cubic, { walls }: StageLayout): Pick<Way, 'cutAt' | 'stopAt'> {
+  const crossed = walls.filter(({ x }) => curve.a.x < x !== curve.d.x < x);
+  const isBeyond = ({ x }: Point) => crossed.some((wall) => curve.a.x < wall.x !== x < wall.x);
+  const at = (step: number) => onCubic(curve, step / STEPS);
+  let cut = crossed.length > 0 ? 0 : STEPS / 2;
+  while (crossed.length > 0 && !isBeyond(at(cut))) cut++;
+  let stop = cut;
+  while (stop > 0 && distance(at(stop), at(cut)) < BEFORE_CUT) stop--;
+  return { cutAt: cut / STEPS, stopAt: stop / STEPS };
+}
+
 /** A message at an instant, in stage units. */
 export interface Placed extends Point, MessagePose {}
 
-/** Where a message is at an instant. `cut`: its link is, so that it will get no further than the middle. */
+/** Where a message is at an instant. `cut`: its link is, so that it will get no further than the cut. */
 export function placeOn(way: Way, envelope: Envelope, shownAt: number, cut: boolean): Placed {
   return placeInto({ x: 0, y: 0, angle: 0, travelled: 0, strength: 0 }, way, envelope, shownAt, cut);
 }
@@ -57,18 +76,18 @@ export function placeOn(way: Way, envelope: Envelope, shownAt: number, cut: bool
 /** The same, written into an object that is there: a crowd has hundreds of messages in every frame. */
 export function placeInto(
   placed: { -readonly [K in keyof Placed]: Placed[K] },
-  { curve, angle }: Way,
+  { curve, angle, stopAt }: Way,
   envelope: Envelope,
   shownAt: number,
   cut: boolean,
 ): Placed {
-  const done = drawnProgress(envelope, shownAt, cut);
+  const done = drawnProgress(envelope, shownAt, cut ? stopAt : 1);
   const at = onCubic(curve, done);
   placed.x = round(at.x);
   placed.y = round(at.y);
   placed.angle = angle ?? angleAt(curve, done);
   placed.travelled = Math.min(TAIL, Math.round(distance(curve.a, at) / 4) * 4);
-  placed.strength = round(strength(envelope, shownAt, cut));
+  placed.strength = round(strength(envelope, shownAt, cut ? stopAt : 1));
   return placed;
 }
 
