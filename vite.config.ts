@@ -18,7 +18,13 @@ const FIRST_VIEWS = [
   'logs/LogBoard.tsx',
 ];
 /** What the Play area has beside them. */
-const PLAY_VIEWS = ['timeline/Timeline.tsx', 'checks/RulesState.tsx', 'inspector/Inspector.tsx', 'events/Events.tsx'];
+const PLAY_VIEWS = [
+  'timeline/Timeline.tsx',
+  'tools/Tools.tsx',
+  'checks/RulesState.tsx',
+  'inspector/Inspector.tsx',
+  'events/Events.tsx',
+];
 
 export default defineConfig({
   // Relative addresses: the build works from any sub-path.

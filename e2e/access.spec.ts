@@ -1,4 +1,4 @@
-// Whether everybody can use the page: axe looks at every tab and every dialog, on desktop and phone.
+// Whether everybody can use the page: axe looks at every view and every dialog, on desktop and phone.
 import { findings } from './axe.ts';
 import { momentAfter } from './engine.ts';
 import { EVENTFUL, expect, test } from './fixtures.ts';
@@ -9,20 +9,19 @@ const BROKEN = momentAfter(EVENTFUL, 'violation');
 const DIALOGS = {
   'Share this moment': 'Share this moment',
   'Set up the cluster': 'Set up the cluster',
+  'Add a bug': 'Add a bug',
   'Run until…': 'Run until…',
   'Show help and keyboard shortcuts': 'Help',
 };
 
-test('every tab', { tag: '@phone' }, async ({ playground }) => {
-  const { page } = playground;
+test('every view', { tag: '@phone' }, async ({ playground }) => {
   await playground.open(`${BROKEN.link}&sel=n1`);
   await test.step('the whole page', async () => expect(await findings(playground)).toEqual([]));
-  for (const tab of await page.getByRole('tab').all()) {
-    const name = String(await tab.textContent());
+  for (const name of await playground.views()) {
     await test.step(name, async () => {
-      await tab.click();
-      await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
-      expect(await findings(playground, '[role=tabpanel]')).toEqual([]);
+      await playground.show(name);
+      await expect(playground.view(name)).not.toBeEmpty();
+      expect(await findings(playground, '[data-view]')).toEqual([]);
     });
   }
 });
@@ -37,7 +36,7 @@ test('every area', { tag: '@phone' }, async ({ playground }) => {
   await test.step('Debug my Raft', async () => expect(await findings(playground)).toEqual([]));
   await playground.area('Find bugs');
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
-  await test.step('Test', async () => expect(await findings(playground)).toEqual([]));
+  await test.step('Find bugs', async () => expect(await findings(playground)).toEqual([]));
 });
 
 test('every dialog', { tag: '@phone' }, async ({ playground }) => {
@@ -105,7 +104,7 @@ test('the page can be walked by the Tab key, and nothing holds it fast', async (
     visited.add(at);
   }
   const all = [...visited].join('\n');
-  for (const place of ['Share this moment', 'n1', 'Logs', 'Events, newest first', 'Time in the run', 'Play']) {
+  for (const place of ['Share this moment', 'n1', 'Split', 'Logs', 'Events, newest first', 'Time in the run', 'Play']) {
     expect(all).toContain(place);
   }
 });
@@ -113,12 +112,15 @@ test('the page can be walked by the Tab key, and nothing holds it fast', async (
 test('the list of events can be read to its end, by keyboard and by wheel', async ({ playground }) => {
   const { page } = playground;
   await playground.open(BROKEN.link);
-  const list = page.getByRole('log', { name: 'Events, newest first' });
+  const list = page.getByRole('listbox', { name: 'Events, newest first' });
+  await page.getByRole('button', { name: 'Filter events' }).click();
+  await page.getByRole('checkbox', { name: 'Each vote and copy' }).check();
+  await page.keyboard.press('Escape');
   const first = list.getByText('Its log is empty.');
   await expect(first).toHaveCount(0);
   await list.focus();
   await page.keyboard.press('End');
-  await expect(page.locator('.event-time:focus')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.event:focus')).toBeInViewport({ ratio: 1 });
   await list.hover();
   await expect(async () => {
     await page.mouse.wheel(0, 1000);

@@ -65,7 +65,7 @@ test('a newcomer’s run can be held from its first picture on', async ({ playgr
 test('a scenario from the menu starts by itself, but not for users who want no motion', async ({ playground }) => {
   const { page } = playground;
   const choose = async () => {
-    await page.locator('.topbar-scenario').click();
+    await playground.scenarioButton.click();
     await page.getByRole('menuitemradio', { name: /^The leader crashes/ }).click();
   };
   await playground.open('#v=1&p=first-election');
@@ -75,39 +75,6 @@ test('a scenario from the menu starts by itself, but not for users who want no m
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await choose();
   await expect(playground.transport('Pause')).toBeVisible();
-});
-
-test('after a suggestion time runs until what it promises has been seen', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(ELECTED.link);
-  const suggestion = (name: RegExp) => page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name });
-  await suggestion(/^Crash the leader/).click();
-  await expect(playground.node('n1')).toHaveAttribute('data-role', 'crashed');
-  await expect(playground.transport('Pause')).toBeVisible();
-  await expect(playground.inRole('leader')).toHaveCount(1, { timeout: 60_000 });
-  await expect(page.locator('.caption')).toContainText(/^n[2-5] leads term/);
-  await playground.pause();
-});
-
-test('suggestions stay where they are while time runs', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(ELECTED.link);
-  const first = page.locator('.suggestion').first();
-  const before = await first.boundingBox();
-  await page.locator('.suggestion', { hasText: 'put x' }).click();
-  for (let looks = 0; looks < 20; looks++) {
-    await playground.frames(10);
-    expect(await first.boundingBox()).toEqual(before);
-  }
-  await playground.pause();
-});
-
-test('on a phone the first screen suggests what to try', { tag: '@phone-only' }, async ({ playground }) => {
-  await playground.open(ELECTED.link);
-  await playground.page.getByRole('button', { name: 'Crash the leader' }).tap();
-  await expect(playground.node('n1')).toHaveAttribute('data-role', 'crashed');
-  await expect(playground.transport('Pause')).toBeVisible();
-  await playground.pause();
 });
 
 test('on a phone the button that leads to a broken rule is whole', { tag: '@phone-only' }, async ({ playground }) => {
@@ -121,13 +88,12 @@ test('on a phone a tap on a server shows what it knows, and there is a way back'
 }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
-  const tab = (name: string) => page.getByRole('tab', { name, exact: true });
-  await tab('Clients').tap();
+  await playground.show('Clients');
   await playground.node('n2').tap();
-  await expect(tab('Inspector')).toHaveAttribute('aria-selected', 'true');
+  await expect(playground.view('Inspector')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeInViewport();
-  await page.getByRole('button', { name: /^Back/ }).tap();
-  await expect(tab('Clients')).toHaveAttribute('aria-selected', 'true');
+  await page.getByRole('button', { name: 'Clear the selection' }).tap();
+  await expect(playground.view('Clients')).toBeVisible();
   await expect(playground.node('n2')).toHaveAttribute('aria-pressed', 'false');
 });
 

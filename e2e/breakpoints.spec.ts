@@ -6,8 +6,8 @@ const BUSY = 'raft 1\nseed 5\nworkload\nawait leader\nwait 500\ncrash leader\n';
 const ELECTED = momentUntil(BUSY, 'leader');
 
 /** The dialog, opened by its button. */
-async function open({ page, transport }: Playground) {
-  await transport('Run until…').click();
+async function open({ page, jump }: Playground) {
+  await jump('Run until…');
   const dialog = page.getByRole('dialog', { name: 'Run until…' });
   await expect(dialog.getByRole('textbox', { name: 'Condition' })).toBeFocused();
   return dialog;

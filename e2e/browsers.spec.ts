@@ -110,14 +110,12 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('#root:has([data-node])', /voted twice in term 1/);
   },
 
-  async 'the space-time diagram is painted, and no tab is cut off'({ driver, open, colours }) {
+  async 'the space-time diagram is painted'({ driver, open, colours }) {
     await open(`${CALLED.link}&tab=spacetime`, '.spacetime-picture canvas');
-    const { box, isCut } = await driver.evaluate(() => {
-      const tabs = document.querySelector('.tabs') as Element;
-      const box = document.querySelector('.spacetime-picture')?.getBoundingClientRect().toJSON() as DOMRect;
-      return { box, isCut: tabs.scrollWidth > tabs.clientWidth };
-    }, null);
-    expect(isCut).toBe(false);
+    const box = await driver.evaluate(
+      () => document.querySelector('.spacetime-picture')?.getBoundingClientRect().toJSON() as DOMRect,
+      null,
+    );
     // Around the canvas, everything is grey. Term 1 is blue.
     const isBlue = (colour: number) => ((colour >>> 16) & 255) - (colour & 255) > 80;
     await expect.poll(async () => (await colours(box)).filter(isBlue).length).toBeGreaterThan(500);

@@ -143,8 +143,8 @@ test('each fault by mouse', async ({ playground }) => {
     heal: {
       does: async (on) => {
         await lasso(on);
-        await on.page.getByRole('button', { name: /^Repair the network/ }).click();
-        await on.pause(); // a suggestion lets time run, to show what it does
+        await on.tool('Heal').click();
+        await on.pause(); // a tool lets time run, to show what it does
       },
       lines: ['partition n2 | rest', 'heal'],
     },

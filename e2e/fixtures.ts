@@ -28,6 +28,20 @@ export interface Playground {
   messages(id?: string): Locator;
   /** A button of time: `Play` (while it stands still), `Pause` (while it runs), `One step forward`. */
   transport(name: string): Locator;
+  /** Picks a jump from the menu of the timeline: `Run until…`. */
+  jump(name: string): Promise<void>;
+  /** A tool above the cluster: `Split`. */
+  tool(name: string): Locator;
+  /** The button of the menu of views. It names the one that is open. */
+  readonly viewButton: Locator;
+  /** Opens a view below the cluster: `Scenario`. */
+  show(view: string): Promise<void>;
+  /** The view below the cluster; with a name, only if it's that one. */
+  view(name?: string): Locator;
+  /** The names of all views of this run. */
+  views(): Promise<readonly string[]>;
+  /** The button of the menu of scenarios. It names the one that is open. */
+  readonly scenarioButton: Locator;
   /** Lets the screen be painted so many times: long enough for what moves to have moved. */
   frames(count: number): Promise<void>;
   play(): Promise<void>;
@@ -44,7 +58,7 @@ export interface Playground {
   menu(item: string | RegExp): Promise<void>;
   /** Picks a line of the context menu of something on the stage, by mouse. */
   choose(target: Locator, item: string | RegExp): Promise<void>;
-  /** Waits until exactly these commands have been given by hand, in this order, as the open tab "Scenario" shows them. */
+  /** Waits until exactly these commands have been given by hand, in this order, as the open view "Scenario" shows them. */
   hasByHand(...commands: readonly (string | RegExp)[]): Promise<void>;
   /** What the share dialog says of the moment shown; it is closed again. */
   shared(): Promise<{ readonly link: string; readonly text: string; readonly fingerprint: string }>;
@@ -86,6 +100,8 @@ export function playgroundOn(page: Page): Playground {
   const root = page.locator('#root');
   const transport = (name: string) =>
     page.getByRole('toolbar', { name: 'Transport' }).getByRole('button', { name, exact: true });
+  const viewButton = page.getByRole('button', { name: /^View: / });
+  const view = (name?: string) => page.locator(name === undefined ? '[data-view]' : `[data-view="${name}"]`);
   const number = async (name: string) => Number(await root.getAttribute(name));
   return {
     page,
@@ -119,6 +135,27 @@ export function playgroundOn(page: Page): Playground {
     inRole: (role) => page.locator(`[data-node][data-role="${role}"]`),
     messages: (id) => page.locator(id === undefined ? '[data-message]' : `[data-message="${id}"]`),
     transport,
+    async jump(name) {
+      await page.getByRole('button', { name: /^Speed and jumps/ }).click();
+      await transport(name).click();
+    },
+    tool: (name) => page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name, exact: true }),
+    viewButton,
+    async show(name) {
+      await viewButton.click();
+      await page.getByRole('menuitemradio', { name, exact: true }).click();
+      await expect(view(name)).toBeVisible();
+    },
+    view,
+    async views() {
+      await viewButton.click();
+      const items = page.getByRole('menu', { name: /^View/ }).getByRole('menuitemradio');
+      await expect(items.first()).toBeVisible();
+      const names = await items.evaluateAll((all) => all.map(({ ariaLabel }) => String(ariaLabel)));
+      await viewButton.click();
+      return names;
+    },
+    scenarioButton: page.locator('.scenario-button'),
     frames: (count) =>
       page.evaluate(async (left) => {
         for (; left > 0; left--) await new Promise(requestAnimationFrame);
@@ -165,7 +202,7 @@ export function playgroundOn(page: Page): Playground {
       await expect(page.getByRole('menu')).toHaveCount(0);
     },
     async hasByHand(...commands) {
-      const lines = page.getByRole('tabpanel', { name: 'Scenario' }).locator('.by-hand').filter({ hasText: '@' });
+      const lines = view('Scenario').locator('.by-hand').filter({ hasText: '@' });
       await expect(lines).toHaveText(commands.map((command) => (typeof command === 'string' ? at(command) : command)));
     },
     async shared() {

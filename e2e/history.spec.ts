@@ -22,9 +22,9 @@ end
 `;
 
 /** Opens the history in which a read has come from the past. */
-async function openStaleRead({ open, page }: Playground): Promise<Locator> {
+async function openStaleRead({ open, page, show }: Playground): Promise<Locator> {
   await open(`#v=1&at=335.1303&t=${encodeURIComponent(STALE)}`);
-  await page.getByRole('tab', { name: 'History' }).click();
+  await show('History');
   return page.getByRole('region', { name: 'History' });
 }
 
@@ -131,8 +131,8 @@ test('is walked by keyboard', async ({ playground }) => {
 test('says of a sound cluster that its history is linearizable', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=storm&at=1500.4000');
-  await expect(page.getByRole('button', { name: 'All rules hold' })).toBeVisible();
-  await page.getByRole('tab', { name: 'History' }).click();
+  await expect(page.getByText('All rules hold')).toBeVisible();
+  await playground.show('History');
   await expect(page.getByText(/^Linearizable: all \d+ answers/)).toBeVisible();
   const get = page.getByRole('button', { name: /^c\d: get k/ }).last();
   await get.hover();

@@ -106,7 +106,7 @@ test('the archive of npm pack has every tool, and opens files and links in its p
   await page.goto(await start('open', 'https://example.org/raft/#v=1&t=raft%201%0Anodes%209', '--no-open'));
   await expect(playground.node('n9')).toBeVisible();
   await page.goto(await start('open', RECORDING, '--no-open'));
-  const findings = page.getByRole('tab', { name: 'Findings', selected: true });
+  const findings = playground.view('Findings');
   await expect(findings).toBeVisible();
   await page.reload();
   await expect(findings).toBeVisible();

@@ -3,7 +3,7 @@ import { momentUntil } from './engine.ts';
 import { expect, test } from './fixtures.ts';
 import { unreadable } from './looks.ts';
 
-const TABS = ['Logs', 'Space-time', 'Clients', 'History', 'Rules', 'Figure 2', 'Scenario'];
+const TABS = ['Logs', 'Space-time', 'Clients', 'History', 'Overview', 'Rules', 'Figure 2', 'Scenario'];
 
 for (const [width, height] of [
   [1280, 720],
@@ -14,13 +14,13 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await playground.open('#v=1&p=leader-in-minority&at=119.511');
     for (const name of TABS) {
-      await page.getByRole('tab', { name }).click();
-      await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
+      await playground.show(name);
+      await expect(playground.view(name)).not.toBeEmpty();
       expect(await unreadable(page), name).toEqual({ small: [], cut: [] });
     }
     await playground.area('Find bugs');
     await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
-    expect(await unreadable(page), 'Test').toEqual({ small: [], cut: [] });
+    expect(await unreadable(page), 'Find bugs').toEqual({ small: [], cut: [] });
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog').locator('.sign').first()).toBeVisible();
     expect(await unreadable(page), 'Help').toEqual({ small: [], cut: [] });
@@ -59,15 +59,7 @@ test('what can be read or pressed stays where it is while the run goes on', asyn
   await playground.open('#v=1&p=leader-in-minority');
   const places = () =>
     page.evaluate(() =>
-      [
-        '.caption h2',
-        '.suggestion',
-        '.suggestions + *',
-        '.transport button',
-        '.rules-state',
-        '.events-head',
-        '.tab',
-      ].map((name) => {
+      ['.caption h2', '.tool', '.transport button', '.rules-state', '.events-head', '.view-row'].map((name) => {
         const found = document.querySelector(name)?.getBoundingClientRect();
         return `${name} ${found?.x} ${found?.y}`;
       }),
@@ -92,7 +84,9 @@ test('a click on the arrow for “more below” scrolls down', async ({ playgrou
   await playground.open('#v=1&p=leader-in-minority&at=119.511');
   await playground.node('n1').click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await expect(inspector.getByText('What led to it')).toBeAttached();
+  await page.setViewportSize({ width: 1280, height: 570 });
+  await inspector.getByRole('button', { name: /^Why / }).click();
+  await expect(inspector.getByRole('listitem').nth(2)).toBeAttached();
   const { width = 0, height = 0 } = (await inspector.boundingBox()) ?? {};
   await inspector.click({ position: { x: width / 2, y: height - 6 } });
   await expect.poll(() => inspector.evaluate((it) => it.scrollTop)).toBeGreaterThan(100);

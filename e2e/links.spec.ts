@@ -38,8 +38,12 @@ test('a link opens the same moment for somebody else', { tag: '@phone' }, async 
 test('a link carries the explanation that is open', { tag: '@phone' }, async ({ playground, browser, isMobile }) => {
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=23.202');
-  if (isMobile) await page.getByRole('tab', { name: 'Inspector' }).click();
-  await page.getByRole('button', { name: 'Why?' }).first().click();
+  if (isMobile) await playground.show('Events');
+  await page
+    .getByRole('listbox', { name: /^Events/ })
+    .getByRole('option')
+    .first()
+    .click();
   const question = page.getByRole('heading', { name: /^Why .*\?$/ });
   await expect(question).toBeInViewport();
   const asked = await question.innerText();
@@ -161,7 +165,7 @@ test('the text of a link that has an error can be mended', { tag: '@phone' }, as
   await page.getByRole('alert').getByRole('button', { name: 'Edit this text' }).click();
   const text = page.getByRole('textbox', { name: 'Scenario text' });
   await expect(text).toHaveText('raft 1\nnodes 3\ncrahs n1', { useInnerText: true });
-  await expect(page.getByRole('tabpanel', { name: 'Scenario' })).toContainText('line 3, column 1');
+  await expect(playground.view('Scenario')).toContainText('line 3, column 1');
   await rewrite(text, 'raft 1\nnodes 3\ncrash n1');
   await page.getByRole('button', { name: 'Run scenario' }).click();
   await expect(page.locator('[data-node][data-role]')).toHaveCount(3);
@@ -187,7 +191,7 @@ test('the address of a link is left with its run, and reload and back still work
     location.hash = 'v=1&p=first-election&at=9.202';
   });
   await playground.atStep(9);
-  await page.locator('.topbar-scenario').click();
+  await playground.scenarioButton.click();
   await page.getByRole('menuitemradio', { name: /^The leader crashes/ }).click();
   await playground.atStep(0);
   expect(new URL(page.url()).hash).toBe('');
@@ -195,14 +199,14 @@ test('the address of a link is left with its run, and reload and back still work
   await playground.atStep(1);
   await page.reload();
   await playground.atStep(1);
-  await expect(page.locator('.topbar-scenario')).toContainText('The leader crashes');
+  await expect(playground.scenarioButton).toContainText('The leader crashes');
   await page.evaluate(() => {
     location.hash = 'v=1&p=first-election&at=9.202';
   });
   await playground.atStep(9);
   await page.goBack();
   await playground.atStep(1);
-  await expect(page.locator('.topbar-scenario')).toContainText('The leader crashes');
+  await expect(playground.scenarioButton).toContainText('The leader crashes');
   expect(new URL(page.url()).hash).toBe('');
 });
 
@@ -210,7 +214,7 @@ test('back and forward lead to the runs and areas from before, as they were left
   playground,
 }) => {
   const { page } = playground;
-  const title = page.locator('.topbar-scenario');
+  const title = playground.scenarioButton;
   await playground.open('#v=1&p=first-election&at=9.202');
   await playground.command('crash n3');
   await title.click();
@@ -246,7 +250,7 @@ test('a recording that was opened before stands in nobody’s way: back and a re
   await page.reload();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await playground.area('Play');
-  await expect(page.locator('.topbar-scenario')).toContainText('The leader crashes');
+  await expect(playground.scenarioButton).toContainText('The leader crashes');
   await playground.atStep(9);
 });
 
@@ -255,7 +259,7 @@ test('back leads to a recording from another area, and from what our own Raft ha
 }) => {
   const { page } = playground;
   await openExample(playground);
-  const findings = page.getByRole('tab', { name: 'Findings', selected: true });
+  const findings = playground.view('Findings');
   await expect(findings).toBeVisible();
   const step = await playground.step();
   await playground.area('Learn');
@@ -285,7 +289,7 @@ test('a reload or a look at another area keeps all branches of the run, and what
   await page.keyboard.press('u');
   await expect(playground.node('n2')).toHaveAttribute('data-role', 'follower');
   await page.reload();
-  await page.getByRole('button', { name: 'Redo' }).click();
+  await playground.menu('Redo');
   await expect(playground.node('n2')).toHaveAttribute('data-role', 'crashed');
   await playground.area('Learn');
   await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
@@ -314,8 +318,8 @@ test('markup in a link is shown as it is written, and is nothing else', async ({
   await playground.open(`#${encodeLink(blank(HOSTILE))}`);
   await playground.command('Jump to the next commit');
   for (const tab of ['Clients', 'History', 'Rules', 'Scenario', 'Logs']) {
-    await page.getByRole('tab', { name: tab }).click();
-    await expect(page.getByRole('tabpanel', { name: tab })).not.toBeEmpty();
+    await playground.show(tab);
+    await expect(playground.view(tab)).not.toBeEmpty();
   }
   await expect(page.getByText(MARKUP).first()).toBeVisible();
   expect(await page.locator('img, body script:not([src])').count()).toBe(0);

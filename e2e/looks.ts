@@ -9,9 +9,9 @@ export function overlaps(page: Page): Promise<string[]> {
       const [right, bottom] = [Math.min(a.right, b.right), Math.min(a.bottom, b.bottom)];
       return new DOMRect(x, y, Math.max(0, right - x), Math.max(0, bottom - y));
     };
-    // A menu, a dialog, a notice or a lesson's inspector lies above the page on purpose.
+    // A menu, a dialog or a lesson's inspector lies above the page on purpose.
     const layerOf = (element: Element) =>
-      element.closest('.menu, .lesson-selected, [role=dialog], dialog, .notice, .caption.open, .tooltip');
+      element.closest('.menu, .lesson-selected, [role=dialog], dialog, .caption.open, .tooltip');
     const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
     const add = (element: Element, text: string | null, box: DOMRect) => {
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;

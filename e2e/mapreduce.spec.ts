@@ -37,7 +37,7 @@ test('the words of a whole book are counted, though a worker dies, and every cou
 }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=word-count');
-  await expect(page.getByRole('tab', { name: 'MapReduce' })).toHaveAttribute('aria-selected', 'true');
+  await expect(playground.view('MapReduce')).toBeVisible();
   await expect(job(playground)).toContainText('Word count of moby-dick');
   await playground.command('until job done');
   await expect(job(playground).getByRole('status').filter({ hasText: 'simple loop' })).toHaveText(
@@ -84,7 +84,7 @@ test('workers are crashed, paused and slowed down by a click, and it is all take
   await hand('Halve clock speed, w3').click();
   await expect(playground.node('w3')).toHaveAccessibleName(/clock 0\.5×/);
 
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await playground.show('Scenario');
   await playground.hasByHand('crash w1', 'pause w2', 'clock w3 50%');
   for (let i = 0; i < 3; i++) await page.keyboard.press('u');
   await playground.hasByHand();
@@ -136,7 +136,7 @@ test('everybody can use what a job shows', { tag: '@phone' }, async ({ playgroun
   await playground.command('until job done');
   for (const part of ['Files', 'Workers', 'Output'] as const) {
     await show(playground, part);
-    await test.step(part, async () => expect(await findings(playground, '[role=tabpanel]')).toEqual([]));
+    await test.step(part, async () => expect(await findings(playground, '[data-view]')).toEqual([]));
   }
   await test.step('a new job', async () => {
     await job(playground).getByRole('button', { name: 'New job…' }).click();

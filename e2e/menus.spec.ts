@@ -14,7 +14,7 @@ test('the menu of scenarios opens at the one that is open, by mouse and by key',
   await page.keyboard.press('Enter');
   await expect(openNow).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('menuitemradio', { name: /^The leader crashes/ })).toBeFocused();
+  await expect(page.getByRole('menuitemradio', { name: 'A stale read' })).toBeFocused();
 });
 
 test('a menu that was closed by Escape and opened again at once stays open', async ({ playground }) => {
@@ -27,15 +27,6 @@ test('a menu that was closed by Escape and opened again at once stays open', asy
   await Promise.all([page.keyboard.press('Escape'), page.keyboard.press('Enter')]);
   await playground.frames(4);
   await expect(openNow).toBeFocused();
-});
-
-test('the menu of scenarios shows all of them at once on a laptop', async ({ playground }) => {
-  const { page } = playground;
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await playground.open('#v=1&p=figure-8');
-  await page.getByRole('button', { name: 'Figure 8' }).click();
-  await expect(page.getByText('Elections', { exact: true }).last()).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('menuitem', { name: /^Write or open/ })).toBeInViewport({ ratio: 1 });
 });
 
 test('what a phone’s bar has no room for is in a menu', { tag: '@phone-only' }, async ({ playground }) => {
@@ -64,45 +55,12 @@ test('what a phone’s bar has no room for is in a menu', { tag: '@phone-only' }
   }
 });
 
-test('keys that are pressed before the context menu has come are for it', async ({ playground }) => {
-  const { page } = playground;
-  const bring = await hold(page, '**/openMenu-*.js');
-  await playground.open(`${ELECTED.link}&tab=scenario`);
-  await playground.node('n3').focus();
-  await page.keyboard.press('Shift+F10');
-  // To the page they would be: crash, a time-out, two steps on; to the menu they are three lines.
-  for (const key of ['c', 't', 'ArrowRight', 'ArrowDown', 'ArrowUp']) await page.keyboard.press(key);
-  bring();
-  const menu = page.getByRole('menu', { name: 'n3' });
-  await expect(menu).toBeFocused();
-  await expect(menu.locator('[data-active-item]')).toHaveText(/^Time out/);
-  await playground.atStep(ELECTED.step);
-  await playground.hasByHand();
-  await page.keyboard.press('Enter');
-  await playground.hasByHand('timeout n3');
-});
-
-test('a line that is picked before the context menu has come is done, and the keys after it are the page’s', async ({
-  playground,
-}) => {
-  const { page } = playground;
-  const bring = await hold(page, '**/openMenu-*.js');
-  await playground.open(`${ELECTED.link}&tab=scenario`);
-  await playground.node('n3').click({ button: 'right' });
-  for (const key of ['c', 'Enter', 'ArrowRight']) await page.keyboard.press(key);
-  bring();
-  await playground.hasByHand('crash n3');
-  await playground.atStep(ELECTED.step + 2);
-  await expect(page.getByRole('menu')).toHaveCount(0);
-});
-
-test('Escape before the context menu has come closes it', async ({ playground }) => {
+test('keys do nothing before the context menu has come, but Escape closes it', async ({ playground }) => {
   const { page } = playground;
   const bring = await hold(page, '**/openMenu-*.js');
   await playground.open(`${ELECTED.link}&sel=n1`);
   await playground.node('n3').click({ button: 'right' });
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('ArrowRight');
+  for (const key of ['x', 'Escape', 'ArrowRight']) await page.keyboard.press(key);
   bring();
   await playground.atStep(ELECTED.step + 1);
   await expect(page.getByRole('menu')).toHaveCount(0);

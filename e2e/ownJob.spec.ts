@@ -33,7 +33,7 @@ async function line(playground: Playground, key: string): Promise<Locator> {
 async function formForText(playground: Playground): Promise<Locator> {
   const { page } = playground;
   await playground.open('raft 1\n');
-  await page.locator('.topbar-scenario').click();
+  await playground.scenarioButton.click();
   await page.getByRole('menuitem', { name: /^Start a MapReduce job/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Start a MapReduce job' });
   await dialog.getByRole('radio', { name: /^Your own text/ }).check();

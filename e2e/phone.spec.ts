@@ -9,8 +9,8 @@ const { link } = momentAfter(EVENTFUL, 'violation');
 const partsOf = (page: Page): Readonly<Record<string, Locator>> => ({
   stage: page.getByRole('region', { name: 'The cluster' }),
   time: page.getByRole('region', { name: 'Timeline' }),
-  tabs: page.getByRole('tablist', { name: 'Views of the run' }),
-  panel: page.getByRole('tabpanel'),
+  tools: page.getByRole('toolbar', { name: 'Tools' }),
+  view: page.getByRole('region', { name: 'Views of the run' }),
   bar: page.getByRole('banner'),
 });
 
@@ -61,8 +61,8 @@ async function expectApart(page: Page): Promise<void> {
   }
 }
 
-/** Words within a sentence, and times whose whole row is pressed. */
-const WITHIN_A_TEXT = '.mention, .event-time';
+/** Words within a sentence, and rows of text. */
+const WITHIN_A_TEXT = '.mention, .event';
 
 /** What a finger would miss: buttons, fields and tabs in sight that answer to less than 44 px of height, but for the odd border. */
 const missed = (page: Page) =>
@@ -95,9 +95,9 @@ test('everything on a phone is large enough for a finger', { tag: '@phone-only' 
   const { page } = playground;
   await playground.open(link);
   const found: Record<string, readonly string[]> = {};
-  for (const name of await page.getByRole('tab').allTextContents()) {
-    await page.getByRole('tab', { name, exact: true }).click();
-    await expect(page.getByRole('tabpanel', { name, exact: true }).locator('*').first()).toBeVisible();
+  for (const name of await playground.views()) {
+    await playground.show(name);
+    await expect(playground.view(name).locator('*').first()).toBeVisible();
     const small = await missed(page);
     if (small.length > 0) found[name] = small;
   }
@@ -153,7 +153,7 @@ const scrolled = (element: HTMLElement) =>
 test('by finger: what a tab holds is scrolled, and the page stays', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${link}&tab=checks`);
-  const panel = page.getByRole('tabpanel');
+  const panel = playground.view();
   const stage = page.getByRole('region', { name: 'The cluster' });
   // Before its view has come there is nothing to scroll.
   await expect(panel).not.toBeEmpty();
@@ -174,19 +174,6 @@ test('by finger: what a tab holds is scrolled, and the page stays', { tag: '@pho
 });
 
 const ON_ITS_SIDE = { width: 844, height: 390 };
-
-test('the open tab is whole, also after the phone has been turned', { tag: '@phone-only' }, async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(link);
-  for (const name of ['Clients', 'History', 'Scenario']) {
-    const tab = page.getByRole('tab', { name, exact: true });
-    await page.setViewportSize({ width: 390, height: 844 });
-    await tab.tap();
-    await expect(tab).toBeInViewport({ ratio: 1 });
-    await page.setViewportSize(ON_ITS_SIDE);
-    await expect(tab).toBeInViewport({ ratio: 1 });
-  }
-});
 
 test('no text reaches over the right edge', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
@@ -240,23 +227,19 @@ function textsOutside(page: Page): Promise<string[]> {
   });
 }
 
-test('a recording offers nothing to try, until correct Raft goes on from it', {
+test('a recording has no tools, until correct Raft goes on from it', {
   tag: '@phone-only',
 }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
   await playground.area('Debug my Raft');
   await page.getByRole('button', { name: 'Open an example' }).tap();
-  const tabs = page.getByRole('tablist', { name: 'Views of the run' });
-  await expect(tabs.getByRole('tab', { name: 'Findings' })).toBeVisible();
-  const time = page.getByRole('region', { name: 'Timeline' });
-  const tries = time.locator('.first-suggestion');
-  await expect(time.getByText('next:')).toBeVisible();
-  await expect(tries).toHaveCount(0);
-  await tabs.getByRole('tab', { name: 'Inspector' }).tap();
+  await expect(playground.view('Findings')).toBeVisible();
+  await expect(playground.tool('Crash')).toHaveCount(0);
   await page.getByRole('button', { name: 'Continue with correct Raft' }).tap();
-  await expect(tries).toBeVisible();
-  await expect(tabs.getByRole('tab', { name: 'Findings' })).toHaveCount(0);
+  await playground.tool('Crash').tap();
+  await expect(playground.inRole('crashed')).toHaveCount(1);
+  expect(await playground.views()).not.toContain('Findings');
 });
 
 test('what a server knows is in sight below its buttons', { tag: '@phone-only' }, async ({ playground }) => {
@@ -328,25 +311,11 @@ test('the button that repairs the network covers no server', { tag: '@phone-only
   }
 });
 
-test('the open tab is whole when a run with other tabs is opened', { tag: '@phone-only' }, async ({ playground }) => {
-  const { page } = playground;
-  await playground.open();
-  // The row is scrolled a little, for a tab at its end and then for one at its beginning.
-  await page.getByRole('tab', { name: 'Clients' }).tap();
-  await playground.node('n1').locator('.hit').first().tap();
-  const inspector = page.getByRole('tab', { name: 'Inspector', exact: true });
-  await page.getByRole('banner').getByText('The first election').tap();
-  await page.getByText('Counting the words of a book').tap();
-  await expect(page.getByRole('tab', { name: 'MapReduce' })).toBeVisible();
-  await expect(inspector).toHaveAttribute('aria-selected', 'true');
-  await expect(inspector).toBeInViewport({ ratio: 1 });
-});
-
 test('the state of what is inspected is whole, also in little room', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await page.setViewportSize({ width: 300, height: 640 });
   await playground.open(`${ELECTED.link}&sel=n1&tab=inspector`);
-  const state = page.getByRole('tabpanel', { name: 'Inspector' }).locator('header').getByRole('paragraph');
+  const state = playground.view('Inspector').locator('header').getByRole('paragraph');
   await expect(state).toHaveText(/\w/);
   expect(await state.evaluate((text) => text.scrollWidth > text.clientWidth)).toBe(false);
 });
@@ -383,9 +352,9 @@ test('a swipe to the side never leaves the page @phone-only', async ({ playgroun
   // Left of the first entry, there is nothing to scroll to.
   await playground.open(link);
   for (const name of ['Logs', 'Inspector', 'Events']) {
-    await page.getByRole('tab', { name }).click();
-    for (let i = 0; i < 3; i++) await swipe(page.getByRole('tabpanel'));
+    await playground.show(name);
+    for (let i = 0; i < 3; i++) await swipe(playground.view());
   }
-  for (let i = 0; i < 3; i++) await swipe(page.getByRole('tablist', { name: 'Views of the run' }));
+  for (let i = 0; i < 3; i++) await swipe(playground.tool('Split'));
   await expect(playground.node('n1')).toBeVisible();
 });

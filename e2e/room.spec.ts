@@ -10,7 +10,9 @@ const tooWide = ({ page }: Playground) =>
     () => Math.max(...[...document.querySelectorAll('.page, .stage')].map((part) => part.clientWidth)) - innerWidth,
   );
 
-test('the top bar has room for all its buttons, however narrow the window is', async ({ playground }) => {
+test('the top bar and the row of tools have room for all its buttons, however narrow the window is', async ({
+  playground,
+}) => {
   const { page } = playground;
   await playground.open('#v=1&p=shards-exchanged');
   await playground.command('crash n1');
@@ -19,9 +21,10 @@ test('the top bar has room for all its buttons, however narrow the window is', a
   for (let width = 770; width <= 1280; width += 30) {
     await page.setViewportSize({ width, height: 900 });
     await playground.frames(2);
-    const [beyond, name] = await page
-      .locator('.topbar')
-      .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.querySelector('.topbar-scenario')?.clientWidth ?? 0]);
+    const beyond = await page
+      .locator('.topbar, .tool-row')
+      .evaluateAll((bars) => Math.max(...bars.map((bar) => bar.scrollWidth - bar.clientWidth)));
+    const name = await playground.scenarioButton.evaluate((button) => button.clientWidth);
     if (beyond > 0 || name < 120) cut.push(`${width}: ${beyond} too wide, name ${name}`);
   }
   expect(cut).toEqual([]);
@@ -79,7 +82,7 @@ test('no button is cut off, whatever runs and however large the window is', asyn
 
 test('the longest word there may be makes no part wider than the window', { tag: '@phone' }, async ({ playground }) => {
   await playground.open(`raft 1\nawait leader\ncall c1 put x ${'W'.repeat(1000)}\nawait answered\n`);
-  await playground.page.getByRole('tab', { name: 'Scenario' }).click();
+  await playground.show('Scenario');
   await expect(playground.page.getByRole('list', { name: 'The scenario of this run' })).toBeVisible();
   expect(await tooWide(playground)).toBeLessThanOrEqual(0);
 });
@@ -141,30 +144,19 @@ test('a notice leaves the buttons of a lesson free', { tag: '@phone-only' }, asy
   await page.getByText('Refuse if its term is lower than yours.').first().click();
   const notice = await page.getByRole('article').filter({ hasText: 'Nothing more found' }).boundingBox();
   const lesson = await page.getByRole('region', { name: 'Lesson', exact: true }).boundingBox();
-  expect((notice?.y ?? 0) + (notice?.height ?? 0)).toBeLessThan(lesson?.y ?? 0);
+  expect((lesson?.y ?? 0) + (lesson?.height ?? 0)).toBeLessThanOrEqual(notice?.y ?? 0);
 });
 
 test('what a tab holds moves neither stage nor page', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=shards-exchanged');
   const height = async () => (await page.getByRole('region', { name: 'The cluster' }).boundingBox())?.height;
-  await page.getByRole('tab', { name: 'Logs' }).click();
+  await playground.show('Logs');
   const before = await height();
-  await page.getByRole('tab', { name: 'Shards' }).click();
+  await playground.show('Shards');
   await expect(page.getByRole('toolbar', { name: 'Shard controller' })).toBeVisible();
   expect(await height()).toBe(before);
   expect(await page.evaluate(() => document.querySelector('.page')?.scrollHeight)).toBeLessThanOrEqual(844);
-});
-
-test('the inspector shows all facts about the cluster without scrolling', async ({ playground }) => {
-  const inspector = playground.page.getByRole('region', { name: 'Inspector' });
-  const hidden = () => inspector.evaluate((panel) => panel.scrollHeight - panel.clientHeight);
-  await playground.open('raft 1\nseed 7\n');
-  await expect(inspector.getByText('in flight')).toBeVisible();
-  expect(await hidden()).toBeLessThanOrEqual(0);
-  await playground.open(momentAfter('raft 1\nseed 7\nawait leader\ncrash leader\n', 'crash').link);
-  await expect(inspector.getByText('not running')).toBeInViewport({ ratio: 1 });
-  await expect(inspector.getByText('in flight')).toBeInViewport({ ratio: 1 });
 });
 
 test('the marks in the logs of five servers are explained in sight', async ({ playground }) => {
@@ -175,7 +167,7 @@ test('the marks in the logs of five servers are explained in sight', async ({ pl
 test('a request and its answer stand whole on their bar in the history', async ({ playground }) => {
   const calls = 'call c1 put x abcdefghijklmn\nawait answered\ncall c1 get x\nawait answered\nend\n';
   await playground.open(momentAfter(`raft 1\nseed 7\nawait leader\n${calls}`, 'end').link);
-  await playground.page.getByRole('tab', { name: 'History' }).click();
+  await playground.show('History');
   const bar = playground.page.locator('.call-bar').last();
   await expect(bar).toContainText(/get x → abcdef/);
   expect(await bar.evaluate((box) => box.scrollWidth - box.clientWidth)).toBeLessThanOrEqual(0);
@@ -257,7 +249,7 @@ test('no line of a sentence begins with a comma, however wide it is', async ({ p
 test('a condition to run until is read whole, and so is its name', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=word-count');
-  await playground.transport('Run until…').click();
+  await playground.jump('Run until…');
   const examples = page.getByRole('dialog', { name: 'Run until…' }).getByRole('list', { name: 'Examples' });
   await expect(examples).toContainText('attempts of map');
   const cut = await examples.evaluate((list) => {

@@ -4,12 +4,13 @@ import { ELECTED } from './engine.ts';
 import { expect, fileWith, type Playground, rewrite, test } from './fixtures.ts';
 
 /** Opens the editor of the Scenario tab. */
-async function write({ page }: Playground) {
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+async function write(playground: Playground) {
+  const { page } = playground;
+  await playground.show('Scenario');
   await page.getByRole('button', { name: /^Edit or open another/ }).click();
   return {
     text: page.getByRole('textbox', { name: 'Scenario text' }),
-    errors: page.getByRole('tabpanel', { name: 'Scenario' }).getByRole('listitem'),
+    errors: playground.view('Scenario').getByRole('listitem'),
     run: page.getByRole('button', { name: 'Run scenario' }),
   };
 }
@@ -58,7 +59,7 @@ test('the editor marks an error at its place, completes words, and lets the keyb
   await expect(page.getByRole('option')).toHaveCount(0);
   await page.keyboard.type('l');
   await expect(page.getByText('crash leader', { exact: true })).toBeVisible();
-  expect(await findings(playground, '[role=tabpanel]')).toEqual([]);
+  expect(await findings(playground, '[data-view]')).toEqual([]);
   await page.getByRole('option', { name: 'crash' }).click();
   await page.keyboard.type(' lea');
   await page.getByRole('option', { name: 'leader', exact: true }).click();
@@ -118,7 +119,7 @@ test('what was written is still there after a reload, and only offered beside a 
   await page.reload();
   await expect(text).toHaveText('raft 1  # mine\nnodes 3\n', { useInnerText: true });
   await playground.open('#v=1&p=split-vote');
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await playground.show('Scenario');
   await expect(page.getByRole('list', { name: 'The scenario of this run' })).toContainText('split');
   await page.getByRole('button', { name: 'Continue draft' }).click();
   await page.getByRole('button', { name: 'Run scenario' }).click();

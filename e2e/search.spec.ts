@@ -38,18 +38,16 @@ test('searches for a condition, and says what is wrong with it', { tag: '@phone'
   await expect(page.getByRole('link', { name: 'Show the last step' })).toBeInViewport();
 });
 
-test('searches the cluster as it is now, and keeps the choice for the way back', async ({ playground }) => {
+test('searches the cluster as it is now, without being told to', async ({ playground }) => {
   const { page } = playground;
   await playground.open('raft 1\nnodes 3\nawait leader\n');
   await playground.command('bug on vote-twice');
   await playground.area('Find bugs');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   const start = page.getByRole('combobox', { name: 'Start with' });
-  await start.selectOption('the cluster in Play, with its bugs');
+  await expect(start.locator(':checked')).toHaveText('the cluster in Play, with its bugs');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   const card = page.getByRole('listitem').filter({ hasText: 'One Vote per Term' });
   await card.getByRole('link', { name: 'Show the last step' }).click();
   await expect(page.getByText(/voted twice in term 1/).first()).toBeVisible();
-  await playground.area('Find bugs');
-  await expect(start).toHaveValue('setup');
 });

@@ -49,7 +49,10 @@ test('figures of network, disk and rules change what runs, each as a command tha
   const { dialog, field, change } = await openSettings(playground);
   await expect(change).toHaveAttribute('aria-disabled', 'true');
   await field('Loss').fill('12.5');
-  await dialog.getByRole('combobox', { name: /term/i }).first().selectOption('n2');
+  await dialog.getByRole('button', { name: 'Add a bug…' }).click();
+  await dialog.getByRole('button', { name: /^Votes twice in a term/ }).click();
+  await dialog.getByRole('combobox', { name: 'Where' }).selectOption('n2');
+  await dialog.getByRole('button', { name: 'Add this bug' }).click();
   await change.click();
   await expect(dialog).toBeHidden();
   await playground.hasByHand('link all <> all loss 12.5%', /^@[0-9.]+ bug on [a-z-]+ on n2$/);
@@ -90,7 +93,7 @@ test('colours, speed and the sizes of panels are kept between visits', async ({ 
   await playground.menu('Light colours');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   await page.keyboard.press('-');
-  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed 1/50×');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps: 1/50×');
   const stage = page.locator('[data-panel][id=stage]');
   const heightOf = async () => (await stage.boundingBox())?.height ?? 0;
   const before = await heightOf();
@@ -101,6 +104,6 @@ test('colours, speed and the sizes of panels are kept between visits', async ({ 
 
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
-  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed 1/50×');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps: 1/50×');
   await expect.poll(heightOf).toBeCloseTo(after, 0);
 });

@@ -83,7 +83,7 @@ test('a group is killed, and that is taken back', { tag: '@phone' }, async ({ pl
 test('a preset of a sharded store opens with its shards in sight', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=group-dies');
-  await expect(page.getByRole('tab', { name: 'Shards' })).toHaveAttribute('aria-selected', 'true');
+  await expect(playground.view('Shards')).toBeVisible();
   await expect(page.getByRole('button', { name: /^A group crashes/ })).toBeVisible();
 });
 
@@ -103,7 +103,7 @@ test('a shard that got lost is named where the shards are', async ({ playground 
   await playground.open('#v=1&p=deleted-on-send');
   await playground.command('until violation');
   await expect(page.getByRole('button', { name: /^Shard 0, .*a rule is broken$/ })).toBeVisible();
-  await expect(page.getByRole('tabpanel')).toContainText('Group 101 was waiting for shard 0 (configuration 2)');
+  await expect(playground.view()).toContainText('Group 101 was waiting for shard 0 (configuration 2)');
 });
 
 test('everybody can use what a sharded store shows', { tag: '@phone' }, async ({ playground }) => {
@@ -111,8 +111,8 @@ test('everybody can use what a sharded store shows', { tag: '@phone' }, async ({
   await playground.open(`${MOVING.link}&sel=n1`);
   for (const name of ['Logs', 'Clients', 'Shards']) {
     await test.step(name, async () => {
-      await page.getByRole('tab', { name }).click();
-      await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
+      await playground.show(name);
+      await expect(playground.view(name)).not.toBeEmpty();
       expect(await findings(playground)).toEqual([]);
     });
   }

@@ -11,7 +11,7 @@ const isPhone = () => test.info().project.name === 'phone';
 
 async function open(playground: Playground) {
   await playground.open(RUN.link);
-  await playground.page.getByRole('tab', { name: 'Space-time' }).click();
+  await playground.show('Space-time');
   await expect(ground(playground)).toHaveAccessibleDescription(
     /^From \d+\.\d+ to \d+\.\d+\ss: 4 processes, \d+ messages and \d+ events?\. \d+ messages? lost\.$/,
   );
@@ -46,7 +46,7 @@ test('is found and walked by keyboard, and Enter goes to a message', { tag: '@ph
   const { page } = playground;
   const { keyboard } = page;
   await open(playground);
-  await page.getByRole('tab', { name: 'Space-time' }).focus();
+  await playground.viewButton.focus();
   for (let i = 0; i < 4 && !(await ground(playground).evaluate((one) => one === document.activeElement)); i++) {
     await keyboard.press('Tab');
   }
@@ -198,5 +198,5 @@ test('is painted, and everybody can use it', { tag: '@phone' }, async ({ playgro
   const dark = new Set(await inks());
   await page.emulateMedia({ colorScheme: 'light' });
   await expect.poll(async () => (await inks()).filter((ink) => !dark.has(ink)).length).toBeGreaterThan(3);
-  expect(await findings(playground, '[role=tabpanel]')).toEqual([]);
+  expect(await findings(playground, '[data-view]')).toEqual([]);
 });

@@ -16,11 +16,11 @@ test('elect, write, kill, cut, rewind, branch, share', async ({ playground, brow
   for (let faster = 0; faster < 3; faster++) await page.keyboard.press('+');
 
   // x=1, by the form of the Clients tab
-  await page.getByRole('tab', { name: 'Clients' }).click();
+  await playground.show('Clients');
   await page.getByRole('textbox', { name: 'Key' }).fill('x');
   await page.getByRole('textbox', { name: 'Value' }).fill('1');
   await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(page.getByRole('tabpanel', { name: 'Clients' }).getByRole('cell', { name: /^ok/ })).toBeVisible({
+  await expect(playground.view('Clients').getByRole('cell', { name: /^ok/ })).toBeVisible({
     timeout: 30_000,
   });
   await playground.pause();

@@ -16,7 +16,7 @@ test('time runs, stands still, and runs as fast as it is told', { tag: '@phone' 
 
   const speed = page.getByRole('button', { name: /^Speed/ });
   for (let i = 0; i < 9; i++) await page.keyboard.press('+');
-  await expect(speed).toHaveText('Speed 1×');
+  await expect(speed).toHaveText('Speed and jumps: 1×');
   await playground.play();
   await playground.pastTick(paused + 400);
   await playground.pause();
@@ -25,7 +25,7 @@ test('time runs, stands still, and runs as fast as it is told', { tag: '@phone' 
   await speed.click();
   await page.getByRole('slider', { name: /^One real second is/ }).press('Home');
   await page.keyboard.press('Escape');
-  await expect(speed).toHaveText('Speed 1/1000×');
+  await expect(speed).toHaveText('Speed and jumps: 1/1000×');
   await playground.play();
   // A frame counts as 50 ms at most, and a long wait passes up to 10 times faster: 2.5 virtual ms, also on a busy machine.
   await playground.frames(5);
@@ -47,9 +47,9 @@ test('the buttons go on and back, and back is exactly what was there', { tag: '@
   await press('One step forward');
   await playground.atStep(ELECTED.step + 1);
   expect(await playground.drawn()).toEqual(after);
-  await press('Jump to the start');
+  await playground.jump('Jump to the start');
   await playground.atStep(0);
-  await press('Jump to the next key event');
+  await playground.jump('Jump to the next key event');
   await expect.poll(playground.step).toBeGreaterThan(0);
 });
 
@@ -228,33 +228,14 @@ test('other branches take no room from the stage, and their names can be read to
   expect(await name.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
 });
 
-test('a click on a tab leaves the arrows to time; who comes there by keyboard has them for the tabs', async ({
-  playground,
-}) => {
+test('after a view has been opened by mouse, the arrows are for time', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=60.452');
-  const tab = (name: string) => page.getByRole('tab', { name, exact: true });
-  await tab('Clients').click();
+  await playground.show('Clients');
   await page.keyboard.press('ArrowRight');
   await playground.atStep(61);
-  await page.keyboard.press('Home');
-  await playground.atStep(0);
-  await page.keyboard.press('End');
-  await playground.atStep(61);
-  await expect(tab('Clients')).toHaveAttribute('aria-selected', 'true');
-
-  // The next place after the tab is in its view, once that has come.
-  await expect(page.getByRole('tabpanel').getByRole('button', { name: 'Send' }).first()).toBeVisible();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Shift+Tab');
-  await expect(tab('Clients')).toBeFocused();
-  await page.keyboard.press('Shift+ArrowLeft');
-  await expect.poll(playground.step).toBeLessThan(61);
-  await expect(tab('Clients')).toHaveAttribute('aria-selected', 'true');
-  const here = await playground.step();
-  await page.keyboard.press('Home');
-  await expect(tab('Logs')).toHaveAttribute('aria-selected', 'true');
-  await playground.atStep(here);
+  await page.keyboard.press('Space');
+  await expect(playground.transport('Pause')).toBeVisible();
 });
 
 test('undo and redo leave no futures behind that have nothing of their own', async ({ playground }) => {

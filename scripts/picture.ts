@@ -43,7 +43,7 @@ async function shootDebug(page: Page, address: string, file: string): Promise<vo
   await page.goto(address);
   await page.getByRole('button', { name: 'Debug my Raft' }).click();
   await page.getByRole('button', { name: 'Open an example' }).click();
-  await page.getByRole('tabpanel', { name: 'Findings' }).waitFor();
+  await page.locator('[data-view=Findings] > *').waitFor();
   await page.waitForTimeout(600);
   await page.screenshot({ path: join(ROOT, file) });
 }

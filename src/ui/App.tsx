@@ -1,6 +1,6 @@
 // The frame of the page: the top bar, and the area that is open. Which view stands where, and nothing else.
 import { lazy, Suspense } from 'react';
-import { BottomTabs, Slot, Stage, type View } from './LazyViews.tsx';
+import { Slot, type View } from './LazyViews.tsx';
 import { hasRun } from './store/areas.ts';
 import { isEmbedded } from './store/embedded.ts';
 import {
@@ -19,7 +19,8 @@ import { Boundary } from './widgets/Boundary.tsx';
 import { ONE_PANEL, useMedia } from './widgets/useMedia.ts';
 
 /** Not for phones, because it needs a library for resizing panels. */
-const WidePage = lazy(() => import('./WidePage.tsx'));
+const WidePanels = lazy(() => import('./WidePanels.tsx'));
+const PhonePanels = lazy(() => import('./PhonePanels.tsx'));
 const Learn = lazy(() => import('./views/learn/Learn.tsx'));
 const Build = lazy(() => import('./views/build/Build.tsx'));
 const TestArea = lazy(() => import('./TestArea.tsx'));
@@ -35,6 +36,8 @@ const WholePage = lazy(() => import('./views/embed/WholePage.tsx'));
 /** Each is loaded when it's first opened. */
 const DIALOGS: Readonly<Record<DialogId, View>> = {
   settings: lazy(() => import('./views/settings/Settings.tsx')),
+  bug: lazy(() => import('./views/settings/AddBug.tsx')),
+  scenarios: lazy(() => import('./views/topbar/AllScenarios.tsx')),
   share: lazy(() => import('./views/share/Share.tsx')),
   help: lazy(() => import('./views/help/Help.tsx')),
   compare: lazy(() => import('./views/compare/Compare.tsx')),
@@ -58,12 +61,13 @@ export function App() {
       <div className={`page${phone ? ' phone' : ''}${isWhole ? ' whole' : ''}`}>
         {isPresenting || isEmbedded ? null : <TopBar phone={phone} />}
         {fault ? <FaultPage fault={fault} /> : <Area phone={phone} />}
+        {/* Where there are panels, one of them has the notices. */}
+        {(isWhole || fault) && <Notices />}
       </div>
       {isEmbedded && <Slot name="The link to the playground" view={WholePage} />}
       {isPresenting && <Slot name="The presentation" view={Presenting} />}
       <OpenDialog />
       <ContextMenu />
-      <Notices />
       <Slot name="The keyboard" view={Keys} />
       <Slot name="The voice of the page" view={Spoken} />
     </Boundary>
@@ -77,11 +81,17 @@ function Area({ phone }: { readonly phone: boolean }) {
   if (isAtDebugStart) return <Slot name="The place for recordings" view={Debug} />;
   if (area === 'test') return <Slot name="The tests" view={TestArea} />;
   if (area === 'build') return <Slot name="The exercises" view={Build} />;
-  if (phone) return <PhoneMain />;
+  if (phone) {
+    return (
+      <Suspense fallback={null}>
+        <PhonePanels timeline={<TimelineSlot />} />
+      </Suspense>
+    );
+  }
   return (
     <>
       <Suspense fallback={<main className="page-main" />}>
-        <WidePage />
+        <WidePanels />
       </Suspense>
       <TimelineSlot />
     </>
@@ -96,16 +106,6 @@ function TimelineSlot() {
         <Timeline />
       </Suspense>
     </Boundary>
-  );
-}
-
-function PhoneMain() {
-  return (
-    <main className="page-main phone">
-      <Slot name="The stage" view={Stage} />
-      <TimelineSlot />
-      <BottomTabs phone />
-    </main>
   );
 }
 

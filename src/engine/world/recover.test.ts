@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import type { Event } from '../../model/event.ts';
-import { clusterSuggestions } from '../../ui/suggestions/suggestions.ts';
 import { situation } from '../../wording/caption.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
 import { runTrial } from '../trial.ts';
@@ -133,13 +132,6 @@ describe('“recover”', () => {
     };
     expect(captionAfter('end')).toContain('recovered by force, with n3 as its only member');
     expect(captionAfter('await leader; end')).not.toContain('force');
-  });
-
-  it('ends the suggestion to restart the lost servers', () => {
-    const labels = (lines: string) =>
-      clusterSuggestions(run(`nodes 3\n${START}crash n1, n2; ${lines}`).world).map(({ label }) => label);
-    expect(labels('end')).toContain('Restart all crashed');
-    expect(labels('recover n3; end')).not.toContain('Restart all crashed');
   });
 
   it('refuses an empty disk and a client', () => {

@@ -33,7 +33,8 @@ export function ActionButton(props: {
   );
 }
 
-function tellRefusal(label: string, reason: string | null): void {
+/** `reason`: null if it was available. */
+export function tellRefusal(label: string, reason: string | null): void {
   if (reason === null) return;
   notify(pageStore, { tone: 'info', title: `Not available: ${label}`, detail: stopped(capital(reason)), action: null });
 }

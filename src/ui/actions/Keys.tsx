@@ -11,7 +11,7 @@ import { ACTIONS, keyBindings } from './registry.ts';
 
 /** Elements that handle keys themselves while they have the focus. */
 const TYPING = 'input:not([type=range]), textarea, select, [contenteditable=""], [contenteditable=true]';
-const OWN_KEYS = 'dialog, [role=dialog], [role=menu], [role=listbox], [role=combobox]';
+const OWN_KEYS = 'dialog, [role=dialog], [role=menu], [role=combobox]';
 /** Sliders handle the keys that move them. In the one that shows the time, the arrow keys step, as everywhere. */
 const SLIDER = 'input[type=range]:not(.scrubber)';
 const SLIDES = /^(Arrow(Left|Right|Up|Down)|Home|End|PageUp|PageDown)$/;

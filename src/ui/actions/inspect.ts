@@ -13,6 +13,7 @@ export function inspect(selection: Selection | null): void {
   const { area, tab, selection: last } = pageStore.getState();
   select(selection);
   if (!holds(ONE_PANEL) || area === 'learn') return; // a lesson shows what is selected itself
+  if (pageStore.getState().large === 'stage') return; // the user wants to see nothing else
   if (selection) {
     if (last === null || tab !== 'inspector') cameFrom = tab;
     openTab('inspector');

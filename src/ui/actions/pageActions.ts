@@ -5,11 +5,11 @@ import { loadPreset } from '../app/openPage.ts';
 import { notify } from '../session/notices.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { selectMissing } from '../store/selectors.ts';
-import { type PageState, pageStore, type Theme } from '../store/store.ts';
+import { selectIsRecording, selectMissing } from '../store/selectors.ts';
+import { type PageState, type PanelId, pageStore, type Theme } from '../store/store.ts';
 import { TABS, type Tab, type TabId } from '../store/tabs.ts';
-import { openDialog, openTab, present, select } from '../store/view.ts';
-import { holds } from '../widgets/useMedia.ts';
+import { enlarge, openDialog, openTab, present, select } from '../store/view.ts';
+import { holds, ONE_PANEL } from '../widgets/useMedia.ts';
 import type { Action } from './action.ts';
 import { collectKeys, takeKeys } from './pendingKeys.ts';
 import { notLoaded } from './timeActions.ts';
@@ -54,6 +54,25 @@ const TEST_ACTIONS = TEST_TABS.map(
   }),
 );
 
+function enlarging(panel: PanelId, name: string): Action {
+  return {
+    id: `large-${panel}`,
+    group: 'Page',
+    label: `Make ${name} large`,
+    keywords: 'maximize enlarge panel',
+    areas: ['play', 'debug'],
+    unavailable: ({ large }) => (large === panel ? 'it’s already large' : null),
+    // On a phone, what the side column has is among the views.
+    run: () => enlarge(panel === 'side' && holds(ONE_PANEL) ? 'view' : panel),
+  };
+}
+
+export const ENLARGE: Readonly<Record<PanelId, Action>> = {
+  stage: enlarging('stage', 'the cluster'),
+  view: enlarging('view', 'the view'),
+  side: enlarging('side', 'the side column'),
+};
+
 /** Also if only the system's theme is dark. */
 export function isDark({ theme }: Pick<PageState, 'theme'>): boolean {
   return theme === 'dark' || (theme === 'system' && holds('(prefers-color-scheme: dark)'));
@@ -91,8 +110,17 @@ export const SETTINGS: Action = {
   id: 'settings',
   group: 'Page',
   label: 'Set up the cluster',
-  keywords: 'settings options config bugs',
+  keywords: 'settings options config seed bugs',
   run: () => openDialog('settings'),
+};
+
+export const ADD_BUG: Action = {
+  id: 'add-bug',
+  group: 'Page',
+  label: 'Add a bug',
+  keywords: 'mistake break remove',
+  unavailable: (state) => (selectIsRecording(state) ? 'a recording can’t be changed' : notLoaded(state)),
+  run: () => openDialog('bug'),
 };
 
 export const EDIT_RULE: Action = {
@@ -168,6 +196,7 @@ export const PAGE_ACTIONS: readonly Action[] = [
   PALETTE,
   SHARE,
   SETTINGS,
+  ADD_BUG,
   EDIT_RULE,
   COMPARE,
   START_JOB,
@@ -181,6 +210,7 @@ export const PAGE_ACTIONS: readonly Action[] = [
     label: 'Use the system’s theme',
     run: () => pageStore.setState({ theme: 'system' }),
   },
+  ...Object.values(ENLARGE),
   ...AREA_ACTIONS,
   ...TEST_ACTIONS,
   ...TAB_ACTIONS,
@@ -198,10 +228,10 @@ export const PAGE_ACTIONS: readonly Action[] = [
     label: 'Clear the selection',
     keys: ['Escape'],
     isHidden: true,
-    unavailable: ({ selection, dialog, presenting }) =>
-      selection || dialog || presenting ? null : 'nothing is selected',
-    run: (_, { selection, dialog }) => {
-      if (dialog === null) return selection ? select(null) : present(false);
+    unavailable: ({ selection, dialog, presenting, large }) =>
+      selection || dialog || presenting || large ? null : 'nothing is selected',
+    run: (_, { selection, dialog, presenting }) => {
+      if (dialog === null) return selection ? select(null) : presenting ? present(false) : enlarge(null);
       takeKeys(); // they were meant for the dialog
       openDialog(null);
     },

@@ -1,5 +1,6 @@
-// What the page shows at first and whenever its URL changes: the run of the URL, the run before a reload, or the first preset.
+// What the page shows at first and whenever its URL changes: the run of the URL, the run before a reload, or an area's first run.
 
+import type { Scenario } from '../../model/scenario.ts';
 import { watchHistory } from '../session/historyVerdict.ts';
 import { notify } from '../session/notices.ts';
 import { background, session } from '../session/pageSession.ts';
@@ -7,7 +8,7 @@ import type { AreaId } from '../store/areas.ts';
 import { watchDraft } from '../store/draft.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { presentedArea, readHome, recall, SLOTS } from '../store/storage.ts';
-import { pageStore } from '../store/store.ts';
+import { BLANK_SCENARIO, pageStore } from '../store/store.ts';
 import { openTab, present, write } from '../store/view.ts';
 import { FIRST } from './firstScenario.ts';
 import { watchDrops } from './openRecording.ts';
@@ -62,10 +63,20 @@ export async function openUrl(): Promise<void> {
   if (selection?.kind === 'event') (await import('../actions/inspect.ts')).inspect(selection);
 }
 
+/**
+ * It has no script: it elects a leader, and then does only what the user does. With this seed, the first candidate wins. A split puts
+ * one of its clients on each side.
+ */
+const QUIET_CLUSTER: Scenario = {
+  ...BLANK_SCENARIO,
+  title: 'Your cluster',
+  setup: { ...BLANK_SCENARIO.setup, seed: 106, clerks: 2 },
+};
+
 /** What an area shows before anything has been opened in it. */
 export async function openHome(area: AreaId): Promise<void> {
   pageStore.setState({ area });
-  if (area === 'play') await loadPreset('first-election');
+  if (area === 'play') await session.load(QUIET_CLUSTER, { autoplay: true });
   else if (area === 'learn') {
     // Somebody who has never been here needn't wait for the other lessons.
     if (recall(SLOTS.lessons) === null) await session.load(FIRST.scenario, { preset: FIRST.id, autoplay: true });
@@ -81,7 +92,7 @@ function showLinkError({ message, text }: LinkError): void {
   });
 }
 
-/** Opens the text of a link in the editor, beside the first preset. A draft from before isn't lost. */
+/** Opens the text of a link in the editor, beside a quiet cluster. A draft from before isn't lost. */
 async function editLink(text: string): Promise<void> {
   const { draft } = pageStore.getState();
   write(text);

@@ -1,9 +1,9 @@
 // The context menu: all actions for one target. Below them, it explains the active one and shows its line of a scenario.
+import { MenuGroup, MenuItem, MenuList, Popover, useMenuStore, useStoreState } from '@ariakit/react';
 import {
   type KeyboardEvent as ReactKeyboardEvent,
   type MouseEvent as ReactMouseEvent,
   useEffect,
-  useLayoutEffect,
   useRef,
   useState,
 } from 'react';
@@ -18,16 +18,16 @@ import { session } from '../session/pageSession.ts';
 import { selectArea, selectIsPresenting, selectIsRecording, selectWorld } from '../store/selectors.ts';
 import { usePage } from '../store/store.ts';
 import { select } from '../store/view.ts';
-import { menuCorner, nextItem } from './layout.ts';
+import { useMedia } from '../widgets/useMedia.ts';
 import './menu.css';
 
 /** Without a command, it selects the target. */
-type MenuItem = Pick<OfferedAction, 'label' | 'about' | 'unavailable' | 'keys'> & {
+type Line = Pick<OfferedAction, 'label' | 'about' | 'unavailable' | 'keys'> & {
   readonly id: string;
   readonly command: Command | null;
 };
 
-const INSPECT: MenuItem = {
+const INSPECT: Line = {
   id: 'inspect',
   label: 'Inspect',
   about: 'Shows all its details and explains them.',
@@ -36,7 +36,10 @@ const INSPECT: MenuItem = {
   command: null,
 };
 
-const isAvailable = ({ unavailable }: Pick<MenuItem, 'unavailable'>) => unavailable === null;
+/** There, the menu is a sheet at the foot of the screen (menu.css). */
+const NARROW = '(max-width: 47.5rem)';
+
+const isAvailable = ({ unavailable }: Pick<Line, 'unavailable'>) => unavailable === null;
 
 interface Props {
   readonly target: Target;
@@ -47,12 +50,17 @@ interface Props {
 
 export function Menu({ target, x, y, close }: Props) {
   const world = usePage(selectWorld);
-  const box = useRef<HTMLElement>(null);
+  const box = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  const [active, setActive] = useState(-1);
-  /** The same, but up to date for keys that arrive before the next render. */
-  const latest = useRef(-1);
-  const isClosed = useRef(false);
+  const menu = useMenuStore({
+    open: true,
+    placement: 'right-start',
+    virtualFocus: true,
+    defaultActiveId: null,
+    focusLoop: true,
+  });
+  const activeId = useStoreState(menu, 'activeId');
+  const isSheet = useMedia(NARROW);
   /** Whether the pointer was pressed on the menu. A finger that opened it by a long press is lifted over an item, but doesn't choose it. */
   const isPressed = useRef(false);
   const area = usePage(selectArea);
@@ -68,68 +76,56 @@ export function Menu({ target, x, y, close }: Props) {
     actions: actions.map((item) => ({ ...item, unavailable: item.unavailable ?? refusals[item.id] ?? null })),
   }));
   const hasDetails = isSelection(target) && !isPresenting;
-  const sections: readonly { readonly title: string; readonly actions: readonly MenuItem[] }[] = hasDetails
+  const sections: readonly { readonly title: string; readonly actions: readonly Line[] }[] = hasDetails
     ? [...answered, { title: 'Details', actions: [INSPECT] }]
     : answered;
   const items = sections.flatMap(({ actions }) => actions);
-  const now = items[active];
+  const now = items.find((item) => itemId(item) === activeId);
 
-  const activate = (index: number) => {
-    latest.current = index;
-    setActive(index);
-  };
-  const closeMenu = (returnsFocus: boolean) => {
-    isClosed.current = true;
-    close(returnsFocus);
-  };
-
-  usePosition(box, x, y, isPresenting && target.kind === 'node' ? target.id : null);
   useEffect(() => {
-    list.current?.focus();
-    // Keys pressed while the menu was loading. After one that closes it, the others are for the page.
-    for (const press of takeKeys()) {
-      const receiver = isClosed.current ? window : list.current;
-      receiver?.dispatchEvent(new KeyboardEvent('keydown', press));
-    }
-  }, []);
-  useOutside(box, () => closeMenu(false));
+    // Of the keys pressed while the menu was loading, only Escape counts: nobody could see the lines. Those after it are for the page.
+    const presses = takeKeys();
+    const escapeAt = presses.findIndex(({ key }) => key === 'Escape');
+    if (escapeAt < 0) return list.current?.focus({ preventScroll: true });
+    close(true);
+    for (const press of presses.slice(escapeAt + 1)) dispatchEvent(new KeyboardEvent('keydown', press));
+  }, [close]);
+  useOutside(box, () => close(false));
 
-  const run = (item: MenuItem) => {
+  const run = (item: Line) => {
     if (item.unavailable !== null) return;
-    closeMenu(true);
+    close(true);
     if (item.command) void session.perform(item.command);
     else if (isSelection(target)) select(target);
   };
 
+  /** Ariakit moves through the lines. These keys end the menu, at once, so that the next key is the page's. */
   const onKeyDown = (press: ReactKeyboardEvent) => {
-    press.stopPropagation();
     const byKey = items.find((item) => isKeyOf(press, item));
-    if (press.key === 'Escape' || press.key === 'Tab') closeMenu(true);
-    else if (press.key === 'Enter' || press.key === ' ') {
-      const item = items[latest.current];
-      if (item) run(item);
-    } else if (byKey) run(byKey);
-    else {
-      const next =
-        press.ctrlKey || press.metaKey || press.altKey
-          ? null
-          : nextItem(
-              press.key,
-              latest.current,
-              items.map(({ label }) => label),
-            );
-      if (next === null) return;
-      activate(next);
-      list.current?.querySelectorAll('[role=menuitem]')[next]?.scrollIntoView({ block: 'nearest' });
-    }
+    if (!byKey && press.key !== 'Escape' && press.key !== 'Tab') return;
     press.preventDefault();
+    press.stopPropagation();
+    if (byKey) run(byKey);
+    else close(true);
   };
 
   return (
-    <section
-      className="menu context-menu"
+    <Popover
+      store={menu}
       ref={box}
+      role="region"
+      className="menu context-menu"
       aria-label={`Actions for ${targetName(target)}`}
+      fixed
+      slide
+      overlap
+      getAnchorRect={() => anchorOf(x, y, isPresenting && target.kind === 'node' ? target.id : null)}
+      {...(isSheet && { updatePosition: () => {}, style: { position: 'fixed' } })}
+      autoFocusOnShow={false}
+      autoFocusOnHide={false}
+      hideOnEscape={false}
+      hideOnInteractOutside={false}
+      onKeyDownCapture={onKeyDown}
       onPointerDown={() => {
         isPressed.current = true;
       }}
@@ -140,44 +136,39 @@ export function Menu({ target, x, y, close }: Props) {
         className="menu-ground"
         tabIndex={-1}
         aria-hidden="true"
-        onClick={() => isPressed.current && closeMenu(false)}
+        onClick={() => isPressed.current && close(false)}
       />
       <p className="menu-heading heading">{targetName(target)}</p>
-      <div
+      <MenuList
+        store={menu}
         className="menu-scroll more-below"
         ref={list}
-        role="menu"
         tabIndex={0}
         aria-label={targetName(target)}
-        aria-activedescendant={now ? itemId(now) : undefined}
-        onKeyDown={onKeyDown}
         onContextMenu={(click) => click.preventDefault()}
       >
         {sections.map((section) => (
-          // biome-ignore lint/a11y/useSemanticElements: menus can't contain a fieldset
-          <div key={section.title} role="group" aria-label={section.title} className="menu-section">
+          <MenuGroup key={section.title} aria-label={section.title} className="menu-section">
             {section.actions.map((item) => (
               <ItemLine
                 key={item.id}
                 item={item}
-                isActive={item === now}
-                onActive={() => activate(items.indexOf(item))}
                 onRun={(click) => {
-                  // A click by a screen reader has no press and no count.
+                  // A click by a key or a screen reader has no press and no count.
                   if (isPressed.current || click.detail === 0) run(item);
                 }}
               />
             ))}
-          </div>
+          </MenuGroup>
         ))}
-      </div>
+      </MenuList>
       {!isPresenting && <Foot item={now} />}
-    </section>
+    </Popover>
   );
 }
 
 /** Explains the active item. Screen readers get the same text as the item's description. */
-function Foot({ item }: { readonly item: MenuItem | undefined }) {
+function Foot({ item }: { readonly item: Line | undefined }) {
   if (!item) {
     return (
       <div className="menu-foot">
@@ -196,39 +187,29 @@ function Foot({ item }: { readonly item: MenuItem | undefined }) {
 }
 
 /** Whether this is the key shown beside the item. Shift is part of the letter. */
-const isKeyOf = ({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, { keys }: MenuItem): boolean =>
+const isKeyOf = ({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, { keys }: Line): boolean =>
   key.length === 1 && !ctrlKey && !metaKey && !altKey && keys.some((one) => letterOf(one) === key);
 
 const letterOf = (key: string) => (key.startsWith('Shift+') ? key.slice(6).toUpperCase() : key);
 
-const itemId = ({ id }: MenuItem) => `menu-item-${id}`;
+const itemId = ({ id }: Line) => `menu-item-${id}`;
 
-function ItemLine(props: {
-  readonly item: MenuItem;
-  readonly isActive: boolean;
-  readonly onActive: () => void;
-  readonly onRun: (click: ReactMouseEvent) => void;
-}) {
-  const { item, isActive, onActive, onRun } = props;
+function ItemLine({ item, onRun }: { readonly item: Line; readonly onRun: (click: ReactMouseEvent) => void }) {
   const key = keyOf(item, usePage(selectArea));
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the menu has the keyboard, by aria-activedescendant
-    // biome-ignore lint/a11y/useFocusableInteractive: same
-    <div
+    <MenuItem
       id={itemId(item)}
-      role="menuitem"
       className="menu-item"
-      aria-disabled={item.unavailable !== null}
+      disabled={item.unavailable !== null}
+      accessibleWhenDisabled
+      hideOnClick={false}
       aria-description={item.unavailable ?? item.about}
       aria-keyshortcuts={key ?? undefined}
-      data-active-item={isActive || undefined}
-      onPointerMove={isActive ? undefined : onActive} // not "enter": a menu can open under a pointer that rests, or under a finger
-      onPointerDown={onActive}
       onClick={onRun}
     >
       {item.label}
       {key ? <kbd aria-hidden>{keyText(key)}</kbd> : null}
-    </div>
+    </MenuItem>
   );
 }
 
@@ -257,27 +238,16 @@ function useRefusals(items: readonly OfferedAction[]): Readonly<Record<string, s
   return refusals;
 }
 
-/** At the pointer; or beside a process of the stage, which stays in sight. */
-function usePosition(
-  list: { readonly current: HTMLElement | null },
-  x: number,
-  y: number,
-  beside: NodeId | null,
-): void {
-  useLayoutEffect(() => {
-    const menu = list.current;
-    if (!menu) return;
-    const { width, height } = menu.getBoundingClientRect();
-    const shape = beside && document.querySelector(`.stage [data-node="${beside}"]`)?.getBoundingClientRect();
-    const at = shape ? { x: shape.x + shape.width / 2, y: shape.y } : { x, y };
-    const view = { width: innerWidth, height: innerHeight };
-    const corner = menuCorner(at, { width, height }, view, shape ? shape.width / 2 : 0);
-    menu.style.setProperty('--x', `${corner.x}px`);
-    menu.style.setProperty('--y', `${corner.y}px`);
-  }, [list, x, y, beside]);
+/** The pointer; or a process of the stage, which then stays in sight. */
+function anchorOf(x: number, y: number, beside: NodeId | null): DOMRect {
+  const shape = beside && document.querySelector(`.stage [data-node="${beside}"]`)?.getBoundingClientRect();
+  return shape || new DOMRect(x, y);
 }
 
-/** Calls `leave` when the user clicks somewhere else, or leaves or resizes the window. */
+/**
+ * Calls `leave` when the user presses somewhere else, or leaves or resizes the window. Ariakit would take the end of the long press that
+ * has opened the menu for a click beside it.
+ */
 function useOutside(list: { readonly current: HTMLElement | null }, leave: () => void): void {
   const latest = useRef(leave);
   latest.current = leave;

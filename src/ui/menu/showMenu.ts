@@ -3,7 +3,7 @@ import { collectKeys, takeKeys } from '../actions/pendingKeys.ts';
 import type { Target } from '../actions/targets.ts';
 import type { Point } from '../figures/geometry.ts';
 
-/** `at`: in the window, in CSS px. The menu gets all keys pressed while it's loading. */
+/** `at`: in the window, in CSS px. Keys pressed while it's loading don't get to the page. */
 export async function showMenu(target: Target, at: Point): Promise<void> {
   collectKeys('menu');
   try {

@@ -28,7 +28,7 @@ export const isArea = (word: unknown): word is AreaId => AREAS.some(({ id }) => 
 
 /** What the area Find bugs shows. `command`: what the palette calls it. */
 export const TEST_TABS = [
-  { id: 'labs', label: 'MIT’s lab tests', command: 'Show the lab tests' },
+  { id: 'labs', label: 'MIT’s lab tests', command: 'Show MIT’s lab tests' },
   { id: 'search', label: 'Search for bugs', command: 'Search for bugs' },
 ] as const;
 

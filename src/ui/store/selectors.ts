@@ -2,11 +2,9 @@
 // changed. `PageState` explains the fields.
 
 import { countStops, isGoalOpen } from '../../model/director.ts';
-import { actingLeaders, clusterMembers } from '../../model/group.ts';
 import type { Finding, Missing } from '../../model/recording.ts';
 import type { Scenario, UserCommand } from '../../model/scenario.ts';
-import { CLUSTER } from '../../model/setup.ts';
-import { type Node, nodeOf, type ServerNode } from '../../model/world.ts';
+import { type Node, nodeOf } from '../../model/world.ts';
 import { hasRun } from './areas.ts';
 import type { PageState } from './store.ts';
 
@@ -43,6 +41,7 @@ export const selectTheme = (state: PageState) => state.theme;
 export const selectArea = (state: PageState) => state.area;
 export const selectIsPresenting = (state: PageState) => state.presenting !== null;
 export const selectTab = (state: PageState) => state.tab;
+export const selectLarge = (state: PageState) => state.large;
 export const selectNotices = (state: PageState) => state.notices;
 export const selectFault = (state: PageState) => state.fault;
 /** The Debug area has no run to show, or the user wants to open another file. */
@@ -103,23 +102,6 @@ export const selectUserCommands = (state: PageState): readonly UserCommand[] =>
 
 export const selectSelectedNode = (state: PageState): Node | null =>
   state.world && state.selection?.kind === 'node' ? (nodeOf(state.world, state.selection.id) ?? null) : null;
-
-const leadersIn = ({ world }: PageState): readonly ServerNode[] => (world ? actingLeaders(world, CLUSTER) : []);
-
-/** `n4`. Two clusters by mistake, or a broken rule, can have two: `n1, n3`. '' if nobody leads. */
-export const selectLeaderIds = (state: PageState): string => {
-  const term = selectTerm(state);
-  const leaders = leadersIn(state).filter(({ raft }) => raft.currentTerm === term);
-  return leaders.map(({ id }) => id).join(', ');
-};
-
-/** The leader's term. Without a leader, the highest term that a member has reached; 0 before the first election. */
-export const selectTerm = (state: PageState): number =>
-  leadersIn(state)[0]?.raft.currentTerm ??
-  Math.max(0, ...(state.world ? clusterMembers(state.world) : []).map(({ raft }) => raft.currentTerm));
-
-/** How many servers the cluster has now. Spare and removed ones don't count. */
-export const selectMemberCount = ({ world }: PageState): number => (world ? clusterMembers(world).length : 0);
 
 /** The scenario of the branch that is shown: what a link carries and what a reload replays. */
 export function withUserCommands(state: PageState): Scenario {

@@ -27,7 +27,7 @@ export type Selection =
 /** What the pointer is over. A name in a lesson's text can stand for several things. */
 export type Hover = Selection | { readonly kind: 'several'; readonly things: readonly Selection[] };
 
-/** A short message in a corner of the page. */
+/** A short message of the page to its user. */
 export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'warning' | 'error';
@@ -52,12 +52,14 @@ export interface WantedSetting {
 }
 
 export type DialogId =
+  | 'bug'
   | 'code'
   | 'compare'
   | 'help'
   | 'job'
   | 'palette'
   | 'rule'
+  | 'scenarios'
   | 'settings'
   | 'share'
   | 'until'
@@ -73,6 +75,9 @@ export interface LessonHelp {
 }
 
 export const NO_HELP: LessonHelp = { stop: 0, choice: null, hints: 0 };
+
+/** The panels around a run: the cluster, the view below it, and the side column. */
+export type PanelId = 'stage' | 'view' | 'side';
 
 /** `system` follows the device. */
 export type Theme = 'light' | 'dark' | 'system';
@@ -142,6 +147,8 @@ export interface PageState {
   /** The area that the reader returns to after the presentation; null: nothing is being presented. */
   readonly presenting: AreaId | null;
   readonly tab: TabId;
+  /** The panel that has the room of the others, too. */
+  readonly large: PanelId | null;
   /** Of the area Find bugs. */
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
@@ -200,6 +207,7 @@ export const createPageStore = () =>
         area: 'play',
         presenting: null,
         tab: 'logs',
+        large: null,
         testTab: 'labs',
         lessonHelp: NO_HELP,
         draft: null,

@@ -16,7 +16,7 @@ it('shows nothing of the servers’ state where a recording has none', () => {
 
 it('shows no empty logs for a recording that doesn’t have them', () => {
   const run = { ...DEFAULT_SETUP, isRecorded: true as const, untold: ['logs'] as const };
-  expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime', 'checks', 'figure2']);
+  expect(tabsOn(false, run).map(({ id }) => id)).toEqual(['findings', 'spacetime', 'overview', 'checks', 'figure2']);
 });
 
 describe('the tab with which a run begins', () => {

@@ -1,4 +1,4 @@
-// The table of tabs. The tab bar, the palette, links and new runs use it.
+// The table of tabs: the views of a run below the cluster. Their menu, the palette, links and new runs use it.
 import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
@@ -11,9 +11,11 @@ type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'isRecorded'> & {
 export interface Tab {
   readonly id: string;
   readonly label: string;
+  /** What it shows, for the menu. */
+  readonly about: string;
   /** Other words that find it in the palette. */
   readonly keywords?: string;
-  /** On a wide page, it's a panel that's always visible. */
+  /** On a wide page, it's in the side column. */
   readonly isPanel?: true;
   readonly hasContent: (run: Run) => boolean;
 }
@@ -26,21 +28,50 @@ const withState = (run: Run) => withServers(run) && tells(run, 'state');
 const isRecorded = (run: Run) => run.isRecorded === true;
 const withClients = (run: Run) => withServers(run) && !isRecorded(run);
 
-/** In the order of the tab bar. */
+/** In the order of the menu. */
 export const TABS = [
   // They are about the recording, so they go while something else is shown.
-  { id: 'findings', label: 'Findings', hasContent: (run) => isRecorded(run) && !run.isContinued },
-  { id: 'logs', label: 'Logs', hasContent: (run) => withState(run) && tells(run, 'logs') },
-  { id: 'inspector', label: 'Inspector', isPanel: true, hasContent: always },
-  { id: 'events', label: 'Events', isPanel: true, hasContent: always },
-  { id: 'spacetime', label: 'Space-time', keywords: 'diagram', hasContent: always },
-  { id: 'clients', label: 'Clients', hasContent: withClients },
-  { id: 'shards', label: 'Shards', hasContent: ({ shards }) => shards > 0 },
-  { id: 'mapreduce', label: 'MapReduce', hasContent: ({ job }) => job !== null },
-  { id: 'history', label: 'History', hasContent: withClients },
-  { id: 'checks', label: 'Rules', keywords: 'bug invariant check', hasContent: (run) => tells(run, 'state') },
-  { id: 'figure2', label: 'Figure 2', keywords: 'paper rules raft', hasContent: withState },
-  { id: 'scenario', label: 'Scenario', hasContent: (run) => !isRecorded(run) },
+  {
+    id: 'findings',
+    label: 'Findings',
+    about: 'What is wrong in the recording',
+    hasContent: (run) => isRecorded(run) && !run.isContinued,
+  },
+  {
+    id: 'logs',
+    label: 'Logs',
+    about: 'The entries of each server',
+    hasContent: (run) => withState(run) && tells(run, 'logs'),
+  },
+  { id: 'inspector', label: 'Inspector', about: 'What you have picked, and why', isPanel: true, hasContent: always },
+  { id: 'events', label: 'Events', about: 'What has happened', isPanel: true, hasContent: always },
+  { id: 'spacetime', label: 'Space-time', about: 'Messages over time', keywords: 'diagram', hasContent: always },
+  { id: 'clients', label: 'Clients', about: 'Send your own requests', hasContent: withClients },
+  { id: 'shards', label: 'Shards', about: 'Which group has which keys', hasContent: ({ shards }) => shards > 0 },
+  { id: 'mapreduce', label: 'MapReduce', about: 'Tasks, files and output', hasContent: ({ job }) => job !== null },
+  { id: 'history', label: 'History', about: 'Are the answers linearizable?', hasContent: withClients },
+  {
+    id: 'overview',
+    label: 'Overview',
+    about: 'This moment in figures',
+    keywords: 'seed step',
+    hasContent: (run) => tells(run, 'state'),
+  },
+  {
+    id: 'checks',
+    label: 'Rules',
+    about: 'What is checked after every step',
+    keywords: 'bug invariant check',
+    hasContent: (run) => tells(run, 'state'),
+  },
+  {
+    id: 'figure2',
+    label: 'Figure 2',
+    about: 'Raft’s rules, from the paper',
+    keywords: 'paper rules raft',
+    hasContent: withState,
+  },
+  { id: 'scenario', label: 'Scenario', about: 'This run as text, to edit', hasContent: (run) => !isRecorded(run) },
 ] as const satisfies readonly Tab[];
 
 /** Links contain it, so it never changes. */

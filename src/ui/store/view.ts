@@ -1,6 +1,6 @@
 // Changes what the user sees, without asking the engine: the selection, the open tab and dialog, the draft.
 import { keepPresentedArea } from './storage.ts';
-import { type DialogId, type Hover, pageStore, type Selection, type WantedSetting } from './store.ts';
+import { type DialogId, type Hover, type PanelId, pageStore, type Selection, type WantedSetting } from './store.ts';
 import type { TabId } from './tabs.ts';
 
 export function select(selection: Selection | null): void {
@@ -41,10 +41,16 @@ export function present(isOn: boolean): void {
 /** Tabs are in the Play area, and also in Debug. A lesson can have the logs or Figure 2 beside it. */
 export function openTab(tab: TabId): void {
   const isInLessons = tab === 'logs' || tab === 'figure2';
-  pageStore.setState(({ area }) => ({
+  pageStore.setState(({ area, large }) => ({
     tab,
+    large: large === 'view' ? large : null,
     area: area === 'debug' || (area === 'learn' && isInLessons) ? area : 'play',
   }));
+}
+
+/** Gives one panel the room of all. Null: each has its own again. */
+export function enlarge(panel: PanelId | null): void {
+  pageStore.setState({ large: panel });
 }
 
 /** Opens a text in the editor. Null: the draft has been run or discarded. */

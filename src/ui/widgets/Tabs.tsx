@@ -14,11 +14,9 @@ export function Tabs<Id extends string>(props: {
   readonly tabs: readonly Tab<Id>[];
   readonly open: Id;
   readonly onOpen: (id: Id) => void;
-  /** What stands at the end of the row. */
-  readonly end?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const { name, tabs, open, onOpen, end, children } = props;
+  const { name, tabs, open, onOpen, children } = props;
 
   const move = (key: ReactKeyboardEvent<HTMLDivElement>) => {
     if (key.shiftKey || key.ctrlKey || key.altKey || key.metaKey) return;
@@ -61,7 +59,6 @@ export function Tabs<Id extends string>(props: {
             </button>
           ))}
         </div>
-        {end}
       </div>
       {/* A new element for each tab, so that none begins where the last one was scrolled to. */}
       <div key={open} className="tab-panel" role="tabpanel" id={`panel-${open}`} aria-labelledby={`tab-${open}`}>

@@ -6,8 +6,7 @@ import { CLUSTER } from '../../model/setup.ts';
 import type { World } from '../../model/world.ts';
 import { jobDataFor } from '../../ui/session/jobData.ts';
 import { pageOf, read } from '../../ui/session/page.fixture.ts';
-import { jobSuggestions } from '../../ui/suggestions/jobSuggestions.ts';
-import { overviewFacts } from '../../ui/views/inspector/overview.ts';
+import { overviewFacts } from '../../ui/views/inspector/overviewFacts.ts';
 import { landFacts } from '../../ui/views/stage/GroupLands.tsx';
 import { situation } from '../caption.ts';
 
@@ -39,16 +38,6 @@ it('keeps a member whose removal is only in the log of an old leader', async () 
   const world = await worldAt('joint-consensus', 4980, ...faults);
   expect(partsOf(world, CLUSTER).get('n1')).toBe('voter');
   expect(situation(world, world.now).detail).toContain('. n2 and n3 have no vote.');
-});
-
-it('promises nothing that depends on servers that are cut off or down', async () => {
-  const hints = async (...more: string[]) => {
-    const world = await worldAt('coordinator-dies', 11_469, '@4383 disconnect n3', ...more);
-    return jobSuggestions(world).map(({ about }) => about);
-  };
-  expect(await hints()).toContain('They continue with what’s on disk.');
-  expect(await hints()).toContain('Waiting requests get their answers.');
-  expect(await hints('@11000 crash servers')).not.toContain('Waiting requests get their answers.');
 });
 
 it('lists a coordinator and a file store that aren’t running', async () => {

@@ -1,4 +1,4 @@
-// Whether all rules hold, in the row of tabs: in sight all the time, in nobody's way, and the way to the tab that lists them. Of a
+// Whether all rules hold, beside the name of the open view: in sight all the time, and in nobody's way. Of a
 // recording, it counts what is wrong anywhere in it, as the tab Findings does.
 import { Check, TriangleAlert } from 'lucide-react';
 import { failuresAsWritten } from '../../../model/director.ts';
@@ -7,7 +7,7 @@ import { count } from '../../../wording/amounts.ts';
 import { invariantsFor } from '../../../wording/invariants.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
 import { selectHasPassed } from '../../session/passed.ts';
-import { selectIsRecording, selectIsStateless, selectTab } from '../../store/selectors.ts';
+import { selectIsRecording, selectIsStateless } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import type { TabId } from '../../store/tabs.ts';
 import { openTab } from '../../store/view.ts';
@@ -35,33 +35,35 @@ function useTrouble(): { readonly text: string; readonly tab: TabId } | null {
   return outcome === 'part' ? { text: 'Not all checked', tab: 'findings' } : null;
 }
 
-/** The state of the rules, explained to who points at it. */
+/** It's a button where it's the only way to what is wrong. A broken rule of a simulated run has its alarm on the stage. */
 export default function RulesState() {
   const rules = usePage(selectRules);
   const broken = usePage(selectBroken);
   const isRecording = usePage(selectIsRecording);
-  const ofRules = isRecording ? 'findings' : 'checks';
   const trouble = useTrouble();
   const hasPassed = usePage(selectHasPassed);
-  const wrong = broken ? ({ text: `${count(broken, 'rule')} broken`, tab: ofRules } as const) : trouble;
-  const tab = wrong?.tab ?? ofRules;
-  const isOpen = usePage(selectTab) === tab;
   const isStateless = usePage(selectIsStateless);
   if (broken === null || isStateless) return null;
+  const brokenText = `${count(broken, 'rule')} broken`;
+  const wrong = broken === 0 ? trouble : isRecording ? ({ text: brokenText, tab: 'findings' } as const) : null;
+  const className = broken > 0 ? 'rules-state broken' : 'rules-state';
+  if (wrong) {
+    return (
+      <button type="button" className={className} onClick={() => openTab(wrong.tab)}>
+        <TriangleAlert aria-hidden="true" />
+        {wrong.text}
+      </button>
+    );
+  }
+  const checked = isRecording ? 'those that the recording tells enough for' : rules === 1 ? 'one' : `all ${rules}`;
+  const allHold = isRecording ? 'No broken rule found' : hasPassed ? 'Test passed' : 'All rules hold';
   return (
-    <button
-      type="button"
-      className={`rules-state${broken > 0 ? ' broken' : ''}${isOpen ? ' open' : ''}`}
-      aria-describedby="rules-explained"
-      onClick={() => openTab(tab)}
+    <p
+      className={className}
+      title={`A correct cluster never breaks certain rules, such as “at most one leader per term”. The page checks ${checked} after every step. The view Rules lists them.`}
     >
-      {wrong ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
-      {wrong?.text ?? (isRecording ? 'No broken rule found' : hasPassed ? 'Test passed' : 'All rules hold')}
-      <span className="tooltip" id="rules-explained">
-        A correct cluster never breaks certain rules, such as “at most one leader per term”. The page checks{' '}
-        {isRecording ? 'those that the recording tells enough for' : rules === 1 ? 'one' : `all ${rules}`} after every
-        step. Click to see {tab === 'checks' ? 'them' : 'what it has found'}.
-      </span>
-    </button>
+      {broken > 0 ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
+      {broken > 0 ? brokenText : allHold}
+    </p>
   );
 }

@@ -1,15 +1,17 @@
-// What happened, in plain sentences, newest first. A click asks "why?", a double click goes there.
+// What happened, in plain sentences, newest first. A click asks "why?".
 
-import { type KeyboardEvent, memo, type ReactNode, useCallback, useRef, useState } from 'react';
+import { ListFilter } from 'lucide-react';
+import { type KeyboardEvent, memo, type ReactNode, useCallback, useId, useRef, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
+import { unitsKept } from '../../../wording/amounts.ts';
+import { scriptCaption } from '../../../wording/caption.ts';
+import { spanText, type TextSpan } from '../../../wording/richText.ts';
 import { sentence } from '../../../wording/sentence.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { inspect } from '../../actions/inspect.ts';
-import { session } from '../../session/pageSession.ts';
 import { selectEvents, selectScenario, selectSelection } from '../../store/selectors.ts';
-import { type Selection, usePage } from '../../store/store.ts';
+import { type PageState, type Selection, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { SentenceText } from '../../widgets/SentenceText.tsx';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import {
   EMPTY_LISTING,
@@ -26,6 +28,10 @@ import {
 } from './listing.ts';
 import './events.css';
 
+/** The step of the caption that stands above the cluster now, or -1. The list doesn't say it a second time. */
+const selectCaptionStep = ({ world }: PageState): number =>
+  world && scriptCaption(world) !== null ? world.director.captionStep : -1;
+
 /** The list of events. */
 export default function Events() {
   const events = useThrottled('events', selectEvents);
@@ -33,6 +39,7 @@ export default function Events() {
   const listing = useRef(EMPTY_LISTING);
   listing.current = listEvents(listing.current, events, topics);
   const { rows } = listing.current;
+  const captionStep = useThrottled('events', selectCaptionStep);
   const hasEarlier = (events[0]?.step ?? 0) > 1;
 
   const [panel, { height }] = useSize<HTMLElement>();
@@ -41,6 +48,10 @@ export default function Events() {
   const [oldest, setOldest] = useState<number | null>(null);
   const newest = headPage(rows.length, height / pageUnit());
   const first = Math.min(oldest ?? newest, newest);
+
+  const shown = newestFirst(rows, first).filter(
+    ({ event }) => event.type !== 'NoteShown' || event.step !== captionStep,
+  );
 
   const onScroll = useCallback(
     ({ currentTarget: list }: { readonly currentTarget: HTMLElement }) => {
@@ -55,22 +66,24 @@ export default function Events() {
   return (
     <section className="panel events" aria-label="Events" ref={panel}>
       <header className="events-head">
-        <h2 className="heading">Events</h2>
-        <TopicChips topics={topics} onChange={setTopics} />
+        <h2>Events</h2>
+        <p>Pick one to see why</p>
+        <Filter topics={topics} onChange={setTopics} />
       </header>
-      {rows.length === 0 ? (
+      {shown.length === 0 ? (
         <p className="empty">
-          {events.length === 0 && 'Nothing has happened yet.'}
-          {events.length > 0 && !hasEarlier && 'No events of this kind yet.'}
+          {!hasEarlier && (topics === FIRST_TOPICS ? 'Nothing has happened yet.' : 'No events of this kind yet.')}
           {hasEarlier && 'No events of this kind lately. Go back in time to see earlier ones.'}
         </p>
       ) : (
         <EventRows onScroll={onScroll} areNewest={oldest === null && first > 0}>
-          {newestFirst(rows, first).map(({ event, count }) => (
+          {shown.map(({ event, count }) => (
             <EventRow key={`${event.step}.${event.n}`} event={event} count={count} selected={isOf(selected, event)} />
           ))}
           {first === 0 && hasEarlier && (
-            <p className="empty">Earlier events aren’t listed here. Go back in time to see them.</p>
+            <p className="empty" aria-hidden>
+              Earlier events aren’t listed here. Go back in time to see them.
+            </p>
           )}
         </EventRows>
       )}
@@ -79,8 +92,7 @@ export default function Events() {
 }
 
 /**
- * A log that is read on demand: it does not speak up while time runs (the page's own voice does, when stepping). For the Tab
- * key it is one place; within it the arrow keys go from event to event.
+ * For the Tab key, the list is one place. Within it, the arrow keys go from event to event.
  */
 function EventRows(props: {
   readonly onScroll: (scroll: { readonly currentTarget: HTMLElement }) => void;
@@ -91,10 +103,8 @@ function EventRows(props: {
   return (
     <div
       className="event-rows"
-      role="log"
-      aria-live="off"
+      role="listbox"
       aria-label="Events, newest first"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
       tabIndex={0}
       onScroll={props.onScroll}
       onKeyDown={walk}
@@ -106,12 +116,12 @@ function EventRows(props: {
 
 function walk(press: KeyboardEvent<HTMLElement>): void {
   if (press.shiftKey || press.altKey || press.ctrlKey || press.metaKey) return;
-  const times = [...press.currentTarget.querySelectorAll<HTMLElement>('.event-time')];
-  const here = times.indexOf(document.activeElement as HTMLElement);
-  const there = rowFor(press.key, here, times.length);
+  const rows = [...press.currentTarget.querySelectorAll<HTMLElement>('.event')];
+  const here = rows.indexOf(document.activeElement as HTMLElement);
+  const there = rowFor(press.key, here, rows.length);
   if (there === null) return;
   press.preventDefault();
-  times[there]?.focus();
+  rows[there]?.focus();
 }
 
 function isOf(selection: Selection | null, { step, n }: Event): boolean {
@@ -127,94 +137,73 @@ const EventRow = memo(function EventRow(props: {
   const { at, step, n } = event;
   const choose = () => inspect({ kind: 'event', ref: { step, n } });
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the time is a button that does the same by keyboard
-    // biome-ignore lint/a11y/noStaticElementInteractions: the whole row is a bigger target for the pointer only
     <div
       className={`event ${lineStyle(event)}${selected ? ' selected' : ''}`}
+      role="option"
+      tabIndex={-1}
+      aria-selected={selected}
       data-step={step}
       onClick={choose}
-      onDoubleClick={() => void session.seek({ step })}
+      onKeyDown={(press) => {
+        if (press.key !== 'Enter' && press.key !== ' ') return;
+        press.preventDefault();
+        choose();
+      }}
     >
-      <button
-        type="button"
-        className="event-time number"
-        tabIndex={-1}
-        aria-pressed={selected}
-        title={`Step ${countText(step)}. Click to see why, double-click to go there.`}
-        onClick={choose}
-      >
+      <time className="event-time number" title={`Step ${countText(step)}`}>
         {secondsText(at)}
-      </button>
+      </time>
       <span>
-        <SentenceText text={sentence(event).text} skipped />
+        {sentence(event).text.map(plainSpan)}
         {count > 1 ? <span className="event-count"> {count - 1} more like this.</span> : null}
       </span>
     </div>
   );
 });
 
-// The chips over the event list: the decisions in sight, the traffic that carries them on request.
-
-interface TopicChipsProps {
-  readonly topics: readonly Topic[];
-  readonly onChange: (topics: readonly Topic[]) => void;
+/** The whole row is one target, so its names are only bold. They can be picked in the answer to "why?". */
+function plainSpan(span: TextSpan, place: number): ReactNode {
+  return typeof span === 'string' ? unitsKept(span) : <b key={place}>{spanText(span)}</b>;
 }
 
-/** One chip for each interest; those that are off at first stand behind "more", with one for everything. */
-function TopicChips({ topics, onChange }: TopicChipsProps) {
-  const [open, setOpen] = useState(false);
+/** Which kinds of event are listed. At first these are the decisions, without the traffic that carries them. */
+function Filter(props: { readonly topics: readonly Topic[]; readonly onChange: (topics: readonly Topic[]) => void }) {
+  const { topics, onChange } = props;
   const { setup } = usePage(selectScenario);
+  const menuId = useId();
   const offered = topicsIn(setup);
-  const hidden = offered.filter(({ id }) => !FIRST_TOPICS.includes(id));
   const isAll = offered.every(({ id }) => topics.includes(id));
-  const wanted = open || hidden.some(({ id }) => topics.includes(id));
-  const shown = wanted ? offered : offered.filter(({ id }) => FIRST_TOPICS.includes(id));
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset would bring a border and a legend
-    <div className="topics" role="group" aria-label="Filter events">
-      {shown.map(({ id }) => (
-        <Chip key={id} id={id} topics={topics} onChange={onChange} />
-      ))}
-      {wanted ? (
+    <>
+      <button
+        type="button"
+        className="button bare small icon"
+        aria-label="Filter events"
+        title="Filter events"
+        popoverTarget={menuId}
+      >
+        <ListFilter aria-hidden />
+      </button>
+      <fieldset id={menuId} popover="auto" className="menu topics" aria-label="Kinds of event">
+        {offered.map(({ id, label, about }) => (
+          <label key={id} className="menu-item" title={about}>
+            <input
+              type="checkbox"
+              checked={topics.includes(id)}
+              onChange={({ target }) => onChange(target.checked ? [...topics, id] : topics.filter((one) => one !== id))}
+            />
+            {label}
+          </label>
+        ))}
+        <hr className="menu-line" />
         <button
           type="button"
-          className="topic"
-          aria-pressed={isAll}
-          title={isAll ? 'Show only the important events' : 'Show all events'}
-          onClick={() => {
-            setOpen(!isAll);
-            onChange(isAll ? FIRST_TOPICS : TOPICS.map(({ id }) => id));
-          }}
+          className="menu-item"
+          onClick={() => onChange(isAll ? FIRST_TOPICS : TOPICS.map(({ id }) => id))}
         >
-          All
+          {isAll ? 'Show only the important events' : 'Show all events'}
         </button>
-      ) : (
-        <button
-          type="button"
-          className="topic"
-          aria-expanded={false}
-          title={hidden.map(({ label }) => label).join(', ')}
-          onClick={() => setOpen(true)}
-        >
-          More…
-        </button>
-      )}
-    </div>
-  );
-}
-
-function Chip({ id, topics, onChange }: TopicChipsProps & { readonly id: Topic }) {
-  const topic = TOPICS.find((one) => one.id === id);
-  const isOn = topics.includes(id);
-  return (
-    <button
-      type="button"
-      className="topic"
-      aria-pressed={isOn}
-      title={topic?.about}
-      onClick={() => onChange(isOn ? topics.filter((t) => t !== id) : [...topics, id])}
-    >
-      {topic?.label}
-    </button>
+      </fieldset>
+    </>
   );
 }

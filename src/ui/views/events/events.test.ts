@@ -71,6 +71,12 @@ describe('topics of events', () => {
     expect(topicOf(applied({ type: 'deleteShard', num: 2, shard: 3 }))).toBe('shards');
     expect(topicOf(applied({ type: 'noop' }))).toBe('replication');
   });
+  it('leave out what each single server does, until the reader asks for it', () => {
+    const applied = { ...crash(), type: 'EntryApplied', entry: entry(1, 1) } as Event;
+    expect(isListed(applied, FIRST_TOPICS)).toBe(false);
+    expect(isListed(applied, [...FIRST_TOPICS, 'details'])).toBe(true);
+    expect(isListed(applied, ['details'])).toBe(false);
+  });
   it('list a heartbeat that somebody dropped by hand, but not one that a cut link lost', () => {
     const lost = (reason: 'cut' | 'dropped') =>
       event({ type: 'MessageLost', envelope: envelope('n1', 'n2', 5, beat), reason });

@@ -142,9 +142,9 @@ export function rowFor(key: string, here: number, rows: number): number | null {
   }
 }
 
-// Which of the reader's interests an event belongs to: what the chips over the event list switch on and off.
+// Which of the reader's interests an event belongs to: what the filter of the list switches on and off.
 
-/** The interests, in the order of the chips. */
+/** The interests, in the order of the filter. */
 export const TOPICS = [
   { id: 'elections', label: 'Elections', about: 'Candidates, votes, terms, leaders' },
   { id: 'replication', label: 'Replication', about: 'Entries, commits, snapshots' },
@@ -156,6 +156,7 @@ export const TOPICS = [
   },
   { id: 'tasks', label: 'Tasks', about: 'MapReduce tasks and files' },
   { id: 'faults', label: 'Faults', about: 'Crashes, cuts, lost messages, commands' },
+  { id: 'details', label: 'Each vote and copy', about: 'What every single server does for an election or an entry' },
   { id: 'messages', label: 'Messages', about: 'Every message sent and delivered' },
   { id: 'machinery', label: 'Timers and disk', about: 'Timers that fired, disk writes that finished' },
   { id: 'printed', label: 'Printed lines', about: 'What the recorded program printed' },
@@ -325,8 +326,28 @@ export function topicOf(event: Event): Topic | 'always' | 'never' {
 /** Whether an event is listed while these interests are on. */
 export function isListed(event: Event, topics: readonly Topic[]): boolean {
   const topic = topicOf(event);
-  return topic === 'always' || (topic !== 'never' && topics.includes(topic));
+  if (topic === 'always' || topic === 'never') return topic === 'always';
+  return topics.includes(topic) && (topics.includes('details') || !isDetail(event, topic));
 }
+
+/** What each server does when all goes well. There are dozens for one election or entry, and "why?" leads to those that mattered. */
+function isDetail(event: Event, topic: Topic): boolean {
+  if (topic !== 'elections' && topic !== 'replication') return false;
+  return event.type === 'CommitAdvanced' ? event.holders.length === 0 : DETAILS.includes(event.type);
+}
+
+const DETAILS: readonly Event['type'][] = [
+  'TimerFired',
+  'TermAdopted',
+  'VoteGranted',
+  'VoteCounted',
+  'PreVoteAnswered',
+  'PreVoteCounted',
+  'AppendAccepted',
+  'MatchAdvanced',
+  'NextBackedUp',
+  'EntryApplied',
+];
 
 /** How a line of the list is drawn: broken safety alone has the colour of alarm; captions are in italics. */
 export function lineStyle(event: Event): 'alarm' | 'failed' | 'note' | 'plain' {

@@ -1,8 +1,7 @@
 // The parts that all panels of the inspector use: heading, sections, and lists of facts. A changed value is shown as `5 → 6`.
-import { ChevronLeft, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { inspect } from '../../actions/inspect.ts';
-import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 
 /** Fields with short values. Two of them share a line. */
 const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];
@@ -69,22 +68,23 @@ export function Head({
         <h2>{name}</h2>
         <p>{phrase}</p>
       </div>
-      {useMedia(ONE_PANEL) ? (
-        <button type="button" className="button small" aria-label="Back: select nothing" onClick={() => inspect(null)}>
-          <ChevronLeft aria-hidden="true" /> Back
-        </button>
-      ) : (
-        <button
-          type="button"
-          className="button small bare icon"
-          aria-label="Clear the selection"
-          title="Clear the selection  Esc"
-          onClick={() => inspect(null)}
-        >
-          <X aria-hidden="true" />
-        </button>
-      )}
+      <ClearButton />
     </header>
+  );
+}
+
+/** Selects nothing. On a phone, that leads back to the view from before. */
+export function ClearButton() {
+  return (
+    <button
+      type="button"
+      className="button small bare icon"
+      aria-label="Clear the selection"
+      title="Clear the selection  Esc"
+      onClick={() => inspect(null)}
+    >
+      <X aria-hidden="true" />
+    </button>
   );
 }
 

@@ -1,20 +1,22 @@
-// Everything about what's selected: its panel, the answer to "why?", and what the last step changed.
+// Everything about what's selected: its details, or the answer to "why?". Each has all the room in turn.
+import { ChevronLeft } from 'lucide-react';
+import { useState } from 'react';
 import type { Event } from '../../../model/event.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { listed } from '../../../wording/richText.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
-import { selectEvents, selectIsRecording, selectPlaying } from '../../store/selectors.ts';
+import { targetName } from '../../actions/targets.ts';
+import { selectEvents, selectIsRecording, selectIsStateless, selectPlaying } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { EntryPanel } from './EntryPanel.tsx';
-import { Head } from './Facts.tsx';
+import { ClearButton, Head } from './Facts.tsx';
 import { JobPanel } from './JobPanels.tsx';
 import { LinkPanel } from './LinkPanel.tsx';
 import { MessagePanel } from './MessagePanel.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';
 import { MachinePart, ServerPanel } from './ServerPanel.tsx';
-import { WhatChanged } from './WhatChanged.tsx';
-import { Why } from './Why.tsx';
+import { Why, WhyCard } from './Why.tsx';
 import { decisionAbout, placeOf } from './why.ts';
 
 interface Props {
@@ -23,19 +25,46 @@ interface Props {
   readonly before: World | null;
 }
 
-export default function Selected({ selection, world, before }: Props) {
+export function Selected({ selection, world, before }: Props) {
   const events = useThrottled('inspector', selectEvents);
   const playing = useThrottled('inspector', selectPlaying);
   // No recording tells what its service has made of the log.
   const hasMachine = !useThrottled('inspector', selectIsRecording);
   const explained = decisionAbout(events, selection, world);
   const node = selection.kind === 'node' ? nodeOf(world, selection.id) : undefined;
+  const isStateless = useThrottled('inspector', selectIsStateless);
+  /** The reader has asked why. That holds for the next selection, too, so that a chain of causes can be followed. */
+  const [isAsking, setAsking] = useState(false);
+  if (isStateless && selection.kind === 'node')
+    return <Head name={selection.id} phrase="Its state isn’t in this file." />;
+  if (explained && selection.kind === 'event') {
+    return (
+      <>
+        <SelectedHead selection={selection} world={world} before={before} />
+        <Why event={explained} playing={playing} />
+      </>
+    );
+  }
+  if (explained && isAsking) {
+    return (
+      <>
+        <header className="inspector-head why-head">
+          <button type="button" className="button bare small" onClick={() => setAsking(false)}>
+            <ChevronLeft aria-hidden />
+            <span className="unseen">Details of </span>
+            {targetName(selection)}
+          </button>
+          <ClearButton />
+        </header>
+        <Why event={explained} playing={playing} />
+      </>
+    );
+  }
   return (
     <>
       <SelectedHead selection={selection} world={world} before={before} />
-      {explained ? <Why event={explained} playing={playing} /> : null}
+      {explained ? <WhyCard event={explained} onOpen={() => setAsking(true)} /> : null}
       {node?.kind === 'server' && hasMachine ? <MachinePart server={node} before={before} /> : null}
-      <WhatChanged />
     </>
   );
 }

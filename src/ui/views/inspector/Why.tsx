@@ -1,12 +1,13 @@
 // Answers "why?": a sentence, then the chain of causes, each with the rule that decided. A click jumps to the cause.
-import { useEffect, useState } from 'react';
+import { ChevronRight } from 'lucide-react';
+import { type CSSProperties, useEffect, useState } from 'react';
 import type { Event, EventOf } from '../../../model/event.ts';
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
 import { RULES } from '../../../model/rule.ts';
 import type { Message } from '../../../model/world.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { opPhrase } from '../../../wording/op.ts';
-import { sentence } from '../../../wording/sentence.ts';
+import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectIsRecording } from '../../store/selectors.ts';
@@ -14,14 +15,24 @@ import { usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { SentenceText } from '../../widgets/SentenceText.tsx';
-import { Section } from './Facts.tsx';
-import { answerOf, eventTerm, placeOf, type Reason, reasons, sameEvent } from './why.ts';
+import { answerOf, eventTerm, type Reason, reasons, sameEvent } from './why.ts';
+import './why.css';
 
 /** While time runs, the shortest time between two questions to the engine, in wall ms. */
 const PATIENCE = 300;
 
 /** How many causes are shown at first. */
-const FIRST = 4;
+const FIRST = 8;
+
+/** The question and a short answer, beside the details of what is selected. */
+export function WhyCard({ event, onOpen }: { readonly event: Event; readonly onOpen: () => void }) {
+  return (
+    <button type="button" className="why-card" onClick={onOpen}>
+      <b>{question(event)}</b> <span>{plain(sentence(event))}</span>
+      <ChevronRight aria-hidden />
+    </button>
+  );
+}
 
 export function Why({ event, playing }: { readonly event: Event; readonly playing: boolean }) {
   const known = useChain(event, playing);
@@ -33,13 +44,14 @@ export function Why({ event, playing }: { readonly event: Event; readonly playin
   const explained = chain[0] ?? event;
   const general = sentence(explained).why;
   return (
-    <Section title={question(explained)}>
+    <section className="why-whole">
+      <h3>{question(explained)}</h3>
       <ol className={`why answer${explained.type === 'InvariantViolated' ? ' alarm' : ''}`}>
         {answer.map(({ event }) => (
           <WhyLine key={`${event.step}.${event.n}`} reason={{ event, transit: null }} />
         ))}
       </ol>
-      {general ? <p className="secondary">{general}</p> : null}
+      {general ? <p className="why-general">{general}</p> : null}
       <h4 className="why-before">
         {causes.length > 0 || known === null
           ? 'What led to it'
@@ -59,34 +71,33 @@ export function Why({ event, playing }: { readonly event: Event; readonly playin
           {causes.length - shown.length} earlier {causes.length - shown.length === 1 ? 'cause' : 'causes'}
         </button>
       ) : null}
-    </Section>
+    </section>
   );
 }
 
 function WhyLine({ reason: { event, transit } }: { readonly reason: Reason }) {
   const { text, rule } = sentence(event);
-  const place = placeOf(event);
   const go = () => {
     void session.seek({ step: event.step });
-    if (place) select({ kind: 'node', id: place });
+    select({ kind: 'event', ref: { step: event.step, n: event.n } });
   };
   const term = eventTerm(event);
   return (
-    <li style={{ borderColor: term === null ? undefined : termColor(term) }}>
+    <li style={{ '--dot': term === null ? undefined : termColor(term) } as CSSProperties}>
       {transit ? <p className="transit">{transit}</p> : null}
-      <p className="why-text">
-        <SentenceText text={text} />
-      </p>
-      <p className="why-source">
-        <button type="button" className="why-time number" title="Go to this moment" onClick={go}>
-          {secondsText(event.at)}
-        </button>
+      <button type="button" className="why-time number" title="Go to this moment" onClick={go}>
+        {secondsText(event.at)}
+      </button>
+      <div className="why-step">
+        <p className="why-text">
+          <SentenceText text={text} />
+        </p>
         {rule ? (
-          <span>
+          <p className="why-source">
             {RULES[rule].title}, {RULES[rule].source}
-          </span>
+          </p>
         ) : null}
-      </p>
+      </div>
     </li>
   );
 }

@@ -7,14 +7,13 @@ import type { ServerNode, World } from '../../../model/world.ts';
 import { leaderWithout } from '../../../wording/lostEntries.ts';
 import { clerk, entry, envelope, HEARTBEAT, logOf, put, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { pageOf, read } from '../../session/page.fixture.ts';
-import { clusterSuggestions, firstThree, type Suggestion } from '../../suggestions/suggestions.ts';
 import { dueOn, fractionLeft } from './Countdowns.tsx';
 import { commitment, firstOf, holders } from './EntryPanel.tsx';
 import { type Fact, fact, factOf, withBefore } from './Facts.tsx';
 import { linkFacts } from './LinkPanel.tsx';
 import { messageFacts, prospect } from './MessagePanel.tsx';
 import { clerkFacts } from './OperationPanel.tsx';
-import { overviewFacts } from './overview.ts';
+import { overviewFacts } from './overviewFacts.ts';
 import { machineFacts, processFacts, serverFacts } from './ServerPanel.tsx';
 import { serverStanding } from './standing.ts';
 
@@ -399,68 +398,5 @@ describe('the overview', () => {
     expect(scenario()).toBeUndefined();
     perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n1' }] });
     expect(scenario()).toMatch(/^waits until x is 1 on all servers\. If not, it ends at [\d.]+\ss$/);
-  });
-  const suggestions = (world: World, shown?: readonly Suggestion[]) => firstThree(clusterSuggestions(world), shown);
-  it('suggests three things that this moment calls for', () => {
-    const labels = (...args: Parameters<typeof worldOf>) => suggestions(worldOf(...args)).map(({ label }) => label);
-    expect(labels()).toEqual(['Run until there’s a leader', 'Send put x 1 from c1', 'Time out n1']);
-    expect(labels([leader('n1', 1), server('n2'), server('n3'), clerk('c1')])).toEqual([
-      'Crash the leader',
-      'Send put x 1 from c1',
-      'Cut off the leader',
-    ]);
-    expect(
-      labels([leader('n1', 1), server('n2', {}, { health: 'down' }), server('n3')], { unplugged: ['n3'] }).slice(0, 2),
-    ).toEqual(['Repair the network', 'Restart all crashed']);
-  });
-  it('keeps a suggestion in its place until it cannot be followed', () => {
-    const led = suggestions(worldOf([leader('n1', 1), server('n2'), server('n3'), clerk('c1')]));
-    const crashed = worldOf([server('n1', {}, { health: 'down' }), server('n2'), server('n3'), clerk('c1')]);
-    const put = led[1]?.label;
-    expect(suggestions(crashed)[1]?.label).not.toBe(put);
-    expect(suggestions(crashed, led).map(({ label }) => label)).toEqual([
-      'Run until there’s a leader',
-      put,
-      'Restart all crashed',
-    ]);
-  });
-  it('tells a leader of old from a new one, and promises a majority only to a leader that reaches one', () => {
-    const old = worldOf([
-      leader('n1', 1),
-      server('n2', { currentTerm: 2 }),
-      server('n3', { currentTerm: 2 }),
-      clerk('c1'),
-    ]);
-    expect(suggestions(old)[0]?.label).toBe('Crash the old leader');
-    const alone = worldOf([leader('n1', 1), server('n2'), server('n3'), clerk('c1')], { unplugged: ['n1'] });
-    const put = suggestions(alone).find(({ label }) => label.startsWith('Send'));
-    expect(put?.about).toBe('It has to find a leader first.');
-  });
-  it('promises that logs catch up only where one is behind', () => {
-    const down = (id: string) => server(id, {}, { health: 'down' });
-    const aboutRestart = (...nodes: Parameters<typeof worldOf>[0] & object) =>
-      suggestions(worldOf(nodes)).find(({ label }) => label === 'Restart all crashed')?.about;
-    const ahead = server('n3', { log: logOf(1, 1) });
-    expect(aboutRestart(down('n1'), down('n2'), ahead)).toBe('Watch the log catch up with the others.');
-    expect(aboutRestart(down('n1'), down('n2'), server('n3'))).toBe('They continue with what’s on disk.');
-    // n4 has been removed, so nobody sends it anything.
-    expect(aboutRestart(ahead, down('n4'))).toBe('They continue with what’s on disk.');
-    expect(aboutRestart(down('n1'), down('n2'), down('n3'))).toBe('They continue with what’s on disk.');
-  });
-  it('suggests nothing that cannot come about', () => {
-    const down = (id: string) => server(id, {}, { health: 'down' });
-    const lost = suggestions(worldOf([down('n1'), down('n2'), server('n3')]));
-    expect(lost.map(({ label }) => label)).toEqual(['Restart all crashed']);
-    const aboutCrash = (...nodes: Parameters<typeof worldOf>[0] & object) =>
-      suggestions(worldOf(nodes)).find(({ label }) => label === 'Crash the leader')?.about;
-    expect(aboutCrash(leader('n1', 1), server('n2'), server('n3'))).toContain('will elect');
-    expect(aboutCrash(leader('n1', 1), server('n2'), down('n3'))).toContain('can’t elect');
-  });
-  it('suggests a comparison first when a bug has broken a rule', () => {
-    const violations = [{ invariant: 'I1' }] as never;
-    const labels = (bugs: readonly never[]) =>
-      suggestions(worldOf([server('n1', {}, { bugs })], { ghost: { ...EMPTY_GHOST, violations } })).map((s) => s.label);
-    expect(labels(['vote-twice' as never])[0]).toBe('Compare without bugs');
-    expect(labels([])).not.toContain('Compare without bugs');
   });
 });

@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { NO_TALLY } from '../../../model/mapreduce.ts';
 import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
-import { jobSuggestions } from '../../suggestions/jobSuggestions.ts';
-import { firstThree } from '../../suggestions/suggestions.ts';
 import { dueOn } from './Countdowns.tsx';
 import type { Fact } from './Facts.tsx';
 import { coordinatorFacts, jobOverviewFacts, storeFacts, workerFacts } from './jobFacts.ts';
 import { jobMessageFacts } from './MessagePanel.tsx';
-import { overviewFacts, overviewTitle } from './overview.ts';
+import { overviewFacts, overviewTitle } from './overviewFacts.ts';
 
 const shown = (facts: readonly Fact[]) =>
   facts.map(
@@ -81,41 +78,6 @@ describe('the job at a glance', () => {
   it('takes the place of the cluster, of which nothing is said', () => {
     expect(overviewTitle(world)).toBe('The job');
     expect(shown(overviewFacts(world)).join()).not.toContain('leader');
-  });
-
-  it('suggests first what the moment calls for', () => {
-    expect(firstThree(jobSuggestions(world)).map(({ label }) => label)).toEqual([
-      'Run until a task is free again',
-      'Restart w2',
-      'Crash w1 during map 2',
-    ]);
-    const done = jobSuggestions({ ...world, tally: { ...NO_TALLY, doneAt: 900 } });
-    expect(done.map(({ does }) => does.kind)).toEqual(['dialog']);
-  });
-});
-
-describe('a job whose coordinator has crashed', () => {
-  const crashed = { ...m1, health: 'down' as const, watches: [] };
-  const labels = (...nodes: Parameters<typeof jobWorld>[0]) =>
-    jobSuggestions(jobWorld(nodes)).map(({ label }) => label);
-
-  it('has lost its list of tasks, and nothing is told from it any more', () => {
-    expect(shown(coordinatorFacts(crashed, world))).toContain('maps: 0 of 3 done');
-    const facts = shown(jobOverviewFacts(jobWorld([crashed, w1, w2, f1])));
-    expect(facts).toContain('maps: 0 of 3 done');
-    expect(facts).toContain('busy: w1');
-    expect(facts.join()).not.toContain('lost: map');
-  });
-
-  it('doesn’t go on, so nobody is told to wait for that', () => {
-    const waits = (label: string) => label.startsWith('Run until');
-    expect(labels(m1, w1, w2, f1).filter(waits)).toEqual([
-      'Run until a task is free again',
-      'Run until the next result',
-    ]);
-    expect(labels(crashed, w1, w2, f1).filter(waits)).toEqual([]);
-    expect(labels(m1, w1, w2, { ...f1, health: 'down' }).filter(waits)).toEqual([]);
-    expect(labels(m1, { ...w1, health: 'paused' }, w2, f1).filter(waits)).toEqual([]);
   });
 });
 

@@ -1,13 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { printCommand } from '../../../language/printCommand.ts';
-import type { Setup } from '../../../model/setup.ts';
 import type { ShardConfig } from '../../../model/shard.ts';
-import type { Pending, Reconfiguration } from '../../../model/world.ts';
-import { type ClerkNode, nodeOf, type ServerNode, type World } from '../../../model/world.ts';
-import { CONFIGS, FORMER, members, NEXT, STORE_SETUP, storeWorld } from '../../sampleStore.fixture.ts';
-import { clerk, entry, put, worldOf } from '../../sampleWorld.fixture.ts';
-import { shardSuggestions } from '../../suggestions/shardSuggestions.ts';
-import { firstThree } from '../../suggestions/suggestions.ts';
+import type { Pending } from '../../../model/world.ts';
+import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
+import { CONFIGS, FORMER, members, NEXT, storeWorld } from '../../sampleStore.fixture.ts';
+import { clerk, entry, put } from '../../sampleWorld.fixture.ts';
 import { dueOn } from './Countdowns.tsx';
 import { holders } from './EntryPanel.tsx';
 import type { Fact } from './Facts.tsx';
@@ -125,67 +121,3 @@ const PENDING: Pending = {
   reconfiguration: null,
   backingOff: null,
 };
-
-/** c1, which goes over to configuration 2 and lets a group freeze shard 2. */
-function carrier(rest: Partial<Reconfiguration> = {}): ClerkNode {
-  const call = { type: 'join', groups: { 101: ['n3', 'n4'] } } as const;
-  const [config, next] = [CONFIGS[1], CONFIGS[2]] as [ShardConfig, ShardConfig];
-  const kv = { kind: 'kv', data: {}, sessions: {} } as const;
-  const reconfiguration: Reconfiguration = { call, stage: 'freezes', config, next, isOwn: true, shard: 2, kv, ...rest };
-  return clerk('c1', { pending: { ...PENDING, reconfiguration } });
-}
-
-/** A store in which clerks hand shards over: configuration 2 is announced, and shards 2 and 3 are frozen. */
-function carriedWorld(clerks: readonly ClerkNode[]): World {
-  const data = { config: JSON.stringify(CONFIGS[1]), next: JSON.stringify(CONFIGS[2]) };
-  const controller = { kind: 'kv', data, versions: { config: 1, next: 2 }, sessions: {} } as const;
-  const groups = { 100: members(100, { ...FORMER, nums: { 2: 2, 3: 2 } }), 101: members(101, { ...NEXT, shards: {} }) };
-  const setup: Setup = { ...STORE_SETUP, handover: 'clerk', clerks: clerks.length };
-  return worldOf([...groups[100], ...groups[101], ...members(0, controller), ...clerks], { setup });
-}
-
-describe('what to try in a sharded store', () => {
-  const linesOf = (world: World) =>
-    firstThree(shardSuggestions(world)).map(({ does }) =>
-      does.kind === 'command' ? printCommand(does.command) : does.kind === 'jump' ? does.to.join() : does.dialog,
-    );
-  const controller = (num: number) =>
-    members(0, { kind: 'shardController', configs: CONFIGS.slice(0, num + 1), sessions: {} });
-
-  it('is to let the groups join, then to work and to take something away', () => {
-    const settled = { 100: members(100, { ...FORMER, shards: {} }), 101: members(101, { ...NEXT, shards: {} }) };
-    expect(linesOf(storeWorld({}, { ...settled, 0: controller(0) }))[0]).toBe('call c2 join 100, 101');
-    expect(linesOf(storeWorld({}, { ...settled, 0: controller(1) }))[0]).toBe('call c2 join 101');
-    expect(linesOf(storeWorld({}, settled))).toEqual([
-      expect.stringMatching(/^workload c1 keys 8/),
-      'call c2 leave 100',
-      'crash group 100',
-    ]);
-  });
-
-  it('is to disturb a hand-over that is under way', () => {
-    expect(linesOf(storeWorld())).toEqual([
-      expect.stringMatching(/^workload c1/),
-      'crash leader of 100',
-      'crash group 100',
-    ]);
-  });
-
-  it('is not to begin a change while a clerk carries one out', () => {
-    const lines = (...clerks: readonly ClerkNode[]) => linesOf(carriedWorld(clerks));
-    const idle = [clerk('c2'), clerk('c3')];
-    for (const busy of [carrier(), carrier({ stage: 'reads', next: null })])
-      expect(lines(busy, ...idle)).toEqual(['crash c1', expect.stringMatching(/^workload c2/), 'crash leader of 100']);
-  });
-
-  it('is to end a change that nobody carries out, through a clerk that waits for nothing', () => {
-    const waits = { ...carrier(), id: 'c3', pending: { ...PENDING, op: put('k2', 'b') } };
-    const left = carriedWorld([{ ...carrier(), health: 'down' }, clerk('c2'), waits]);
-    expect(linesOf(left).slice(0, 2)).toEqual(['restart c1', 'call c2 recover']);
-    expect(shardSuggestions(left)[0]?.about).toMatch(/^It has forgotten/);
-  });
-
-  it('is to bring back what is down before anything else', () => {
-    expect(linesOf(storeWorld({}, { 100: members(100, FORMER, { health: 'down' }) }))[0]).toBe('restart down');
-  });
-});

@@ -1,4 +1,4 @@
-// What the page tells the reader by the way, at the lower right. It goes by itself, and a remark as soon as the reader acts; an
+// What the page tells the reader by the way, in room of its own. It goes by itself, and a remark as soon as the reader acts; an
 // error stays.
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
@@ -25,9 +25,10 @@ export function Notices() {
       const { target } = event; // the window, for a key that the page passes on
       if (!isQuiet && !(target instanceof Node && section.current?.contains(target))) dismissInfos(pageStore);
     };
-    for (const type of ['pointerdown', 'keydown']) addEventListener(type, act, true);
+    // Not when the pointer goes down: what it's on may move into the room that gets free, and the click would miss it.
+    for (const type of ['click', 'keydown']) addEventListener(type, act, true);
     return () => {
-      for (const type of ['pointerdown', 'keydown']) removeEventListener(type, act, true);
+      for (const type of ['click', 'keydown']) removeEventListener(type, act, true);
     };
   }, []);
   return (

@@ -39,6 +39,6 @@ describe('the palette', () => {
 
   it('names first what is called as it was typed', () => {
     expect(labels('back')[0]).toMatch(/back/);
-    expect(labels('bug')[0]).toBe('Search for bugs');
+    expect(labels('bug')[0]).toBe('Add a bug');
   });
 });

@@ -38,7 +38,7 @@ interface Choice {
 }
 
 /** It stays as it is when the reader comes back from a run, as the result does. */
-let lastChoice: Choice = { start: 'plain', bug: '', hasCondition: false, text: 'count of leaders >= 2' };
+let lastChoice: Choice = { start: 'setup', bug: '', hasCondition: false, text: 'count of leaders >= 2' };
 
 const selectAll = (search: Search) => search;
 
@@ -67,9 +67,14 @@ export default function BugSearch() {
   const rules = hasOwnRules ? ', with your rules' : setup.bugs.length > 0 ? ', with its bugs' : '';
   // A lesson has no way to go through a run step by step.
   const hasMoment = isSearchable && area === 'play';
-  const start = isSearchable && (hasMoment || chosen === 'setup') ? chosen : 'plain';
+  const start = !isSearchable ? 'plain' : chosen === 'moment' && !hasMoment ? 'setup' : chosen;
   const isPlain = start === 'plain';
-  const searched: Setup = isPlain ? { ...DEFAULT_SETUP, bugs: bug ? [{ bug, node: '*' }] : [] } : setup;
+  const isMoment = start === 'moment';
+  const base = isPlain ? DEFAULT_SETUP : setup;
+  const searched: Setup =
+    bug === '' || isMoment
+      ? base
+      : { ...base, bugs: [...base.bugs.filter((one) => one.bug !== bug), { bug, node: '*' }] };
   const begin = (condition: string | null) => {
     const read = condition === null ? null : parseCondition(condition.trim(), searched);
     if (read?.ok === false) {
@@ -80,7 +85,6 @@ export default function BugSearch() {
     const from: Scenario = isPlain
       ? { version: 1, title: '', setup: searched, script: [], userCommands: [] }
       : withUserCommands(pageStore.getState());
-    const isMoment = start === 'moment';
     void startSearch(isMoment ? from : { ...from, setup: searched }, isMoment ? step : null, read?.condition ?? null);
   };
   const type = (typed: string) => {
@@ -108,7 +112,6 @@ export default function BugSearch() {
             value={start}
             onChange={(e) => choose({ start: e.target.value as Choice['start'] })}
           >
-            <option value="plain">five servers</option>
             {area === 'debug' ? null : (
               <option value="setup" disabled={!isSearchable}>
                 the cluster in {place}
@@ -116,11 +119,12 @@ export default function BugSearch() {
               </option>
             )}
             {hasMoment ? <option value="moment">the moment shown in {place}</option> : null}
+            <option value="plain">five new servers</option>
           </select>
         </label>
-        {isPlain ? (
+        {isMoment ? null : (
           <label>
-            Bug
+            {base.bugs.length > 0 ? 'One more bug' : 'Bug'}
             <select className="field" value={bug} onChange={(e) => choose({ bug: e.target.value as BugId | '' })}>
               <option value="">none</option>
               {RAFT_BUGS.map((id) => (
@@ -130,7 +134,7 @@ export default function BugSearch() {
               ))}
             </select>
           </label>
-        ) : null}
+        )}
         <label>
           Search for
           <select

@@ -1,9 +1,8 @@
 // The setup of the cluster: what a new run is built from, and what of it can be changed while the cluster runs.
 
 import { useEffect, useState } from 'react';
-import { serverIds } from '../../../model/processes.ts';
 import { runningSetup } from '../../../model/runningSetup.ts';
-import { BUG_IDS, DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
+import { DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
 import { count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
 import { session } from '../../session/pageSession.ts';
@@ -11,10 +10,10 @@ import { selectScenario, selectUserCommands, selectWorld } from '../../store/sel
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import { BugRows } from './BugRows.tsx';
+import { ActiveBugs, BugPicker } from './Bugs.tsx';
 import { beforeScript, liveCommands, newRunChanges, scenarioWith } from './changes.ts';
-import { draftOf, readDraft, type SettingsDraft, withChange } from './draft.ts';
-import { Fields, FormContext } from './Fields.tsx';
+import { draftOf, readDraft, type SettingsDraft, withBug, withChange } from './draft.ts';
+import { Fields, FormContext, useForm } from './Fields.tsx';
 import { warningsOf } from './warnings.ts';
 import './settings.css';
 
@@ -56,13 +55,29 @@ export default function Settings() {
     >
       <FormContext value={form}>
         <Fields />
-        <section className="settings-rules">
-          <h3 className="heading">Bugs{draft.bugs.length > 0 ? `: ${draft.bugs.length} of ${BUG_IDS.length}` : ''}</h3>
-          <BugRows servers={read.ok ? serverIds(read.setup) : serverIds(running)} />
-        </section>
+        <Bugs setup={read.ok ? read.setup : running} />
         {read.ok ? <Warnings setup={read.setup} /> : null}
       </FormContext>
     </Dialog>
+  );
+}
+
+function Bugs({ setup }: { readonly setup: Setup }) {
+  const { draft, set } = useForm();
+  const [isPicking, setPicking] = useState(false);
+  const add = ({ bug, node }: Setup['bugs'][number]) => {
+    set({ bugs: withBug(draft.bugs, bug, node) });
+    setPicking(false);
+  };
+  return (
+    <section className="settings-bugs">
+      <h3 className="heading">Bugs</h3>
+      <ActiveBugs bugs={draft.bugs} onRemove={({ bug }) => set({ bugs: withBug(draft.bugs, bug, '') })} />
+      <button type="button" className="button" aria-expanded={isPicking} onClick={() => setPicking(!isPicking)}>
+        Add a bug…
+      </button>
+      {isPicking && <BugPicker setup={setup} onAdd={add} />}
+    </section>
   );
 }
 

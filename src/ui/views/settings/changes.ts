@@ -58,7 +58,8 @@ export function liveCommands(running: Setup, next: Setup): Command[] {
   return commands;
 }
 
-function selectionAt(place: string): Selection | null {
+/** The servers that a bug's place means. */
+export function selectionAt(place: string): Selection | null {
   return place === '*' ? null : [{ kind: 'id', id: place }];
 }
 

@@ -1,65 +1,41 @@
 // Where the run stands and what comes next.
-import type { ReactNode } from 'react';
-import { countText, secondsText } from '../../../wording/timeText.ts';
+import { secondsText } from '../../../wording/timeText.ts';
 import {
   selectBusy,
   selectIsRecording,
   selectNextAt,
   selectSearching,
   selectShownAt,
-  selectStep,
   selectUserCommands,
   selectWorld,
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { FirstSuggestion } from '../../suggestions/Suggestions.tsx';
-import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
 import { awayText, nextEvent } from './next.ts';
 
-/** `2.164 s · step 1 318`, and under it what is next; on a phone what to try, which is behind a tab there. */
-export function Readout() {
-  const phone = useMedia(ONE_PANEL);
-  const world = useThrottled('clock', selectWorld);
-  const searching = useThrottled('clock', selectSearching);
-  // A recording can't be changed, so there's nothing to try.
-  const isRecording = usePage(selectIsRecording);
-  const isFree = phone && world !== null && searching === null && !isRecording;
-  return (
-    <>
-      <Numbers>{isFree ? null : <Next />}</Numbers>
-      {isFree ? <FirstSuggestion world={world} /> : null}
-    </>
-  );
-}
-
-function Numbers({ children }: { readonly children: ReactNode }) {
+/** `2.164 s`. */
+export function Now() {
+  const shownAt = useThrottled('clock', selectShownAt);
   return (
     <div className="readout">
       <p className="readout-now">
-        <span>
-          <Instant />
-          <span className="faint"> s</span>
-        </span>
-        <span className="muted readout-step">
-          step <Step />
-        </span>
+        <span className="readout-instant">{secondsText(shownAt)}</span>
+        <span className="faint"> s</span>
       </p>
-      {children}
     </div>
   );
 }
 
-function Instant() {
-  const shownAt = useThrottled('clock', selectShownAt);
-  return <span className="readout-instant">{secondsText(shownAt)}</span>;
+/** What happens next, and how soon. */
+export function Next() {
+  return (
+    <div className="readout-line">
+      <NextText />
+    </div>
+  );
 }
 
-function Step() {
-  return <span className="number">{countText(useThrottled('clock', selectStep))}</span>;
-}
-
-function Next() {
+function NextText() {
   const world = useThrottled('clock', selectWorld);
   const nextAt = useThrottled('clock', selectNextAt);
   const busy = useThrottled('clock', selectBusy);

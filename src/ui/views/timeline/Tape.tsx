@@ -27,7 +27,7 @@ import { useThrottled } from '../../store/throttle.ts';
 import { useInstant } from '../../store/useInstant.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import { otherBranches } from './branches.ts';
-import { flagsFor, linesAcross, type Mark, markNear, marksIn, toCome } from './marks.ts';
+import { linesAcross, type Mark, markNear, marksIn, toCome } from './marks.ts';
 import { TapeMarks, TapeTerms } from './TapeMarks.tsx';
 import { lanesOf, laneText, ROWS, shownIn } from './tape.ts';
 
@@ -47,9 +47,6 @@ interface Pointed {
 }
 
 const selectPickedNode = ({ selection }: PageState) => (selection?.kind === 'node' ? selection.id : null);
-
-/** Room for the button of the other branches, which stands among the flags, in px. */
-const BRANCHES_WIDTH = 52;
 
 /** The picture of the run's time. */
 export function Tape() {
@@ -76,8 +73,6 @@ export function Tape() {
     () => marksIn([...shownIn(lanes, milestones, setup), ...toCome(userCommands, coming)], window, width, headTick),
     [lanes, milestones, setup, userCommands, coming, window, width, headTick],
   );
-  const room = others.length > 0 ? width - BRANCHES_WIDTH : width;
-  const flags = useMemo(() => flagsFor(marks, room), [marks, room]);
   const lines = useMemo(() => linesAcross(marks), [marks]);
   const ruler = useMemo(() => rulerMarks(window, width), [window, width]);
 
@@ -153,7 +148,7 @@ export function Tape() {
           <svg className="tape-picture" viewBox={`0 0 ${width} ${ROWS.height}`} aria-hidden>
             <rect x={-ROOM} width={width + 2 * ROOM} height={ROWS.height} fill="none" />
             <TapeTerms width={width} window={window} ruler={ruler} lanes={lanes} lines={lines} hasComing={coming > 0} />
-            <TapeMarks width={width} window={window} marks={marks} flags={flags} others={others} />
+            <TapeMarks width={width} window={window} marks={marks} others={others} />
           </svg>
         ) : null}
         {width > 0 ? (

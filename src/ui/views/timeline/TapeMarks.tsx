@@ -1,4 +1,4 @@
-// Paints what happened: marks on and under the tape, flags with words, other futures.
+// Paints what happened: marks on and under the tape, and other futures.
 import { memo } from 'react';
 import { type RulerMark, type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 import { selectHeadTick, selectIsRecording } from '../../store/selectors.ts';
@@ -6,7 +6,7 @@ import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { TERM_HUES, termColor, termHue, termSoft } from '../../theme/termColor.ts';
 import type { OtherBranch } from './branches.ts';
-import type { Flag, Mark } from './marks.ts';
+import type { Mark } from './marks.ts';
 import { type Lane, ROWS, type TapePiece, tapePieces } from './tape.ts';
 
 const TOP = ROWS.tape;
@@ -18,10 +18,9 @@ export const TapeMarks = memo(function TapeMarks(props: {
   readonly width: number;
   readonly window: TimeWindow;
   readonly marks: readonly Mark[];
-  readonly flags: readonly Flag[];
   readonly others: readonly OtherBranch[];
 }) {
-  const { width, window, marks, flags, others } = props;
+  const { width, window, marks, others } = props;
   return (
     <>
       {others.map(({ id, from }) => (
@@ -29,14 +28,6 @@ export const TapeMarks = memo(function TapeMarks(props: {
       ))}
       {marks.map((mark) => (
         <Sign key={`${mark.sign}-${mark.step}`} mark={mark} />
-      ))}
-      {flags.map((flag) => (
-        <g key={`${flag.sign}-${flag.step}`} className={`tape-flag ${flag.sign}`}>
-          <line x1={flag.x} x2={flag.x} y1={BOTTOM} y2={ROWS.flags} />
-          <text x={flag.wordsAt} y={ROWS.flags} textAnchor={flag.isBefore ? 'end' : 'start'}>
-            {flag.text}
-          </text>
-        </g>
       ))}
     </>
   );

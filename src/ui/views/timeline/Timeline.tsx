@@ -1,19 +1,10 @@
 // The time of the run: transport and readout at the left, the tape at the right.
 
-import {
-  ArrowRightToLine,
-  FastForward,
-  GitBranch,
-  Pause,
-  Play,
-  SkipBack,
-  Square,
-  StepBack,
-  StepForward,
-} from 'lucide-react';
+import { ChevronDown, GitBranch, Pause, Play, Square, StepBack, StepForward } from 'lucide-react';
 import { useId } from 'react';
 import { secondsText } from '../../../wording/timeText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
+import { keyText } from '../../actions/keyText.ts';
 import { NEXT, PLAY, START, STEP, STEP_BACK, UNTIL } from '../../actions/timeActions.ts';
 import { session } from '../../session/pageSession.ts';
 import { SPEEDS, speedText } from '../../session/player.ts';
@@ -21,7 +12,7 @@ import { selectBranch, selectBranches, selectPlaying, selectSearching, selectSpe
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { branchText, otherBranches } from './branches.ts';
-import { Readout } from './Readout.tsx';
+import { Next, Now } from './Readout.tsx';
 import { Tape } from './Tape.tsx';
 import './timeline.css';
 
@@ -31,7 +22,7 @@ export default function Timeline() {
     <section className="timeline" aria-label="Timeline">
       <div className="timeline-hands">
         <Transport />
-        <Readout />
+        <Next />
       </div>
       <div className="timeline-tape">
         <Tape />
@@ -43,7 +34,7 @@ export default function Timeline() {
 
 // The buttons of time, as views of the actions, and the speed.
 
-/** To the start, one step back, play, one step on, to the next turning point, until something holds; and how fast. */
+/** One step back, play, one step on; the time; and a menu with the speed and the jumps. */
 function Transport() {
   const searching = usePage(selectSearching) !== null;
   const playing = usePage(selectPlaying);
@@ -51,9 +42,6 @@ function Transport() {
   const Sign = searching ? Square : playing ? Pause : Play;
   return (
     <div className="transport" role="toolbar" aria-label="Transport">
-      <ActionButton action={START} className="button icon">
-        <SkipBack aria-hidden />
-      </ActionButton>
       <ActionButton action={STEP_BACK} className="button icon">
         <StepBack aria-hidden />
       </ActionButton>
@@ -63,13 +51,8 @@ function Transport() {
       <ActionButton action={STEP} className="button icon">
         <StepForward aria-hidden />
       </ActionButton>
-      <ActionButton action={NEXT} className="button icon">
-        <FastForward aria-hidden />
-      </ActionButton>
-      <ActionButton action={UNTIL} className="button icon">
-        <ArrowRightToLine aria-hidden />
-      </ActionButton>
-      <Speed />
+      <Now />
+      <SpeedAndJumps />
     </div>
   );
 }
@@ -86,17 +69,28 @@ const speedAt = (position: number) => {
 
 const LABELLED: ReadonlySet<number> = new Set([1, 1 / 10, 1 / 100, 1 / 1000]);
 
-/** The speed control. The scale catches at its stops. */
-function Speed() {
+/** The scale catches at its stops. */
+function SpeedAndJumps() {
   const speed = usePage(selectSpeed);
   const id = useId();
   return (
     <>
-      <button type="button" className="button bare speed" popoverTarget={id} title="Speed (+ and −)">
-        <span className="unseen">Speed </span>
+      <button type="button" className="button bare speed" popoverTarget={id} title="Speed and jumps">
+        <span className="unseen">Speed and jumps: </span>
         {speedText(speed)}
+        <ChevronDown aria-hidden />
       </button>
       <div id={id} popover="auto" className="menu speed-menu">
+        {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the clicks are those of its buttons */}
+        <div onClick={() => document.getElementById(id)?.hidePopover()}>
+          {[START, NEXT, UNTIL].map((action) => (
+            <ActionButton key={action.id} action={action} className="menu-item">
+              {action.label}
+              <kbd>{keyText(action.keys?.[0] ?? '')}</kbd>
+            </ActionButton>
+          ))}
+        </div>
+        <hr className="menu-line" />
         <label className="speed-label">
           <span>One real second is</span>
           <strong className="number">{speed >= 1 ? '1 s' : `${formatMs(speed * 1000)} ms`}</strong>
@@ -125,7 +119,7 @@ function Speed() {
             </button>
           ))}
         </div>
-        <p className="secondary">Long waits pass faster.</p>
+        <p className="speed-note">Long waits pass faster.</p>
       </div>
     </>
   );

@@ -9,7 +9,7 @@ import { milestoneText } from '../../../wording/milestoneText.ts';
 import { followed, rulerMarks, tickAt, wholeWindow, xOf, zoomed } from '../../figures/timeWindow.ts';
 import { pageStore } from '../../store/store.ts';
 import { branchText, otherBranches } from './branches.ts';
-import { flagsFor, marksIn, toCome } from './marks.ts';
+import { marksIn, toCome } from './marks.ts';
 import { selectEnd } from './Tape.tsx';
 import { reigns, tapePieces } from './tape.ts';
 
@@ -280,49 +280,6 @@ describe('the marks', () => {
     expect(marksIn(run, { from: 0, to: 500 }, 500).map((mark) => mark.text)).toEqual([
       'n2 starts an election in term 1',
     ]);
-  });
-
-  it('gives words first to what matters most, and never lets two overlap', () => {
-    const run = [
-      milestone({ kind: 'note', at: 100, text: 'a caption that goes on for quite a while' }),
-      milestone({ kind: 'violation', at: 140, text: 'I1' }),
-      milestone({ kind: 'crash', at: 160, node: 'n4' }),
-    ];
-    const flags = flagsFor(marksIn(run, { from: 0, to: 1000 }, 1000), 1000);
-    expect(flags.map((flag) => flag.text)).toEqual(['Broken: Election Safety']);
-  });
-
-  it('shortens words only where the next ones begin', () => {
-    const run = [
-      milestone({ kind: 'note', at: 100, text: 'Five servers have just started, and there is no leader yet' }),
-      milestone({ kind: 'note', at: 600, text: 'The first of them times out, and asks the others for their votes' }),
-    ];
-    const flags = flagsFor(marksIn(run, { from: 0, to: 1000 }, 1000), 1000);
-    expect(flags.map((flag) => flag.text)).toEqual([
-      'Five servers have just started, and there is no leader yet',
-      expect.stringMatching(/^The first of them times out, and asks the others for…$/),
-    ]);
-  });
-
-  it('has its words before it where the picture ends soon', () => {
-    const run = [
-      milestone({ kind: 'note', at: 100, text: 'The leader is cut off from the others, and another one is elected' }),
-      milestone({ kind: 'violation', at: 950, text: 'I1' }),
-    ];
-    const flags = flagsFor(marksIn(run, { from: 0, to: 1000 }, 1000), 1000);
-    expect(flags).toMatchObject([{ isBefore: false }, { text: 'Broken: Election Safety', isBefore: true }]);
-  });
-
-  it('keeps its words out of what stands beyond the room', () => {
-    const run = [milestone({ kind: 'crash', at: 960, node: 'n1' })];
-    const [flag] = flagsFor(marksIn(run, { from: 0, to: 1000 }, 1000), 940);
-    expect(flag).toMatchObject({ x: 960, isBefore: true, wordsAt: 940 });
-  });
-
-  it('say how many servers have crashed together', () => {
-    const run = ['n4', 'n5', 'n6'].map((node) => milestone({ kind: 'crash', at: 160, node }));
-    const flags = flagsFor(marksIn(run, { from: 0, to: 1000 }, 1000), 1000);
-    expect(flags.map((flag) => flag.text)).toEqual(['n4 crashes (+2)']);
   });
 });
 

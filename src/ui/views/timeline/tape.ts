@@ -18,8 +18,7 @@ export const ROWS = {
   signs: 45,
   writes: 59,
   calls: 65,
-  flags: 79,
-  height: 85,
+  height: 69,
 } as const;
 
 /** A stretch of the run. `leader` null: nobody led; `election`: from the winner's candidacy to its victory. */

@@ -1,11 +1,11 @@
 // The menu at the end of the top bar: what concerns the page as a whole.
-import { MenuButton, MenuItem, MenuProvider } from '@ariakit/react';
+import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/react';
 import type { ReactNode } from 'react';
 import { type Action, runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
-import { HELP, isDark, PALETTE, PRESENT, SAVED_WORK, SETTINGS, THEME } from '../../actions/pageActions.ts';
+import { ENLARGE, HELP, isDark, PALETTE, PRESENT, SAVED_WORK, SETTINGS, THEME } from '../../actions/pageActions.ts';
 import { REDO, UNDO } from '../../actions/timeActions.ts';
-import { selectArea, selectTab } from '../../store/selectors.ts';
+import { selectArea, selectIsAtDebugStart, selectTab } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
@@ -16,18 +16,23 @@ export default function PageMenu(props: { readonly className: string; readonly c
   const area = usePage(selectArea);
   const dark = usePage(isDark);
   const phone = useMedia(ONE_PANEL);
+  const isAtDebugStart = usePage(selectIsAtDebugStart);
+  const hasPanels = area === 'play' || (area === 'debug' && !isAtDebugStart);
   return (
     <MenuProvider defaultOpen>
       <MenuButton {...props} aria-label="Menu" />
       <ButtonMenu className="page-menu" aria-label="Menu">
-        {phone && (
+        {(phone || hasPanels) && (
           <>
             <Item action={UNDO} />
             <Item action={REDO} />
+            <MenuSeparator className="menu-line" />
           </>
         )}
         <Item action={PALETTE} />
         {area === 'learn' && <Figure2Item />}
+        {hasPanels && <Item action={ENLARGE.stage} />}
+        {hasPanels && !phone && <Item action={ENLARGE.side} />}
         {!phone && <Item action={PRESENT} />}
         {area === 'play' && <Item action={SETTINGS} />}
         <Item action={SAVED_WORK} />

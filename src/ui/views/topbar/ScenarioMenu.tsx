@@ -1,14 +1,25 @@
-// The menu of scenarios: the presets by chapter, each with the sentence that says what it shows.
-import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
+// The menu of scenarios: a few to begin with, the way to all the others, and the ways to your own.
+import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
+import { Search } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { PRESETS } from '../../../content/presets/presets.ts';
-import { loadPreset } from '../../app/openPage.ts';
+import { loadPreset, openHome } from '../../app/openPage.ts';
 import { selectIsPresenting, selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog, openTab } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
-const CHAPTERS = [...new Set(PRESETS.map((preset) => preset.chapter))];
+/** One or two of each main subject, the simplest first. */
+const FEATURED = [
+  'first-election',
+  'leader-crash',
+  'leader-in-minority',
+  'replication',
+  'figure-8',
+  'stale-read',
+  'join-and-leave',
+  'word-count',
+].flatMap((id) => PRESETS.filter((preset) => preset.id === id));
 
 /** The button and its menu, open at once: it is loaded when it is first asked for. `children` is the button's look. */
 export default function ScenarioMenu(props: { readonly className: string; readonly children: ReactNode }) {
@@ -21,46 +32,43 @@ export default function ScenarioMenu(props: { readonly className: string; readon
       <ButtonMenu
         className="scenario-menu more-below"
         aria-label="Scenarios"
-        {...(preset === null ? {} : { initialFocus: open })}
+        {...(FEATURED.some(({ id }) => id === preset) && { initialFocus: open })}
       >
-        <div className="scenario-chapters">
-          {CHAPTERS.map((chapter) => (
-            <MenuGroup key={chapter}>
-              <MenuGroupLabel className="heading menu-heading">{chapter}</MenuGroupLabel>
-              {PRESETS.filter((one) => one.chapter === chapter).map((one) => (
-                <MenuItemRadio
-                  key={one.id}
-                  ref={one.id === preset ? open : undefined}
-                  className="menu-item"
-                  name="preset"
-                  value={one.id}
-                  hideOnClick
-                  onClick={() => void loadPreset(one.id)}
-                >
-                  <h3>{one.title}</h3>
-                  <p>{one.summary}</p>
-                </MenuItemRadio>
-              ))}
-            </MenuGroup>
-          ))}
-          {isPresenting ? null : (
-            <MenuGroup>
-              <MenuGroupLabel className="heading menu-heading">Your own</MenuGroupLabel>
-              <MenuItem className="menu-item" onClick={() => openDialog('settings')}>
-                <h3>Set up a cluster…</h3>
-                <p>Choose the servers, the network and the bugs.</p>
-              </MenuItem>
-              <MenuItem className="menu-item" onClick={() => openDialog('job')}>
-                <h3>Start a MapReduce job…</h3>
-                <p>Count the words of your own text, or write map and reduce.</p>
-              </MenuItem>
-              <MenuItem className="menu-item" onClick={() => openTab('scenario')}>
-                <h3>Write or open a scenario…</h3>
-                <p>Use your own text or file.</p>
-              </MenuItem>
-            </MenuGroup>
-          )}
-        </div>
+        {FEATURED.map(({ id, title, summary }) => (
+          <MenuItemRadio
+            key={id}
+            ref={id === preset ? open : undefined}
+            className="menu-item"
+            name="preset"
+            value={id}
+            title={summary}
+            hideOnClick
+            onClick={() => void loadPreset(id)}
+          >
+            {title}
+          </MenuItemRadio>
+        ))}
+        <MenuItem className="menu-item" onClick={() => openDialog('scenarios')}>
+          Search all {PRESETS.length} scenarios…
+          <Search aria-hidden />
+        </MenuItem>
+        {isPresenting ? null : (
+          <>
+            <MenuSeparator className="menu-line" />
+            <MenuItem className="menu-item" onClick={() => void openHome('play')}>
+              Start a quiet cluster
+            </MenuItem>
+            <MenuItem className="menu-item" onClick={() => openDialog('settings')}>
+              Set up a cluster…
+            </MenuItem>
+            <MenuItem className="menu-item" onClick={() => openDialog('job')}>
+              Start a MapReduce job…
+            </MenuItem>
+            <MenuItem className="menu-item" onClick={() => openTab('scenario')}>
+              Write or open a scenario…
+            </MenuItem>
+          </>
+        )}
       </ButtonMenu>
     </MenuProvider>
   );

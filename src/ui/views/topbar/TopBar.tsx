@@ -1,16 +1,15 @@
-// The top of the page: the areas, which scenario runs in the playground, and what concerns the page as a whole.
-import { ChevronDown, Ellipsis, Redo2, Share2, Undo2 } from 'lucide-react';
+// The top of the page: the areas, and what concerns the page as a whole.
+import { ChevronDown, Ellipsis, Share2, Undo2 } from 'lucide-react';
 import { lazy } from 'react';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { SHARE } from '../../actions/pageActions.ts';
-import { REDO, UNDO } from '../../actions/timeActions.ts';
+import { UNDO } from '../../actions/timeActions.ts';
 import { openArea } from '../../app/areas.ts';
 import { loadScenarioMenu, ScenarioMenu } from '../../LazyViews.tsx';
 import { AREAS, type AreaId } from '../../store/areas.ts';
 import { selectArea, selectIsLoaded, selectIsShown, selectScenario } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { LazyMenu } from '../../widgets/LazyMenu.tsx';
-import { RunState } from './RunState.tsx';
 import './topbar.css';
 
 const loadAreas = () => import('./AreaMenu.tsx');
@@ -19,13 +18,12 @@ const loadPageMenu = () => import('./PageMenu.tsx');
 const PageMenu = lazy(loadPageMenu);
 
 /** Undo is only there once there's something to undo. */
-const selectHasCommands = (state: PageState) => selectIsShown(state) && (state.canUndo || state.undone.length > 0);
+const selectHasCommands = (state: PageState) => selectIsShown(state) && state.canUndo;
 
-/** The bar. On a phone, the areas are in a menu. */
+/** The bar. On a phone, the areas are in a menu, and the scenario's name has their place. */
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const area = usePage(selectArea);
   const hasCommands = usePage(selectHasCommands);
-  const isContinued = usePage(({ continuedFrom, isAtDebugStart }) => continuedFrom !== null && !isAtDebugStart);
   return (
     <header className="topbar">
       <div className="brand">
@@ -50,23 +48,12 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
           ))}
         </nav>
       )}
-      {area === 'play' && <ScenarioButton />}
-      {area === 'play' && !phone ? <RunState /> : null}
-      {area === 'debug' && isContinued && !phone ? (
-        <p className="run-state">
-          <b>continued with correct Raft</b>
-        </p>
-      ) : null}
+      {area === 'play' && phone && <ScenarioButton />}
       <div className="topbar-end">
         {hasCommands && !phone && area !== 'learn' ? (
-          <>
-            <ActionButton action={UNDO} className="button bare icon">
-              <Undo2 aria-hidden />
-            </ActionButton>
-            <ActionButton action={REDO} className="button bare icon">
-              <Redo2 aria-hidden />
-            </ActionButton>
-          </>
+          <ActionButton action={UNDO} className="button bare icon">
+            <Undo2 aria-hidden />
+          </ActionButton>
         ) : null}
         <ActionButton
           action={SHARE}
@@ -101,7 +88,7 @@ function AreaButton({ area }: { readonly area: AreaId }) {
 }
 
 /** The scenario's name. */
-function ScenarioButton() {
+export function ScenarioButton() {
   const { title } = usePage(selectScenario);
   const isLoaded = usePage(selectIsLoaded);
   const name = title !== '' ? title : isLoaded ? 'Untitled' : 'Scenario';
@@ -111,7 +98,14 @@ function ScenarioButton() {
       <ChevronDown aria-hidden />
     </>
   );
-  return <LazyMenu menu={ScenarioMenu} load={loadScenarioMenu} className="button topbar-scenario" look={look} />;
+  return (
+    <LazyMenu
+      menu={ScenarioMenu}
+      load={loadScenarioMenu}
+      className="button bare title-button scenario-button"
+      look={look}
+    />
+  );
 }
 
 /** The page's sign: three servers on a ring, one of which leads. */

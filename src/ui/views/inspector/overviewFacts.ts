@@ -1,4 +1,4 @@
-// Facts about the cluster, shown while nothing is selected.
+// Facts about the cluster, for the view Overview.
 
 import { nextStatement, waitingLine } from '../../../model/director.ts';
 import { actingLeaders, clusterMembers, groupMembers, leadersOf } from '../../../model/group.ts';

@@ -1,0 +1,136 @@
+// Play as a newcomer meets it: few controls, tools that are always there, and one thing at a time in the side column.
+import type { Page } from '@playwright/test';
+import { leaderInMinority } from '../src/content/presets/leaderInMinority.ts';
+import { ELECTED } from './engine.ts';
+import { expect, test } from './fixtures.ts';
+
+/**
+ * The names of the controls in sight. What is drawn in a picture doesn't count: servers, messages, entries. The list of events is one
+ * control, as it's one stop of the Tab key.
+ */
+function controls(page: Page): Promise<string[]> {
+  const roles = ['button', 'tab', 'link', 'slider', 'combobox', 'listbox', 'switch', 'checkbox', 'menuitem', 'textbox'];
+  const kinds = ['button, a[href], input, select, textarea, summary', ...roles.map((role) => `[role=${role}]`)];
+  return page.locator(kinds.join()).evaluateAll((all) =>
+    all
+      .filter((one) => !one.closest('svg, [role=grid]'))
+      // The slider of time is clear, and the tape is seen in its place.
+      .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: !one.matches('input') }))
+      .map((one) => one.ariaLabel ?? one.textContent),
+  );
+}
+
+test('has at most 22 controls, when it’s fresh and when a scenario has run, and says its sentence once', async ({
+  playground,
+}) => {
+  const { page } = playground;
+  const expectFew = async () => {
+    await page.mouse.move(0, 0);
+    await expect(page.getByRole('listbox', { name: /^Events/ })).toBeVisible();
+    await expect(playground.view('Logs')).not.toBeEmpty();
+    const names = await controls(page);
+    expect(names).toEqual(expect.arrayContaining(['Write', 'Crash', 'Split', 'Heal', 'Add a bug']));
+    expect(names.length, names.join(', ')).toBeLessThanOrEqual(22);
+  };
+  await playground.open('');
+  await playground.area('Play');
+  await expect(playground.scenarioButton).toHaveText('Your cluster');
+  await playground.command('until now >= 3000');
+  await playground.pastTick(3000);
+  await expect(playground.inRole('leader')).toHaveAccessibleName(/term 1, .*index 1,/); // nothing has happened by itself
+  await page.keyboard.press('Escape');
+  await expectFew();
+
+  await playground.open(`#v=1&p=${leaderInMinority.id}&at=119.511`);
+  await expectFew();
+  await expect(page.getByText(await page.locator('.caption h2').innerText())).toHaveCount(1);
+});
+
+test('one press of a tool splits, writes, crashes or heals, and the tools stay as they are', { tag: '@phone' }, async ({
+  playground,
+  isMobile,
+}) => {
+  const { page } = playground;
+  await playground.open(`${ELECTED.link}&tab=scenario&speed=0.001`);
+  const press = (name: string) => (isMobile ? playground.tool(name).tap() : playground.tool(name).click());
+  const tools = page.getByRole('toolbar', { name: 'Tools' }).getByRole('button');
+  const looks = () =>
+    tools.evaluateAll((all) => all.map((one) => [one.outerHTML, one.getBoundingClientRect().toJSON()]));
+  await expect(tools).toHaveCount(5);
+  const before = await looks();
+
+  await press('Heal');
+  const notice = page.getByRole('region', { name: 'Notices' });
+  await expect(notice).toContainText('No link is cut, and nothing has crashed or is paused.');
+  expect(await looks()).toEqual(before);
+  await press('Split');
+  await playground.hasByHand('partition n1, n2 | n3, n4, n5');
+  await expect(playground.transport('Pause')).toBeVisible();
+  await press('Write');
+  await page.keyboard.press('Tab');
+  await expect(playground.tool('Crash')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await press('Heal');
+  await playground.hasByHand('partition n1, n2 | n3, n4, n5', 'call c1 put x 1', 'crash n1', 'heal', 'restart down');
+  expect(await looks()).toEqual(before);
+});
+
+test('a bug is found by a word, added and removed', { tag: '@phone' }, async ({ playground }) => {
+  const { page } = playground;
+  await playground.open(`${ELECTED.link}&tab=scenario`);
+  await playground.tool('Add a bug').click();
+  const search = page.getByRole('searchbox', { name: 'Search bugs' });
+  await search.fill('xyzzy');
+  await expect(page.getByRole('dialog')).toContainText('No bug for this kind of run matches your search.');
+  await search.fill('twice vote');
+  await search.press('Enter');
+  await page.getByRole('button', { name: 'Add this bug' }).click();
+  await playground.hasByHand('bug on vote-twice');
+  await playground.tool('Add a bug').click();
+  await page.getByRole('button', { name: 'Remove: Votes twice in a term' }).click();
+  await playground.hasByHand('bug on vote-twice', 'bug off vote-twice');
+});
+
+test('the menu has eight scenarios, and the search finds the others', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open();
+  await playground.scenarioButton.click();
+  await expect(page.getByRole('menuitemradio')).toHaveCount(8);
+  await page.getByRole('menuitem', { name: /^Search all/ }).click();
+  await expect(page.getByRole('searchbox', { name: 'Search scenarios' })).toBeFocused();
+  await page.keyboard.type('joint');
+  await page.keyboard.press('Enter');
+  await expect(playground.scenarioButton).toHaveText(/joint/i);
+});
+
+test('“why?” has the side column, each panel can be large, and the keyboard finds its way back', async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await playground.open(ELECTED.link);
+  const events = page.getByRole('listbox', { name: /^Events/ });
+  await page.keyboard.press('Tab');
+  await events.focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'Why did n1 become the leader of term 1?' })).toBeVisible();
+  await expect(events).toBeHidden();
+  await expect(page.locator('.why-step').nth(2)).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(events.getByRole('option').first()).toBeFocused();
+
+  const panels = {
+    'the cluster': page.getByRole('region', { name: 'The cluster' }),
+    'the view': playground.view(),
+    'the side column': events,
+  };
+  for (const [name, panel] of Object.entries(panels)) {
+    await page.getByRole('button', { name: `Make ${name} large` }).click();
+    await expect
+      .poll(async () => (await panel.boundingBox())?.width)
+      .toBeGreaterThan(name === 'the side column' ? 800 : 1270);
+    for (const other of Object.values(panels)) await expect(other).toBeVisible({ visible: other === panel });
+    await expect(playground.tool('Split')).toBeVisible();
+    await page.keyboard.press('Escape');
+  }
+});

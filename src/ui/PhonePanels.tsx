@@ -1,0 +1,21 @@
+// The panels of a phone: one view at a time, below the cluster or beside it.
+import type { ReactNode } from 'react';
+import { Slot, Stage } from './LazyViews.tsx';
+import { Pane, ToolRow, ViewPane } from './Panes.tsx';
+import { selectLarge } from './store/selectors.ts';
+import { usePage } from './store/store.ts';
+import { Notices } from './views/notices/Notices.tsx';
+
+export default function PhonePanels({ timeline }: { readonly timeline: ReactNode }) {
+  const large = usePage(selectLarge);
+  return (
+    <main className="page-main phone" data-large={large ?? undefined}>
+      <Pane id="stage" foot={large === 'stage' && <Notices />}>
+        <Slot name="The stage" view={Stage} />
+      </Pane>
+      <ToolRow />
+      {timeline}
+      <ViewPane phone foot={large !== 'stage' && <Notices />} />
+    </main>
+  );
+}

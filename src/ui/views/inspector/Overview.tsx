@@ -1,0 +1,29 @@
+// The moment shown in figures, and what its last step did.
+import { countText } from '../../../wording/timeText.ts';
+import { selectBefore, selectIsRecording, selectPlaying, selectWorld } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { useThrottled } from '../../store/throttle.ts';
+import { FactList, fact, Section } from './Facts.tsx';
+import { overviewFacts, overviewTitle } from './overviewFacts.ts';
+import { WhatChanged } from './WhatChanged.tsx';
+import './inspector.css';
+
+export default function Overview() {
+  const world = useThrottled('inspector', selectWorld);
+  const before = useThrottled('inspector', selectBefore);
+  const isPlaying = usePage(selectPlaying);
+  const isRecording = usePage(selectIsRecording);
+  if (!world) return null;
+  const seed = isRecording ? [] : [fact('seed', world.setup.seed, 'All chance in the run follows from it')];
+  return (
+    <div className="overview">
+      <Section title={overviewTitle(world)}>
+        <FactList
+          facts={[...overviewFacts(world, isPlaying), fact('step', countText(world.step)), ...seed]}
+          before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
+        />
+      </Section>
+      <WhatChanged />
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+// The dialog of the tool "Add a bug". What is added or removed there changes the run at once, and can be undone.
+import { useState } from 'react';
+import { runningSetup } from '../../../model/runningSetup.ts';
+import type { Setup } from '../../../model/setup.ts';
+import { session } from '../../session/pageSession.ts';
+import { pageStore } from '../../store/store.ts';
+import { openDialog } from '../../store/view.ts';
+import { Dialog } from '../../widgets/Dialog.tsx';
+import { ActiveBugs, BugPicker } from './Bugs.tsx';
+import { selectionAt } from './changes.ts';
+
+function switchBug({ bug, node }: Setup['bugs'][number], on: boolean): void {
+  openDialog(null);
+  void session.perform({ type: 'bug', bug, nodes: selectionAt(node), on });
+}
+
+export default function AddBug() {
+  const [setup] = useState(() => {
+    const { world, scenario } = pageStore.getState();
+    return world ? runningSetup(world) : scenario.setup;
+  });
+  return (
+    <Dialog title="Add a bug" className="search-dialog" onClose={() => openDialog(null)}>
+      <ActiveBugs bugs={setup.bugs} onRemove={(bug) => switchBug(bug, false)} />
+      <BugPicker setup={setup} onAdd={(bug) => switchBug(bug, true)} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,48 @@
+// The bugs that the picker offers for a setup, by subject.
+import { CARRIER_BUGS, FLOW_BUGS, MEMBER_BUGS, READ_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
+import { JOB_BUG_IDS } from '../../../model/mapreduce.ts';
+import { BUG_IDS, type BugId, type Setup } from '../../../model/setup.ts';
+import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { ELECTION_BUG_TEXTS } from '../../../wording/electionBugs.ts';
+import { REPLICATION_BUG_TEXTS } from '../../../wording/replicationBugs.ts';
+import type { SearchItem } from '../../widgets/searchList/matching.ts';
+
+export type BugSetup = Pick<Setup, 'servers' | 'shards' | 'handover' | 'job'>;
+
+interface Subject {
+  readonly name: string;
+  readonly bugs: readonly string[];
+  /** Whether a run has the processes that could make these mistakes. */
+  readonly isIn: (setup: BugSetup) => boolean;
+}
+
+const hasServers = ({ servers }: BugSetup): boolean => servers > 0;
+
+/** A bug belongs to the first that has it. What only some runs have comes first, because that's what they're about. */
+const SUBJECTS: readonly Subject[] = [
+  { name: 'MapReduce', bugs: JOB_BUG_IDS, isIn: ({ job }) => job !== null },
+  { name: 'Shards', bugs: SHARD_BUGS, isIn: ({ shards }) => shards > 0 },
+  { name: 'Shards', bugs: CARRIER_BUGS, isIn: ({ shards, handover }) => shards > 0 && handover === 'clerk' },
+  { name: 'Elections', bugs: Object.keys(ELECTION_BUG_TEXTS), isIn: hasServers },
+  { name: 'The log', bugs: Object.keys(REPLICATION_BUG_TEXTS), isIn: hasServers },
+  { name: 'Reads', bugs: READ_BUGS, isIn: hasServers },
+  { name: 'Adding and removing servers', bugs: MEMBER_BUGS, isIn: hasServers },
+  { name: 'Flow control', bugs: FLOW_BUGS, isIn: hasServers },
+  { name: 'Disks, snapshots and clients', bugs: BUG_IDS, isIn: hasServers },
+];
+
+export function offeredBugs(setup: BugSetup): SearchItem<BugId>[] {
+  const subjectOf = (bug: BugId) => SUBJECTS.find(({ bugs }) => bugs.includes(bug));
+  return SUBJECTS.filter(({ isIn }) => isIn(setup)).flatMap((subject) =>
+    BUG_IDS.filter((id) => subjectOf(id) === subject).map((id) => {
+      const { title, what, right, seen } = BUG_TEXTS[id];
+      return {
+        id,
+        group: subject.name,
+        title,
+        about: what,
+        keywords: [right, ...seen.map(({ where }) => where)].join(' '),
+      };
+    }),
+  );
+}

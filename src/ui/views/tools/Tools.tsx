@@ -1,0 +1,73 @@
+// The row of tools above the cluster. They look the same at every moment: one that can't be used now says why when it's pressed.
+import { Bug, HeartPulse, PencilLine, Scissors, Zap } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { tellRefusal } from '../../actions/ActionButton.tsx';
+import { runAction } from '../../actions/action.ts';
+import { ADD_BUG } from '../../actions/pageActions.ts';
+import { crash, heal, split, type Tool, write } from '../../actions/tools.ts';
+import { session } from '../../session/pageSession.ts';
+import { selectContinuedFrom, selectIsRecording, selectScenario, selectSelectedNode } from '../../store/selectors.ts';
+import { pageStore, usePage } from '../../store/store.ts';
+import { BackToRecording, ContinueRecording } from './RecordingTools.tsx';
+import './tools.css';
+
+export default function Tools() {
+  const { setup } = usePage(selectScenario);
+  const isContinued = usePage(selectContinuedFrom) !== null;
+  if (usePage(selectIsRecording)) return <ContinueRecording />;
+  const isJob = setup.job !== null;
+  const usual = isJob ? 'a busy worker' : setup.shards > 0 ? 'the leader of a group' : 'the leader';
+  return (
+    <div className="tools" role="toolbar" aria-label="Tools">
+      {isContinued && <BackToRecording />}
+      {setup.clerks > 0 && (
+        <ToolButton label="Write" about="A client sets x to a new value" run={() => apply(write)}>
+          <PencilLine aria-hidden />
+        </ToolButton>
+      )}
+      <ToolButton label="Crash" about={`Crash ${usual}, or what you have picked`} run={() => apply(crash)}>
+        <Zap aria-hidden />
+      </ToolButton>
+      <ToolButton
+        label="Split"
+        about={`Split the network: cut ${usual}, or what you have picked, off from the ${isJob ? 'others' : 'majority'}`}
+        run={() => apply(split)}
+      >
+        <Scissors aria-hidden />
+      </ToolButton>
+      <ToolButton label="Heal" about="Repair the network, and restart what has crashed" run={() => apply(heal)}>
+        <HeartPulse aria-hidden />
+      </ToolButton>
+      <ToolButton label="Add a bug" about="Replace a rule by a well-known mistake" run={() => runAction(ADD_BUG)}>
+        <Bug aria-hidden />
+      </ToolButton>
+    </div>
+  );
+}
+
+/** `run` returns why it did nothing, or null. */
+function ToolButton(props: {
+  readonly label: string;
+  readonly about: string;
+  readonly run: () => string | null | Promise<string | null>;
+  readonly children: ReactNode;
+}) {
+  const { label, about, run, children } = props;
+  return (
+    <button type="button" className="button tool" title={about} onClick={async () => tellRefusal(label, await run())}>
+      {children}
+      {label}
+    </button>
+  );
+}
+
+/** Gives a tool's commands and plays, so that the user sees what follows. Returns why there are none, or null. */
+async function apply(tool: Tool): Promise<string | null> {
+  await session.settled(); // a second click sees what the first has done
+  const state = pageStore.getState();
+  if (state.world === null) return 'the engine is still starting';
+  const plan = tool(state.world, selectSelectedNode(state));
+  if ('unavailable' in plan) return plan.unavailable;
+  for (const command of plan.commands) session.performAndPlay(command);
+  return null;
+}

@@ -1,0 +1,43 @@
+// The menu of the views that can stand below the cluster.
+import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
+import { type ReactNode, useRef } from 'react';
+import { selectLarge } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { useTabs } from '../../store/useTabs.ts';
+import { enlarge, openTab } from '../../store/view.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
+import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
+
+/** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
+export default function ViewMenu(props: { readonly className: string; readonly children: ReactNode }) {
+  const { tabs, open } = useTabs(useMedia(ONE_PANEL));
+  const isLarge = usePage(selectLarge) === 'view';
+  const current = useRef<HTMLDivElement>(null);
+  return (
+    <MenuProvider defaultOpen values={{ view: open?.id ?? '' }}>
+      <MenuButton {...props} />
+      <ButtonMenu className="view-menu more-below" aria-label="Views" initialFocus={current}>
+        {tabs.map(({ id, label, about }) => (
+          <MenuItemRadio
+            key={id}
+            ref={id === open?.id ? current : undefined}
+            className="menu-item"
+            name="view"
+            value={id}
+            aria-label={label}
+            aria-description={about}
+            hideOnClick
+            onClick={() => openTab(id)}
+          >
+            <span>{label}</span>
+            <span className="muted">{about}</span>
+          </MenuItemRadio>
+        ))}
+        <MenuSeparator className="menu-line" />
+        <MenuItem className="menu-item" onClick={() => enlarge(isLarge ? null : 'view')}>
+          {isLarge ? 'Show all panels' : 'Make the view large'}
+        </MenuItem>
+      </ButtonMenu>
+    </MenuProvider>
+  );
+}
