@@ -53,7 +53,7 @@ test('a failed line is told with its text and has its number in the tab Scenario
   await page.getByRole('button', { name: /^Raft: more tests/ }).click();
   await page.getByRole('button', { name: 'Run IndexReuse' }).click();
   const failed = page.getByRole('list', { name: /^Runs of IndexReuse/ }).getByRole('listitem');
-  await expect(failed).toContainText(/line \d+\s*expected “open of c4 = 1”, but/);
+  await expect(failed).toContainText(/line \d+\s*Expected “open of c4 = 1”, but/);
   const line = /line (\d+)/.exec(await failed.innerText())?.[1];
   await failed.getByRole('link', { name: 'seed 1' }).click();
   await expect.poll(() => playground.tick()).toBeGreaterThan(0);

@@ -63,7 +63,7 @@ test('an output that a broken rule has spoiled is told from the right one', asyn
   await playground.open('#v=1&p=appended-output');
   await playground.command('until job done');
   await expect(job(playground).getByRole('status').filter({ hasText: 'wrong' })).toHaveText(
-    /^wrong: “.+” is missing from the output$/,
+    /^wrong\. “.+” is missing from the output\.$/,
   );
 });
 

@@ -1,4 +1,5 @@
 // What a headless run says: one line for people, one object for programs.
+
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import type { Finding } from '../engine/search/findBugs.ts';
 import { titleOf, toScenario } from '../engine/search/toScenario.ts';
@@ -13,6 +14,8 @@ import { ENGINE_VERSION } from '../model/version.ts';
 import { type ServerNode, serversOf, totalsOf, type World } from '../model/world.ts';
 import { eventLine } from '../wording/line.ts';
 import { opText, resultText } from '../wording/op.ts';
+import { missingInputLine, scriptProblemLine } from '../wording/problemLine.ts';
+import { violationText } from '../wording/violation.ts';
 import { type Outcome, runHeadless } from './headless.ts';
 import { codeNotRunText } from './ownCode.ts';
 
@@ -29,13 +32,30 @@ export function jsonReport(name: string, outcome: Outcome): object {
     steps: world.step,
     fingerprint: stateFingerprint(world),
     ok,
-    failures,
-    violations: violations.map(({ invariant, step, at, detail }) => ({ invariant, step, at, detail })),
+    failures: failures.map(({ place, line, problem, step, at }) => ({
+      place,
+      line,
+      message: scriptProblemLine(problem),
+      step,
+      at,
+    })),
+    violations: violations.map((one) => ({
+      invariant: one.invariant,
+      step: one.step,
+      at: one.at,
+      detail: violationText(one),
+    })),
     servers: Object.fromEntries(serversOf(world).map((server) => [server.id, jsonServer(server)])),
     operations: toArray(world.operations),
     linearizable: LINEARIZABLE[history.verdict],
     counters: counted(world),
-    ...(world.job && { job: { missing: world.job.missing, splits: world.job.splits.length, ...world.tally } }),
+    ...(world.job && {
+      job: {
+        missing: world.job.missing && missingInputLine(world.job.missing),
+        splits: world.job.splits.length,
+        ...world.tally,
+      },
+    }),
   };
 }
 

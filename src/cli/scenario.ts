@@ -12,6 +12,7 @@ import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { eventLine } from '../wording/line.ts';
+import { missingInputLine } from '../wording/problemLine.ts';
 import { errorText } from '../wording/scenario/errors.ts';
 import { didYouMean, paragraph } from '../wording/scenario/lists.ts';
 import { readArguments, type ScenarioArguments, USAGE } from './arguments.ts';
@@ -73,7 +74,7 @@ function tell({ name, preset }: Source, outcome: Outcome): void {
   const missing = outcome.world.job?.missing;
   const lines = [
     summaryLine(name, outcome),
-    ...(missing ? [`  The job can’t run, because ${missing}.`] : []),
+    ...(missing ? [`  The job can’t run, because ${missingInputLine(missing)}.`] : []),
     ...faultLines(outcome, preset),
     ...contradictionLines(outcome),
   ];

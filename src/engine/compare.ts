@@ -6,7 +6,6 @@ import type { Scenario, UserCommand } from '../model/scenario.ts';
 import type { ServerNode, World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
 import type { CompareRequest, Difference, HiddenDifference } from '../wire/protocol.ts';
-import { secondsText } from '../wording/richText.ts';
 import { plain, sentence } from '../wording/sentence.ts';
 import { CHECKED, simulate } from './timeline/source.ts';
 import { type Arrival, advance, inOrder, nextTick } from './timeline/walk.ts';
@@ -30,22 +29,21 @@ export function firstDifference({ scenario, other, until, data }: Omit<CompareRe
   }
 }
 
-/** What a server decides without an event, in words. Later it acts on it. */
-const HIDDEN: Readonly<Record<string, (server: ServerNode) => string>> = {
-  votedFor: ({ raft }) => raft.votedFor ?? 'none',
-  'next election timeout': ({ electionTimer }) => timeText(electionTimer?.firesAt),
-  'lease start': ({ raft: { role } }) => timeText(role.kind === 'leader' ? role.rounds?.leaseFrom : null),
-};
-
-const timeText = (tick: Tick | null | undefined) => (tick == null ? 'none' : `${secondsText(tick)} s`);
+/** What a server decides without an event. Later it acts on it. */
+const HIDDEN: readonly (readonly [HiddenDifference['what'], (server: ServerNode) => HiddenDifference['values'][0]])[] =
+  [
+    ['votedFor', ({ raft }) => raft.votedFor],
+    ['electionTimeout', ({ electionTimer }) => electionTimer?.firesAt ?? null],
+    ['leaseStart', ({ raft: { role } }) => (role.kind === 'leader' ? (role.rounds?.leaseFrom ?? null) : null)],
+  ];
 
 /** The first thing in which two servers differ although the same has happened to them. */
 function hiddenDifference(one: World, two: World): HiddenDifference | null {
   for (const [i, node] of one.nodes.entries()) {
     const twin = two.nodes[i];
     if (node.kind !== 'server' || twin?.kind !== 'server') continue;
-    for (const what in HIDDEN) {
-      const values = [HIDDEN[what]?.(node) ?? '', HIDDEN[what]?.(twin) ?? ''] as const;
+    for (const [what, read] of HIDDEN) {
+      const values = [read(node), read(twin)] as const;
       if (values[0] !== values[1]) return { at: one.now, step: one.step, node: node.id, what, values };
     }
   }

@@ -1,8 +1,10 @@
 // Every example in the language's manual is run: whatever the language can say, the engine can do.
+
 import { describe, expect, it } from 'vitest';
 import { runHeadless } from '../cli/headless.ts';
 import { EXAMPLES } from '../language/manual.fixture.ts';
 import { parse } from '../language/parse.ts';
+import { scriptProblemLine } from '../wording/problemLine.ts';
 
 describe('the examples of the language’s manual', () => {
   it('are many', () => expect(EXAMPLES.length).toBeGreaterThan(10));
@@ -12,9 +14,9 @@ describe('the examples of the language’s manual', () => {
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
     const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 120_000 } });
     // An example may expect what its few lines do not bring about; it is then told so, line by line, and goes on.
-    for (const { line, message } of failures) {
+    for (const { line, problem } of failures) {
       expect(line).toBeGreaterThan(0);
-      expect(message).toMatch(/^(expected|waited|this)/);
+      expect(scriptProblemLine(problem)).toMatch(/^(expected|waited|this)/);
     }
     expect(world.director.frames).toEqual([]);
   });

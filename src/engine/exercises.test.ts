@@ -1,4 +1,5 @@
 // The exercises: each solution is the paper's rule, and typical mistakes are found with a message that helps.
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EXERCISES, firstMistake, paperRule } from '../content/exercises/exercises.ts';
 import { labOf } from '../content/labs/labs.ts';
@@ -7,6 +8,7 @@ import type { CallRule, OwnRuleId } from '../model/ownRule.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
+import { ruleFaultLine, scriptProblemLine } from '../wording/problemLine.ts';
 import { createOwnDecisions } from './raft/ownDecisions.ts';
 import { setOwnDecisions } from './raft/ownRules.ts';
 import { runTrial } from './trial.ts';
@@ -165,13 +167,16 @@ it('code that fails is given up, and the run says so and goes on by the paper', 
   const { world, ok, failures } = runTrial(scenario, {
     until: null,
     onEvents: (events) => {
-      for (const event of events) if (event.type === 'RuleFailed') told.push(`${event.node} ${event.message}`);
+      for (const event of events)
+        if (event.type === 'RuleFailed') told.push(`${event.node} ${ruleFaultLine(event.fault)}`);
     },
   });
   expect(told).toHaveLength(2); // the third one is the candidate
   expect(told[0]).toMatch(/n\d ReferenceError: .*oops.* \(line 1\)/);
   expect(ok).toBe(false);
-  expect(failures.map(({ message }) => message)).toContainEqual(expect.stringMatching(/^Your grantVote failed/));
+  expect(failures.map(({ problem }) => scriptProblemLine(problem))).toContainEqual(
+    expect.stringMatching(/^Your grantVote failed/),
+  );
   expect(world.director.failures).toEqual([]);
 });
 

@@ -42,7 +42,7 @@ describe('Figure 2 in our words', () => {
     }
     expect(jump('go-back')).toEqual({
       type: 'failed',
-      message: 'This line of Figure 2 doesn’t apply in the next 2 s.',
+      problem: { code: 'line-does-not-apply', horizon: 2000 },
     });
     expect(jump('heartbeat').type).toBe('frame');
   });

@@ -1,4 +1,5 @@
 // Every lesson does what it says, whatever the seed: the run shows the answers, solutions reach their goals, and it ends.
+
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS, LESSONS } from '../content/lessons/lessons.ts';
 import { chapterQuiz } from '../content/lessons/quiz.ts';
@@ -9,6 +10,8 @@ import type { Event } from '../model/event.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
 import { speedOnLoad } from '../ui/session/player.ts';
+import { scriptProblemLine } from '../wording/problemLine.ts';
+import { violationText } from '../wording/violation.ts';
 import { runTrial } from './trial.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
@@ -28,8 +31,8 @@ function run(scenario: Scenario, seed = scenario.setup.seed) {
   };
   const { ok, failures, violations, world } = runTrial(seeded, { until: null, onEvents });
   const faults = [
-    ...failures.map(({ line, message }) => `line ${line}: ${message}`),
-    ...(ok ? [] : violations.map(({ invariant, detail }) => `${invariant}: ${detail}`)),
+    ...failures.map(({ line, problem }) => `line ${line}: ${scriptProblemLine(problem)}`),
+    ...(ok ? [] : violations.map((one) => `${one.invariant}: ${violationText(one)}`)),
     ...(world.director.ended ? [] : ['it never came to its end']),
   ];
   return { faults, told };

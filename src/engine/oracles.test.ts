@@ -1,5 +1,6 @@
 // The labs can fail: each of their oracles, shown by a lab that fails when the rule behind it is replaced. H1 to H8 are the
 // checks that the labs' own harness makes; H9 are figures, which are told and not judged.
+
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type Outcome, runHeadless } from '../cli/headless.ts';
 import { runLab } from '../cli/labRun.ts';
@@ -12,6 +13,8 @@ import type { Event } from '../model/event.ts';
 import { DEFAULT_JOB } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { BugId } from '../model/setup.ts';
+import { scriptProblemLine } from '../wording/problemLine.ts';
+import { violationText } from '../wording/violation.ts';
 import { PAPER } from './raft/rules.ts';
 
 const SEED = 1;
@@ -48,12 +51,14 @@ function replaced(scenario: Scenario): Replaced {
   const events: Event[] = [];
   const outcome = runHeadless(scenario, { until: null, data: BOOKS, onEvents: (more) => events.push(...more) });
   const lines = print(scenario).split('\n');
-  const failed = outcome.failures.map(({ line, message }) => `${lines[line - 1]?.trim()}: ${message}`);
+  const failed = outcome.failures.map(
+    ({ line, problem }) => `${lines[line - 1]?.trim()}: ${scriptProblemLine(problem)}`,
+  );
   return {
     outcome,
     events,
     broken: [...new Set(outcome.violations.map(({ invariant }) => invariant))],
-    said: outcome.violations.map(({ invariant, detail }) => `${invariant}: ${detail}`),
+    said: outcome.violations.map((one) => `${one.invariant}: ${violationText(one)}`),
     failed: failed.filter((text) => !text.startsWith('expect no violation')),
   };
 }

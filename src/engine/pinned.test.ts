@@ -48,18 +48,27 @@ function read(source: string): Scenario {
   return parsed.scenario;
 }
 
-/** An event without sentences for people, the engine's and the captions: better wording doesn't change a run. */
-function withoutWords(event: Event): Event {
-  if (event.type === 'CommandIgnored' || event.type === 'JobRefused') return { ...event, reason: '' };
-  if (event.type === 'NoteShown') return { ...event, text: '' };
-  if (event.type === 'ExpectationFailed') return { ...event, message: '' };
-  if (event.type === 'InvariantViolated') return { ...event, violation: { ...event.violation, detail: '' } };
-  return event;
+/** An event without its caption, and without the account of what went wrong: telling more of that doesn't change a run. */
+function withoutWords(event: Event): object {
+  switch (event.type) {
+    case 'CommandIgnored':
+      return { ...event, refusal: undefined, reason: '' };
+    case 'JobRefused':
+      return { ...event, missing: undefined, reason: '' };
+    case 'NoteShown':
+      return { ...event, text: '' };
+    case 'ExpectationFailed':
+      return { ...event, problem: undefined, message: '' };
+    case 'InvariantViolated':
+      return { ...event, violation: { ...event.violation, breach: undefined } };
+    default:
+      return event;
+  }
 }
 
 /** The event as text, with its fields in alphabetical order: another order doesn't change a run. */
 function textOf(event: Event): string {
-  const fields = Object.entries(withoutWords(event));
+  const fields = Object.entries(withoutWords(event)).filter(([, value]) => value !== undefined);
   return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 

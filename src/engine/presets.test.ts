@@ -1,4 +1,5 @@
 // Every preset runs to its end with everything that it expects, on its own seed and on others.
+
 import { describe, expect, it } from 'vitest';
 import { runHeadless } from '../cli/headless.ts';
 import { booksFor } from '../content/books/books.ts';
@@ -8,6 +9,8 @@ import type { Command } from '../model/command.ts';
 import type { Event, EventOf, EventType } from '../model/event.ts';
 import { DEFAULT_JOB } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { scriptProblemLine } from '../wording/problemLine.ts';
+import { violationText } from '../wording/violation.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
@@ -26,9 +29,9 @@ function withSeed(scenario: Scenario, seed: number): Scenario {
 /** What failed, for the reader of a failing test. */
 function faults(scenario: Scenario): string[] {
   const { world, failures, violations, ok } = runHeadless(scenario, { until: null, data: BOOKS });
-  const broken = ok ? [] : violations.map(({ invariant, detail, at }) => `${invariant} at ${at}: ${detail}`);
+  const broken = ok ? [] : violations.map((one) => `${one.invariant} at ${one.at}: ${violationText(one)}`);
   return [
-    ...failures.map(({ line, message }) => `line ${line}: ${message}`),
+    ...failures.map(({ line, problem }) => `line ${line}: ${scriptProblemLine(problem)}`),
     ...broken,
     ...(world.director.ended ? [] : ['it never came to its end']),
   ];

@@ -190,9 +190,9 @@ describe('a stop on the way', () => {
 });
 
 describe('what cannot be done', () => {
-  it('is refused in words, and the run goes on', () => {
+  it('is refused with a reason, and the run goes on', () => {
     const page = openPage();
-    expect(page.ask({ type: 'undo' })).toMatchObject({ type: 'failed', message: expect.stringContaining('Load one') });
+    expect(page.ask({ type: 'undo' })).toMatchObject({ type: 'failed', problem: { code: 'no-scenario' } });
     page.ask(load);
     page.ask(toTick(1_000));
     const refused: RunRequest[] = [
@@ -202,7 +202,10 @@ describe('what cannot be done', () => {
       { type: 'perform', command: crash('n99'), tick: 1_000 },
       { type: 'jump', kinds: ['violation'], forward: false, horizon: 0 },
     ];
-    for (const request of refused) expect(page.ask(request)).toMatchObject({ type: 'failed', message: /\w+.*\.$/ });
+    const codes = ['nothing-to-undo', 'nothing-to-redo', 'no-such-branch', 'refused', 'no-milestone'];
+    expect(refused.map((request) => page.ask(request))).toMatchObject(
+      codes.map((code) => ({ type: 'failed', problem: { code } })),
+    );
     expect(page.frame(toTick(1_001)).tick).toBe(1_001);
   });
 
@@ -211,7 +214,10 @@ describe('what cannot be done', () => {
       throw new Error('spilt milk');
     };
     const run = createRun(null, { nextAt: broken, step: broken, perform: broken });
-    expect(run.handle({ ...load, cursor: { step: 1 } })).toMatchObject({ type: 'failed', message: /spilt milk/ });
+    expect(run.handle({ ...load, cursor: { step: 1 } })).toMatchObject({
+      type: 'failed',
+      problem: { code: 'engine-bug', error: 'spilt milk' },
+    });
   });
 });
 
@@ -220,17 +226,17 @@ describe('a question about the moment shown', () => {
     const page = openPage();
     page.frame({ type: 'load', scenario: SCENARIO, cursor: { step: 0 } });
     const question: RunRequest = { type: 'holds', condition: { kind: 'leader', nodes: null } };
-    expect(page.ask(question)).toEqual({ type: 'judgedHere', instead: 'there is no leader', step: 0 });
+    expect(page.ask(question)).toEqual({ type: 'judgedHere', mismatch: { code: 'no-leader', group: null }, step: 0 });
     page.frame({ type: 'jump', kinds: ['leader'], forward: true, horizon: 60_000 });
     const { step } = page.last ?? { step: -1 };
-    expect(page.ask(question)).toEqual({ type: 'judgedHere', instead: null, step });
+    expect(page.ask(question)).toEqual({ type: 'judgedHere', mismatch: null, step });
   });
 
   it('can be whether a command would be refused, and why', () => {
     const page = openPage();
     page.frame({ type: 'load', scenario: SCENARIO, cursor: { step: 0 } });
     const crashing = (id: string): RunRequest => ({ type: 'accepts', command: crash(id), tick: 0 });
-    expect(page.ask(crashing('n1'))).toEqual({ type: 'judgedHere', instead: null, step: 0 });
-    expect(page.ask(crashing('n99'))).toEqual({ type: 'judgedHere', instead: 'there’s none now', step: 0 });
+    expect(page.ask(crashing('n1'))).toEqual({ type: 'triedHere', refusal: null, step: 0 });
+    expect(page.ask(crashing('n99'))).toEqual({ type: 'triedHere', refusal: { code: 'nobody' }, step: 0 });
   });
 });

@@ -1,7 +1,8 @@
 // The engine as one object: a request comes in, a reply goes out. It knows no thread, no clock and no promise, so that the
 // page's thread, a test and a shell use the same one.
+
 import type { Event } from '../model/event.ts';
-import type { Tick } from '../model/ids.ts';
+import type { RequestProblem } from '../model/requestProblem.ts';
 import type { Cursor } from '../model/scenario.ts';
 import { type Milestone, milestoneBetween } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
@@ -9,12 +10,11 @@ import { continueFrom } from '../recordings/replay/continueFrom.ts';
 import { diff } from '../wire/delta.ts';
 import type { FrameReply, Reply, Request } from '../wire/protocol.ts';
 import { lineIn } from '../wording/figure2.ts';
-import { capital, secondsText } from '../wording/richText.ts';
 import { stateFingerprint } from './base/stateFingerprint.ts';
 import { ownDecisions } from './raft/ownRules.ts';
 import { bookmark, branchInfo } from './timeline/branch.ts';
 import { latest, WINDOW } from './timeline/eventWindow.ts';
-import { jumpBack, jumpForward, jumpToEvent, nothingFound } from './timeline/jump.ts';
+import { jumpBack, jumpForward, jumpToEvent } from './timeline/jump.ts';
 import { regrow } from './timeline/regrow.ts';
 import { segmentAfter } from './timeline/segment.ts';
 import { CHECKED, type Stepper, simulate } from './timeline/source.ts';
@@ -23,7 +23,7 @@ import { runUntil } from './timeline/until.ts';
 import { performByHand, redo, solve, switchTo, undo, whyRefused } from './timeline/userCommands.ts';
 import { nextTick } from './timeline/walk.ts';
 import { why } from './timeline/why.ts';
-import { type Judgement, judge } from './world/conditions.ts';
+import { judge } from './world/conditions.ts';
 
 /** The requests that tools.ts answers. Most visits make none of them, so the page loads that file with the first one. */
 const TOOL_REQUESTS = ['read', 'open', 'trial', 'judge', 'export', 'compare', 'search'] as const;
@@ -52,10 +52,7 @@ const BUDGET = 250;
 const STEPS_PER_MS = 500;
 
 /** The reply when code that a request needs couldn't be fetched. */
-export const NOT_LOADED: Reply = {
-  type: 'failed',
-  message: 'This part of the page couldn’t be loaded. Check your connection, and try again.',
-};
+export const NOT_LOADED: Reply = failed({ code: 'not-loaded' });
 
 /** What the page has been sent: the next frame says what changed since. */
 interface Sent {
@@ -101,13 +98,13 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
       const results = ownDecisions()?.call(request.rule, request.code, request.calls);
       return results ? { type: 'called', results } : NOT_LOADED;
     }
-    if (!timeline) return failed('No scenario is loaded yet. Load one first.');
+    if (!timeline) return failed({ code: 'no-scenario' });
     switch (request.type) {
       case 'continue':
-        if (timeline !== recording) return failed('Only a recording can be continued.');
+        if (timeline !== recording) return failed({ code: 'not-a-recording' });
         return show(createTimeline(continueFrom(timeline.place.world, request.userCommands)), true);
       case 'return':
-        return recording ? show(recording, true) : failed('No recording is open.');
+        return recording ? show(recording, true) : failed({ code: 'no-recording' });
       case 'seek': {
         const near = isNear(timeline, request.cursor);
         const from = timeline.place.world.step;
@@ -124,17 +121,17 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
       }
       case 'perform': {
         const refusal = performByHand(timeline, request.command, request.tick);
-        return refusal === null ? frame(timeline, true, true) : failed(sentence(refusal));
+        return refusal === null ? frame(timeline, true, true) : failed({ code: 'refused', refusal });
       }
       case 'solve':
-        return solve(timeline) ? frame(timeline, true, true) : failed('No goal is open here.');
+        return solve(timeline) ? frame(timeline, true, true) : failed({ code: 'no-goal' });
       case 'undo':
-        return undo(timeline) ? frame(timeline, true, true) : failed('There is nothing to undo on this branch.');
+        return undo(timeline) ? frame(timeline, true, true) : failed({ code: 'nothing-to-undo' });
       case 'redo':
-        return redo(timeline) ? frame(timeline, true, true) : failed('There is nothing to redo.');
+        return redo(timeline) ? frame(timeline, true, true) : failed({ code: 'nothing-to-redo' });
       case 'switch': {
         const reached = switchTo(timeline, request.branch, request.cursor, budget(BUDGET));
-        if (reached === undefined) return failed('That branch no longer exists.');
+        if (reached === undefined) return failed({ code: 'no-such-branch' });
         timeline.undone = [...(request.undone ?? [])];
         return frame(timeline, reached, true);
       }
@@ -142,42 +139,40 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
         const reached = regrow(timeline, request.branches, budget(request.budgetMs));
         return frame(timeline, reached, false);
       }
-      case 'jump':
-        if (
-          request.forward ? jumpForward(timeline, request.kinds, request.horizon) : jumpBack(timeline, request.kinds)
-        ) {
+      case 'jump': {
+        const { kinds, forward } = request;
+        if (forward ? jumpForward(timeline, kinds, request.horizon) : jumpBack(timeline, kinds))
           return frame(timeline, true, true);
-        }
-        return failed(
-          nothingFound(
-            request.kinds,
-            request.forward,
-            timeline === recording ? null : request.horizon,
-            timeline.place.world.setup,
-          ),
-        );
+        const { servers, shards } = timeline.place.world.setup;
+        const horizon = timeline === recording ? null : request.horizon;
+        return failed({ code: 'no-milestone', kinds, forward, horizon, servers, shards });
+      }
       case 'jumpToLine': {
         const isWanted = (event: Event) => lineIn(event)?.id === request.line;
         if (jumpToEvent(timeline, isWanted, request.horizon)) return frame(timeline, true, true);
-        return failed(`This line of Figure 2 doesn’t apply in the next ${request.horizon / 1000} s.`);
+        return failed({ code: 'line-does-not-apply', horizon: request.horizon });
       }
       case 'until': {
         if (!request.goesOn) goBack = returnPoint(timeline);
         const search = runUntil(timeline, request.condition, request.limit, budget(request.budgetMs));
         if (search.kind === 'never') {
           goBack?.();
-          return failed(notUntil(search.now, request.limit));
+          return failed({
+            code: 'never-true',
+            limit: request.limit,
+            mismatch: search.now.holds ? null : search.now.mismatch,
+          });
         }
         return frame(timeline, search.kind === 'found', search.kind === 'found');
       }
       case 'holds': {
         const { world } = timeline.place;
         const verdict = judge(world, request.condition);
-        return { type: 'judgedHere', instead: verdict.holds ? null : verdict.instead, step: world.step };
+        return { type: 'judgedHere', mismatch: verdict.holds ? null : verdict.mismatch, step: world.step };
       }
       case 'accepts': {
-        const instead = whyRefused(timeline, request.command, request.tick);
-        return { type: 'judgedHere', instead, step: timeline.place.world.step };
+        const refusal = whyRefused(timeline, request.command, request.tick);
+        return { type: 'triedHere', refusal, step: timeline.place.world.step };
       }
       case 'segment':
         return { type: 'segment', segment: segmentAfter(timeline, request) };
@@ -241,8 +236,7 @@ export function createRun(clock: Clock = null, stepper: Stepper = CHECKED): Run 
 
 /** The reply for a bug in the engine. The page shows what went wrong and can load the scenario again. */
 export function mistake(error: unknown): Reply {
-  const what = error instanceof Error ? error.message : String(error);
-  return failed(`The engine made a mistake (${what}). Load the scenario again to continue.`);
+  return failed({ code: 'engine-bug', error: error instanceof Error ? error.message : String(error) });
 }
 
 /** Whether a cursor is in the step shown or one beside it: the page shows the fingerprint of what is looked at step by step. */
@@ -251,17 +245,6 @@ function isNear({ branch, place, source }: Timeline, cursor: Cursor): boolean {
   return cursor.tick >= place.world.now && cursor.tick < nextTick(place, branch.userCommands, source);
 }
 
-export function failed(message: string): Reply {
-  return { type: 'failed', message };
-}
-
-function sentence(clause: string): string {
-  const text = capital(clause);
-  return text.endsWith('.') ? text : `${text}.`;
-}
-
-function notUntil(now: Judgement, limit: Tick): string {
-  return now.holds
-    ? `This is already true, and it doesn’t become true again before ${secondsText(limit)} s.`
-    : `This still isn’t true at ${secondsText(limit)} s: ${now.instead}.`;
+export function failed(problem: RequestProblem): Reply {
+  return { type: 'failed', problem };
 }

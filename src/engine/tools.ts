@@ -3,7 +3,6 @@ import { UnreadableFile } from '../recordings/import/importer.ts';
 import { open } from '../recordings/import/open.ts';
 import { openRun } from '../recordings/replay/openRun.ts';
 import type { Reply, Request } from '../wire/protocol.ts';
-import { problemText } from '../wording/recordingFile.ts';
 import { firstDifference } from './compare.ts';
 import { exportRun } from './exportRun.ts';
 import { budgetOf, type Clock, failed, mistake, needsTools, type Run, type ToolRequest } from './run.ts';
@@ -47,7 +46,7 @@ export function withTools(run: Run, clock: Clock = null): Engine {
   }
 
   function openFile({ corrections, cursor, budgetMs }: Extract<Request, { readonly type: 'open' }>): Reply {
-    if (!file) return failed('No file has been read.');
+    if (!file) return failed({ code: 'no-file' });
     file.work ??= openRun(file.opening, corrections);
     const more = budgetOf(clock, budgetMs);
     let next = file.work.next();
@@ -68,7 +67,7 @@ export function withTools(run: Run, clock: Clock = null): Engine {
         if (!(error instanceof UnreadableFile)) return mistake(error);
         const name = file?.name ?? '';
         file = null;
-        return failed(problemText(name, error.problem));
+        return failed({ code: 'unreadable-file', name, problem: error.problem });
       }
     },
   };

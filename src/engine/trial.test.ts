@@ -46,7 +46,9 @@ describe('where several rules are broken', () => {
     expect(fault).toMatchObject({ type: 'InvariantViolated', violation: { invariant: 'I5' } });
     const then = { ...world, now: violations.at(-1)?.at ?? 0 };
     expect(situation(then, then.now).title).toBe('Broken rule: Leader Completeness.');
-    expect(judgeCondition(world, { kind: 'no violation' })).toMatchObject({ instead: expect.stringMatching(/^I5 /) });
+    expect(judgeCondition(world, { kind: 'no violation' })).toMatchObject({
+      mismatch: { violation: { invariant: 'I5' } },
+    });
   });
 });
 

@@ -93,7 +93,7 @@ export function reportTrial(scenario: Scenario, data?: JobData): TrialReply {
     ok,
     ended: world.director.ended,
     failures,
-    violations: violations.map(({ invariant, step, at, detail }) => ({ invariant, step, at, detail })),
+    violations,
     fault: fault && { step: fault.step, at: fault.at },
     userCommands,
     stops,
@@ -158,13 +158,13 @@ function isStuck({ world, done }: Place, userCommands: readonly UserCommand[]): 
 }
 
 /** A failure as an event of its step, for those who tell of it. */
-function failedEvent({ line, message, step, at }: Failure): Event {
-  return { type: 'ExpectationFailed', line, message, step, at, n: 0, cause: null };
+function failedEvent({ line, problem, step, at }: Failure): Event {
+  return { type: 'ExpectationFailed', line, problem, step, at, n: 0, cause: null };
 }
 
 /** Code of the user's that couldn't decide. It stands on no line of the script. */
-function failureOfRule({ ownRule, message, step, at }: Extract<Event, { type: 'RuleFailed' }>): Failure {
-  return { place: '', line: 0, message: `Your ${ownRule} failed: ${message}.`, step, at };
+function failureOfRule({ ownRule, fault, step, at }: Extract<Event, { type: 'RuleFailed' }>): Failure {
+  return { place: '', line: 0, problem: { code: 'own-rule', ownRule, fault }, step, at };
 }
 
 function isGoal(event: Event): boolean {

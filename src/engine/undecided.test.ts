@@ -1,12 +1,12 @@
 // A verdict about a history that could not be reached is never a good one: here the search always gives up.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
-const REASON = 'The calls of x can be ordered in too many ways.';
+const UNDECIDED = { code: 'too-many-orders', key: 'x', budget: 7 };
 
 /** The engine's modules, loaded anew around a judge that never comes to an end. */
 async function loadAnew() {
   vi.resetModules();
-  const judge = () => ({ verdict: 'unknown', key: 'x', reason: REASON });
+  const judge = () => ({ verdict: 'unknown', key: 'x', budget: 7 });
   vi.doMock('./history/linearizability.ts', () => ({ judgeHistory: judge }));
   return {
     ...(await import('../cli/headless.ts')),
@@ -42,14 +42,14 @@ describe('a history that is not decided', () => {
   it('is not what a line expects, and the line says why', () => {
     const { ok, failures, history } = engine.runHeadless(engine.labScenario(lab, 1), { until: null });
     expect(ok).toBe(false);
-    expect(failures).toMatchObject([{ line: 7, message: expect.stringContaining(REASON) }]);
+    expect(failures).toMatchObject([{ line: 7, problem: { mismatch: UNDECIDED } }]);
     expect(history.verdict).toBe('unknown');
   });
 
   it('ends an await without success', () => {
     const text = lab.text.replace('expect linearizable', 'await linearizable within 300');
     const { failures } = engine.runHeadless(engine.labScenario({ ...lab, text }, 1), { until: null });
-    expect(failures).toMatchObject([{ message: expect.stringContaining(REASON) }]);
+    expect(failures).toMatchObject([{ problem: { mismatch: UNDECIDED } }]);
   });
 
   it('makes a lab fail, in the shell and in the page', () => {

@@ -1,6 +1,8 @@
 // How far the scenario's script has run, and what has failed. Part of the world, so that a run can stop anywhere in it.
+
 import { NEVER, type NodeId, type StepIndex, type Tick } from './ids.ts';
 import type { Condition, Focus, Statement, StopAction } from './scenario.ts';
+import type { ScriptProblem } from './scriptProblem.ts';
 
 /** A block of the script that is being run: `option` is which of a `choose` it is. */
 export interface Frame {
@@ -124,7 +126,7 @@ export interface Standing extends Written {
 
 /** An expectation that did not hold, or an await that ran out. */
 export interface Failure extends Written {
-  readonly message: string;
+  readonly problem: ScriptProblem;
   readonly step: StepIndex;
   readonly at: Tick;
 }

@@ -1,16 +1,16 @@
 // Events: everything that can happen, with the values that decided it and its cause.
-import type { Command } from './command.ts';
+
 import type { Violation } from './ghost.ts';
 import type { LogIndex, NodeId, ProcessKind, StepIndex, Term, Tick } from './ids.ts';
 import type { JobHappening } from './jobEvent.ts';
 import type { OpResult } from './kv.ts';
 import type { CallHappening } from './labrpc.ts';
 import type { VotingLists } from './members.ts';
-import type { FailedRule } from './ownRule.ts';
 import type { Entry, LogEnd } from './raft.ts';
 import type { ReadWait } from './reads.ts';
 import type { Finding } from './recording.ts';
 import type { RuleId } from './rule.ts';
+import type { ScriptHappening } from './scriptEvent.ts';
 import type { ShardHappening } from './shardEvent.ts';
 import type { Envelope, Operation } from './world.ts';
 
@@ -449,33 +449,7 @@ export type Happening =
       readonly commitIndex: LogIndex;
     }
   | { readonly type: 'NodePaused' | 'NodeResumed'; readonly node: NodeId }
-  | {
-      readonly type: 'CommandPerformed';
-      readonly command: Command /** What the selectors meant. */;
-      readonly nodes: readonly NodeId[] /** A scenario line, or 0 by hand, or -1 by the nemesis, or -2 by the test that was recorded. */;
-      readonly line: number;
-    }
-  | { readonly type: 'CommandIgnored'; readonly command: Command; readonly reason: string; readonly line: number }
-  /** A rule that the user has written couldn't decide, so the server has given it up. */
-  | ({ readonly type: 'RuleFailed' } & FailedRule)
-  | { readonly type: 'NoteShown'; readonly text: string; readonly line: number }
-  /** A lesson's text, question or goal. */
-  | {
-      readonly type: 'StopReached';
-      readonly stop: 'stop' | 'question' | 'goal';
-      readonly text: string;
-      readonly line: number;
-    }
-  /** The run has shown the answer to a question: `text` is the right choice. */
-  | { readonly type: 'AnswerShown'; readonly text: string; readonly line: number }
-  /** `text` is the goal's. */
-  | { readonly type: 'GoalReached'; readonly text: string; readonly line: number }
-  | { readonly type: 'AwaitEnded' | 'ExpectationHeld'; readonly line: number; readonly text: string }
-  | { readonly type: 'ExpectationFailed'; readonly line: number; readonly message: string }
-  /** It would have failed, but the user has changed the run that it's about. */
-  | { readonly type: 'ExpectationOutdated'; readonly line: number; readonly message: string }
-  /** `isEarly`: it has waited in vain at this line, because the user has changed the run. */
-  | { readonly type: 'ScenarioEnded'; readonly line: number; readonly isEarly?: true }
+  | ScriptHappening
   // the checks
   | { readonly type: 'InvariantViolated'; readonly violation: Violation }
   // recorded runs

@@ -1,4 +1,5 @@
 // History variables (ghost state): what the checks remember about the past of a run. The engine itself never reads them.
+import type { Breach } from './breach.ts';
 import type { GroupId, LogIndex, NodeId, StepIndex, Term, Tick } from './ids.ts';
 import type { AttemptRecord } from './jobEvent.ts';
 import type { MachineState } from './kv.ts';
@@ -19,19 +20,22 @@ export interface Committed {
   readonly digest: number;
 }
 
-/** A broken invariant: where, when, and a sentence with the values that disagree. */
+/** A broken invariant: where, when and how. */
 export interface Violation {
   /** `I1`, `I2` ... (wording/invariants.ts). */
   readonly invariant: string;
   /** A violation with the same invariant and key is reported only once. */
   readonly key: string;
-  readonly detail: string;
+  readonly breach: Breach;
   readonly nodes: readonly NodeId[];
   readonly index: LogIndex | null;
   readonly step: StepIndex;
   readonly at: Tick;
   /** The earlier violation that made this one possible: a term has two leaders, because a server has voted twice. */
   readonly because?: Violation;
+  /** What else is to blame, where no server has a bug: disks that had lost data, or a recovery by force. */
+  readonly lostDisks?: readonly NodeId[];
+  readonly wasForced?: boolean;
 }
 
 /** The first leader of a term, whose votes it had won with, and who voted for whom. A vote counts once it was sent. */

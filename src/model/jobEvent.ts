@@ -1,6 +1,6 @@
 // The events of a MapReduce job, each with the values that decided it.
 import type { NodeId, StepIndex, Tick } from './ids.ts';
-import type { TaskId, TaskKind } from './mapreduce.ts';
+import type { MissingInput, TaskId, TaskKind } from './mapreduce.ts';
 import type { RuleId } from './rule.ts';
 
 export type JobHappening =
@@ -60,7 +60,7 @@ export type JobHappening =
   /** The last map is done: from now on reduces are given out. Or the last reduce: the job is done. */
   | { readonly type: 'MapsEnded' | 'JobEnded'; readonly node: NodeId; readonly rule: RuleId; readonly tasks: number }
   /** The job cannot be run; `reason` is a clause that can follow "because". */
-  | { readonly type: 'JobRefused'; readonly node: NodeId; readonly reason: string }
+  | { readonly type: 'JobRefused'; readonly node: NodeId; readonly missing: MissingInput }
   /** A worker has read its input and begins. `until`: when it will be done, in ms. `missing`: files that were not there. */
   | {
       readonly type: 'TaskStarted';

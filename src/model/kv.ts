@@ -69,8 +69,6 @@ export interface OpResult {
   /** A group of the sharded store that does not serve the key has run nothing. */
   readonly refusal?: 'wrong-group';
   readonly config?: ShardConfig;
-  /** The shard controller was asked for a change that changes nothing. */
-  readonly isUnchanged?: true;
   /** Of the replicated coordinator of a job. */
   readonly job?: JobResult;
   /** freezeShard: the shard, and what is in it. */

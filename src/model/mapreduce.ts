@@ -1,5 +1,6 @@
 // A MapReduce job (Dean and Ghemawat, OSDI 2004; lab 1 of 6.824): what is asked for, its tasks and who has them, the files
 // of the shared store, and what the processes say to one another. Tasks, splits and partitions count from 0, as in the labs.
+import type { Coded, NoValues } from './coded.ts';
 import type { NodeId, Tick } from './ids.ts';
 import type { StoredFile, TextFile } from './jobFiles.ts';
 
@@ -150,8 +151,8 @@ export interface JobPlan {
   readonly splits: readonly Split[];
   /** sort alone: the first key of each partition but the first. */
   readonly ranges: readonly string[];
-  /** Why the job cannot be run: a clause that can follow "because". Null: it can. */
-  readonly missing: string | null;
+  /** Why the job cannot be run; null: it can. */
+  readonly missing: MissingInput | null;
   /** custom alone: what the user's map and reduce have been found to yield. */
   readonly results: CustomResults | null;
   /** Of the whole input, as a scenario can name it behind the name of a text. Null: the input is missing. */
@@ -297,3 +298,11 @@ export const NO_TALLY: JobTally = {
   exits: 0,
   doneAt: null,
 };
+
+/** What a job lacks. `name` is that of its input text. `wanted` is the digest that the scenario names. */
+export type MissingInput = Coded<{
+  'not-loaded': { name: string };
+  'too-large': { name: string; bytes: number };
+  'other-text': { name: string; digest: string; wanted: string | null };
+  'code-not-run': NoValues;
+}>;

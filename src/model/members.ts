@@ -1,5 +1,7 @@
 // Who belongs to a Raft group, and in what part. A configuration entry in the log names all of them (dissertation ch. 4).
+
 import type { LogIndex, NodeId } from './ids.ts';
+import type { CommandRefusal } from './refusal.ts';
 
 /** The servers of a Raft group. */
 export interface Configuration {
@@ -47,15 +49,15 @@ export function mayStand({ members, commitIndex }: MembersKnown, id: NodeId): bo
   return mayLead(members, id) || (members.index > commitIndex && members.leaving?.includes(id) === true);
 }
 
-/** Why a server can't lead, as the end of a sentence about it; null: it can. */
-export function whyNotLead(members: Configuration, id: NodeId): string | null {
-  if (mayLead(members, id)) return null;
-  const part = members.witnesses?.includes(id) ? 'witness' : partOf(members, id);
-  return part === 'none' ? 'isn’t a member, so it can’t lead' : `is a ${part}, so it can’t lead`;
+/** Why a server can't lead; null: it can. */
+export function whyNotLead(members: Configuration, node: NodeId): CommandRefusal | null {
+  if (mayLead(members, node)) return null;
+  if (members.witnesses?.includes(node)) return { code: 'witness-cannot-lead', node };
+  return { code: partOf(members, node) === 'learner' ? 'learner-cannot-lead' : 'outsider-cannot-lead', node };
 }
 
 /** The same for a server that wants to start an election. */
-export function whyNotStand(known: MembersKnown, id: NodeId): string | null {
+export function whyNotStand(known: MembersKnown, id: NodeId): CommandRefusal | null {
   return mayStand(known, id) ? null : whyNotLead(known.members, id);
 }
 

@@ -1,6 +1,7 @@
 // The decisions of Raft that users can write themselves, in JavaScript: the names of what each gets, in order.
+import type { Coded, NoValues } from './coded.ts';
 import type { Command } from './command.ts';
-import type { NodeId } from './ids.ts';
+import type { LogIndex, NodeId } from './ids.ts';
 import type { Scenario, Statement } from './scenario.ts';
 
 export const OWN_RULES = {
@@ -37,9 +38,25 @@ export type OwnRules = Readonly<Partial<Record<OwnRuleId, string>>>;
 /** Code that couldn't decide. */
 export interface RuleFailure {
   readonly ownRule: OwnRuleId;
-  /** A clause without a full stop: `it returned undefined instead of true or false`. */
-  readonly message: string;
+  readonly fault: RuleFault;
 }
+
+/** `value` is what the code returned, as JSON. `end` is the last index of the log. */
+export type RuleFault = Coded<{
+  threw: { error: Extract<Called, { readonly ok: false }> };
+  'wrong-value': { value: string; wanted: WantedValue };
+  'leaves-gap': { index: LogIndex; end: LogIndex };
+}>;
+
+/** What the code of a rule should return. */
+export type WantedValue = Coded<{
+  'yes-or-no': NoValues;
+  count: NoValues;
+  index: NoValues;
+  'index-in-log': { end: LogIndex };
+  conflict: { first: LogIndex; end: LogIndex };
+  'index-before-refusal': { refused: LogIndex };
+}>;
 
 /** A failure, and the server that had to decide. */
 export interface FailedRule extends RuleFailure {

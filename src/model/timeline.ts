@@ -1,5 +1,7 @@
 // The outline of a run: its branches, and the moments worth jumping to.
+
 import type { Command } from './command.ts';
+import type { Event } from './event.ts';
 import type { NodeId, StepIndex, Term, Tick } from './ids.ts';
 import type { UserCommand } from './scenario.ts';
 
@@ -31,8 +33,8 @@ export type MilestoneKind =
   | 'end';
 
 /**
- * A moment on the timeline. `text` is a short label (`put x 1`, the caption, the invariant). A command stands for itself: the timeline
- * has words for it. `by` tells who did it.
+ * A moment on the timeline. `text` is the scenario's own text, such as a caption, or the id of a broken rule. Where the kind
+ * doesn't say enough, it has the `command` or `event` that it stands for. `by` tells who did it.
  */
 export interface Milestone {
   readonly kind: MilestoneKind;
@@ -43,6 +45,7 @@ export interface Milestone {
   readonly term: Term;
   readonly text: string;
   readonly command?: Command;
+  readonly event?: Event;
   readonly by: 'world' | 'script' | 'hand' | 'nemesis';
 }
 

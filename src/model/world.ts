@@ -27,6 +27,8 @@ export interface ClerkReply {
   readonly requestId: number;
   readonly result: OpResult | null;
   readonly leaderId: NodeId | null;
+  /** The shard controller was asked for a change that changes nothing. */
+  readonly isUnchanged?: true;
 }
 /** A shard on its way from its former owner to the new one, with all that belongs to it, for configuration `num`. */
 export interface InstallShard {

@@ -1,14 +1,19 @@
 // The messages between the page and the engine's worker thread. The page keeps real time and says where the cursor should be.
 // The thread keeps virtual time and answers with what has changed. One request at a time, and every request gets one reply.
+
 import type { Command } from '../model/command.ts';
 import type { Failure } from '../model/director.ts';
 import type { Event, EventRef } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { NodeId, StepIndex, Tick } from '../model/ids.ts';
 import type { JobData } from '../model/mapreduce.ts';
+import type { Mismatch } from '../model/mismatch.ts';
 import type { Called, OwnRuleId } from '../model/ownRule.ts';
 import type { Corrections, RecordingInfo } from '../model/recording.ts';
+import type { CommandRefusal } from '../model/refusal.ts';
+import type { RequestProblem } from '../model/requestProblem.ts';
 import type { Condition, Cursor, Scenario, UserCommand } from '../model/scenario.ts';
+import type { ScriptProblem } from '../model/scriptProblem.ts';
 import type { Seen } from '../model/sight.ts';
 import type { BranchInfo, Milestone, MilestoneKind, Undone } from '../model/timeline.ts';
 import type { Operation } from '../model/world.ts';
@@ -135,9 +140,11 @@ interface FramePlace {
 export interface FoundRun {
   /** An invariant, `linearizable`, `stuck` or `goal`. */
   readonly failure: string;
-  readonly title: string;
-  /** What went wrong, in a sentence. */
-  readonly detail: string;
+  /** The condition that was searched for, in the scenario language. */
+  readonly goal: string | null;
+  /** What went wrong: the invariant, or else the first line of the scenario that fails. */
+  readonly violation: Violation | null;
+  readonly problem: ScriptProblem | null;
   readonly servers: number;
   /** The moment from which the run goes on; null: it begins by itself. */
   readonly from: FramePlace | null;
@@ -190,9 +197,9 @@ export interface HiddenDifference {
   readonly at: Tick;
   readonly step: StepIndex;
   readonly node: NodeId;
-  /** `votedFor`, and its two values: `none`, `n1`. */
-  readonly what: string;
-  readonly values: readonly [string, string];
+  readonly what: 'votedFor' | 'electionTimeout' | 'leaseStart';
+  /** A server for a vote, otherwise an instant; null: none. */
+  readonly values: readonly [NodeId | Tick | null, NodeId | Tick | null];
 }
 
 interface DifferentRun {
@@ -240,7 +247,7 @@ export interface TrialReply {
   /** Its `end` line was reached. */
   readonly ended: boolean;
   readonly failures: readonly Failure[];
-  readonly violations: readonly Pick<Violation, 'invariant' | 'step' | 'at' | 'detail'>[];
+  readonly violations: readonly Violation[];
   /** Where it first went wrong; null: nowhere. */
   readonly fault: { readonly step: StepIndex; readonly at: Tick } | null;
   /** The commands by hand, the solutions of the scenario's goals among them: with these the run is the one that was tried. */
@@ -269,7 +276,8 @@ export type Judgement =
       readonly longest: readonly number[];
       readonly piece: readonly number[];
     }
-  | { readonly verdict: 'unknown'; readonly key: string; readonly reason: string };
+  /** The search has used up its `budget` of steps. The page adds `failure` if the thread gave no verdict at all. */
+  | { readonly verdict: 'unknown'; readonly key: string; readonly budget: number; readonly failure?: string };
 
 /** The thread's answers. */
 export type Reply =
@@ -284,12 +292,13 @@ export type Reply =
   | { readonly type: 'judged'; readonly judgement: Judgement }
   /** In the order of the calls. */
   | { readonly type: 'called'; readonly results: readonly Called[] }
-  /** `instead`: what is the case, as a clause; null: the condition holds, or the command can be carried out. `step`: the place that was looked at. */
-  | { readonly type: 'judgedHere'; readonly instead: string | null; readonly step: StepIndex }
+  /** To `holds` and `accepts`. Null: the condition holds, or the command can be carried out. `step`: the place that was looked at. */
+  | { readonly type: 'judgedHere'; readonly mismatch: Mismatch | null; readonly step: StepIndex }
+  | { readonly type: 'triedHere'; readonly refusal: CommandRefusal | null; readonly step: StepIndex }
   | { readonly type: 'chain'; readonly events: readonly Event[] }
   | { readonly type: 'segment'; readonly segment: RunSegment }
   /** The request could not be carried out; the run is as it was. */
-  | { readonly type: 'failed'; readonly message: string };
+  | { readonly type: 'failed'; readonly problem: RequestProblem };
 
 /** A request or reply on the port, with the number that pairs them. */
 export interface Numbered<T> {

@@ -354,7 +354,7 @@ describe('the caption says', () => {
     const violation = {
       invariant: 'I4',
       key: '',
-      detail: 'Their logs differ at index 1',
+      breach: { code: 'wrong-state', node: 'n2', lastApplied: 1 } as const,
       nodes: ['n2', 'n3'],
       index: 1,
       step: 9,
@@ -365,12 +365,17 @@ describe('the caption says', () => {
       violations: [violation, { ...violation, key: 'again' }, { ...violation, invariant: 'I7' }],
     };
     expect(seen({ ...run, world: { ...run.world, ghost } })).toBe(
-      'Broken rule: Commit Agreement. Their logs differ at index 1. It happened at 0.077 s on n2 and n3. “Log Matching” is broken, too.',
+      'Broken rule: Commit Agreement. n2’s state wasn’t what the committed entries up to 1 produce. It happened at 0.077 s on n2 and n3. “Log Matching” is broken, too.',
     );
-    const news = { ...violation, invariant: 'I22', detail: 'It voted too early', step: run.world.step };
+    const news = {
+      ...violation,
+      invariant: 'I22',
+      breach: { code: 'never-elected', node: 'n2', term: 1 } as const,
+      step: run.world.step,
+    };
     const later = { ...ghost, violations: [...ghost.violations, news] };
     expect(seen({ ...run, world: { ...run.world, ghost: later } })).toBe(
-      'Broken rule: Commit Agreement. That was at 0.077 s. Now “Persist Before Reply” is broken, too. It voted too early.',
+      'Broken rule: Commit Agreement. That was at 0.077 s. Now “Persist Before Reply” is broken, too. n2 led term 1 without having been elected in it.',
     );
     // The script has told something newer since.
     const director = { ...run.world.director, captionStep: 10 };

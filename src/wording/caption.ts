@@ -28,9 +28,11 @@ import { leaderSituation } from './leaderCaption.ts';
 import { lostText } from './lostEntries.ts';
 import { progressWarnings } from './progress.ts';
 import { recoveredText } from './recovery.ts';
-import { capital, count, listed, plural, secondsText, sentences, stopped } from './richText.ts';
+import { count, listed, plural, secondsText, sentences } from './richText.ts';
+import { scriptProblemText } from './scriptProblem.ts';
 import { shardSituation } from './shardCaption.ts';
 import type { Situation } from './situation.ts';
+import { violationText } from './violation.ts';
 import { repeatedRequest, stuckRequest } from './waiting.ts';
 
 export type { Situation };
@@ -136,19 +138,19 @@ function broken(world: World): Situation | null {
       added.length === 0
         ? `Now “${ruleName(news.invariant)}” is broken again.`
         : plural(added.length, `Now ${listed(added)} is broken, too.`, `Now ${listed(added)} are broken, too.`);
-    return { ...told, detail: sentences(`That was at ${time} s.`, now, stopped(news.detail)) };
+    return { ...told, detail: sentences(`That was at ${time} s.`, now, violationText(news)) };
   }
   const where = listed([...new Set(first.nodes)]);
   const when = first.nodes.length === 0 ? `It happened at ${time} s.` : `It happened at ${time} s on ${where}.`;
   const again = isAgain && `It was first broken at ${secondsText(worst.at)} s.`;
-  return { ...told, detail: sentences(stopped(first.detail), when, again, othersText(others)) };
+  return { ...told, detail: sentences(violationText(first), when, again, othersText(others)) };
 }
 
 /** The expectation of the scenario that has just failed. */
 function failed({ director, now }: World): Situation | null {
   const failure = failuresAsWritten(director).at(-1);
   if (failure?.at !== now) return null;
-  return { title: `Line ${failure.line} of the scenario has failed.`, detail: stopped(capital(failure.message)) };
+  return { title: `Line ${failure.line} of the scenario has failed.`, detail: scriptProblemText(failure.problem) };
 }
 
 function othersText([first, ...more]: readonly string[]): string {

@@ -7,7 +7,11 @@ import { persistedText } from './bus.ts';
 import { commandSentence, namedIds } from './command.ts';
 import { findingDetail, findingTitle } from './findings.ts';
 import { invariantOf } from './invariants.ts';
+import { refusalText } from './refusal.ts';
 import { nodes, paragraph, plural, report, type Sentence, stopped, type TextSpan, write } from './richText.ts';
+import { ruleFaultText } from './ruleFault.ts';
+import { scriptProblemText } from './scriptProblem.ts';
+import { violationText } from './violation.ts';
 import { decision, WHY } from './why.ts';
 
 /** The events that come from outside the protocol. */
@@ -47,11 +51,11 @@ export function commandEventSentence(event: CommandEvent): Sentence {
       return performed(event);
     case 'CommandIgnored': {
       const command = commandSentence(event.command);
-      return report(write`${by(event.line)}: ${command}. **Nothing happened**, because ${stopped(event.reason)}`);
+      return report(write`${by(event.line)}: ${command}. **Nothing happened**. ${refusalText(event.refusal)}`);
     }
     case 'RuleFailed':
       return report(
-        write`**Your code failed**: in ${event.ownRule}, ${stopped(event.message)} ${{ node: event.node }} goes on with the paper’s rule.`,
+        write`**Your code failed** in ${event.ownRule}. ${ruleFaultText(event.fault)} ${{ node: event.node }} goes on with the paper’s rule.`,
       );
     case 'NoteShown':
       return report(event.text === '' ? write`The caption is removed.` : write`${event.text}`);
@@ -66,9 +70,11 @@ export function commandEventSentence(event: CommandEvent): Sentence {
     case 'ExpectationHeld':
       return report(write`Line ${event.line}: as expected, “${event.text}”.`);
     case 'ExpectationFailed':
-      return report(write`Line ${event.line} **failed**: ${stopped(event.message)}`);
+      return report(write`Line ${event.line} **failed**: ${scriptProblemText(event.problem)}`);
     case 'ExpectationOutdated':
-      return report(write`Line ${event.line}: ${stopped(event.message)} That’s fine, because you changed the run.`);
+      return report(
+        write`Line ${event.line}: ${scriptProblemText(event.problem)} That’s fine, because you changed the run.`,
+      );
     case 'ScenarioEnded':
       return report(
         event.isEarly
@@ -185,11 +191,11 @@ function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): 
 }
 
 function violated({ violation }: EventOf<'InvariantViolated'>): Sentence {
-  const { invariant: id, detail, index } = violation;
+  const { invariant: id, index } = violation;
   const invariant = invariantOf(id);
   const name = invariant?.name ?? id;
   const title = index === null ? write`**Broken rule: ${name}**.` : write`**Broken rule: ${name}** at index ${index}.`;
-  const text = paragraph(title, stopped(detail));
+  const text = paragraph(title, violationText(violation));
   if (!invariant) return report(text);
   return { text, why: `The rule (${id}) says: ${invariant.statement}`, rule: null };
 }

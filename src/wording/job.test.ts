@@ -59,8 +59,8 @@ const TABLE = `
   All 8 map tasks are done. m1 can now hand out reduce tasks.
 @500 m1 job ended 10
   The job is done. All 10 reduce tasks are done, and m1 tells every worker that asks.
-@500 m1 job refused (the text notes.txt is not here)
-  m1 can’t start the job, because the text notes.txt is not here.
+@500 m1 job refused (the text notes.txt hasn’t been loaded)
+  m1 can’t start the job. The text notes.txt hasn’t been loaded.
 @500 w1 start map 2 attempt 4 150000 B until 2000
   w1 starts map 2 on 150 000 bytes. This takes 1500 ms.
 @500 w1 end map 2 attempt 4 10 files 200000 B

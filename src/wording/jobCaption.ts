@@ -1,4 +1,5 @@
 // The situation of a MapReduce job in words, derived from the world alone: the most important thing to know.
+
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
 import { coordinatorOf, storeOf, type WorkerNode, workersOf } from '../model/jobNodes.ts';
 import { countCompleted, deadlineOf, jobTable, runningAttempts, taskState } from '../model/jobTable.ts';
@@ -6,7 +7,8 @@ import { toArray } from '../model/list.ts';
 import { type JobState, type Task, taskName } from '../model/mapreduce.ts';
 import { nodeOf, type World } from '../model/world.ts';
 import { cutFrom, isBlocked, isLeaderless } from './jobSummary.ts';
-import { capital, count, listed, plural, sentences, stopped } from './richText.ts';
+import { missingInputText } from './missingInput.ts';
+import { count, listed, plural, sentences } from './richText.ts';
 import type { Situation } from './situation.ts';
 
 /** More workers than this are counted instead of named. */
@@ -16,7 +18,7 @@ const TOLD = 4;
 export function jobSituation(world: World, at: Tick): Situation | null {
   const { job, setup } = world;
   if (!job || !setup.job) return null;
-  if (job.missing !== null) return { title: 'The job can’t start.', detail: stopped(capital(job.missing)) };
+  if (job.missing !== null) return { title: 'The job can’t start.', detail: missingInputText(job.missing) };
   const table = jobTable(world);
   if (!table || isLeaderless(world)) return null;
   return (

@@ -1,8 +1,10 @@
 // The events of a MapReduce job in sentences.
+
 import type { EventOf } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import { taskName } from '../model/mapreduce.ts';
 import { fileList } from './jobMessage.ts';
+import { missingInputText } from './missingInput.ts';
 import { count, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
 
@@ -71,7 +73,7 @@ export function jobSentence(event: JobEvent): Sentence {
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'JobRefused':
-      return report(write`${{ node: event.node }} **can’t start** the job, because ${event.reason}.`);
+      return report(write`${{ node: event.node }} **can’t start** the job. ${missingInputText(event.missing)}`);
     case 'TaskStarted': {
       const { node, task, bytes, until, at, missing } = event;
       const [name, size] = [taskName(task), count(bytes, 'byte')];

@@ -11,6 +11,8 @@ import { commandSentence } from './command.ts';
 import { findingDetail } from './findings.ts';
 import { fileList, jobMessageLine } from './jobMessage.ts';
 import { configInResult, opShort, opText, placeText, resultText } from './op.ts';
+import { missingInputLine, refusalLine, ruleFaultLine, scriptProblemLine } from './problemLine.ts';
+import { violationText } from './violation.ts';
 
 export { opText } from './op.ts';
 
@@ -133,7 +135,7 @@ const JOB_LINES: { readonly [T in JobHappening['type']]: (event: EventOf<T>) => 
   ResultIgnored: (e) => `${e.node} ignore ${tried(e)} ${e.reason}`,
   MapsEnded: (e) => `${e.node} maps ended ${e.tasks}`,
   JobEnded: (e) => `${e.node} job ended ${e.tasks}`,
-  JobRefused: (e) => `${e.node} job refused (${e.reason})`,
+  JobRefused: (e) => `${e.node} job refused (${missingInputLine(e.missing)})`,
   TaskStarted: (e) =>
     `${e.node} start ${taskName(e.task)} attempt ${e.attempt} ${e.bytes} B until ${e.until}${e.missing > 0 ? ` missing ${e.missing}` : ''}`,
   TaskEnded: (e) => `${e.node} end ${taskName(e.task)} attempt ${e.attempt} ${e.files} files ${e.bytes} B`,
@@ -227,21 +229,21 @@ const LINES: Lines = {
   NodeResumed: (e) => `${e.node} resume`,
   CommandPerformed: (e) =>
     `${who(e.line)} ${commandSentence(e.command)}${e.nodes.length > 0 ? ` (${e.nodes.join(' ')})` : ''}`,
-  CommandIgnored: (e) => `${who(e.line)} ignored: ${commandSentence(e.command)} (${e.reason})`,
+  CommandIgnored: (e) => `${who(e.line)} ignored: ${commandSentence(e.command)} (${refusalLine(e.refusal)})`,
   StopReached: (e) => `${who(e.line)} ${e.stop} ${oneLine(e.text)}`,
   AnswerShown: (e) => `${who(e.line)} answer ${oneLine(e.text)}`,
   GoalReached: (e) => `${who(e.line)} reached ${oneLine(e.text)}`,
-  RuleFailed: (e) => `${e.node} own ${e.ownRule} failed: ${oneLine(e.message)}`,
+  RuleFailed: (e) => `${e.node} own ${e.ownRule} failed: ${oneLine(ruleFaultLine(e.fault))}`,
   NoteShown: (e) => `${who(e.line)} note ${oneLine(e.text) || '-'}`,
   AwaitEnded: (e) => `${who(e.line)} awaited ${e.text}`,
   ExpectationHeld: (e) => `${who(e.line)} holds ${e.text}`,
-  ExpectationFailed: (e) => `${who(e.line)} FAILED ${oneLine(e.message)}`,
-  ExpectationOutdated: (e) => `${who(e.line)} unmet, changed by hand: ${oneLine(e.message)}`,
+  ExpectationFailed: (e) => `${who(e.line)} FAILED ${oneLine(scriptProblemLine(e.problem))}`,
+  ExpectationOutdated: (e) => `${who(e.line)} unmet, changed by hand: ${oneLine(scriptProblemLine(e.problem))}`,
   ScenarioEnded: (e) => `${who(e.line)} end${e.isEarly ? ', changed by hand' : ''}`,
   MistakeFound: ({ finding }) =>
     `checks ${finding.kind === 'rule' ? 'WRONG' : 'hint'} ${oneLine(findingDetail(finding))}`,
   LinePrinted: (e) => `${e.node ?? 'test'} print ${e.topic === '' ? '' : `${e.topic} `}${oneLine(e.text)}`,
-  InvariantViolated: ({ violation }) => `checks VIOLATED ${violation.invariant} ${oneLine(violation.detail)}`,
+  InvariantViolated: ({ violation }) => `checks VIOLATED ${violation.invariant} ${oneLine(violationText(violation))}`,
 };
 
 function refusal(e: EventOf<'VoteRefused'>): string {

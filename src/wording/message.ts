@@ -170,7 +170,7 @@ function appendReply(message: AppendEntriesReply): string {
   return `a refusal (entry ${prevLogIndex} is from term ${conflictTerm}, which starts at entry ${conflictIndex})`;
 }
 
-function clerkReply({ requestId, result, leaderId }: ClerkReply): MessageText {
+function clerkReply({ requestId, result, leaderId, isUnchanged }: ClerkReply): MessageText {
   if (result === null) {
     return {
       short: leaderId === null ? 'not me' : `ask ${leaderId}`,
@@ -191,7 +191,7 @@ function clerkReply({ requestId, result, leaderId }: ClerkReply): MessageText {
       short: 'wrong group',
       detail: `a refusal of request ${requestId} (this group doesn’t serve the shard)`,
     };
-  const isMissing = (result.value === null && !result.isUnchanged) || result.value === 'nokey';
+  const isMissing = (result.value === null && !isUnchanged) || result.value === 'nokey';
   const outcome = result.ok ? 'ok' : isMissing ? 'no such key' : 'not done';
   const value = result.value === null || isMissing ? null : clip(wordText(result.value));
   return {

@@ -1,7 +1,9 @@
 // The rules that a recording is checked against: which were checked, and why the others weren't.
+
 import type { Violation } from '../model/ghost.ts';
 import { type Lack, type Outcome, RECORDING_RULES, type RecordingRule, type Unchecked } from '../model/recording.ts';
 import { plural } from './richText.ts';
+import { violationText } from './violation.ts';
 
 export const RULE_NAMES: Readonly<Record<RecordingRule, string>> = {
   'one-leader': 'one leader per term',
@@ -67,6 +69,6 @@ export function runsText(runs: number, failed: number): string {
 }
 
 /** What an exported trace says of a rule that the simulator saw broken. */
-export function violationSaid({ invariant, detail }: Violation): string {
-  return `The simulator’s check ${invariant} failed. ${detail}`;
+export function violationSaid(violation: Violation): string {
+  return `The simulator’s check ${violation.invariant} failed. ${violationText(violation)}`;
 }

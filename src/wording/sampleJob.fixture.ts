@@ -86,7 +86,7 @@ const ONE: { readonly [T in JobHappening['type']]: Of<T> } = {
   },
   MapsEnded: { type: 'MapsEnded', node: 'm1', rule: 'startReduces', tasks: 8 },
   JobEnded: { type: 'JobEnded', node: 'm1', rule: 'endJob', tasks: 10 },
-  JobRefused: { type: 'JobRefused', node: 'm1', reason: 'the text notes.txt is not here' },
+  JobRefused: { type: 'JobRefused', node: 'm1', missing: { code: 'not-loaded', name: 'notes.txt' } },
   TaskStarted: { type: 'TaskStarted', node: 'w1', task: MAP, attempt: 4, bytes: 150_000, until: 2000, missing: 0 },
   TaskEnded: { type: 'TaskEnded', node: 'w1', task: MAP, attempt: 4, files: 10, bytes: 200_000 },
   TaskDeclined: { type: 'TaskDeclined', node: 'w1', rule: 'oneTask', task: MAP },

@@ -29,6 +29,7 @@ function operation(op: KvOp, result: Operation['result']): Operation {
 }
 
 const SHARD = { shard: 3, num: 2 } as const;
+const NO_LEADER = { code: 'expect', condition: 'leader', mismatch: { code: 'no-leader', group: null } } as const;
 const N3 = [{ kind: 'id', id: 'n3' }] as const;
 
 const FINDING: Finding = {
@@ -309,25 +310,30 @@ const ONE: { readonly [T in Exclude<EventType, JobHappening['type']>]: Of<T> } =
   CommandIgnored: {
     type: 'CommandIgnored',
     command: { type: 'crash', nodes: N3 },
-    reason: 'n3 is down already',
+    refusal: { code: 'already-crashed', node: 'n3' },
     line: 0,
   },
-  RuleFailed: { type: 'RuleFailed', node: 'n1', ownRule: 'grantVote', message: 'x is not defined (line 2)' },
+  RuleFailed: {
+    type: 'RuleFailed',
+    node: 'n1',
+    ownRule: 'grantVote',
+    fault: { code: 'threw', error: { ok: false, message: 'x is not defined', line: 2 } },
+  },
   NoteShown: { type: 'NoteShown', text: 'The leader now loses two followers', line: 8 },
   StopReached: { type: 'StopReached', stop: 'question', text: 'Who will win?', line: 9 },
   AnswerShown: { type: 'AnswerShown', text: 'n3', line: 12 },
   GoalReached: { type: 'GoalReached', text: 'Crash the leader.', line: 14 },
   AwaitEnded: { type: 'AwaitEnded', line: 3, text: 'leader' },
   ExpectationHeld: { type: 'ExpectationHeld', line: 5, text: 'committed x=1 on 3' },
-  ExpectationFailed: { type: 'ExpectationFailed', line: 5, message: 'this was expected, but no server leads' },
-  ExpectationOutdated: { type: 'ExpectationOutdated', line: 6, message: 'expected “leader”, but no server leads' },
+  ExpectationFailed: { type: 'ExpectationFailed', line: 5, problem: NO_LEADER },
+  ExpectationOutdated: { type: 'ExpectationOutdated', line: 6, problem: NO_LEADER },
   ScenarioEnded: { type: 'ScenarioEnded', line: 20 },
   InvariantViolated: {
     type: 'InvariantViolated',
     violation: {
       invariant: 'I1',
       key: '3',
-      detail: 'n2 leads term 3, which n4 has led since step 30',
+      breach: { code: 'two-leaders', node: 'n2', term: 3, other: 'n4', isOtherLeading: true, votedForBoth: [] },
       nodes: ['n2', 'n4'],
       index: null,
       step: 40,

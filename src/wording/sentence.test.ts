@@ -166,10 +166,10 @@ const TABLE = `
   n3 resumes. Messages that were waiting for it arrive now.
 @500 line12 Crash the leader (n4)
   Line 12 of the scenario: Crash the leader (n4).
-@500 hand ignored: Crash n3 (n3 is down already)
-  You: Crash n3. Nothing happened, because n3 is down already.
+@500 hand ignored: Crash n3 (n3 has already crashed)
+  You: Crash n3. Nothing happened. n3 has already crashed.
 @500 n1 own grantVote failed: x is not defined (line 2)
-  Your code failed: in grantVote, x is not defined (line 2). n1 goes on with the paper’s rule.
+  Your code failed in grantVote. x is not defined (line 2). n1 goes on with the paper’s rule.
 @500 line8 note The leader now loses two followers
   The leader now loses two followers
 @500 line9 question Who will win?
@@ -182,14 +182,14 @@ const TABLE = `
   Line 3: done waiting for “leader”.
 @500 line5 holds committed x=1 on 3
   Line 5: as expected, “committed x=1 on 3”.
-@500 line5 FAILED this was expected, but no server leads
-  Line 5 failed: this was expected, but no server leads.
-@500 line6 unmet, changed by hand: expected “leader”, but no server leads
-  Line 6: expected “leader”, but no server leads. That’s fine, because you changed the run.
+@500 line5 FAILED expected “leader”, but there is no leader
+  Line 5 failed: Expected “leader”, but it isn’t true. There is no leader.
+@500 line6 unmet, changed by hand: expected “leader”, but there is no leader
+  Line 6: Expected “leader”, but it isn’t true. There is no leader. That’s fine, because you changed the run.
 @500 line20 end
   The scenario ends at line 20.
-@500 checks VIOLATED I1 n2 leads term 3, which n4 has led since step 30
-  Broken rule: Election Safety. n2 leads term 3, which n4 has led since step 30.
+@500 checks VIOLATED I1 n4 and n2 were both leaders in term 3.
+  Broken rule: Election Safety. n4 and n2 were both leaders in term 3.
 @500 checks WRONG n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
   Wrong decision: Vote for an older log. n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
 @500 n2 print VOTE asks n0 for its vote
@@ -492,8 +492,8 @@ const TABLE = `
   Hint: Vote for an older log. n1 voted for n2 in term 3, although its own log is newer (term 2, index 5). n2’s log ends with term 2, index 4. It should have refused (§5.4.1).
 @500 test print asks n0 for its vote
   The test printed: asks n0 for its vote
-@500 checks VIOLATED I7 n2 leads term 3, which n4 has led since step 30
-  Broken rule: Commit Agreement at index 6. n2 leads term 3, which n4 has led since step 30.
-@500 checks VIOLATED linearizability n2 leads term 3, which n4 has led since step 30
-  Broken rule: linearizability. n2 leads term 3, which n4 has led since step 30.
+@500 checks VIOLATED I7 n4 and n2 were both leaders in term 3.
+  Broken rule: Commit Agreement at index 6. n4 and n2 were both leaders in term 3.
+@500 checks VIOLATED linearizability n4 and n2 were both leaders in term 3.
+  Broken rule: linearizability. n4 and n2 were both leaders in term 3.
 `;

@@ -79,7 +79,7 @@ function withoutWords(
     director: {
       ...director,
       standing: standing.map((condition) => ({ ...condition, line: 0 })),
-      failures: failures.map((failure) => ({ ...failure, line: 0, message: '' })),
+      failures: failures.map((failure) => ({ ...failure, line: 0 })),
     },
   };
 }
@@ -87,7 +87,7 @@ function withoutWords(
 /**
  * Fingerprint of a whole world, for tests that two runs are the same: everything that decides its future, and what its processes hold.
  * It changes with every field's name, so nothing may store it: links have `stateFingerprint`.
- * The script, the checks' history variables and the texts of failed expectations are left out. What is settled of a job follows from its
+ * The script and the checks' history variables are left out. What is settled of a job follows from its
  * setup and its input, and whether the input is named with its digest changes nothing.
  */
 export function worldFingerprint(world: World): string {

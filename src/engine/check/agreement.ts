@@ -3,7 +3,6 @@ import type { LogIndex } from '../../model/ids.ts';
 import { samePrefix } from '../../model/list.ts';
 import type { Entry, Log } from '../../model/raft.ts';
 import { sameEntry } from '../../model/sameEntry.ts';
-import { opText } from '../../wording/op.ts';
 import { entryAt, lastIndex, termAt } from '../raft/log.ts';
 
 /** The highest index through which two versions of a server's log say the same, as far as both can still be read. */
@@ -43,9 +42,4 @@ export function agreesAt(log: Log, other: Log, index: LogIndex): boolean {
     return sameTerm(log, other, index);
   }
   return sameEntry(entryAt(log, index) as Entry, entryAt(other, index) as Entry);
-}
-
-/** An entry in a sentence: `put x 1 (term 2)`; `nothing` where there is none. */
-export function entryText(entry: Entry | undefined): string {
-  return entry ? `${opText(entry.op)} (term ${entry.term})` : 'nothing';
 }

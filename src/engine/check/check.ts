@@ -19,7 +19,7 @@ import { checkAllApplied, checkMachine, checkOrder } from './machine.ts';
 import { checkMembers } from './members.ts';
 import { checkProgress, checkRefusal, checkStillMatches } from './progress.ts';
 import { checkRecovery } from './recovery.ts';
-import { type Change, historyOf, listed } from './scene.ts';
+import { type Change, historyOf } from './scene.ts';
 import { checkShards } from './shards.ts';
 import { checkInstall, checkSnapshot } from './snapshot.ts';
 
@@ -104,11 +104,7 @@ function blameOutside(
   const wasForced = ghost.beforeRecoveries.length > 0;
   if (violations.length === from || (disks.length === 0 && !wasForced)) return violations;
   if (serversOf(world).some(({ bugs, ownRules }) => bugs.length > 0 || ownRules !== undefined)) return violations;
-  const lost = `The ${disks.length === 1 ? 'disk' : 'disks'} of ${listed(disks)} had lost data. Raft relies on disks that lose nothing.`;
-  const forced =
-    'The cluster had been recovered by force. After that, the servers that were left out must not run on their own or with their old disks.';
-  const blame = [...(disks.length > 0 ? [lost] : []), ...(wasForced ? [forced] : [])].join(' ');
-  return violations.map((one, i) => (i < from ? one : { ...one, detail: `${one.detail} ${blame}` }));
+  return violations.map((one, i) => (i < from ? one : { ...one, lostDisks: disks, wasForced }));
 }
 
 /** What has changed in the server's Raft. */

@@ -1,5 +1,5 @@
 // What clients have been told: an acknowledged write stays (I30), and reads that begin later return it or something newer (I31).
-import { printPercent } from '../../language/printValues.ts';
+import type { LeaseClocks } from '../../model/breach.ts';
 import type { Event } from '../../model/event.ts';
 import { type AckedWrite, type ClientHistory, type Ghost, makeGhost } from '../../model/ghost.ts';
 import { groupMembers } from '../../model/group.ts';
@@ -8,7 +8,7 @@ import { isKvOp } from '../../model/kv.ts';
 import { append, at, replaceAt } from '../../model/list.ts';
 import { leaseOf } from '../../model/reads.ts';
 import { type ClerkReply, nodeOf, type Operation, type World } from '../../model/world.ts';
-import { entryText, holds } from './agreement.ts';
+import { holds } from './agreement.ts';
 import { alarm, type Change } from './scene.ts';
 
 /** So many entries are searched for an acknowledged write. It's nearly always among the last few. */
@@ -79,22 +79,26 @@ export function checkAnswer(change: Change, ghost: Ghost, clerk: NodeId, { reque
   const { group, index } = read.newest;
   const { lastApplied } = is.raft;
   if (group !== is.group || lastApplied >= index) return;
-  alarm(change, 'I31', `${clerk}.${requestId}`, [is.id], index, () => {
-    const write = entryText(at(history.committed, index - 1)?.entry);
-    return `${is.id} answered a read of ${clerk} after applying entry ${lastApplied}, but entry ${index}, ${write}, had been acknowledged before the read began.${blameClocks(change)}`;
-  });
+  alarm(change, 'I31', `${clerk}.${requestId}`, [is.id], index, () => ({
+    code: 'stale-read',
+    node: is.id,
+    clerk,
+    lastApplied,
+    index,
+    write: at(history.committed, index - 1)?.entry ?? null,
+    clocks: clocksToBlame(change),
+  }));
 }
 
-/** A sentence about the clocks, if the read was answered under a lease and they differ by more than a lease allows. */
-function blameClocks({ is, world, events }: Change): string {
+/** The clocks, if the read was answered under a lease and they differ by more than a lease allows. */
+function clocksToBlame({ is, world, events }: Change): LeaseClocks | null {
   const isLeased = events.some((one) => one.type === 'ReadAnswered' && one.node === is.id && one.leaseUntil !== null);
   const lease = isLeased ? leaseOf(is, world.setup) : null;
-  if (lease === null) return '';
+  if (lease === null) return null;
   const fastest = groupMembers(world, is.group).reduce((a, b) => (b.rate > a.rate ? b : a), is);
   // The lease is safe if it ends before the fastest clock has measured an election timeout.
-  if ((lease.firesAt - lease.armedAt) * fastest.rate <= world.setup.election[0] * 1000) return '';
-  const speeds = `its clock ran at ${printPercent(is.rate)} speed and ${fastest.id}’s at ${printPercent(fastest.rate)}`;
-  return ` ${is.id} trusted its lease, but ${speeds}, so the lease lasted too long.`;
+  if ((lease.firesAt - lease.armedAt) * fastest.rate <= world.setup.election[0] * 1000) return null;
+  return { rate: is.rate, fastest: fastest.id, fastestRate: fastest.rate };
 }
 
 /** I30, of the leader of a term that has just begun. */
@@ -106,9 +110,12 @@ export function checkAcked(change: Change, ghost: Ghost): void {
     const { group, index } = acked[key] as AckedWrite;
     const known = group === is.group ? at(history.committed, index - 1) : undefined;
     if (!known || known.commitTerm >= currentTerm || holds(log, known.entry)) continue;
-    alarm(change, 'I30', `${is.id}@${currentTerm}`, [is.id], index, () => {
-      return `${is.id} became the leader of term ${currentTerm} without entry ${index}, ${entryText(known.entry)}, although a client had been told that it was done.`;
-    });
+    alarm(change, 'I30', `${is.id}@${currentTerm}`, [is.id], index, () => ({
+      code: 'leader-lacks-acknowledged',
+      node: is.id,
+      term: currentTerm,
+      entry: known.entry,
+    }));
     return;
   }
 }

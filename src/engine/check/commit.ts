@@ -3,7 +3,7 @@
 import { type Committed, type GroupHistory, makeHistory } from '../../model/ghost.ts';
 import { groupMembers, membersInUse } from '../../model/group.ts';
 import type { LogIndex, NodeId } from '../../model/ids.ts';
-import { append, at, last } from '../../model/list.ts';
+import { append, at } from '../../model/list.ts';
 import { type Configuration, partOf, votingLists } from '../../model/members.ts';
 import { keptOnDisk } from '../../model/onDisk.ts';
 import { hasMajority } from '../../model/quorum.ts';
@@ -13,10 +13,10 @@ import { type Node, nodeOf, type ServerNode } from '../../model/world.ts';
 import { applyOp } from '../machine/machine.ts';
 import { entryAt, lastIndex, termAt } from '../raft/log.ts';
 import { PAPER } from '../raft/rules.ts';
-import { entryText, holds } from './agreement.ts';
+import { holds } from './agreement.ts';
 import { type Applied, checkOnce } from './machine.ts';
 import { machineDigest } from './machineDigest.ts';
-import { alarm, type Change, entryRange, listed } from './scene.ts';
+import { alarm, type Change } from './scene.ts';
 
 /** I8. */
 export function checkBounds(change: Change): void {
@@ -25,9 +25,14 @@ export function checkBounds(change: Change): void {
   const end = lastIndex(log);
   const covered = snapshotEnd(is.raft);
   if (covered <= lastApplied && lastApplied <= commitIndex && commitIndex <= end) return;
-  alarm(change, 'I8', is.id, [is.id], commitIndex, () => {
-    return `On ${is.id}, the snapshot ended at ${covered}, lastApplied was ${lastApplied}, commitIndex was ${commitIndex} and the log ended at ${end}.`;
-  });
+  alarm(change, 'I8', is.id, [is.id], commitIndex, () => ({
+    code: 'indexes-out-of-order',
+    node: is.id,
+    snapshotEnd: covered,
+    lastApplied,
+    commitIndex,
+    end,
+  }));
 }
 
 /** The commitIndex has changed, or the log below it: I10, I13, I12, I5 of new commitments, I7. */
@@ -35,9 +40,12 @@ export function checkCommit(change: Change): void {
   const { was, is, reborn } = change;
   const { commitIndex } = is.raft;
   if (!reborn && commitIndex < was.raft.commitIndex) {
-    alarm(change, 'I10', is.id, [is.id], commitIndex, () => {
-      return `${is.id}’s commitIndex went back from ${was.raft.commitIndex} to ${commitIndex}.`;
-    });
+    alarm(change, 'I10', is.id, [is.id], commitIndex, () => ({
+      code: 'commit-went-back',
+      node: is.id,
+      from: was.raft.commitIndex,
+      to: commitIndex,
+    }));
   }
   if (leads(change) && commitIndex > was.raft.commitIndex) {
     checkOwnTerm(change);
@@ -77,9 +85,13 @@ function checkOwnTerm(change: Change): void {
   const { commitIndex, currentTerm, log } = is.raft;
   const term = termAt(log, commitIndex);
   if (term === undefined || term === currentTerm) return;
-  alarm(change, 'I13', `${is.id}@${currentTerm}`, [is.id], commitIndex, () => {
-    return `${is.id}, the leader of term ${currentTerm}, committed entry ${commitIndex} from term ${term} by counting copies.`;
-  });
+  alarm(change, 'I13', `${is.id}@${currentTerm}`, [is.id], commitIndex, () => ({
+    code: 'committed-old-term',
+    node: is.id,
+    term: currentTerm,
+    index: commitIndex,
+    entryTerm: term,
+  }));
 }
 
 /** Remembers what a leader has committed for the first time, and what the machine makes of it. */
@@ -135,13 +147,19 @@ function checkStored(change: Change, index: LogIndex, members: readonly Configur
   alarm(change, 'I12', `${is.id}@${is.raft.currentTerm}`, [is.id], index, () => {
     const [one = is.raft.members] = members;
     const voters = votingLists(one).find((list) => !hasMajority([list], isOn)) ?? [];
-    const who = one.outgoing ? `${voters === one.outgoing ? 'old' : 'new'} voters` : 'servers';
     // A disk that lies counts as long as it isn't found out. What is told of it then is the truth.
     const holders = voters.filter((id) => isOn(id) && isKept(nodeOf(world, id), known.entry));
-    const count = `only ${holders.length} of ${voters.length} ${who} had it on disk (${listed(holders)})`;
-    const have = holders.length === 0 ? 'no server had it on disk' : count;
-    const but = known.step === world.step ? ', but' : `. Then ${is.id} lost it, and`;
-    return `Entry ${index} was committed in term ${known.commitTerm}${but} ${have}.`;
+    const side = voters === one.outgoing ? 'old' : 'new';
+    return {
+      code: 'not-on-majority',
+      node: is.id,
+      term: known.commitTerm,
+      index,
+      isLost: known.step !== world.step,
+      holders,
+      voters: voters.length,
+      side: one.outgoing ? side : null,
+    };
   });
 }
 
@@ -204,10 +222,7 @@ function checkHas(change: Change, leader: ServerNode, through: LogIndex): void {
   while (lacks(first - 1)) first--;
   alarm(change, 'I5', `${leader.id}@${currentTerm}`, [leader.id], first, () => {
     const { entry, commitTerm } = at(committed, first - 1) as Committed;
-    const lead = `${leader.id} led term ${currentTerm}, but its log was missing`;
-    return first === through
-      ? `${lead} entry ${first}: ${entryText(entry)}. It had been committed in term ${commitTerm}.`
-      : `${lead} the committed ${entryRange(first, through)}, starting with ${entryText(entry)}.`;
+    return { code: 'leader-lacks-committed', node: leader.id, term: currentTerm, first: entry, through, commitTerm };
   });
 }
 
@@ -220,18 +235,13 @@ function checkAgreement(change: Change): void {
     const known = at(history.committed, index - 1);
     const own = entryAt(log, index) as Entry;
     if (known && sameEntry(known.entry, own)) continue;
-    alarm(change, 'I7', is.id, [is.id], index, () => {
-      return known
-        ? `${is.id} took ${entryText(own)} for the committed entry ${index}, but ${entryText(known.entry)} had been committed there in term ${known.commitTerm}.`
-        : `${is.id} took entry ${index}, ${entryText(own)}, for committed, but no leader had committed it${lastCommitted(change)}.`;
-    });
+    alarm(change, 'I7', is.id, [is.id], index, () =>
+      known
+        ? { code: 'committed-another', node: is.id, own, committed: known.entry, commitTerm: known.commitTerm }
+        : { code: 'committed-by-nobody', node: is.id, own, lastCommitted: history.committed.size },
+    );
     return;
   }
-}
-
-function lastCommitted({ history }: Change): string {
-  const known = last(history.committed);
-  return known ? ` (the last committed entry was ${known.entry.index})` : '';
 }
 
 /** I6, and I32 of an entry whose request was committed before: an entry has been applied. */
@@ -242,9 +252,12 @@ export function checkApplied(change: Change, applied: Applied): void {
   if (!known) return;
   if (known.repeated) checkOnce(change, applied);
   if (sameEntry(known.entry, entry)) return;
-  alarm(change, 'I6', is.id, appliers(change, entry.index), entry.index, () => {
-    return `${is.id} applied ${entryText(entry)} as entry ${entry.index}, but the committed entry there was ${entryText(known.entry)}.`;
-  });
+  alarm(change, 'I6', is.id, appliers(change, entry.index), entry.index, () => ({
+    code: 'applied-another',
+    node: is.id,
+    own: entry,
+    committed: known.entry,
+  }));
 }
 
 function appliers({ world, is }: Change, index: LogIndex): NodeId[] {

@@ -17,11 +17,14 @@ function checkVoteDurable(change: Change, term: number, candidate: string): void
   const { is } = change;
   const { currentTerm, votedFor } = is.disk.durable;
   if (currentTerm > term || (currentTerm === term && votedFor === candidate)) return;
-  alarm(change, 'I22', is.id, [is.id], null, () => {
-    const name = candidate === is.id ? 'itself' : candidate;
-    const stored = `term ${currentTerm} and ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`}`;
-    return `${is.id} voted for ${name} in term ${term} before the vote was on disk: the disk had ${stored}.`;
-  });
+  alarm(change, 'I22', is.id, [is.id], null, () => ({
+    code: 'vote-not-on-disk',
+    node: is.id,
+    term,
+    candidate,
+    storedTerm: currentTerm,
+    storedVote: votedFor,
+  }));
 }
 
 /** On the disk are those entries, or already a later term: then the memory it was said from has moved on, and crashed with it. */
@@ -30,11 +33,11 @@ export function checkEntriesDurable(change: Change, term: number, through: numbe
   const { durable } = is.disk;
   if (durable.currentTerm > term || (durable.currentTerm === term && isDurable(change, durable, through))) return;
   alarm(change, 'I22', is.id, [is.id], through, () => {
-    const said = `${is.id} confirmed entries up to ${through} in term ${term}, but its disk still had`;
+    const said = { node: is.id, term, through };
     const end = lastIndex(durable.log);
-    if (end < through) return `${said} ${end === 0 ? 'an empty log' : `a log up to entry ${end}`}.`;
-    if (durable.currentTerm < term) return `${said} term ${durable.currentTerm}.`;
-    return `${said} another entry ${through}, from term ${termAt(durable.log, through)}.`;
+    if (end < through) return { code: 'confirmed-beyond-disk', ...said, end };
+    if (durable.currentTerm < term) return { code: 'confirmed-before-term', ...said, storedTerm: durable.currentTerm };
+    return { code: 'confirmed-other-entry', ...said, entryTerm: termAt(durable.log, through) ?? 0 };
   });
 }
 
@@ -50,8 +53,11 @@ export function checkOwnCopy(change: Change): void {
   const { is } = change;
   const { durableIndex, currentTerm, role } = is.raft;
   if (role.kind !== 'leader' || isDurable(change, is.disk.durable, durableIndex)) return;
-  alarm(change, 'I22', is.id, [is.id], durableIndex, () => {
-    const end = lastIndex(is.disk.durable.log);
-    return `${is.id}, the leader of term ${currentTerm}, counted its own copies up to entry ${durableIndex}, but its disk ${end === 0 ? 'had an empty log' : `only had entries up to ${end}`}.`;
-  });
+  alarm(change, 'I22', is.id, [is.id], durableIndex, () => ({
+    code: 'counted-beyond-disk',
+    node: is.id,
+    term: currentTerm,
+    through: durableIndex,
+    end: lastIndex(is.disk.durable.log),
+  }));
 }

@@ -1,11 +1,13 @@
 // Elections: one leader a term, one vote a term, terms that only grow, roles that follow one another as they may.
+
 import { makeHistory, type TermHistory, voteOf } from '../../model/ghost.ts';
 import type { NodeId, Term } from '../../model/ids.ts';
 import { append, at, type List, replaceAt } from '../../model/list.ts';
+import { memberIds } from '../../model/processes.ts';
 import type { RoleKind } from '../../model/raft.ts';
 import { nodeOf } from '../../model/world.ts';
 import { checkElected, checkStanding } from './leaders.ts';
-import { alarm, type Change, listed } from './scene.ts';
+import { alarm, type Change } from './scene.ts';
 
 const NO_TERM: TermHistory = { leader: null, electors: [], votes: null };
 
@@ -26,14 +28,12 @@ function checkTermGrows(change: Change): void {
   const floor = reborn ? was.disk.durable.currentTerm : was.raft.currentTerm;
   const term = is.raft.currentTerm;
   if (term >= floor || hasLostDisk(change)) return;
-  alarm(
-    change,
-    'I9',
-    `${is.id}@${floor}`,
-    [is.id],
-    null,
-    () => `${is.id} went back from term ${floor} to term ${term}.`,
-  );
+  alarm(change, 'I9', `${is.id}@${floor}`, [is.id], null, () => ({
+    code: 'term-went-back',
+    node: is.id,
+    from: floor,
+    to: term,
+  }));
 }
 
 /** Its disk has lost what it had reported as written: it was emptied or replaced by an older copy while the server was down, or it had lied. */
@@ -64,18 +64,22 @@ function checkRoles(change: Change): void {
   }
   role = enterRole(change, role, is.raft.role.kind);
   if (role !== 'leader' || isElected || was.raft.currentTerm === is.raft.currentTerm) return;
-  alarm(change, 'I37', `${is.id}@${is.raft.currentTerm}`, [is.id], null, () => {
-    return `${is.id} led term ${is.raft.currentTerm} without having been elected in it.`;
-  });
+  alarm(change, 'I37', `${is.id}@${is.raft.currentTerm}`, [is.id], null, () => ({
+    code: 'never-elected',
+    node: is.id,
+    term: is.raft.currentTerm,
+  }));
 }
 
 /** A follower can't lead without being a candidate first, and a leader steps down before it's one again. Returns the new role. */
 function enterRole(change: Change, from: RoleKind, to: RoleKind): RoleKind {
   const { id, raft } = change.is;
   if ((from === 'follower' && to === 'leader') || (from === 'leader' && to === 'candidate')) {
-    alarm(change, 'I37', `${id}@${raft.currentTerm}`, [id], null, () => {
-      return `${id} went from ${from} to ${to} in term ${raft.currentTerm}.`;
-    });
+    alarm(change, 'I37', `${id}@${raft.currentTerm}`, [id], null, () => ({
+      code: to === 'leader' ? 'follower-became-leader' : 'leader-became-candidate',
+      node: id,
+      term: raft.currentTerm,
+    }));
   }
   return to;
 }
@@ -90,27 +94,20 @@ function checkOneLeader(change: Change): void {
   const voters = elected?.type === 'BecameLeader' ? elected.votes : [];
   if (leader === null) return setTermHistory(change, term, { leader: is.id, electors: voters, votes });
   const other = nodeOf(world, leader);
-  const still = other?.kind === 'server' && other.raft.role.kind === 'leader' && other.raft.currentTerm === term;
-  const said = still
-    ? `${leader} and ${is.id} were both leaders in term ${term}.`
-    : `${is.id} became leader in term ${term}, but ${leader} had already been elected in that term.`;
+  const isOtherLeading =
+    other?.kind === 'server' && other.raft.role.kind === 'leader' && other.raft.currentTerm === term;
   // The second election can be quite legal: what was wrong is a vote, or an election without a majority.
-  const ofTerm = change.violations.filter(({ key }) => key.startsWith(`${is.group}/`) && key.endsWith(`@${term}`));
-  const votedTwice = (id: NodeId) => ofTerm.find(({ invariant, nodes }) => invariant === 'I2' && nodes[0] === id);
-  const forBoth = voters.filter((id) => electors.includes(id) && votedTwice(id));
-  const [voter] = forBoth;
-  const because = voter ? votedTwice(voter) : ofTerm.findLast(({ invariant }) => invariant === 'I19');
-  const reason =
-    voter === undefined
-      ? because?.detail
-      : `${listed(forBoth)} had voted ${forBoth.length > 1 ? 'for both' : bothVotes(voter, leader, is.id)}.`;
-  alarm(change, 'I1', term, [leader, is.id], null, () => (reason ? `${said} ${reason}` : said), because);
-}
-
-/** `for itself and for n2`. */
-function bothVotes(voter: NodeId, one: NodeId, other: NodeId): string {
-  const name = (id: NodeId) => (id === voter ? 'itself' : id);
-  return `for ${name(one)} and for ${name(other)}`;
+  const earlier = (code: 'voted-twice' | 'too-few-votes', ids: readonly NodeId[]) =>
+    change.violations.findLast(
+      ({ breach }) => breach.code === code && breach.term === term && ids.includes(breach.node),
+    );
+  const votedForBoth = voters.filter((id) => electors.includes(id) && earlier('voted-twice', [id]));
+  const [voter] = votedForBoth;
+  const because = voter
+    ? earlier('voted-twice', [voter])
+    : earlier('too-few-votes', memberIds(world.processes, is.group));
+  const breach = { code: 'two-leaders', node: is.id, term, other: leader, isOtherLeading, votedForBoth } as const;
+  alarm(change, 'I1', term, [leader, is.id], null, () => breach, because);
 }
 
 /** I2. A server's vote has become known: its reply was sent, or, being the candidate itself, it has counted it. */
@@ -124,11 +121,14 @@ export function checkVote(change: Change, term: Term, candidate: NodeId): void {
     setTermHistory(change, term, { leader: remembered.leader, electors: remembered.electors, votes });
     return;
   }
-  alarm(change, 'I2', `${is.id}@${term}`, [is.id], null, () => {
-    const said = `${is.id} voted twice in term ${term}: ${bothVotes(is.id, earlier, candidate)}.`;
-    const hadForgotten = was.raft.currentTerm === term && was.raft.votedFor === null;
-    return hadForgotten ? `${said} It had forgotten its first vote.` : said;
-  });
+  alarm(change, 'I2', `${is.id}@${term}`, [is.id], null, () => ({
+    code: 'voted-twice',
+    node: is.id,
+    term,
+    first: earlier,
+    second: candidate,
+    hadForgotten: was.raft.currentTerm === term && was.raft.votedFor === null,
+  }));
 }
 
 /** I20. A candidate has counted a vote. In a later term, the voter may have given another one. */
@@ -138,27 +138,27 @@ export function checkCounted(change: Change, voter: NodeId): void {
   const { currentTerm } = is.raft;
   if (server?.kind !== 'server' || server.raft.currentTerm !== currentTerm || server.raft.votedFor === is.id) return;
   const { votedFor } = server.raft;
-  alarm(change, 'I20', `${is.id}<${voter}@${currentTerm}`, [is.id, voter], null, () => {
-    const hadVoted = voteOf(termHistory(change, currentTerm), voter) === is.id;
-    const now = votedFor === null ? null : `voted for ${votedFor === voter ? 'itself' : votedFor}`;
-    const instead = hadVoted
-      ? now === null
-        ? 'had forgotten it'
-        : `had then ${now}, too`
-      : now === null
-        ? 'had not voted'
-        : `had ${now}`;
-    return `${is.id} counted a vote from ${voter} in term ${currentTerm}, but ${voter} ${instead}.`;
-  });
+  alarm(change, 'I20', `${is.id}<${voter}@${currentTerm}`, [is.id, voter], null, () => ({
+    code: 'counted-no-vote',
+    node: is.id,
+    term: currentTerm,
+    voter,
+    hadVoted: voteOf(termHistory(change, currentTerm), voter) === is.id,
+    votedFor,
+  }));
 }
 
 /** I21, of the term in a message that the server has sent. */
 export function checkTermSent(change: Change, to: NodeId, term: Term): void {
   const { is } = change;
   if (term <= is.raft.currentTerm) return;
-  alarm(change, 'I21', `${is.id}@${term}`, [is.id, to], null, () => {
-    return `${is.id} sent ${to} a message of term ${term}, but was itself in term ${is.raft.currentTerm}.`;
-  });
+  alarm(change, 'I21', `${is.id}@${term}`, [is.id, to], null, () => ({
+    code: 'sent-later-term',
+    node: is.id,
+    term: is.raft.currentTerm,
+    to,
+    sent: term,
+  }));
 }
 
 function termHistory({ history }: Change, term: Term): TermHistory {

@@ -1,5 +1,6 @@
 // Shards change hands in whole worlds, under every check: whoever crashes, and at whatever step of it, nothing is lost, nothing
 // happens twice, and it comes to its end.
+import { mismatchLine } from '../../wording/problemLine.ts';
 import '../history/linearizability.ts'; // some of the conditions need it
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
@@ -50,7 +51,7 @@ function judgement(world: World, text: string): string | null {
     conditions.set(text, condition);
   }
   const verdict = judge(world, condition);
-  return verdict.holds ? null : verdict.instead;
+  return verdict.holds ? null : mismatchLine(verdict.mismatch);
 }
 const conditions = new Map<string, Condition>();
 

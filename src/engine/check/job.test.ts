@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { presetOf } from '../../content/presets/presets.ts';
 import { parse } from '../../language/parse.ts';
+import { violationText } from '../../wording/violation.ts';
 import { createWorld } from '../world/create.ts';
 import { checkedStep } from './checkedStep.ts';
 
@@ -9,7 +10,5 @@ it('an output that is written to after it was complete is reported, also if it w
   if (!read.ok) throw new Error(JSON.stringify(read.errors));
   let world = createWorld(read.scenario);
   while (!world.director.ended) world = checkedStep(world).world;
-  expect(world.ghost.violations.map(({ detail }) => detail)).toContain(
-    'w1 wrote to mr-0-0, which was already complete.',
-  );
+  expect(world.ghost.violations.map(violationText)).toContain('w1 wrote to mr-0-0, which was already complete.');
 });

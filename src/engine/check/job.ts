@@ -1,5 +1,6 @@
 // A MapReduce job under judgement (M1 to M5), by its events and by what is really on the store and on the workers: what the
 // coordinator's own table says is not asked.
+import type { JobBreach } from '../../model/breach.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import { type Ghost, type JobHistory, makeGhost, type Violation } from '../../model/ghost.ts';
 import type { NodeId } from '../../model/ids.ts';
@@ -10,7 +11,7 @@ import { historyKey } from '../../model/jobTable.ts';
 import { type TaskId, taskName } from '../../model/mapreduce.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { isLasting, partName } from '../mapreduce/records.ts';
-import { listed, MOST_VIOLATIONS } from './scene.ts';
+import { MOST_VIOLATIONS } from './scene.ts';
 
 /** A step under judgement. What is found and remembered is written here. */
 interface JobScene {
@@ -46,11 +47,17 @@ function checkEvent(scene: JobScene, event: Event): void {
   }
 }
 
-function alarm(scene: JobScene, invariant: InvariantId, key: string, nodes: readonly NodeId[], detail: string): void {
+function alarm(
+  scene: JobScene,
+  invariant: InvariantId,
+  key: string,
+  nodes: readonly NodeId[],
+  breach: JobBreach,
+): void {
   const { violations, after } = scene;
   if (violations.length >= MOST_VIOLATIONS) return;
   if (violations.some((v) => v.invariant === invariant && v.key === key)) return;
-  scene.violations = [...violations, { invariant, key, detail, nodes, index: null, step: after.step, at: after.now }];
+  scene.violations = [...violations, { invariant, key, breach, nodes, index: null, step: after.step, at: after.now }];
 }
 
 /** M1. What is not there, or not whole, when the reduce begins will be missing in its output. */
@@ -63,11 +70,7 @@ function checkInput(scene: JobScene, { task, node }: EventOf<'TaskAssigned'>): v
     return file && !file.partial ? [] : [partName(map, task.number)];
   });
   if (lacking.length === 0) return;
-  const what =
-    lacking.length > 3
-      ? `${lacking.length} of its input files were`
-      : `${listed(lacking)} ${lacking.length === 1 ? 'was' : 'were'}`;
-  alarm(scene, 'M1', taskName(task), [node], `${node} handed out ${taskName(task)} while ${what} still missing.`);
+  alarm(scene, 'M1', taskName(task), [node], { code: 'input-missing', node, task, files: lacking });
 }
 
 /** M4. Counted from the latest time that the task was given out, by the clock of whoever gave it. */
@@ -77,13 +80,7 @@ function checkPatience(scene: JobScene, event: EventOf<'TaskAssigned'>): void {
   const key = keyOf(scene, node, task);
   const until = history.until[key];
   if (until !== undefined && at < until && !mayBackUp(scene, event)) {
-    alarm(
-      scene,
-      'M4',
-      key,
-      [node, worker],
-      `${node} gave ${taskName(task)} to ${worker} ${until - at} ms before the previous worker’s time was up.`,
-    );
+    alarm(scene, 'M4', key, [node, worker], { code: 'reassigned-early', node, task, worker, early: until - at });
   }
   const rate = nodeOf(after, node)?.rate ?? 1000;
   const time = Math.max(1, Math.floor(((after.setup.job?.taskTimeout ?? 0) * 1000) / rate));
@@ -110,8 +107,7 @@ function checkWorker(scene: JobScene, { task, node, worker: id }: EventOf<'TaskA
   const { assignment, phase } = worker;
   const isNoted = scene.history.accepted[keyOf(scene, node, assignment.task)] !== undefined;
   if (phase === 'reporting' && isNoted) return;
-  const busy = taskName(assignment.task);
-  alarm(scene, 'M5', id, [node, id], `${node} gave ${taskName(task)} to ${id}, which was still working on ${busy}.`);
+  alarm(scene, 'M5', id, [node, id], { code: 'worker-busy', node, task, worker: id, busyWith: assignment.task });
 }
 
 /** M3. */
@@ -120,8 +116,7 @@ function checkResult(scene: JobScene, { task, node, attempt, worker }: EventOf<'
   const { history } = scene;
   const first = history.accepted[key];
   if (first !== undefined) {
-    const detail = `${node} accepted a second result for ${taskName(task)}: attempt ${attempt} by ${worker}, after attempt ${first}.`;
-    return alarm(scene, 'M3', key, [node], detail);
+    return alarm(scene, 'M3', key, [node], { code: 'second-result', node, task, worker, attempt, firstAttempt: first });
   }
   scene.history = { ...history, accepted: { ...history.accepted, [key]: attempt } };
 }
@@ -131,16 +126,13 @@ function checkWrite(scene: JobScene, { node, names, by }: EventOf<'FileWriteBega
   const files = storeOf(scene.before)?.files ?? {};
   const finished = names.find((one) => isLasting(one) && fileNamed(files, one)?.partial === false);
   if (finished)
-    return alarm(
-      scene,
-      'M2',
-      `${finished} again`,
-      [node, by],
-      `${by} wrote to ${finished}, which was already complete.`,
-    );
+    return alarm(scene, 'M2', `${finished} again`, [node, by], {
+      code: 'wrote-complete-file',
+      node: by,
+      file: finished,
+    });
   const name = names.find(isLasting);
-  if (name)
-    alarm(scene, 'M2', name, [node, by], `${by} wrote directly to ${name}, so others could read an incomplete file.`);
+  if (name) alarm(scene, 'M2', name, [node, by], { code: 'wrote-directly', node: by, file: name });
 }
 
 /** M2, second half. */
@@ -151,13 +143,13 @@ function checkContents(scene: JobScene, { node, names, by }: EventOf<'FileWritte
     if (!isLasting(name)) continue;
     const [old, now] = [fileNamed(was.files, name), fileNamed(is.files, name)];
     if (!old || old.partial || old.digest === now?.digest) continue;
-    alarm(
-      scene,
-      'M2',
-      name,
-      [node, by],
-      `${by} changed the finished file ${name} (${old.bytes} bytes before, ${now?.bytes ?? 0} now).`,
-    );
+    alarm(scene, 'M2', name, [node, by], {
+      code: 'changed-finished-file',
+      node: by,
+      file: name,
+      bytesBefore: old.bytes,
+      bytesNow: now?.bytes ?? 0,
+    });
   }
 }
 

@@ -35,22 +35,24 @@ export function checkElected(change: Change): void {
   if (hasMajority(lists, hasVoted)) return;
   alarm(change, 'I19', `${is.id}@${term}`, [is.id], null, () => {
     const voters = [...new Set(lists.flat())];
-    const gone = voters.filter((id) => voteOf(at(change.history.terms, term), id) === is.id && !hasVoted(id));
-    const votesLeft = `${voters.filter(hasVoted).length} of ${voters.length} servers`;
-    const how =
-      gone.length === 0
-        ? ` with the votes of ${votesLeft}`
-        : `, but by then only ${votesLeft} had it as their votedFor`;
-    const said = `${is.id} became the leader of term ${term}${how}.`;
-    return [said, ...gone.map((id) => `${id} had voted for it, but ${sinceThen(world, id, term)}.`)].join(' ');
+    const gone = voters
+      .filter((id) => voteOf(at(change.history.terms, term), id) === is.id && !hasVoted(id))
+      .map((voter) => ({ voter, votedFor: voteNow(world, voter, term) }));
+    return {
+      code: 'too-few-votes',
+      node: is.id,
+      term,
+      votes: voters.filter(hasVoted).length,
+      voters: voters.length,
+      gone,
+    };
   });
 }
 
-/** What has become of a server's vote in this term: `then also for n3`, `had forgotten that`. */
-function sinceThen(world: Change['world'], id: NodeId, term: Term): string {
+/** Whom a server says that it has voted for in this term. */
+function voteNow(world: Change['world'], id: NodeId, term: Term): NodeId | null {
   const voter = nodeOf(world, id);
-  const votedFor = voter?.kind === 'server' && voter.raft.currentTerm === term ? voter.raft.votedFor : null;
-  return votedFor === null ? 'had forgotten that' : `then also for ${votedFor === id ? 'itself' : votedFor}`;
+  return voter?.kind === 'server' && voter.raft.currentTerm === term ? voter.raft.votedFor : null;
 }
 
 /** A server's log has changed: is it ahead of the leader of its last term, or does somebody still stand in that term? I17, I18. */
@@ -66,9 +68,14 @@ function checkNewest(change: Change, leader: ServerNode, { id, raft }: ServerNod
   const { currentTerm: term, log } = leader.raft;
   const index = lastOfTerm(raft.log, term, lastIndex(raft.log));
   if (index === null || index <= lastIndex(log)) return;
-  alarm(change, 'I17', `${leader.id}@${term}`, [leader.id, id], index, () => {
-    return `${id} had entry ${index} from term ${term}, but the log of ${leader.id}, which led that term, ended at ${lastIndex(log)}.`;
-  });
+  alarm(change, 'I17', `${leader.id}@${term}`, [leader.id, id], index, () => ({
+    code: 'entry-beyond-leader',
+    node: leader.id,
+    term,
+    holder: id,
+    index,
+    end: lastIndex(log),
+  }));
 }
 
 /**
@@ -83,9 +90,13 @@ function checkNoEntryYet(change: Change, candidate: ServerNode, other: ServerNod
   if (index === null || change.history.configs.size > 0 || members.index > 0 || other.raft.members.index > 0) return;
   const mayVote = (voter: NodeId) => role.votes[voter] || mayVoteFor(change, voter, id, term);
   if (!hasMajority(votingLists(members), mayVote)) return;
-  alarm(change, 'I18', `${id}@${term}`, [id, other.id], index, () => {
-    return `${id} could still win the election of term ${term}, but ${other.id} already had entry ${index} from that term.`;
-  });
+  alarm(change, 'I18', `${id}@${term}`, [id, other.id], index, () => ({
+    code: 'entry-before-election',
+    node: id,
+    term,
+    holder: other.id,
+    index,
+  }));
 }
 
 /** May a server still vote for a candidate, or has it done so? */

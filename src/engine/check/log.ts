@@ -4,9 +4,9 @@ import type { Log } from '../../model/raft.ts';
 import { sameEntry } from '../../model/sameEntry.ts';
 import type { ServerNode } from '../../model/world.ts';
 import { entryAt, lastIndex, termAt } from '../raft/log.ts';
-import { entryText, sameTerm } from './agreement.ts';
+import { sameTerm } from './agreement.ts';
 import { checkAgainst } from './leaders.ts';
-import { alarm, type Change, entryRange } from './scene.ts';
+import { alarm, type Change } from './scene.ts';
 
 /** A log that has changed: I3, I4, I11, I17, I18, and of I10 that committed entries stay. */
 export function checkLog(change: Change): void {
@@ -26,9 +26,13 @@ function checkAppendOnly(change: Change): void {
   if (reborn || was.raft.role.kind !== 'leader' || is.raft.role.kind !== 'leader') return;
   const { currentTerm: term, log } = was.raft;
   if (term !== is.raft.currentTerm || kept >= lastIndex(log)) return;
-  alarm(change, 'I3', `${is.id}@${term}`, [is.id], kept + 1, () => {
-    return `${is.id} changed ${entryRange(kept + 1, lastIndex(log))} of its own log while it was the leader of term ${term}.`;
-  });
+  alarm(change, 'I3', `${is.id}@${term}`, [is.id], kept + 1, () => ({
+    code: 'leader-changed-log',
+    node: is.id,
+    term,
+    from: kept + 1,
+    to: lastIndex(log),
+  }));
 }
 
 /** I10, second half. */
@@ -36,9 +40,12 @@ function checkCommittedStays(change: Change): void {
   const { was, is, kept, reborn } = change;
   const { commitIndex } = was.raft;
   if (reborn || kept >= commitIndex) return;
-  alarm(change, 'I10', is.id, [is.id], kept + 1, () => {
-    return `${is.id} lost ${entryRange(kept + 1, commitIndex)} from its log after committing ${kept + 1 === commitIndex ? 'it' : 'them'}.`;
-  });
+  alarm(change, 'I10', is.id, [is.id], kept + 1, () => ({
+    code: 'lost-committed',
+    node: is.id,
+    from: kept + 1,
+    to: commitIndex,
+  }));
 }
 
 /** I11. */
@@ -49,16 +56,24 @@ function checkTermsInOrder(change: Change): void {
     const before = termAt(log, i - 1) ?? 0;
     const here = termAt(log, i) ?? 0;
     if (before <= here) continue;
-    alarm(change, 'I11', is.id, [is.id], i, () => {
-      return `In ${is.id}’s log, entry ${i} was from term ${here}, but the entry before it was from term ${before}.`;
-    });
+    alarm(change, 'I11', is.id, [is.id], i, () => ({
+      code: 'terms-out-of-order',
+      node: is.id,
+      term: here,
+      index: i,
+      termBefore: before,
+    }));
     return;
   }
   const last = termAt(log, lastIndex(log)) ?? 0;
   if (last <= currentTerm) return;
-  alarm(change, 'I11', is.id, [is.id], lastIndex(log), () => {
-    return `${is.id} was in term ${currentTerm}, but its last entry (${lastIndex(log)}) was from term ${last}.`;
-  });
+  alarm(change, 'I11', is.id, [is.id], lastIndex(log), () => ({
+    code: 'entry-of-later-term',
+    node: is.id,
+    term: currentTerm,
+    index: lastIndex(log),
+    entryTerm: last,
+  }));
 }
 
 /**
@@ -74,13 +89,16 @@ function checkMatching(change: Change, other: ServerNode): boolean {
   for (let i = Math.min(end, lastIndex(theirs)); i >= from; i--) {
     if (matchesAt(mine, theirs, i)) continue;
     const differs = sameTerm(mine, theirs, i - 1) ? i : i - 1;
-    const first = entryAt(mine, differs);
-    const second = entryAt(theirs, differs);
-    alarm(change, 'I4', differs, [is.id, other.id], differs, () => {
-      const same = `${is.id} and ${other.id} both had an entry ${i} from term ${termAt(mine, i)}`;
-      const where = differs === i ? 'it was' : `entry ${differs} was`;
-      return `${same}, but ${where} ${entryText(first)} on ${is.id} and ${entryText(second)} on ${other.id}.`;
-    });
+    alarm(change, 'I4', differs, [is.id, other.id], differs, () => ({
+      code: 'logs-differ',
+      node: is.id,
+      term: termAt(mine, i) ?? 0,
+      other: other.id,
+      index: i,
+      differs,
+      own: entryAt(mine, differs) ?? null,
+      others: entryAt(theirs, differs) ?? null,
+    }));
     return false;
   }
   return from === Math.max(kept, mine.base) + 1 && entryAt(theirs, end)?.term === termAt(mine, end);

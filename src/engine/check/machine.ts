@@ -2,7 +2,6 @@
 import type { Happening } from '../../model/event.ts';
 import { at } from '../../model/list.ts';
 import { initialMachine } from '../machine/machine.ts';
-import { entryText } from './agreement.ts';
 import { machineDigest } from './machineDigest.ts';
 import { alarm, type Change } from './scene.ts';
 
@@ -19,9 +18,7 @@ export function checkMachine(change: Change): void {
       ? machineDigest(initialMachine(world.setup, is.group))
       : at(history.committed, lastApplied - 1)?.digest;
   if (expected === undefined || machineDigest(is.machine, was.machine) === expected) return;
-  alarm(change, 'I25', is.id, [is.id], lastApplied, () => {
-    return `${is.id}’s state wasn’t what the committed entries up to ${lastApplied} produce.`;
-  });
+  alarm(change, 'I25', is.id, [is.id], lastApplied, () => ({ code: 'wrong-state', node: is.id, lastApplied }));
 }
 
 /** I38, of an entry that has been applied: it is the one after the last, or after the end of the snapshot just installed. */
@@ -29,11 +26,12 @@ export function checkOrder(change: Change, { entry }: Applied): void {
   const { is, applied } = change;
   change.applied = entry.index;
   if (entry.index === applied + 1) return;
-  alarm(change, 'I38', is.id, [is.id], entry.index, () => {
-    return applied === 0
-      ? `${is.id} applied entry ${entry.index} before entry 1.`
-      : `${is.id} applied entry ${entry.index} right after entry ${applied}.`;
-  });
+  alarm(change, 'I38', is.id, [is.id], entry.index, () => ({
+    code: 'applied-out-of-order',
+    node: is.id,
+    index: entry.index,
+    previous: applied,
+  }));
 }
 
 /** I38, at the end of a step: lastApplied tells of no more, and of no less, than has been applied. */
@@ -41,9 +39,12 @@ export function checkAllApplied(change: Change): void {
   const { is, applied, reborn } = change;
   const { lastApplied } = is.raft;
   if (reborn || lastApplied === applied) return;
-  alarm(change, 'I38', is.id, [is.id], lastApplied, () => {
-    return `${is.id} said it had applied entries up to ${lastApplied}, but ${applied === 0 ? 'it had applied none' : `the last one it applied was ${applied}`}.`;
-  });
+  alarm(change, 'I38', is.id, [is.id], lastApplied, () => ({
+    code: 'last-applied-untrue',
+    node: is.id,
+    lastApplied,
+    applied,
+  }));
 }
 
 /** I32. An entry has been applied whose request had been committed before: it must not have run again. */
@@ -51,7 +52,11 @@ export function checkOnce(change: Change, { entry, result, repeated }: Applied):
   const { is } = change;
   const { op } = entry;
   if (repeated || (op.type !== 'put' && op.type !== 'append' && !(op.type === 'cas' && result?.ok))) return;
-  alarm(change, 'I32', `${op.clientId}.${op.requestId}`, [is.id], entry.index, () => {
-    return `${is.id} executed request ${op.requestId} from ${op.clientId} a second time: entry ${entry.index}, ${entryText(entry)}.`;
-  });
+  alarm(change, 'I32', `${op.clientId}.${op.requestId}`, [is.id], entry.index, () => ({
+    code: 'executed-twice',
+    node: is.id,
+    clerk: op.clientId,
+    requestId: op.requestId,
+    entry,
+  }));
 }

@@ -6,7 +6,7 @@ import { firstMembers } from '../../model/processes.ts';
 import { majority } from '../../model/quorum.ts';
 import { entryAt, lastIndex, latestMembers, termAt } from '../raft/log.ts';
 import { rulesWith } from '../raft/rulesOf.ts';
-import { alarm, type Change, listed } from './scene.ts';
+import { alarm, type Change } from './scene.ts';
 
 /** A server uses another configuration, or its log has changed: I28, and of a leader I26, I27 and I29. */
 export function checkMembers(change: Change): void {
@@ -31,10 +31,12 @@ function checkFollowsLog(change: Change): void {
   const { raft, id } = change.is;
   const { index } = latestMembers(raft, [], rulesWith([], change.world.setup.profile).membersThrough(raft));
   if (index === raft.members.index) return;
-  alarm(change, 'I28', id, [id], index, () => {
-    const newest = index === 0 ? 'there was none in its log' : `the newest in its log was in entry ${index}`;
-    return `${id} used the configuration from entry ${raft.members.index}, but ${newest}.`;
-  });
+  alarm(change, 'I28', id, [id], index, () => ({
+    code: 'config-not-newest',
+    node: id,
+    used: raft.members.index,
+    newest: index,
+  }));
 }
 
 /** I27. */
@@ -43,10 +45,12 @@ function checkOverlap(change: Change, members: Members): void {
   const before = latestMembers(raft, firstMembers(change.world.processes, group), members.index - 1);
   const lists = votingLists(members);
   if (votingLists(before).some((old) => lists.some((now) => alwaysOverlap(old, now)))) return;
-  alarm(change, 'I27', members.index, [id], members.index, () => {
-    const [old, now] = [listed(everyVoter(before)), listed(everyVoter(members))];
-    return `${id} replaced the voters ${old} by ${now} in one step. A majority of the old ones and one of the new ones needn’t share a server.`;
-  });
+  alarm(change, 'I27', members.index, [id], members.index, () => ({
+    code: 'majorities-apart',
+    node: id,
+    before: everyVoter(before),
+    after: everyVoter(members),
+  }));
 }
 
 /** Does every majority of one list share a server with every majority of the other? */
@@ -66,9 +70,13 @@ function checkOneChange(change: Change): void {
     if (entryAt(log, i)?.op.type === 'config') open.push(i);
   const [first, last] = [open[0], open.at(-1)];
   if (first === undefined || last === undefined || first === last) return;
-  alarm(change, 'I26', `${is.id}@${is.raft.currentTerm}`, [is.id], last, () => {
-    return `${is.id}, the leader of term ${is.raft.currentTerm}, changed the members in entry ${last} before the change in entry ${first} was committed.`;
-  });
+  alarm(change, 'I26', `${is.id}@${is.raft.currentTerm}`, [is.id], last, () => ({
+    code: 'changes-overlap',
+    node: is.id,
+    term: is.raft.currentTerm,
+    first,
+    second: last,
+  }));
 }
 
 /** I29. In etcd, a configuration is used only when it’s committed, so this can’t do any harm. */
@@ -78,7 +86,10 @@ function checkOwnTermFirst(change: Change, members: Members): void {
   const { currentTerm: term, log, commitIndex } = raft;
   if (termAt(log, members.index) !== term) return; // it was another leader's change
   if (termAt(log, Math.min(commitIndex, members.index - 1)) === term) return;
-  alarm(change, 'I29', `${id}@${term}`, [id], members.index, () => {
-    return `${id} changed the members in entry ${members.index} before it had committed an entry from its own term ${term}.`;
-  });
+  alarm(change, 'I29', `${id}@${term}`, [id], members.index, () => ({
+    code: 'change-too-early',
+    node: id,
+    term,
+    index: members.index,
+  }));
 }

@@ -31,17 +31,27 @@ function checkNext(change: Change, { id: peer, nextIndex, matchIndex }: Progress
   const { is } = change;
   const end = lastIndex(is.raft.log);
   if (matchIndex < nextIndex && nextIndex <= end + 1) return;
-  alarm(change, 'I15', `${is.id}>${peer}@${is.raft.currentTerm}`, [is.id, peer], nextIndex, () => {
-    return `${is.id} had nextIndex ${nextIndex} for ${peer}, but matchIndex was ${matchIndex} and its own log ended at ${end}.`;
-  });
+  alarm(change, 'I15', `${is.id}>${peer}@${is.raft.currentTerm}`, [is.id, peer], nextIndex, () => ({
+    code: 'next-out-of-range',
+    node: is.id,
+    peer,
+    nextIndex,
+    matchIndex,
+    end,
+  }));
 }
 
 /** I16. After a refusal the leader may take back what it knew: the follower has lost it. */
 function checkMatchStays(change: Change, peer: NodeId, from: number, to: number): void {
   const { is } = change;
-  alarm(change, 'I16', `${is.id}>${peer}@${is.raft.currentTerm}`, [is.id, peer], to, () => {
-    return `${is.id} moved its matchIndex for ${peer} back from ${from} to ${to} during term ${is.raft.currentTerm}.`;
-  });
+  alarm(change, 'I16', `${is.id}>${peer}@${is.raft.currentTerm}`, [is.id, peer], to, () => ({
+    code: 'match-went-back',
+    node: is.id,
+    term: is.raft.currentTerm,
+    peer,
+    from,
+    to,
+  }));
 }
 
 /** I14, of one follower. In another term than the leader's it may have gone other ways since. */
@@ -50,11 +60,14 @@ function checkMatch(change: Change, leader: ServerNode, peer: NodeId, matchIndex
   const { currentTerm: term, log } = leader.raft;
   if (follower?.kind !== 'server' || follower.raft.currentTerm !== term) return;
   if (matchIndex === 0 || agreesAt(log, follower.raft.log, matchIndex)) return;
-  alarm(change, 'I14', `${leader.id}>${peer}@${term}`, [leader.id, peer], matchIndex, () => {
-    const end = lastIndex(follower.raft.log);
-    const instead = end === 0 ? 'was empty' : end < matchIndex ? `ended at ${end}` : 'was different there';
-    return `${leader.id}, the leader of term ${term}, counted on ${peer} having its entries up to ${matchIndex}, but ${peer}’s log ${instead}.`;
-  });
+  alarm(change, 'I14', `${leader.id}>${peer}@${term}`, [leader.id, peer], matchIndex, () => ({
+    code: 'match-untrue',
+    node: leader.id,
+    term,
+    peer,
+    matchIndex,
+    end: lastIndex(follower.raft.log),
+  }));
 }
 
 /** A follower has refused a request of this leader's: from now on the leader must know better (I14). */

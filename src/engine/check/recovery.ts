@@ -8,17 +8,12 @@ import { at, type List, listOf, slice, take, toArray } from '../../model/list.ts
 import type { Entry, Log } from '../../model/raft.ts';
 import { sameEntry } from '../../model/sameEntry.ts';
 import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
-import { opText } from '../../wording/op.ts';
 import { initialMachine } from '../machine/machine.ts';
 import { entriesFrom } from '../raft/log.ts';
-import { entryText } from './agreement.ts';
 import { withCommitted } from './commit.ts';
-import { alarm, historyOf, listed } from './scene.ts';
+import { alarm, historyOf } from './scene.ts';
 
 type Recovered = EventOf<'ClusterRecovered'>;
-
-/** So many lost writes are named, the others are counted. */
-const NAMED = 5;
 
 /** I12 and I30 of a recovery that has happened in this step. Returns what is to be remembered. */
 export function checkRecovery(ghost: Ghost, world: World, event: Recovered): Ghost {
@@ -45,17 +40,26 @@ export function checkRecovery(ghost: Ghost, world: World, event: Recovered): Gho
   const scene = { is, world, violations: ghost.violations };
   const told = lost.filter(({ op }) => wasAnswered(world, op));
   const key = `recovery ${world.step}`;
-  const recovery = `The recovery by force from ${listed(event.voters)}`;
+  const { node, voters } = event;
   if (lost[0]) {
-    alarm(scene, 'I12', key, event.voters, lost[0].index, () => {
-      return `${recovery} lost ${writesText(lost, 'committed')}. ${reasonText(event, lost[0] as Entry, shared)}`;
-    });
+    const kept = event.kept < event.lastIndex && lost[0].index <= event.lastIndex ? event.kept : null;
+    alarm(scene, 'I12', key, voters, lost[0].index, () => ({
+      code: 'recovery-lost-committed',
+      node,
+      voters,
+      lost,
+      shared,
+      kept,
+    }));
   }
   if (told[0]) {
-    alarm(scene, 'I30', key, event.voters, told[0].index, () => {
-      const clients = listed([...new Set(told.flatMap(({ op }) => (isKvOp(op) ? op.clientId : [])))]);
-      return `${recovery} lost ${writesText(told, 'acknowledged')}. ${clients} had been told that ${told.length === 1 ? 'it was' : 'they were'} done.`;
-    });
+    const clerks = [...new Set(told.flatMap(({ op }) => (isKvOp(op) ? op.clientId : [])))];
+    alarm(scene, 'I30', key, voters, told[0].index, () => ({
+      code: 'recovery-lost-acknowledged',
+      voters,
+      lost: told,
+      clerks,
+    }));
   }
   return {
     ...ghost,
@@ -91,23 +95,6 @@ function isSameRequest(a: Op, b: Op): boolean {
 
 function wasAnswered({ operations }: World, op: Op): boolean {
   return toArray(operations).some((one) => one.result?.ok && isSameRequest(one.op, op));
-}
-
-/** `a committed write: entry 3, put x 2 (term 1)`, `2 committed writes: put x 2 (entry 3) and put y 1 (entry 4)`. */
-function writesText(entries: readonly Entry[], kind: 'committed' | 'acknowledged'): string {
-  const [only, second] = entries;
-  if (!second) return `the ${kind} write in entry ${only?.index}, ${entryText(only)}`;
-  const named = entries.slice(0, NAMED).map(({ index, op }) => `${opText(op)} (entry ${index})`);
-  const more = entries.length > NAMED ? [`${entries.length - NAMED} more`] : [];
-  return `${entries.length} ${kind} writes: ${listed([...named, ...more])}`;
-}
-
-function reasonText({ node, kept, lastIndex }: Recovered, first: Entry, shared: LogIndex): string {
-  if (kept < lastIndex && first.index <= lastIndex)
-    return `${node} knew of commits only up to entry ${kept}, and etcd drops the rest of the log.`;
-  return shared === 0
-    ? `${node} had none of the committed entries.`
-    : `${node} had the committed entries only up to ${shared}.`;
 }
 
 /** What clients have been told of the entries that are left. Other indexes now stand for other entries. */

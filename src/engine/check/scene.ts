@@ -1,5 +1,6 @@
 // What the checks look at: one server that a step touched, as it was and as it is. What is the same object has not changed,
 // and is not looked at.
+import type { Breach } from '../../model/breach.ts';
 import type { Event } from '../../model/event.ts';
 import { type Ghost, type GroupHistory, makeHistory, type StoreHistory, type Violation } from '../../model/ghost.ts';
 import type { GroupId, LogIndex, NodeId } from '../../model/ids.ts';
@@ -39,7 +40,7 @@ export const MOST_VIOLATIONS = 100;
 
 /**
  * Raises an alarm, unless the same one has been raised before. `key` tells apart what is worth telling apart: a term, a
- * server. `detail` is called only for a new alarm.
+ * server. `breach` is called only for a new alarm.
  */
 export function alarm(
   change: Pick<Change, 'is' | 'world' | 'violations'>,
@@ -47,7 +48,7 @@ export function alarm(
   key: string | number,
   nodes: readonly NodeId[],
   index: LogIndex | null,
-  detail: () => string,
+  breach: () => Breach,
   because?: Violation,
 ): void {
   const { is, violations, world } = change;
@@ -55,18 +56,6 @@ export function alarm(
   const fullKey = `${is.group}/${key}`;
   if (violations.some((v) => v.invariant === invariant && v.key === fullKey)) return;
   const { step, now } = world;
-  const found: Violation = { invariant, key: fullKey, detail: detail(), nodes, index, step, at: now };
+  const found: Violation = { invariant, key: fullKey, breach: breach(), nodes, index, step, at: now };
   change.violations = [...violations, because ? { ...found, because } : found];
-}
-
-/** `n1, n2 and n3`; `nobody` of none. */
-export function listed(ids: readonly NodeId[]): string {
-  if (ids.length === 0) return 'nobody';
-  return ids.length === 1 ? `${ids[0]}` : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
-}
-
-/** `entry 5`, `entries 5 and 6`, `entries 5 to 7`. */
-export function entryRange(from: LogIndex, to: LogIndex): string {
-  if (from >= to) return `entry ${from}`;
-  return `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`;
 }

@@ -1,4 +1,5 @@
 // The checks of the sharded store: silent on legal runs, however rough, and raised by every known bug.
+
 import { describe, expect, it } from 'vitest';
 import { shardRun } from '../../cli/shardRun.ts';
 import { parse } from '../../language/parse.ts';
@@ -8,6 +9,7 @@ import type { BugId, Setup } from '../../model/setup.ts';
 import type { ShardKvState, ShardPhase } from '../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { BUG_TEXTS } from '../../wording/bugs.ts';
+import { violationText } from '../../wording/violation.ts';
 import { runTrial } from '../trial.ts';
 import { check } from './check.ts';
 
@@ -56,7 +58,7 @@ describe('each known bug', () => {
   });
 
   it('sessions that stay behind let a request run twice', () => {
-    const isRerun = (v: Violation) => v.invariant === 'I32' && v.detail.includes(' again, as entry ');
+    const isRerun = (v: Violation) => v.invariant === 'I32' && violationText(v).includes(' again, as entry ');
     expect(() => hunt('sessions-stay', isRerun)).not.toThrow();
   });
 });

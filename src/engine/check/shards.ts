@@ -17,7 +17,7 @@ import {
   shardOf,
 } from '../../model/shard.ts';
 import type { Applied } from './machine.ts';
-import { alarm, type Change, listed } from './scene.ts';
+import { alarm, type Change } from './scene.ts';
 
 /** A server of a sharded group has another machine, or has applied more. */
 export function checkShards(change: Change): void {
@@ -49,9 +49,13 @@ function checkNextConfig(change: Change, { entry, result }: Applied, num: number
   if (op.type !== 'reconfigure' || !result?.ok) return num;
   const { is } = change;
   if (op.config.num !== num + 1) {
-    alarm(change, 'I36', `${is.id}@${op.config.num}`, [is.id], entry.index, () => {
-      return `${is.id} (group ${is.group}) went straight from configuration ${num} to ${op.config.num}.`;
-    });
+    alarm(change, 'I36', `${is.id}@${op.config.num}`, [is.id], entry.index, () => ({
+      code: 'config-skipped',
+      node: is.id,
+      group: is.group,
+      from: num,
+      to: op.config.num,
+    }));
   }
   return op.config.num;
 }
@@ -64,9 +68,13 @@ function checkRunOnce(change: Change, { entry, result, repeated }: Applied, { co
   const { ran } = change.store;
   const ofShard = ran[shard];
   if ((ofShard?.[op.clientId] ?? 0) >= op.requestId) {
-    alarm(change, 'I32', `${op.clientId}.${op.requestId}`, [change.is.id], entry.index, () => {
-      return `Group ${change.is.group} executed request ${op.requestId} from ${op.clientId} again, as entry ${entry.index}.`;
-    });
+    alarm(change, 'I32', `${op.clientId}.${op.requestId}`, [change.is.id], entry.index, () => ({
+      code: 'group-executed-again',
+      group: change.is.group,
+      clerk: op.clientId,
+      requestId: op.requestId,
+      index: entry.index,
+    }));
   } else {
     const next = { ...ran, [shard]: { ...ofShard, [op.clientId]: op.requestId } };
     change.store = { furthest: change.store.furthest, ran: next };
@@ -102,9 +110,11 @@ function checkOwners(change: Change, { shards, nums }: ShardKvState): void {
 function checkOneOwner(change: Change, shard: ShardId): void {
   const owners = groupsWith(change.store, shard, 'serving');
   if (owners.length <= 1) return;
-  alarm(change, 'I34', shard, [change.is.id], change.is.raft.lastApplied, () => {
-    return `Groups ${listed(owners.map(String))} served shard ${shard} at the same time.`;
-  });
+  alarm(change, 'I34', shard, [change.is.id], change.is.raft.lastApplied, () => ({
+    code: 'shard-served-twice',
+    groups: owners,
+    shard,
+  }));
 }
 
 /** I35. Who has come to the configuration that takes a shard away has it still, until the one that waits for it has it. */
@@ -117,9 +127,13 @@ function checkNotLost(change: Change, shard: ShardId): void {
     const owner = controller.configs[num - 1]?.shards[shard] ?? NOBODY;
     const state = store.furthest[owner]?.machine;
     if (!state || state.config.num < num || state.shards[shard]?.phase === 'leaving') continue;
-    alarm(change, 'I35', shard, [is.id], is.raft.lastApplied, () => {
-      return `Group ${gid} was waiting for shard ${shard} (configuration ${num}), but group ${owner} no longer had it.`;
-    });
+    alarm(change, 'I35', shard, [is.id], is.raft.lastApplied, () => ({
+      code: 'shard-lost',
+      group: gid,
+      owner,
+      shard,
+      num,
+    }));
   }
 }
 
@@ -134,9 +148,12 @@ function checkCarried(change: Change, shard: ShardId, num: number): void {
     const nums = store.furthest[gid]?.machine.nums;
     if (Number(gid) !== is.group && (nums?.[shard] ?? 0) >= num) return;
   }
-  alarm(change, 'I35', shard, [is.id], is.raft.lastApplied, () => {
-    return `Group ${is.group} deleted shard ${shard} for configuration ${num}, but no other group had it yet.`;
-  });
+  alarm(change, 'I35', shard, [is.id], is.raft.lastApplied, () => ({
+    code: 'shard-deleted-early',
+    group: is.group,
+    shard,
+    num,
+  }));
 }
 
 function groupsWith({ furthest }: StoreHistory, shard: ShardId, phase: ShardPhase): GroupId[] {

@@ -1,8 +1,11 @@
 // Snapshots: they hold what the committed entries lead to, and installing one takes nothing back.
+
+import type { SnapshotBreach } from '../../model/breach.ts';
 import { type GroupHistory, makeHistory } from '../../model/ghost.ts';
 import type { LogIndex } from '../../model/ids.ts';
 import { at } from '../../model/list.ts';
 import type { Snapshot } from '../../model/raft.ts';
+import type { ServerNode } from '../../model/world.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
 import { machineDigest } from './machineDigest.ts';
 import { alarm, type Change } from './scene.ts';
@@ -12,24 +15,23 @@ export function checkSnapshot(change: Change): void {
   const { is, history } = change;
   const { snapshot } = is.raft;
   if (!snapshot) return;
-  const wrong = wrongIn(snapshot, history, is.raft.lastApplied);
+  const wrong = wrongIn(snapshot, history, is);
   if (wrong === null) return;
   const { lastIncludedIndex } = snapshot;
-  alarm(change, 'I23', is.id, [is.id], lastIncludedIndex, () => {
-    return `${is.id} had a snapshot up to entry ${lastIncludedIndex} (term ${snapshot.lastIncludedTerm}), but ${wrong}.`;
-  });
+  alarm(change, 'I23', is.id, [is.id], lastIncludedIndex, () => wrong);
 }
 
-/** What a snapshot says that is not so, as a clause; null: nothing. */
-function wrongIn(snapshot: Snapshot, history: GroupHistory, lastApplied: LogIndex): string | null {
-  const { lastIncludedIndex: index, lastIncludedTerm, machine, members } = snapshot;
-  if (index > lastApplied) return `it had only applied entries up to ${lastApplied}`;
+/** What a snapshot says that is not so; null: nothing. */
+function wrongIn(snapshot: Snapshot, history: GroupHistory, { id: node, raft }: ServerNode): SnapshotBreach | null {
+  const { lastIncludedIndex: index, lastIncludedTerm: term, machine, members } = snapshot;
+  const { lastApplied } = raft;
+  if (index > lastApplied) return { code: 'snapshot-beyond-applied', node, index, term, lastApplied };
   const known = at(history.committed, index - 1);
-  if (!known) return `only entries up to ${history.committed.size} were committed`;
-  if (known.entry.term !== lastIncludedTerm) return `the entry committed there was from term ${known.entry.term}`;
-  if (machineDigest(machine) !== known.digest) return 'the committed entries produce a different state';
+  if (!known) return { code: 'snapshot-beyond-committed', node, index, term, lastCommitted: history.committed.size };
+  if (known.entry.term !== term) return { code: 'snapshot-wrong-term', node, index, term, entryTerm: known.entry.term };
+  if (machineDigest(machine) !== known.digest) return { code: 'snapshot-wrong-state', node, index, term };
   const config = lastConfig(history, index);
-  return members.index === config ? null : `its list of members wasn’t the one from entry ${config}`;
+  return members.index === config ? null : { code: 'snapshot-wrong-members', node, index, term, config };
 }
 
 /** The index of the last configuration committed at or before an index; 0: that of the beginning. */
@@ -50,21 +52,27 @@ export function checkInstall(change: Change): void {
   if (was.raft.snapshot?.lastIncludedIndex === index) countAgain(change, index);
   const [before, after] = [was.raft, is.raft];
   if (after.commitIndex < before.commitIndex || after.lastApplied < before.lastApplied) {
-    alarm(change, 'I24', is.id, [is.id], index, () => {
-      const had = `which had already committed entries up to ${before.commitIndex} and applied them up to ${before.lastApplied}`;
-      return `A snapshot up to entry ${index} was installed on ${is.id}, ${had}.`;
-    });
+    alarm(change, 'I24', is.id, [is.id], index, () => ({
+      code: 'installed-old-snapshot',
+      node: is.id,
+      index,
+      term,
+      commitIndex: before.commitIndex,
+      lastApplied: before.lastApplied,
+    }));
     return;
   }
   const agrees = termAt(before.log, index) === term;
   const kept = lastIndex(after.log) - index;
   if (kept === (agrees ? Math.max(0, lastIndex(before.log) - index) : 0)) return;
-  alarm(change, 'I24', is.id, [is.id], index, () => {
-    const own = termAt(before.log, index);
-    const had = own === undefined ? `it had no entry ${index}` : `its own entry ${index} was from term ${own}`;
-    const what = `${kept === 0 ? 'no later entries' : kept === 1 ? '1 later entry' : `${kept} later entries`}`;
-    return `${is.id} installed a snapshot up to entry ${index} (term ${term}) and kept ${what}, although ${had}.`;
-  });
+  alarm(change, 'I24', is.id, [is.id], index, () => ({
+    code: 'kept-wrong-entries',
+    node: is.id,
+    index,
+    term,
+    kept,
+    ownTerm: termAt(before.log, index) ?? null,
+  }));
 }
 
 /** The server had this snapshot before. That breaks no rule, but when it goes on, the page warns about it (wording/progress.ts). */

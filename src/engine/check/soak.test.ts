@@ -1,4 +1,5 @@
 // The checks on real runs: silent on legal ones, however rough, and raised by every known bug.
+
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import type { FaultKind } from '../../model/command.ts';
@@ -6,6 +7,7 @@ import { at, toArray } from '../../model/list.ts';
 import type { BugId, Setup } from '../../model/setup.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { BUG_TEXTS } from '../../wording/bugs.ts';
+import { violationText } from '../../wording/violation.ts';
 import { judgeHistory } from '../history/linearizability.ts';
 import { createWorld } from '../world/create.ts';
 import { sampleWorld } from '../world/sample.fixture.ts';
@@ -196,7 +198,7 @@ describe('a known bug', () => {
       const [first] = world.ghost.violations;
       if (first) {
         expect(breaks).toContain(first.invariant);
-        expect(first.detail).toMatch(/^[A-Zn].*\.$/);
+        expect(violationText(first)).toMatch(/^[A-Zn].*\.$/);
         return;
       }
       if (breaks.length > 0) continue;

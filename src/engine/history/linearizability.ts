@@ -14,7 +14,7 @@ export interface KeyOrder {
 /**
  * What is found about a history. Illegal: `longest` is the longest order of the key's calls that explains their answers, and
  * `piece` a few operations that no order explains, whatever the others did. Unknown: the search
- * has been given up, for the reason told.
+ * has used up its `budget`.
  */
 export type HistoryVerdict =
   | { readonly verdict: 'linearizable'; readonly orders: readonly KeyOrder[] }
@@ -24,7 +24,7 @@ export type HistoryVerdict =
       readonly longest: readonly StoreOperation[];
       readonly piece: readonly StoreOperation[];
     }
-  | { readonly verdict: 'unknown'; readonly key: string; readonly reason: string };
+  | { readonly verdict: 'unknown'; readonly key: string; readonly budget: number };
 
 /** Candidates that one judgement looks at before it gives up; about a second of work. */
 export const SEARCH_BUDGET = 10_000_000;
@@ -51,8 +51,7 @@ export function judgeHistory(operations: readonly Operation[], budget = SEARCH_B
     }
   }
   if (undecided === null) return { verdict: 'linearizable', orders };
-  const reason = `the requests for ${undecided} can be ordered in too many ways (the search stopped after ${budget} steps)`;
-  return { verdict: 'unknown', key: undecided, reason };
+  return { verdict: 'unknown', key: undecided, budget };
 }
 
 /** The longest order that a search finds which takes no short cuts, for they skip what cannot lead to the end. */

@@ -124,7 +124,7 @@ describe('the shard controller', () => {
   ])('makes no configuration of %s, and says so', (_, words) => {
     const before = stateAfter('join 1 2');
     const { state: after, result } = change(before, words);
-    expect(result).toEqual({ ok: false, value: null, isUnchanged: true });
+    expect(result).toEqual({ ok: false, value: null });
     expect(after.configs).toBe(before.configs);
   });
 

@@ -35,7 +35,7 @@ export function applyControl(
   if (session && rules.isRepeated(session.requestId, op.requestId, op.type))
     return { state, result: session.result, repeated: true };
   const next = nextConfig(newestConfig(state), op, rules);
-  const result: OpResult = next === null ? { ok: false, value: null, isUnchanged: true } : { ok: true, value: null };
+  const result: OpResult = { ok: next !== null, value: null };
   const configs = next === null ? state.configs : [...state.configs, next];
   const sessions = { ...state.sessions, [op.clientId]: { requestId: op.requestId, result } };
   return { state: { kind: 'shardController', configs, sessions }, result, repeated: false };

@@ -122,7 +122,7 @@ describe('a job of the user', () => {
   const job: JobSetup = { ...DEFAULT_JOB, name: 'custom', code, input: { kind: 'text', text: 'a\nb\n' }, splits: 2 };
 
   it('cannot begin before its own code has been run on this very input', () => {
-    expect(planJob(job, { texts: {}, results: null }).plan.missing).toContain('only you can start them');
+    expect(planJob(job, { texts: {}, results: null }).plan.missing).toEqual({ code: 'code-not-run' });
     const stale = { digest: '0000000000000000', maps: [], reduces: {} };
     expect(planJob(job, { texts: {}, results: stale }).plan.missing).not.toBeNull();
   });

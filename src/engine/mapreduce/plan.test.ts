@@ -22,7 +22,7 @@ describe('the input of a job that is named with its digest', () => {
   it('may not be another text of that name', () => {
     const { plan, files } = planJob(named(digest), given('a b\nb d\n'));
     expect(plan).toMatchObject({ splits: [], digest: null });
-    expect(plan.missing).toContain(`instead of ${digest}`);
+    expect(plan.missing).toMatchObject({ code: 'other-text', wanted: digest });
     expect(files).toEqual([]);
   });
 

@@ -2,7 +2,14 @@
 
 import type { StoredFile } from '../../model/jobFiles.ts';
 import { utf8Length } from '../../model/kv.ts';
-import { type CustomResults, JOB_LIMITS, type JobData, type JobPlan, type JobSetup } from '../../model/mapreduce.ts';
+import {
+  type CustomResults,
+  JOB_LIMITS,
+  type JobData,
+  type JobPlan,
+  type JobSetup,
+  type MissingInput,
+} from '../../model/mapreduce.ts';
 import { fingerprint } from '../base/fingerprint.ts';
 import { documentsOf, portions, textOf } from './documents.ts';
 import { jobOf } from './jobs.ts';
@@ -64,7 +71,7 @@ function keysOf(job: JobSetup, splits: readonly string[]): string[] {
   return keys;
 }
 
-function refused(missing: string): PlannedJob {
+function refused(missing: MissingInput): PlannedJob {
   return { plan: { splits: [], ranges: [], missing, results: null, digest: null }, files: [] };
 }
 
@@ -73,22 +80,23 @@ export function nameOf({ input }: Pick<JobSetup, 'input'>): string {
   return input.kind === 'named' ? input.name : input.kind;
 }
 
-/** The whole input of a job, or why there is none: a clause that can follow "because". */
-export function inputText(job: JobSetup, { texts }: Pick<JobData, 'texts'>): string | { readonly missing: string } {
+/** The whole input of a job, or why there is none. */
+export function inputText(
+  job: JobSetup,
+  { texts }: Pick<JobData, 'texts'>,
+): string | { readonly missing: MissingInput } {
   const { input } = job;
   if (input.kind === 'text') return input.text;
   if (input.kind === 'numbers') return numbers(input.count);
-  if (!Object.hasOwn(texts, input.name)) return { missing: `the text ${input.name} hasn’t been loaded` };
+  if (!Object.hasOwn(texts, input.name)) return { missing: { code: 'not-loaded', name: input.name } };
   const text = texts[input.name] as string;
   const bytes = utf8Length(text);
   if (bytes > JOB_LIMITS.handed) {
-    return { missing: `the text ${input.name} has ${bytes} bytes and the limit is ${JOB_LIMITS.handed}` };
+    return { missing: { code: 'too-large', name: input.name, bytes } };
   }
   const meant = input.digest === null ? text : formWithDigest(text, input.digest);
   if (meant !== undefined) return meant;
-  return {
-    missing: `this is a different text ${input.name}: its digest is ${digestOf(text)} instead of ${input.digest}`,
-  };
+  return { missing: { code: 'other-text', name: input.name, digest: digestOf(text), wanted: input.digest } };
 }
 
 /** Files are handed over with line feeds and no byte order mark. A digest may stand for the text as an editor has saved it. */
@@ -123,7 +131,7 @@ function customResults(
   job: JobSetup,
   text: string,
   results: CustomResults | null,
-): CustomResults | { readonly missing: string } {
+): CustomResults | { readonly missing: MissingInput } {
   if (results?.digest === customDigest(job, text)) return results;
-  return { missing: 'its map and reduce functions haven’t run on this input yet, and only you can start them' };
+  return { missing: { code: 'code-not-run' } };
 }

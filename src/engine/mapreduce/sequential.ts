@@ -1,6 +1,8 @@
 // The job done in one go, in one loop, without tasks, files or partitions: what the labs' sequential program prints. The output
 // of the many is compared with it.
+
 import type { JobPlan, JobSetup } from '../../model/mapreduce.ts';
+import type { JobMismatch } from '../../model/mismatch.ts';
 import { documentsOf, joined } from './documents.ts';
 import { type Job, jobOf } from './jobs.ts';
 import { lineOf } from './records.ts';
@@ -27,20 +29,14 @@ function customLines({ results }: JobPlan): string[] {
   return Object.entries(results?.reduces ?? {}).map(([key, { output }]) => lineOf(key, output));
 }
 
-/** Where the outputs of a job differ from what one loop yields, as a clause; null: nowhere. */
-export function findDifference(expected: readonly string[], outputs: readonly string[]): string | null {
+/** Where the outputs of a job differ from what one loop yields; null: nowhere. */
+export function findDifference(expected: readonly string[], outputs: readonly string[]): JobMismatch | null {
   const found = outputs.flatMap((text) => text.match(/[^\n]*\n|[^\n]+$/g) ?? []).sort();
   for (let i = 0; i < Math.max(found.length, expected.length); i++) {
     const [is, should] = [found[i], expected[i]];
     if (is === should) continue;
-    if (is === undefined || (should !== undefined && should < is))
-      return `“${shown(should)}” is missing from the output`;
-    if (should === undefined || is < should) return `“${shown(is)}” shouldn’t be in the output`;
+    if (is === undefined || (should !== undefined && should < is)) return { code: 'line-missing', line: should ?? '' };
+    if (should === undefined || is < should) return { code: 'line-unexpected', line: is };
   }
   return null;
-}
-
-function shown(line: string | undefined): string {
-  const text = (line ?? '').replace(/\n$/, '').replace('\t', ' ');
-  return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }

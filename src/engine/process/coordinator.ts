@@ -5,7 +5,7 @@ import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import type { CoordinatorNode } from '../../model/jobNodes.ts';
 import type { Given, ResultVerdict } from '../../model/jobOps.ts';
 import { newTable } from '../../model/jobTable.ts';
-import type { Attempt, JobMessage, JobSetup, JobState, TaskId } from '../../model/mapreduce.ts';
+import type { Attempt, JobMessage, JobSetup, JobState, MissingInput, TaskId } from '../../model/mapreduce.ts';
 import type { Envelope } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
 import { jobRulesWith } from '../mapreduce/bugs.ts';
@@ -153,7 +153,7 @@ export function coordinatorWakes(node: CoordinatorNode, ctx: ProcessContext): vo
     ctx.cause = cause;
     node.endTimer = null;
     if (plan?.missing && armedAt === firesAt) {
-      note(ctx, { type: 'JobRefused', node: node.id, reason: plan.missing });
+      note(ctx, { type: 'JobRefused', node: node.id, missing: plan.missing });
       node.endTimer = arm(ctx, node.rate, LINGER);
     } else end(node, ctx);
   }
@@ -195,7 +195,7 @@ export function coordinatorWakeAt(node: CoordinatorNode): Tick {
 }
 
 /** What a coordinator begins with when its job cannot be run: the instant at which it says so. */
-export function refusalTimer(missing: string | null, now: Tick): CoordinatorNode['endTimer'] {
+export function refusalTimer(missing: MissingInput | null, now: Tick): CoordinatorNode['endTimer'] {
   return missing === null ? null : { armedAt: now, firesAt: now, cause: null };
 }
 

@@ -1,10 +1,12 @@
 // A server: hosts a Raft core and a machine, in the order that makes them safe: persist, then send, then apply, then answer.
+
 import { NEVER, type NodeId } from '../../model/ids.ts';
 import type { Op } from '../../model/kv.ts';
 import { type MemberChange, mayStand, partOf } from '../../model/members.ts';
 import { isFromLeader } from '../../model/messageTraits.ts';
 import { type Entry, isRaftMessage, persistedBytes, snapshotEnd } from '../../model/raft.ts';
 import { hasCheckQuorum, hasFastReads } from '../../model/reads.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import type { Setup } from '../../model/setup.ts';
 import type { ClerkRequest, Envelope, ServerNode, Timer } from '../../model/world.ts';
 import { latest, note, record } from '../base/recorder.ts';
@@ -181,7 +183,7 @@ export function transferTo(node: ServerNode, ctx: ProcessContext, to: NodeId): v
 }
 
 /** This leader changes the members of its group. Returns why it can't, or null when it has. */
-export function changeMembersAt(node: ServerNode, ctx: ProcessContext, change: MemberChange): string | null {
+export function changeMembersAt(node: ServerNode, ctx: ProcessContext, change: MemberChange): CommandRefusal | null {
   const out = outputFor(node, ctx);
   const refusal = changeMembers(node.raft, out, change);
   applyOutput(node, ctx, out);

@@ -27,6 +27,8 @@ export function tellWaiters(node: ServerNode, ctx: ProcessContext, out: RaftOutp
       if (node.taskTimers) {
         const answer = answerFor(node, ctx, waiter, result?.job);
         if (answer) send(ctx, clerk, answer, latest(ctx));
+      } else if (result?.ok === false && node.machine.kind === 'shardController') {
+        send(ctx, clerk, { type: 'ClerkReply', requestId, result, leaderId: node.id, isUnchanged: true }, cause);
       } else send(ctx, clerk, { type: 'ClerkReply', requestId, result, leaderId: node.id }, cause);
     } else if (word === 'refused') {
       if (node.taskTimers) turnAway(node, ctx, clerk, requestId);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../model/ids.ts';
 import type { MemberChange } from '../../model/members.ts';
+import { refusalLine } from '../../wording/problemLine.ts';
 import {
   act,
   beat,
@@ -22,7 +23,8 @@ import { changeMembers } from './memberChange.ts';
 function change(c: ManualCluster, at: NodeId, { add = [], as = 'voter', remove = [] }: Partial<MemberChange>) {
   let refusal: string | null = null;
   act(c, at, (raft, out) => {
-    refusal = changeMembers(raft, out, { add, as, remove });
+    const why = changeMembers(raft, out, { add, as, remove });
+    refusal = why && refusalLine(why).replace(`${at} `, '');
   });
   return refusal;
 }

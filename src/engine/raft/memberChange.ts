@@ -1,4 +1,5 @@
 // Changes of the members (dissertation ch. 4): one voter at a time, or several by joint consensus (§6).
+import type { NodeId } from '../../model/ids.ts';
 import {
   afterChange,
   type Configuration,
@@ -12,46 +13,48 @@ import {
   withLeaving,
 } from '../../model/members.ts';
 import type { Entry, RaftState } from '../../model/raft.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import { adoptMembers } from './members.ts';
 import type { RaftOutput } from './output.ts';
 import { meetMembers, propose } from './replication.ts';
 import { becomeFollower } from './term.ts';
 
 /** A leader changes the members. Returns why it can't, or null when the new configuration is in its log. */
-export function changeMembers(raft: RaftState, out: RaftOutput, change: MemberChange): string | null {
+export function changeMembers(raft: RaftState, out: RaftOutput, change: MemberChange): CommandRefusal | null {
   const { members } = raft;
   const next = afterChange(members, change);
-  const refusal = whyNot(raft, out, change) ?? whyStuck(next);
+  const refusal = whyNot(raft, out, change) ?? whyStuck(next, out.self);
   if (refusal !== null) return refusal;
   const isJoint = out.rules.needsJoint(voterChanges(members, next));
   return proposeMembers(raft, out, isJoint ? enterJoint(members, next) : next)
     ? null
-    : 'is handing over to another server';
+    : { code: 'handing-over', node: out.self };
 }
 
 function proposeMembers(raft: RaftState, out: RaftOutput, next: Configuration): Entry | null {
   return propose(raft, out, { type: 'config', ...withLeaving(raft.members, next) });
 }
 
-function whyNot(raft: RaftState, out: RaftOutput, { add, as, remove }: MemberChange): string | null {
+function whyNot(raft: RaftState, out: RaftOutput, { add, as, remove }: MemberChange): CommandRefusal | null {
   const { members } = raft;
-  if (!out.rules.hasCommitted(raft)) return 'must first commit an entry from its own term';
-  if (!out.rules.isChangeDone(raft)) return 'must first complete the last change of the members';
+  const { self: node } = out;
+  if (!out.rules.hasCommitted(raft)) return { code: 'must-commit-first', node };
+  if (!out.rules.isChangeDone(raft)) return { code: 'must-complete-change', node };
   const stranger = remove.find((id) => !everyone(members).includes(id));
-  if (stranger !== undefined) return `can’t remove ${stranger}, which isn’t a member`;
+  if (stranger !== undefined) return { code: 'not-a-member', node, member: stranger };
   const same = add.find((id) => partOf(members, id) === as);
-  if (same !== undefined) return `already has ${same} as a ${as}`;
+  if (same !== undefined) return { code: 'already-member', node, member: same, as };
   const late = add.find((id) => as !== 'learner' && !out.rules.isCaughtUp(raft, id));
-  return late === undefined ? null : `doesn’t know yet that ${late} has all its entries. Let time run on a little`;
+  return late === undefined ? null : { code: 'not-caught-up', node, member: late, obstacle: null };
 }
 
 /**
  * If only witnesses had a committed entry, nobody could be elected. This can't happen while there are more other voters, not even where the
  * old members commit the change (etcd), and one of those is leaving.
  */
-function whyStuck({ voters, witnesses = [] }: Configuration): string | null {
-  if (voters.length === 0) return 'can’t remove the last voter';
-  return 2 * witnesses.length < voters.length ? null : 'needs more voters than witnesses, as witnesses never lead';
+function whyStuck({ voters, witnesses = [] }: Configuration, node: NodeId): CommandRefusal | null {
+  if (voters.length === 0) return { code: 'last-voter', node };
+  return 2 * witnesses.length < voters.length ? null : { code: 'too-many-witnesses', node };
 }
 
 /**

@@ -2,17 +2,25 @@
 // may know. Where the code fails, the paper's rule decides, and the failure is kept until the server asks for it. Loaded with the
 // first such rule.
 import { toArray } from '../../model/list.ts';
-import type { Called, CallRule, OwnRuleId, OwnRules, RuleFailure } from '../../model/ownRule.ts';
+import type {
+  Called,
+  CallRule,
+  OwnRuleId,
+  OwnRules,
+  RuleFailure,
+  RuleFault,
+  WantedValue,
+} from '../../model/ownRule.ts';
 import type { Log, RaftState } from '../../model/raft.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import type { OwnDecisions } from './ownRules.ts';
 import type { Rules } from './rules.ts';
 
 /** What the code of a rule answers; null: it has failed. `wants` says what is good, `wanted` names it. */
-type Ask = <T>(args: readonly unknown[], wants: (value: unknown) => value is T, wanted: string) => T | null;
+type Ask = <T>(args: readonly unknown[], wants: (value: unknown) => value is T, wanted: WantedValue) => T | null;
 
-/** Notes that the code of a rule can’t be used. `message` is a clause without a full stop. */
-type Fail = (message: string) => null;
+/** Notes that the code of a rule can’t be used. */
+type Fail = (fault: RuleFault) => null;
 
 const isYesOrNo = (value: unknown): value is boolean => typeof value === 'boolean';
 const between =
@@ -20,7 +28,7 @@ const between =
   (value: unknown): value is number =>
     Number.isInteger(value) && Number(value) >= least && Number(value) <= most;
 
-const YES_OR_NO = 'true or false';
+const YES_OR_NO: WantedValue = { code: 'yes-or-no' };
 
 /** What a rule may know of a log. The sandbox adds the function `termAt`. */
 const logView = (log: Log) => ({ lastIndex: lastIndex(log), lastTerm: lastTerm(log) });
@@ -42,7 +50,7 @@ const serverView = ({ currentTerm, votedFor, role, commitIndex, log }: RaftState
 const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) => Partial<Rules> } = {
   electionQuorum: (ask, before) => ({
     electionQuorum: (voters) =>
-      ask([voters.length], between(1, 1000), 'a whole number above 0') ?? before.electionQuorum(voters),
+      ask([voters.length], between(1, 1000), { code: 'count' }) ?? before.electionQuorum(voters),
   }),
 
   adoptTerm: (ask, before) => ({
@@ -71,7 +79,7 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
       if (isAccepted === null) return refusal;
       if (isAccepted) {
         if (prevLogIndex <= lastIndex(log)) return null;
-        fail(`it accepted entry ${prevLogIndex + 1}, but the log ends at ${lastIndex(log)}, so there would be a gap`);
+        fail({ code: 'leaves-gap', index: prevLogIndex + 1, end: lastIndex(log) });
         return refusal;
       }
       return refusal ?? { reason: 'own-rule', ownTerm: prevLogTerm, conflictIndex: prevLogIndex, conflictTerm: 0 };
@@ -84,7 +92,7 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
       const plain = entries.map(({ index, term }) => ({ index, term }));
       const isPlace = between(first, lastIndex(log));
       const isGood = (value: unknown): value is number | 'none' => value === 'none' || isPlace(value);
-      const wanted = `null, or an index from ${first} to ${lastIndex(log)}, where the log ends`;
+      const wanted = { code: 'conflict', first, end: lastIndex(log) } as const;
       const found = ask([fullLog(log), plain], isGood, wanted);
       return found === null ? before.findConflict(log, request, entries) : found === 'none' ? null : found;
     },
@@ -94,7 +102,7 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
     backUpNext(log, reply) {
       const { prevLogIndex, conflictIndex, conflictTerm } = reply;
       const view = { prevLogIndex, conflictIndex, conflictTerm };
-      const wanted = `an index from 1 to ${prevLogIndex}, where the follower refused`;
+      const wanted = { code: 'index-before-refusal', refused: prevLogIndex } as const;
       return ask([fullLog(log), view], between(1, prevLogIndex), wanted) ?? before.backUpNext(log, reply);
     },
   }),
@@ -104,7 +112,7 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
       const { leaderCommit, prevLogIndex, entries } = request;
       const view = { leaderCommit, prevLogIndex, entries: entries.map(({ index, term }) => ({ index, term })) };
       return (
-        ask([serverView(raft), view], between(0, Number.MAX_SAFE_INTEGER), 'an index') ??
+        ask([serverView(raft), view], between(0, Number.MAX_SAFE_INTEGER), { code: 'index' }) ??
         before.followCommit(raft, request)
       );
     },
@@ -114,7 +122,7 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
     majorityStores(raft, self, lists) {
       const { role, durableIndex, commitIndex } = raft;
       if (role.kind !== 'leader') return commitIndex;
-      const wanted = `an index from 0 to ${lastIndex(raft.log)}, where the log ends`;
+      const wanted = { code: 'index-in-log', end: lastIndex(raft.log) } as const;
       const answers = lists.map((voters) => {
         const own = voters.includes(self) ? [durableIndex] : [];
         const stored = [...own, ...role.peers.filter(({ id }) => voters.includes(id)).map((peer) => peer.matchIndex)];
@@ -144,8 +152,9 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
 
   advanceMatch: (ask, before) => ({
     advanceMatch: (progress, reply) =>
-      ask([progress.matchIndex, { matchIndex: reply.matchIndex }], between(0, Number.MAX_SAFE_INTEGER), 'an index') ??
-      before.advanceMatch(progress, reply),
+      ask([progress.matchIndex, { matchIndex: reply.matchIndex }], between(0, Number.MAX_SAFE_INTEGER), {
+        code: 'index',
+      }) ?? before.advanceMatch(progress, reply),
   }),
 
   keepSuffix: (ask, before) => ({
@@ -170,10 +179,8 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
   }),
 };
 
-function shown(value: unknown): string {
-  const text = value === undefined ? 'undefined' : JSON.stringify(value);
-  return text.length > 40 ? `${text.slice(0, 39)}…` : text;
-}
+/** So many characters of a wrong value are kept: more than a message shows. */
+const KEPT = 100;
 
 /** `sandbox` calls the code. It has no state that a run could notice. */
 export function createOwnDecisions(sandbox: CallRule): OwnDecisions {
@@ -181,16 +188,17 @@ export function createOwnDecisions(sandbox: CallRule): OwnDecisions {
   const known = new WeakMap<OwnRules, WeakMap<Rules, Rules>>();
 
   function decisionsOf(rule: OwnRuleId, code: string, before: Rules): Partial<Rules> {
-    const fail: Fail = (message) => {
-      failure ??= { ownRule: rule, message };
+    const fail: Fail = (fault) => {
+      failure ??= { ownRule: rule, fault };
       return null;
     };
     const ask: Ask = (args, wants, wanted) => {
       const called = sandbox(rule, code, args);
-      if (!called.ok) return fail(called.line === null ? called.message : `${called.message} (line ${called.line})`);
+      if (!called.ok) return fail({ code: 'threw', error: called });
       // Nothing is what a search that finds nothing returns.
       const value = rule === 'findConflict' ? (called.value ?? 'none') : called.value;
-      return wants(value) ? value : fail(`it returned ${shown(called.value)} instead of ${wanted}`);
+      if (wants(value)) return value;
+      return fail({ code: 'wrong-value', value: (JSON.stringify(called.value) ?? 'undefined').slice(0, KEPT), wanted });
     };
     return OWN[rule](ask, before, fail);
   }

@@ -122,7 +122,7 @@ function obey(cluster: Cluster, command: string): void {
       const remove = words.filter((word) => word.startsWith('-')).map((word) => word.slice(1));
       return input(cluster, first, (raft, out) => {
         const refusal = changeMembers(raft, out, { add, as: 'voter', remove });
-        if (refusal !== null) cluster.lines.push(`refused: ${refusal}`);
+        if (refusal !== null) cluster.lines.push(`refused: ${refusal.code}`);
       });
     }
     case 'leave':

@@ -1,10 +1,12 @@
 // Real bugs are found, shrunk, and shown by the ordinary engine; the correct engine raises no alarm.
+
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import { print } from '../../language/print.ts';
 import { toArray } from '../../model/list.ts';
 import { type BugId, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import type { World } from '../../model/world.ts';
+import { violationText } from '../../wording/violation.ts';
 import { checkedStep } from '../check/checkedStep.ts';
 import { runTrial } from '../trial.ts';
 import { createWorld } from '../world/create.ts';
@@ -191,7 +193,7 @@ describe('a shrunk run', () => {
     const { script } = toScenario({ start, run, failure: 'I2' });
     expect(script.map(({ action }) => action.do)).toEqual([...run.flatMap(() => ['command', 'note']), 'end']);
     const { ghost, director } = shown({ start, run, failure: 'I2' }).world;
-    expect(director.caption).toBe(ghost.violations[0]?.detail);
+    expect([director.caption]).toEqual(ghost.violations.slice(0, 1).map(violationText));
     expect(director.captionStep).toBeGreaterThan(ghost.violations[0]?.step ?? Number.POSITIVE_INFINITY);
   });
 

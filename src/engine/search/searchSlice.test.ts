@@ -1,8 +1,10 @@
 // What the page gets from a search: runs that open at the moment at which they go wrong.
+
 import { expect, it } from 'vitest';
 import { parse, parseCondition } from '../../language/parse.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import type { SearchReply, SearchRequest } from '../../wire/protocol.ts';
+import { foundTitle } from '../../wording/foundRun.ts';
 import { runTrial } from '../trial.ts';
 import { judge } from '../world/conditions.ts';
 import { createSearcher } from './searchSlice.ts';
@@ -57,7 +59,7 @@ it.each(['committed x=1 on 1', 'count of leaders >= 2'])('a run that is searched
   const whole = runTrial(parsed.scenario, { until: null });
   expect(whole.failures).toEqual([]);
   expect(judgedAt(run.at.step)).toBe(true);
-  expect(run.title).toBe(`A run until ${text}`);
+  expect(foundTitle(run.failure, run.goal)).toBe(`A run until ${text}`);
 });
 
 it('searches a cluster in which only the last server has a bug', () => {

@@ -1,17 +1,18 @@
 // The search for bugs as the page uses it: in slices, so that the page can show what has been found so far, and stop.
+
 import { parse } from '../../language/parse.ts';
 import { print } from '../../language/print.ts';
+import { printCondition } from '../../language/printCondition.ts';
 import { textOf } from '../../language/text.ts';
 import type { OwnRules } from '../../model/ownRule.ts';
 import { ownRulesIn } from '../../model/ownRule.ts';
 import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.ts';
-import { capital, stopped } from '../../wording/richText.ts';
 import { runTrial } from '../trial.ts';
 import { judge } from '../world/conditions.ts';
 import { type Finding, findBugs, type Progress, startsOf } from './findBugs.ts';
-import { STUCK, titleOf, toScenario, toUserCommands } from './toScenario.ts';
+import { toScenario, toUserCommands } from './toScenario.ts';
 
 /** Wall time of a slice, in ms. */
 const SLICE = 200;
@@ -56,12 +57,11 @@ function foundRun(finding: Finding, { scenario, until, goal }: SearchRequest): F
   if (!parsed.ok) throw new Error(`The text of a found run can’t be read: ${JSON.stringify(parsed.errors)}`);
   const steps = until === null ? null : { step: finding.start.step + toUserCommands(finding).length };
   const { world, fault, failures, violations } = runTrial(parsed.scenario, { until: steps });
-  const detail = violations.find(({ invariant }) => invariant === finding.failure)?.detail;
-  const [failure] = failures;
   return {
     failure: finding.failure,
-    title: titleOf(finding.failure, goal),
-    detail: finding.failure === 'stuck' ? STUCK : (detail ?? (failure ? stopped(capital(failure.message)) : '')),
+    goal: goal && printCondition(goal),
+    violation: violations.find(({ invariant }) => invariant === finding.failure) ?? null,
+    problem: failures[0]?.problem ?? null,
     servers: serversOf(finding.start).length,
     text,
     from: until === null ? null : { step: finding.start.step, tick: finding.start.now },

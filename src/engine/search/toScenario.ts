@@ -8,8 +8,9 @@ import { kindOf } from '../../model/messageTraits.ts';
 import type { OwnRuleId } from '../../model/ownRule.ts';
 import type { Action, Condition, Scenario, Statement, UserCommand } from '../../model/scenario.ts';
 import { type Envelope, messageId, type World } from '../../model/world.ts';
-import { INVARIANTS } from '../../wording/invariants.ts';
+import { FAULTS_END, foundTitle, STUCK } from '../../wording/foundRun.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
+import { violationText } from '../../wording/violation.ts';
 import { checkedPerform } from '../check/checkedStep.ts';
 import type { Failure } from './failure.ts';
 import type { Finding } from './findBugs.ts';
@@ -86,9 +87,6 @@ function captionOf(events: readonly Event[]): string | null {
   return event ? plain(sentence(event)) : null;
 }
 
-/** What is wrong with a cluster that doesn't recover. */
-export const STUCK = 'Even now that all faults have ended, no new entry gets committed on all servers.';
-
 /** One step of a run: what is to be done, when, and what it leads to. */
 interface Step {
   readonly tick: Tick;
@@ -116,7 +114,7 @@ function stepsOf({ start, run, failure }: Finding, pace: Tick): Step[] {
       return done.events;
     });
     const broken = world.ghost.violations.find(({ invariant }) => invariant === failure);
-    return { tick, after, commands, caption: broken?.detail ?? captionOf(events) };
+    return { tick, after, commands, caption: broken ? violationText(broken) : captionOf(events) };
   });
 }
 
@@ -134,7 +132,7 @@ export function toScenario(finding: Finding, goal: Condition | null = null): Sce
     say({ do: 'command', command: { type: 'rule', rule: rule as OwnRuleId, code } }, false);
   stepsOf(finding, PACE).forEach(({ commands, caption }, i) => {
     const isRecovery = i === faults;
-    if (isRecovery) say({ do: 'note', text: 'The faults end: servers restart, and every message arrives.' }, true);
+    if (isRecovery) say({ do: 'note', text: FAULTS_END }, true);
     for (const command of commands) say({ do: 'command', command }, !isRecovery && command === commands[0]);
     // It tells what the step has led to, so it comes after it.
     if (i < faults && caption !== null) say({ do: 'note', text: caption }, false);
@@ -163,8 +161,5 @@ export function toUserCommands(finding: Finding): UserCommand[] {
 
 /** What went wrong, in a few words. `goal`: the condition that was searched for. */
 export function titleOf(failure: Failure, goal: Condition | null = null): string {
-  if (failure === 'goal') return goal === null ? 'What you searched for' : `A run until ${printCondition(goal)}`;
-  if (failure === 'stuck') return 'A cluster that doesn’t recover';
-  if (failure === 'linearizable') return 'Answers that contradict each other';
-  return `Broken rule: ${INVARIANTS.find(({ id }) => id === failure)?.name ?? failure}`;
+  return foundTitle(failure, goal && printCondition(goal));
 }

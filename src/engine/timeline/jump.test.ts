@@ -1,10 +1,12 @@
 // Jumping between milestones, and asking why.
+
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../model/event.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
-import { jumpBack, jumpForward, nothingFound } from './jump.ts';
+import { noMilestoneText } from '../../wording/noMilestone.ts';
+import { jumpBack, jumpForward } from './jump.ts';
 import { collect, isComplete, type Milestones, MOST, milestonesOf } from './milestones.ts';
 import { BARE, simulate } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
@@ -194,21 +196,21 @@ describe('why', () => {
 });
 
 it('a place that there is none of is told in the words of the page, each once', () => {
-  expect(nothingFound(['candidate', 'leader'], true, 60_000, DEFAULT_SETUP)).toBe('No election in the next 60 s.');
-  expect(nothingFound(['crash', 'restart', 'fault', 'commit'], false, 60_000, DEFAULT_SETUP)).toBe(
+  expect(noMilestoneText(['candidate', 'leader'], true, 60_000, DEFAULT_SETUP)).toBe('No election in the next 60 s.');
+  expect(noMilestoneText(['crash', 'restart', 'fault', 'commit'], false, 60_000, DEFAULT_SETUP)).toBe(
     'No newly committed entry or fault before this moment.',
   );
 });
 
 it('that there is none of in a job is told in the words of a job', () => {
   expect(
-    nothingFound(['leader', 'commit', 'result', 'crash', 'fault', 'end'], true, 60_000, { servers: 0, shards: 0 }),
+    noMilestoneText(['leader', 'commit', 'result', 'crash', 'fault', 'end'], true, 60_000, { servers: 0, shards: 0 }),
   ).toBe('No completed task, fault or end of the script in the next 60 s.');
-  expect(nothingFound(['candidate'], true, 60_000, { servers: 0, shards: 0 })).toBe('No election in the next 60 s.');
+  expect(noMilestoneText(['candidate'], true, 60_000, { servers: 0, shards: 0 })).toBe('No election in the next 60 s.');
 });
 
 it('of many kinds the first ones stand for all', () => {
   expect(
-    nothingFound(['end', 'snapshot', 'note', 'fault', 'commit', 'leader', 'violation'], true, 60_000, DEFAULT_SETUP),
+    noMilestoneText(['end', 'snapshot', 'note', 'fault', 'commit', 'leader', 'violation'], true, 60_000, DEFAULT_SETUP),
   ).toBe('No election, newly committed entry, fault or caption in the next 60 s.');
 });

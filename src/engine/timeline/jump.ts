@@ -1,7 +1,6 @@
 // From one milestone to the next. Milestones that were thinned out for drawing are found again by running that part again.
 import type { Event } from '../../model/event.ts';
 import type { StepIndex, Tick } from '../../model/ids.ts';
-import type { Setup } from '../../model/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { lastBefore } from './checkpoints.ts';
 import { isComplete, milestonesOf } from './milestones.ts';
@@ -69,59 +68,4 @@ function stepBefore({ branch, place, source }: Timeline, kinds: readonly Milesto
     last = from.world.step;
   }
   return undefined;
-}
-
-const WORDS: Readonly<Record<MilestoneKind, string>> = {
-  candidate: 'election',
-  leader: 'election',
-  stepdown: 'election',
-  commit: 'newly committed entry', // followers commit it later
-  crash: 'fault',
-  restart: 'fault',
-  fault: 'fault',
-  late: 'fault',
-  note: 'caption',
-  stop: 'stop',
-  question: 'stop',
-  answer: 'stop',
-  goal: 'stop',
-  reached: 'stop',
-  call: 'call',
-  return: 'answer to a client',
-  snapshot: 'snapshot',
-  violation: 'broken rule',
-  failure: 'failed expectation',
-  end: 'end of the script',
-  result: 'completed task',
-};
-
-/** In a MapReduce job without Raft, nobody is elected. */
-const JOB_WORDS: Partial<Record<MilestoneKind, string>> = {
-  result: WORDS.result,
-  fault: WORDS.fault,
-  violation: WORDS.violation,
-  end: WORDS.end,
-};
-
-/** The shard controller commits questions all the time. Those are no milestones. */
-const SHARD_WORDS = { ...WORDS, commit: 'entry committed by a group' };
-
-/** A longer list isn't read, so only its first words are shown. */
-const MOST = 4;
-
-/** Says that a jump found nothing. `horizon`: how far it looked ahead, in ms; null: to the end of a recording. */
-export function nothingFound(
-  kinds: readonly MilestoneKind[],
-  forward: boolean,
-  horizon: Tick | null,
-  { servers, shards }: Pick<Setup, 'servers' | 'shards'>,
-): string {
-  const isKnown = servers === 0 && kinds.some((kind) => kind in JOB_WORDS);
-  const words = isKnown ? JOB_WORDS : shards > 0 ? SHARD_WORDS : WORDS;
-  const wanted = new Set(kinds.map((kind) => words[kind]));
-  const told = [...new Set(Object.values(words))].filter((word) => wanted.has(word)).slice(0, MOST);
-  const last = told.pop();
-  const list = told.length === 0 ? last : `${told.join(', ')} or ${last}`;
-  const ahead = horizon === null ? 'before the recording ends' : `in the next ${horizon / 1000} s`;
-  return `No ${list} ${forward ? ahead : 'before this moment'}.`;
 }

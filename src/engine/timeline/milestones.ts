@@ -4,14 +4,11 @@ import type { Command } from '../../model/command.ts';
 import type { Event } from '../../model/event.ts';
 import { leadersOf } from '../../model/group.ts';
 import type { NodeId, Process, StepIndex } from '../../model/ids.ts';
-import { taskName } from '../../model/mapreduce.ts';
 import { onlyMeant } from '../../model/meant.ts';
 import { groupOfProcess } from '../../model/processes.ts';
 import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
-import { findingTitle } from '../../wording/findings.ts';
-import { opText } from '../../wording/op.ts';
 
 /** Most milestones of one kind that are kept for drawing: a time line is only so many pixels wide. */
 export const MOST = 2000;
@@ -85,8 +82,7 @@ const NONE: readonly Milestone[] = [];
 export function milestonesAtStart({ nodes, step, now }: Pick<World, 'nodes' | 'step' | 'now'>): Milestone[] {
   const byTerm = leadersOf({ nodes }).toReversed();
   return byTerm.map(({ id, raft }) => {
-    const text = `term ${raft.currentTerm}`;
-    return { kind: 'leader', step, at: now, node: id, term: raft.currentTerm, text, by: 'world' };
+    return { kind: 'leader', step, at: now, node: id, term: raft.currentTerm, text: '', by: 'world' };
   });
 }
 
@@ -114,39 +110,35 @@ type Described = Pick<Milestone, 'kind'> & Partial<Milestone>;
 function describe(event: Event, processes: readonly Process[]): Described | null {
   switch (event.type) {
     case 'BecameCandidate':
-      return { kind: 'candidate', node: event.node, term: event.term, text: `term ${event.term}` };
+      return { kind: 'candidate', node: event.node, term: event.term };
     case 'BecameLeader':
-      return { kind: 'leader', node: event.node, term: event.term, text: `term ${event.term}` };
+      return { kind: 'leader', node: event.node, term: event.term };
     case 'BecameFollower':
       return event.was === 'leader' ? { kind: 'stepdown', node: event.node } : null;
     case 'ResultAccepted':
-      return { kind: 'result', node: event.worker, text: `${taskName(event.task)} completed` };
+      return { kind: 'result', node: event.worker, event };
     case 'MapsEnded':
     case 'JobEnded':
-      return {
-        kind: 'result',
-        node: event.node,
-        text: event.type === 'JobEnded' ? 'the job is done' : 'maps are done',
-      };
+      return { kind: 'result', node: event.node, event };
     case 'TaskTimedOut':
-      return { kind: 'late', node: event.worker, text: `${taskName(event.task)} is late` };
+      return { kind: 'late', node: event.worker, event };
     case 'CommitAdvanced': // A follower only hears of it, and the shard controller commits questions all the time.
       return event.holders.length > 0 && groupOfProcess(processes, event.node) !== CONTROLLER_GROUP
-        ? { kind: 'commit', node: event.node, text: `index ${event.to}` }
+        ? { kind: 'commit', node: event.node, event }
         : null;
     case 'NodeCrashed':
       return { kind: 'crash', node: event.node };
     case 'NodeRestarted':
       return { kind: 'restart', node: event.node };
     case 'OperationCalled':
-      return { kind: 'call', node: event.operation.clerk, text: opText(event.operation.op) };
+      return { kind: 'call', node: event.operation.clerk, event };
     case 'OperationReturned':
       return { kind: 'return', node: event.operation.clerk };
     case 'CommandPerformed':
       return describeCommand(event.command, event.nodes);
     case 'SnapshotTaken':
     case 'SnapshotInstalled':
-      return { kind: 'snapshot', node: event.node, text: `through index ${event.lastIncludedIndex}` };
+      return { kind: 'snapshot', node: event.node, event };
     case 'NoteShown':
       return event.text === '' ? null : { kind: 'note', text: event.text, by: 'script' };
     case 'StopReached':
@@ -159,14 +151,14 @@ function describe(event: Event, processes: readonly Process[]): Described | null
       return { kind: 'violation', text: event.violation.invariant };
     case 'MistakeFound': {
       const { kind, facts, nodes } = event.finding;
-      return { kind: kind === 'rule' ? 'violation' : 'note', text: findingTitle(facts.code), node: nodes[0] ?? null };
+      return { kind: kind === 'rule' ? 'violation' : 'note', text: facts.code, event, node: nodes[0] ?? null };
     }
     case 'RuleFailed':
-      return { kind: 'failure', node: event.node, text: `your ${event.ownRule}: ${event.message}` };
+      return { kind: 'failure', node: event.node, event };
     case 'ExpectationFailed':
-      return { kind: 'failure', text: event.message, by: 'script' };
+      return { kind: 'failure', event, by: 'script' };
     case 'ScenarioEnded':
-      return { kind: 'end', text: event.isEarly ? 'early' : '', by: 'script' };
+      return { kind: 'end', event, by: 'script' };
     default:
       return null;
   }

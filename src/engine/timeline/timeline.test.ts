@@ -135,9 +135,10 @@ describe('branches', () => {
     seek(timeline, { tick: 1_000 });
     seek(timeline, { tick: 500 });
     const was = printOf(timeline);
-    expect(performByHand(timeline, { type: 'resume', nodes: [{ kind: 'id', id: 'n1' }] }, 500)).toEqual(
-      expect.any(String),
-    );
+    expect(performByHand(timeline, { type: 'resume', nodes: [{ kind: 'id', id: 'n1' }] }, 500)).toEqual({
+      code: 'not-paused',
+      node: 'n1',
+    });
     expect(timeline.branches).toHaveLength(1);
     expect(printOf(timeline)).toBe(was);
   });

@@ -119,7 +119,10 @@ describe('running until a condition holds', () => {
     const wanted = conditionOf('n1.currentTerm >= 50', scenario);
     let found = runUntil(timeline, wanted, 3_000, () => false);
     while (found.kind === 'further') found = runUntil(timeline, wanted, 3_000, () => false);
-    expect(found).toEqual({ kind: 'never', now: { holds: false, instead: 'n1.currentTerm is 1' } });
+    expect(found).toEqual({
+      kind: 'never',
+      now: { holds: false, mismatch: { code: 'field-is', node: 'n1', field: 'currentTerm', value: 1 } },
+    });
     expect(timeline.branch.headTick).toBeGreaterThan(2_000);
     goBack();
     expect([stepNow(timeline), timeline.tick, timeline.branch.headTick]).toEqual([at, 1_234, 1_234]);

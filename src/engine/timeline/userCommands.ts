@@ -1,6 +1,8 @@
 // What the reader does to a run: commands by hand, taking them back, and changing from one future to another.
+
 import type { Command } from '../../model/command.ts';
 import type { Tick } from '../../model/ids.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import type { Cursor } from '../../model/scenario.ts';
 import { solutionAt } from '../world/stops.ts';
 import { type Branch, fork, hasUserCommands, isEnd, moveHead } from './branch.ts';
@@ -16,11 +18,12 @@ function tryOut({ branch, place, source }: Timeline, command: Command, tick: Tic
   const { world, events } = source.perform(place.world, command, at, 0);
   const ignored = events.find((e) => e.type === 'CommandIgnored');
   const isDone = events.some((e) => e.type === 'CommandPerformed');
-  return { at, world, events, refusal: isDone ? null : (ignored?.reason ?? 'it has no effect here') };
+  const refusal: CommandRefusal | null = isDone ? null : (ignored?.refusal ?? { code: 'no-effect' });
+  return { at, world, events, refusal };
 }
 
 /** Why a command makes no sense at the cursor; null: it does. Nothing changes. */
-export function whyRefused(timeline: Timeline, command: Command, tick: Tick): string | null {
+export function whyRefused(timeline: Timeline, command: Command, tick: Tick): CommandRefusal | null {
   return tryOut(timeline, command, tick).refusal;
 }
 
@@ -28,7 +31,7 @@ export function whyRefused(timeline: Timeline, command: Command, tick: Tick): st
  * Performs a command at the cursor, at the instant shown. At the end of a branch it becomes part of that branch; in the
  * past it forks a new one. Returns null, or why the command makes no sense here: then nothing has changed.
  */
-export function performByHand(timeline: Timeline, command: Command, tick: Tick): string | null {
+export function performByHand(timeline: Timeline, command: Command, tick: Tick): CommandRefusal | null {
   const { branch, place } = timeline;
   const { now, after } = place.world;
   const { at, world, events, refusal } = tryOut(timeline, command, tick);

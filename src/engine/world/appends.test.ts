@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../model/world.ts';
+import { mismatchLine } from '../../wording/problemLine.ts';
 import { findWrongAppend } from './appends.ts';
+
+function wrongIn(...history: Parameters<typeof findWrongAppend>): string | null {
+  const wrong = findWrongAppend(...history);
+  return wrong && mismatchLine(wrong);
+}
 
 /** `c1 y1`: that clerk has appended it to x and was told so; `c1 y1?`: it waits for the answer. */
 function called(...calls: readonly string[]): Operation[] {
@@ -29,38 +35,38 @@ function called(...calls: readonly string[]): Operation[] {
 
 describe('appends once', () => {
   it('holds when each acknowledged piece stands in the value, each client in its own order', () => {
-    expect(findWrongAppend(called('c1 a', 'c2 b', 'c1 c'), { x: 'bac' })).toBeNull();
-    expect(findWrongAppend(called('c1 a', 'c2 b?'), { x: 'a' })).toBeNull();
-    expect(findWrongAppend(called('c1 a', 'c2 b?'), { x: 'ba' })).toBeNull();
-    expect(findWrongAppend([], {})).toBeNull();
+    expect(wrongIn(called('c1 a', 'c2 b', 'c1 c'), { x: 'bac' })).toBeNull();
+    expect(wrongIn(called('c1 a', 'c2 b?'), { x: 'a' })).toBeNull();
+    expect(wrongIn(called('c1 a', 'c2 b?'), { x: 'ba' })).toBeNull();
+    expect(wrongIn([], {})).toBeNull();
   });
 
   it('sees a lost piece, also where no key is left', () => {
-    expect(findWrongAppend(called('c1 a', 'c1 b'), { x: 'a' })).toBe(
+    expect(wrongIn(called('c1 a', 'c1 b'), { x: 'a' })).toBe(
       '"b" is missing from x, although c1 was told it was appended',
     );
-    expect(findWrongAppend(called('c1 a'), {})).toBe('"a" is missing from x, although c1 was told it was appended');
+    expect(wrongIn(called('c1 a'), {})).toBe('"a" is missing from x, although c1 was told it was appended');
   });
 
   it('sees a piece that is there twice, also one that nobody was told of', () => {
-    expect(findWrongAppend(called('c1 a', 'c2 b'), { x: 'aba' })).toBe('x has "a" twice');
-    expect(findWrongAppend(called('c1 a?'), { x: 'aa' })).toBe('x has "a" twice');
+    expect(wrongIn(called('c1 a', 'c2 b'), { x: 'aba' })).toBe('x has "a" twice');
+    expect(wrongIn(called('c1 a?'), { x: 'aa' })).toBe('x has "a" twice');
   });
 
   it('sees the pieces of one client in the wrong order, and does not mind those of two', () => {
-    expect(findWrongAppend(called('c1 a', 'c1 b'), { x: 'ba' })).toBe('x has "a" after a later append by c1');
-    expect(findWrongAppend(called('c1 a', 'c2 b'), { x: 'ba' })).toBeNull();
+    expect(wrongIn(called('c1 a', 'c1 b'), { x: 'ba' })).toBe('x has "a" after a later append by c1');
+    expect(wrongIn(called('c1 a', 'c2 b'), { x: 'ba' })).toBeNull();
   });
 
   it('does not take a longer piece for a shorter one that it begins with', () => {
-    expect(findWrongAppend(called('c1 y1', 'c1 y12', 'c1 y123'), { x: 'y1y12y123' })).toBeNull();
-    expect(findWrongAppend(called('c1 y1', 'c1 y12'), { x: 'y12' })).toBe(
+    expect(wrongIn(called('c1 y1', 'c1 y12', 'c1 y123'), { x: 'y1y12y123' })).toBeNull();
+    expect(wrongIn(called('c1 y1', 'c1 y12'), { x: 'y12' })).toBe(
       '"y1" is missing from x, although c1 was told it was appended',
     );
-    expect(findWrongAppend(called('c1 y1', 'c1 y12'), { x: 'y1y12y1' })).toBe('x has "y1" twice');
+    expect(wrongIn(called('c1 y1', 'c1 y12'), { x: 'y1y12y1' })).toBe('x has "y1" twice');
   });
 
   it('passes over what was there before the first append', () => {
-    expect(findWrongAppend(called('c1 a', 'c1 b'), { x: '--ab' })).toBeNull();
+    expect(wrongIn(called('c1 a', 'c1 b'), { x: '--ab' })).toBeNull();
   });
 });

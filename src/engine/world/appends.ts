@@ -1,5 +1,7 @@
 // The labs' check of append histories: every acknowledged piece is in the value once, and each clerk's in its own order.
+
 import type { NodeId } from '../../model/ids.ts';
+import type { ClientMismatch } from '../../model/mismatch.ts';
 import type { Operation } from '../../model/world.ts';
 
 /** A piece that was appended to a key: by whom, as which of all calls, and whether the clerk was told that it is in. */
@@ -17,20 +19,19 @@ interface Piece {
 export function findWrongAppend(
   operations: readonly Operation[],
   values: Readonly<Record<string, string>>,
-): string | null {
+): ClientMismatch | null {
   for (const [key, pieces] of piecesByKey(operations)) {
     const found = new Set<string>();
     const lastCall = new Map<NodeId, number>();
     for (const text of readPieces(Object.hasOwn(values, key) ? (values[key] as string) : '', pieces)) {
       const { clerk, call } = pieces.get(text) as Piece;
-      if (found.has(text)) return `${key} has "${text}" twice`;
-      if (call < (lastCall.get(clerk) ?? -1)) return `${key} has "${text}" after a later append by ${clerk}`;
+      if (found.has(text)) return { code: 'appended-twice', key, piece: text };
+      if (call < (lastCall.get(clerk) ?? -1)) return { code: 'appended-out-of-order', node: clerk, key, piece: text };
       found.add(text);
       lastCall.set(clerk, call);
     }
     for (const [text, { clerk, isAnswered }] of pieces) {
-      if (isAnswered && !found.has(text))
-        return `"${text}" is missing from ${key}, although ${clerk} was told it was appended`;
+      if (isAnswered && !found.has(text)) return { code: 'append-missing', node: clerk, key, piece: text };
     }
   }
   return null;

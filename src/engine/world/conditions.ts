@@ -10,11 +10,9 @@ import { at, toArray } from '../../model/list.ts';
 import { everyone } from '../../model/members.ts';
 import { groupIds, memberIds } from '../../model/processes.ts';
 import { knownLeader } from '../../model/raft.ts';
-import type { Comparison, Condition, ViewField } from '../../model/scenario.ts';
+import type { Condition, ViewField } from '../../model/scenario.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { clerksOf, nodeOf, type Operation, type ServerNode, serversOf, type World } from '../../model/world.ts';
-import { opText } from '../../wording/op.ts';
-import { listed } from '../../wording/richText.ts';
 import { judgeHistory } from '../history/linearizability.ts';
 import { applyOp, initialMachine } from '../machine/machine.ts';
 import { isOutside } from '../process/server.ts';
@@ -22,18 +20,10 @@ import { entryAt } from '../raft/log.ts';
 import { PAPER } from '../raft/rules.ts';
 import { findWrongAppend } from './appends.ts';
 import { judgeJob } from './judgeJob.ts';
+import { HOLDS, type Judgement, unmet } from './judgement.ts';
 import { compares, fieldOf, measure, sceneOf, storedData } from './measure.ts';
 import { leaderOf, listIn, resolve, resolveAll, type Scene } from './selectors.ts';
 import { judgeShards } from './shards.ts';
-
-/** Whether a condition holds. If not, `instead` says what is true instead: a clause that can follow "but". */
-export type Judgement = { readonly holds: true } | { readonly holds: false; readonly instead: string };
-
-const HOLDS: Judgement = { holds: true };
-
-function unless(fact: boolean, instead: string): Judgement {
-  return fact ? HOLDS : { holds: false, instead };
-}
 
 /** Judges a condition on a world as it is. */
 export function judge(world: World, condition: Condition): Judgement {
@@ -48,15 +38,19 @@ export function judge(world: World, condition: Condition): Judgement {
         (found, gid) => found ?? runningLeader(world, gid),
         null,
       );
-      const connected = world.unplugged.length > 0 ? ' is connected and' : ''; // the others don't count
-      return unless(leader === null, `${leader?.id}${connected} leads term ${leader?.raft.currentTerm}`);
+      if (leader === null) return HOLDS;
+      return unmet({
+        code: 'leads',
+        node: leader.id,
+        term: leader.raft.currentTerm,
+        areSomeDisconnected: world.unplugged.length > 0,
+      });
     }
     case 'committed': {
       const holders = serversOf(world).filter((s) => hasCommitted(world, s, condition.key, condition.value));
-      return unless(
-        holders.length >= condition.servers,
-        `${holders.length === 0 ? 'no server has' : `only ${listed(holders.map((s) => s.id))} ${holders.length === 1 ? 'has' : 'have'}`} committed it`,
-      );
+      return holders.length >= condition.servers
+        ? HOLDS
+        : unmet({ code: 'committed-by', servers: holders.map(({ id }) => id) });
     }
     case 'value':
       return judgeValue(world, holdersOf(world, scene, condition.nodes), condition.key, condition.value);
@@ -64,25 +58,21 @@ export function judge(world: World, condition: Condition): Judgement {
       return judgeField(world, resolve(scene, condition.node)[0], condition);
     case 'amounts': {
       const [left, right] = [measure(world, condition.left), measure(world, condition.right)];
-      if (left === null || right === null) return { holds: false, instead: noValue(condition) };
-      return unless(compares(left, condition.op, right), comparedText(left, condition.op, right));
+      if (left === null || right === null) return noValue(condition);
+      return compares(left, condition.op, right) ? HOLDS : unmet({ code: 'compared', left, op: condition.op, right });
     }
     case 'applied': {
       const index = measure(world, condition.index);
-      if (index === null) return { holds: false, instead: 'the index has no value now' };
+      if (index === null) return unmet({ code: 'index-has-no-value' });
       const count = serversOf(world).filter((s) => s.raft.lastApplied >= index).length;
       const holds = condition.exactly ? count === condition.servers : count >= condition.servers;
-      const only = count < condition.servers && count > 0 ? 'only ' : '';
-      return unless(
-        holds,
-        `${only}${count || 'no'} ${count === 1 ? 'server has' : 'servers have'} applied entry ${index}`,
-      );
+      return holds ? HOLDS : unmet({ code: 'applied-by', count, wanted: condition.servers, index });
     }
     case 'terms agree': {
       const terms = serversOf(world)
         .filter((s) => s.health === 'up' && !world.unplugged.includes(s.id))
         .map((s) => s.raft.currentTerm);
-      return unless(new Set(terms).size <= 1, `the terms are ${listed(terms.map(String))}`);
+      return new Set(terms).size <= 1 ? HOLDS : unmet({ code: 'terms-differ', terms });
     }
     case 'voters':
     case 'learners':
@@ -91,15 +81,15 @@ export function judge(world: World, condition: Condition): Judgement {
     case 'view':
       return judgeView(world, scene, condition);
     case 'joint':
-      return unless(membersInUse(world, CLUSTER).outgoing !== undefined, 'no change by joint consensus is under way');
+      return membersInUse(world, CLUSTER).outgoing ? HOLDS : unmet({ code: 'not-joint' });
     case 'appends once': {
       const wrong = findWrongAppend(toArray(world.operations), storedData(world));
-      return unless(wrong === null, wrong ?? '');
+      return wrong ? unmet(wrong) : HOLDS;
     }
     case 'answered': {
       const ids = condition.clerks ? resolveAll(scene, condition.clerks) : clerksOf(world).map((c) => c.id);
       const busy = clerksOf(world).find((c) => ids.includes(c.id) && c.pending);
-      return unless(!busy, `${busy?.id} is still waiting for an answer`);
+      return busy ? unmet({ code: 'still-waiting', node: busy.id }) : HOLDS;
     }
     case 'answer': {
       const [clerk] = resolve(scene, condition.clerk);
@@ -107,47 +97,38 @@ export function judge(world: World, condition: Condition): Judgement {
     }
     case 'no violation': {
       const [worst] = bySeverity(world.ghost.violations);
-      return unless(!worst, `${worst?.invariant} was broken at step ${worst?.step}: ${worst?.detail}`);
+      return worst ? unmet({ code: 'rule-broken', violation: worst }) : HOLDS;
     }
     case 'violation': {
       const { violations } = world.ghost;
       const hit = condition.invariant
         ? violations.some((v) => v.invariant === condition.invariant)
         : violations.length > 0;
-      return unless(
-        hit,
-        violations.length === 0
-          ? 'no rule was broken'
-          : `only ${listed([...new Set(violations.map((v) => v.invariant))])} was broken`,
-      );
+      return hit
+        ? HOLDS
+        : unmet({ code: 'broken-rules', invariants: [...new Set(violations.map((v) => v.invariant))] });
     }
     case 'job done':
     case 'output matches':
-      return world.job ? judgeJob(world, world.job, condition) : { holds: false, instead: 'there is no job' };
+      return world.job ? judgeJob(world, world.job, condition) : unmet({ code: 'no-job' });
     case 'linearizable':
       return judgeClients(world);
     case 'not linearizable': {
       const history = judgeHistory(toArray(world.operations));
-      if (history.verdict === 'unknown') return { holds: false, instead: history.reason };
-      return unless(history.verdict === 'illegal', 'one order of the requests explains all answers');
+      if (history.verdict === 'unknown')
+        return unmet({ code: 'too-many-orders', key: history.key, budget: history.budget });
+      return history.verdict === 'illegal' ? HOLDS : unmet({ code: 'linearizable' });
     }
     default:
       if (world.setup.shards > 0) return judgeShards(world, condition);
-      return { holds: false, instead: 'there are no shards (the setup line “shards 10” makes some)' };
+      return unmet({ code: 'no-shards' });
   }
 }
 
-function noValue({ left, right }: Extract<Condition, { kind: 'amounts' }>): string {
+function noValue({ left, right }: Extract<Condition, { kind: 'amounts' }>): Judgement {
   const isOfLeader = [...left, ...right].some(({ quantity }) => quantity.kind === 'progress');
-  return isOfLeader ? 'only a leader has a nextIndex and a matchIndex for the others' : 'one side has no value now';
+  return unmet({ code: isOfLeader ? 'progress-needs-leader' : 'side-has-no-value' });
 }
-
-/** `it is 3, not at least 4`. */
-function comparedText(left: number, op: Comparison, right: number): string {
-  return op === '!=' ? `both are ${left}` : `it is ${left}, not ${WANTED[op]}${right}`;
-}
-
-const WANTED = { '=': '', '<': 'less than ', '<=': 'at most ', '>': 'more than ', '>=': 'at least ' } as const;
 
 /** The server that leads a group as `leader` and `no leader` mean it: it runs and is connected; of several the one of the highest term. */
 function runningLeader(world: World, gid: GroupId): ServerNode | null {
@@ -165,19 +146,18 @@ function judgeLeaders(world: World, ids: readonly NodeId[] | null): Judgement {
     leader !== null && (ids === null || ids.includes(leader.id));
   if (ids === null ? leaders.every(isGood) : leaders.some(isGood)) return HOLDS;
   const wrong = leaders.find((found) => !isGood(found));
-  const group = wrong && asked.length > 1 ? `group ${wrong.gid}` : null;
-  if (wrong?.leader) return { holds: false, instead: `the leader${group ? ` of ${group}` : ''} is ${wrong.leader.id}` };
-  return { holds: false, instead: group ? `${group} has no leader` : 'there is no leader' };
+  const group = wrong && asked.length > 1 ? wrong.gid : null;
+  return unmet(wrong?.leader ? { code: 'other-leader', node: wrong.leader.id, group } : { code: 'no-leader', group });
 }
 
 /** Are these the voters (learners, witnesses), and no others? */
 function judgeList(world: World, list: MemberList, ids: readonly NodeId[]): Judgement {
   const leader = runningLeader(world, CLUSTER);
-  if (!leader) return { holds: false, instead: 'there is no leader' };
+  if (!leader) return unmet({ code: 'no-leader', group: null });
   const { outgoing, index } = leader.raft.members;
-  if (outgoing || index > leader.raft.commitIndex) return { holds: false, instead: 'a change is still under way' };
+  if (outgoing || index > leader.raft.commitIndex) return unmet({ code: 'change-under-way' });
   const found = listIn(leader.raft.members, list);
-  return unless(areSame(found, ids), found.length === 0 ? `there are no ${list}` : `the ${list} are ${listed(found)}`);
+  return areSame(found, ids) ? HOLDS : unmet({ code: 'members-are', list, members: found });
 }
 
 function areSame(a: readonly NodeId[], b: readonly NodeId[]): boolean {
@@ -195,9 +175,10 @@ function judgeView(
   const ids = resolveAll(scene, nodes);
   // Otherwise, `n3.leader = leader` would hold while there is none.
   const isNobody = field === 'leader' && nodes.length > 0 && ids.length === 0;
-  if (server?.kind !== 'server' || isNobody) return { holds: false, instead: 'there is no such server now' };
+  if (server?.kind !== 'server' || isNobody) return unmet({ code: 'no-such-server-now' });
   const own = viewOf(server, field);
-  return unless(areSame(own, ids) === (op === '='), `${id}.${field} is ${own.join(', ') || 'none'}`);
+  if (areSame(own, ids) === (op === '=')) return HOLDS;
+  return unmet({ code: 'field-is', node: server.id, field, value: own.join(', ') || 'none' });
 }
 
 function viewOf({ id, raft }: ServerNode, field: ViewField): readonly NodeId[] {
@@ -206,11 +187,12 @@ function viewOf({ id, raft }: ServerNode, field: ViewField): readonly NodeId[] {
   return leader === null ? [] : [leader];
 }
 
-/** The words for a server's part in its own configuration, the most exact first. One that has crashed is only `down`. */
-function partWords({ id, health, raft }: ServerNode): string[] {
-  if (health === 'down') return [];
-  const lists = { witness: 'witnesses', voter: 'voters', learner: 'learners' } as const;
-  return Object.entries(lists).flatMap(([word, list]) => (listIn(raft.members, list).includes(id) ? [word] : []));
+const LIST_OF = { witness: 'witnesses', voter: 'voters', learner: 'learners' } as const;
+const PARTS = Object.keys(LIST_OF) as readonly (keyof typeof LIST_OF)[];
+
+/** What a server is in its own configuration, the most exact first: a witness is a voter, too. One that has crashed is only `down`. */
+function partsOf({ id, health, raft }: ServerNode): (keyof typeof LIST_OF)[] {
+  return health === 'down' ? [] : PARTS.filter((part) => listIn(raft.members, LIST_OF[part]).includes(id));
 }
 
 /** Can what the clients saw be explained by one store? A verdict that cannot be reached is not a good one. */
@@ -219,12 +201,10 @@ function judgeClients(world: World): Judgement {
   switch (history.verdict) {
     case 'linearizable':
       return HOLDS;
-    case 'illegal': {
-      const piece = history.piece.map((o) => `${o.clerk} ${opText(o.op)}`).join(', ');
-      return { holds: false, instead: `no order of these requests for ${history.key} explains the answers: ${piece}` };
-    }
+    case 'illegal':
+      return unmet({ code: 'not-linearizable', key: history.key, piece: history.piece });
     case 'unknown':
-      return { holds: false, instead: history.reason };
+      return unmet({ code: 'too-many-orders', key: history.key, budget: history.budget });
   }
 }
 
@@ -277,28 +257,29 @@ function holdersOf(world: World, scene: Scene, nodes: Selection): NodeId[] {
 function judgeValue(world: World, ids: readonly NodeId[], key: string, value: string | null): Judgement {
   for (const id of ids) {
     const server = nodeOf(world, id);
-    if (server?.kind !== 'server') return { holds: false, instead: `${id} is not a server` };
+    if (server?.kind !== 'server') return unmet({ code: 'not-a-server', node: id });
     const data = dataOf(server.machine);
     const has = Object.hasOwn(data, key) ? (data[key] as string) : null;
     if (has === value) continue;
-    if (server.health === 'down') return { holds: false, instead: `${id} has crashed` };
-    return { holds: false, instead: has === null ? `${id} has no key ${key}` : `${id} has ${key}=${has}` };
+    if (server.health === 'down') return unmet({ code: 'crashed', node: id });
+    return unmet({ code: 'key-is', node: id, key, value: has });
   }
-  return unless(ids.length > 0, 'there is no such server');
+  return ids.length > 0 ? HOLDS : unmet({ code: 'no-such-server' });
 }
 
 function judgeField(world: World, id: NodeId | undefined, condition: Extract<Condition, { kind: 'field' }>): Judgement {
   const server = id ? nodeOf(world, id) : undefined;
-  if (server?.kind !== 'server') return { holds: false, instead: 'there is no such server now' };
+  if (server?.kind !== 'server') return unmet({ code: 'no-such-server-now' });
   const own = fieldOf(server, condition.field);
-  if (condition.field === 'role' && ['voter', 'learner', 'witness'].includes(String(condition.value))) {
-    const words = partWords(server);
-    const part = words[0] ? `is a ${words[0]}, as far as it knows` : 'isn’t a member, as far as it knows';
-    const holds = words.includes(String(condition.value)) === (condition.op === '=');
-    return unless(holds, `${server.id} ${server.health === 'down' ? 'has crashed' : part}`);
+  const { id: node, health } = server;
+  const part = condition.field === 'role' ? PARTS.find((one) => one === condition.value) : undefined;
+  if (part !== undefined) {
+    const parts = partsOf(server);
+    if (parts.includes(part) === (condition.op === '=')) return HOLDS;
+    return unmet(health === 'down' ? { code: 'crashed', node } : { code: 'part-is', node, part: parts[0] ?? 'none' });
   }
   const holds = compares(own, condition.op, condition.value);
-  return unless(holds, `${server.id}.${condition.field} is ${own}`);
+  return holds ? HOLDS : unmet({ code: 'field-is', node, field: condition.field, value: own });
 }
 
 /** The latest call of a clerk that has been answered. */
@@ -311,9 +292,9 @@ function lastAnswered({ operations }: World, clerk: NodeId | undefined): Operati
 }
 
 function judgeAnswer(operation: Operation | undefined, value: string | null): Judgement {
-  if (!operation?.result) return { holds: false, instead: 'it hasn’t got an answer yet' };
+  if (!operation?.result) return unmet({ code: 'no-answer-yet' });
   const { op, result } = operation;
   const refusal = op.type === 'vput' ? result.value : 'refused';
   const answer = op.type === 'get' || op.type === 'append' ? result.value : result.ok ? 'ok' : refusal;
-  return unless(answer === value, `the answer was ${answer === null ? 'none' : answer}`);
+  return answer === value ? HOLDS : unmet({ code: 'answer-was', answer: answer ?? 'none' });
 }

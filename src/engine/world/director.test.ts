@@ -6,6 +6,7 @@ import { parse } from '../../language/parse.ts';
 import type { Event } from '../../model/event.ts';
 import type { World } from '../../model/world.ts';
 import { serversOf } from '../../model/world.ts';
+import { refusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { worldFingerprint } from '../base/fingerprint.ts';
 import { createWorld } from './create.ts';
 import { resolveSides } from './selectors.ts';
@@ -108,7 +109,11 @@ describe('the script', () => {
   it('gives up an await, says so with what is the case instead, and goes on', () => {
     const { world, events } = play('raft 1\ncrash servers\nawait leader within 700\ncrash c1');
     expect(world.director.failures).toMatchObject([
-      { line: 3, at: 700, message: 'waited 700 ms for “leader”, but there is no leader' },
+      {
+        line: 3,
+        at: 700,
+        problem: { code: 'await', condition: 'leader', within: 700, mismatch: { code: 'no-leader' } },
+      },
     ]);
     expect(performed(events).at(-1)).toBe('@700 crash c1');
   });
@@ -116,7 +121,9 @@ describe('the script', () => {
   it('reports an expectation that does not hold and keeps the run', () => {
     const { world } = play('raft 1\nawait leader\nexpect no leader\nexpect leader\nexpect n1.currentTerm > 5');
     expect(world.director.failures.map((f) => f.line)).toEqual([3, 5]);
-    expect(world.director.failures[1]?.message).toBe('expected “n1.currentTerm > 5”, but n1.currentTerm is 1');
+    expect(world.director.failures.map(({ problem }) => scriptProblemLine(problem))[1]).toBe(
+      'expected “n1.currentTerm > 5”, but n1.currentTerm is 1',
+    );
   });
 
   it('shows notes until the next one', () => {
@@ -143,7 +150,9 @@ describe('the script', () => {
   it('never stops for a command that makes no sense', () => {
     const { events, world } = play('raft 1\nrestart leader\nstart n1 x\ndrop n1>n2@5\ncrash n1\ncrash n1\nwipe n2');
     expect(
-      events.filter((e) => e.type === 'CommandIgnored').map((e) => (e.type === 'CommandIgnored' ? e.reason : '')),
+      events
+        .filter((e) => e.type === 'CommandIgnored')
+        .map((e) => (e.type === 'CommandIgnored' ? refusalLine(e.refusal) : '')),
     ).toEqual([
       'there’s no leader now',
       'n1 is not the leader',
@@ -201,7 +210,7 @@ describe('what must always hold', () => {
     expect(world.director.failures).toMatchObject([
       {
         line: 4,
-        message: 'expected “count of up >= 4” at all times, but it is 3, not at least 4',
+        problem: { code: 'always', condition: 'count of up >= 4', mismatch: { left: 3, op: '>=', right: 4 } },
         step: second?.step,
         at: second?.at,
       },

@@ -1,17 +1,19 @@
 // The director runs the scenario's script. It is part of the world, so that a scenario can be stopped, rewound and forked
 // anywhere inside itself. One statement is one occurrence.
+
 import { printCondition } from '../../language/printCondition.ts';
 import { blockOf, type Director, type Failure, nextStatement, type Stop, stopScript } from '../../model/director.ts';
 import { NEVER, type Tick } from '../../model/ids.ts';
 import type { Condition, Statement } from '../../model/scenario.ts';
+import type { ScriptProblem } from '../../model/scriptProblem.ts';
 import { serversOf } from '../../model/world.ts';
-import { count } from '../../wording/richText.ts';
 import { rand } from '../base/rand.ts';
 import { blameStep, note, type Recorder, recorder } from '../base/recorder.ts';
 import { draw } from '../process/context.ts';
 import { AGREE_WITHIN, type Agree, ASK_AGAIN, isAgreed, PATIENCE, submit } from './agree.ts';
-import { type Judgement, judge } from './conditions.ts';
+import { judge } from './conditions.ts';
 import type { Draft, Transition } from './draft.ts';
+import type { Judgement } from './judgement.ts';
 import { measure, sceneOf } from './measure.ts';
 import { performIn } from './perform.ts';
 import { resolveAll } from './selectors.ts';
@@ -75,12 +77,13 @@ export function direct(draft: Draft): void {
   else if (statement.action.do === 'await' && draft.world.director.awaitUntil !== null) {
     const { condition, within } = statement.action;
     blameElection(draft);
-    fail(
-      draft,
-      statement.line,
-      `waited ${within} ms for “${printCondition(condition)}”`,
-      judge(draft.world, condition),
-    );
+    const verdict = judge(draft.world, condition);
+    fail(draft, statement.line, {
+      code: 'await',
+      condition: printCondition(condition),
+      within,
+      mismatch: verdict.holds ? null : verdict.mismatch,
+    });
     giveUp(draft, statement.line);
   } else run(draft, statement);
 }
@@ -132,8 +135,8 @@ function run(draft: Draft, { line, action }: Statement): void {
       draft.world.director = { ...draft.world.director, awaitUntil: NEVER, wakeAt: NEVER };
       return;
     case 'reveal': {
-      const verdict = reveal(draft, line);
-      if (!verdict.holds) fail(draft, line, 'expected exactly one choice to be right', verdict);
+      const problem = reveal(draft, line);
+      if (problem) fail(draft, line, problem);
       return goOn(draft, now);
     }
     case 'wait':
@@ -148,7 +151,7 @@ function run(draft: Draft, { line, action }: Statement): void {
       const kept = action.nodes
         ? resolveAll(sceneOf(draft.world, `${now}.${draft.before.after}`), action.nodes)
         : measure(draft.world, action.amount ?? []);
-      if (kept === null) fail(draft, line, 'this amount has no value now', { holds: true });
+      if (kept === null) fail(draft, line, { code: 'let' });
       else
         draft.world.director = {
           ...draft.world.director,
@@ -194,14 +197,19 @@ function agree(draft: Draft, line: number, action: Agree): void {
   const { now } = draft;
   const agreeing = draft.world.director.agreeing ?? { beganAt: now, asked: -1, index: 0, term: 0 };
   if (agreeing.index > 0 && !action.retry) {
-    const instead = `entry ${agreeing.index} was not applied by ${count(action.servers, 'server')} within ${PATIENCE} ms`;
-    fail(draft, line, 'expected the servers to agree', { holds: false, instead });
+    const mismatch = {
+      code: 'not-applied-in-time',
+      index: agreeing.index,
+      servers: action.servers,
+      within: PATIENCE,
+    } as const;
+    fail(draft, line, { code: 'agree', within: null, mismatch });
     return giveUp(draft, line);
   }
   if (now - agreeing.beganAt >= AGREE_WITHIN) {
     blameElection(draft);
-    const instead = agreeing.index > 0 ? 'the entry was not applied' : 'there is no connected leader';
-    fail(draft, line, `expected the servers to agree within ${AGREE_WITHIN} ms`, { holds: false, instead });
+    const mismatch = { code: agreeing.index > 0 ? 'not-applied' : 'no-connected-leader' } as const;
+    fail(draft, line, { code: 'agree', within: AGREE_WITHIN, mismatch });
     return giveUp(draft, line);
   }
   const next = submit(draft, action, agreeing);
@@ -219,7 +227,7 @@ function check(draft: Draft, line: number, condition: Condition): void {
   if (verdict.holds) note(draft, { type: 'ExpectationHeld', line, text: printCondition(condition) });
   else {
     if (condition.kind === 'leader') blameElection(draft);
-    fail(draft, line, `expected “${printCondition(condition)}”`, verdict);
+    fail(draft, line, { code: 'expect', condition: printCondition(condition), mismatch: verdict.mismatch });
   }
 }
 
@@ -232,22 +240,17 @@ function blameElection(draft: Draft): void {
   draft.cause = latest?.electionTimer?.cause ?? null;
 }
 
-function fail(draft: Draft, line: number, what: string, verdict: Judgement): void {
-  const message = failureText(what, verdict);
+function fail(draft: Draft, line: number, problem: ScriptProblem): void {
   const { director } = draft.world;
-  tellFailure(draft, director, line, message);
-  const failure = { place: placeInScript(director), line, message, ...momentOf(draft) };
+  tellFailure(draft, director, line, problem);
+  const failure = { place: placeInScript(director), line, problem, ...momentOf(draft) };
   draft.world.director = { ...director, failures: [...director.failures, failure] };
 }
 
 /** What the user has changed need not be as the script expects. */
-function tellFailure(rec: Recorder, { handStep }: Director, line: number, message: string): void {
-  if (handStep === null) note(rec, { type: 'ExpectationFailed', line, message });
-  else note(rec, { type: 'ExpectationOutdated', line, message });
-}
-
-function failureText(what: string, verdict: Judgement): string {
-  return verdict.holds ? what : `${what}, but ${verdict.instead}`;
+function tellFailure(rec: Recorder, { handStep }: Director, line: number, problem: ScriptProblem): void {
+  if (handStep === null) note(rec, { type: 'ExpectationFailed', line, problem });
+  else note(rec, { type: 'ExpectationOutdated', line, problem });
 }
 
 function momentOf({ step, now }: Recorder): Pick<Failure, 'step' | 'at'> {
@@ -270,11 +273,11 @@ export function watch({ world, events }: Transition): Transition {
   const failures = director.standing.flatMap(({ place, line, condition }, i) => {
     const verdict = verdicts[i] as Judgement;
     if (verdict.holds) return [];
-    const what = `expected “${printCondition(condition)}” at all times`;
-    return [{ place, line, message: failureText(what, verdict), ...momentOf(rec) }];
+    const problem = { code: 'always', condition: printCondition(condition), mismatch: verdict.mismatch } as const;
+    return [{ place, line, problem, ...momentOf(rec) }];
   });
   blameStep(rec);
-  for (const { line, message } of failures) tellFailure(rec, director, line, message);
+  for (const { line, problem } of failures) tellFailure(rec, director, line, problem);
   const standing = director.standing.filter((_, i) => verdicts[i]?.holds);
   return {
     world: { ...world, director: { ...director, standing, failures: [...director.failures, ...failures] } },

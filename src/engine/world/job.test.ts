@@ -114,7 +114,7 @@ describe('a job', () => {
     runTo(run, 60_000);
     expect(run.events.find(({ type }) => type === 'JobRefused')).toMatchObject({
       at: 0,
-      reason: 'the text notes.txt hasn’t been loaded',
+      missing: { code: 'not-loaded', name: 'notes.txt' },
     });
     expect(judge(run.world, { kind: 'job done' })).toMatchObject({ holds: false });
     expect(run.world.tally.exits).toBe(4);

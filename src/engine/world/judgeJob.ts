@@ -1,4 +1,5 @@
 // Whether a MapReduce job is done, and done right.
+
 import { fileNamed, type StoredFile } from '../../model/jobFiles.ts';
 import { storeOf } from '../../model/jobNodes.ts';
 import { countCompleted, jobTable } from '../../model/jobTable.ts';
@@ -7,7 +8,7 @@ import type { Condition } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { findDifference, sequentialLines } from '../mapreduce/sequential.ts';
 import { outputsOf } from '../process/store.ts';
-import type { Judgement } from './conditions.ts';
+import { HOLDS, type Judgement, unmet } from './judgement.ts';
 
 /** Judges a condition about a job. */
 export function judgeJob(
@@ -16,15 +17,18 @@ export function judgeJob(
   condition: Extract<Condition, { kind: 'job done' | 'output matches' }>,
 ): Judgement {
   const { tally } = world;
-  if (job.missing !== null) return { holds: false, instead: job.missing };
+  if (job.missing !== null) return unmet({ code: 'input-missing', missing: job.missing });
   if (condition.kind === 'output matches') return judgeOutput(world);
-  if (tally.doneAt !== null) return { holds: true };
+  if (tally.doneAt !== null) return HOLDS;
   const completed = countCompleted(jobTable(world));
   const reduces = world.setup.job?.reduces ?? 0;
-  return {
-    holds: false,
-    instead: `only ${completed.map} of ${job.splits.length} map tasks and ${completed.reduce} of ${reduces} reduce tasks are done`,
-  };
+  return unmet({
+    code: 'tasks-left',
+    mapsDone: completed.map,
+    maps: job.splits.length,
+    reducesDone: completed.reduce,
+    reduces,
+  });
 }
 
 /** What one loop yields, by the first file of the input: it is the same object in all worlds of a run. */
@@ -34,10 +38,10 @@ const expected = new WeakMap<StoredFile, { readonly key: string; readonly lines:
 function judgeOutput(world: World): Judgement {
   const store = storeOf(world);
   const { job: setup } = world.setup;
-  if (!store || !setup || !world.job) return { holds: false, instead: 'there is no job' };
+  if (!store || !setup || !world.job) return unmet({ code: 'no-job' });
   const inputs = world.job.splits.flatMap(({ file }) => fileNamed(store.files, file) ?? []);
   const [first] = inputs;
-  if (!first) return { holds: false, instead: 'the job has no input' };
+  if (!first) return unmet({ code: 'no-input' });
   const key = `${setup.name} ${setup.pattern} ${setup.splits} ${world.job.results?.digest ?? ''}`;
   let known = expected.get(first);
   if (known?.key !== key) {
@@ -55,5 +59,5 @@ function judgeOutput(world: World): Judgement {
     known.lines,
     outputsOf(store.files).map(({ text }) => text),
   );
-  return difference === null ? { holds: true } : { holds: false, instead: difference };
+  return difference === null ? HOLDS : unmet(difference);
 }

@@ -1,12 +1,14 @@
 // Commands that change links: cut, mend, partition, heal, and the figures of a link.
+
 import type { Command, LinkRule } from '../../model/command.ts';
 import type { LinkId, NodeId } from '../../model/ids.ts';
 import { linkId } from '../../model/ids.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import type { Draft } from './draft.ts';
 import { resolveAll, resolveSides, type Scene } from './selectors.ts';
 
 /** What a command did: the processes it meant, or why it did nothing. */
-export type Outcome = { readonly nodes: readonly NodeId[] } | { readonly ignored: string };
+export type Outcome = { readonly nodes: readonly NodeId[] } | { readonly ignored: CommandRefusal };
 
 type LinkCommand = Extract<
   Command,
@@ -26,13 +28,13 @@ export function performOnLinks(draft: Draft, command: LinkCommand, scene: Scene)
     case 'disconnect':
     case 'connect': {
       const nodes = resolveAll(scene, command.nodes);
-      if (nodes.length === 0) return { ignored: 'there’s none now' };
+      if (nodes.length === 0) return { ignored: { code: 'nobody' } };
       const others = draft.world.unplugged.filter((id) => !nodes.includes(id));
       draft.world.unplugged = command.type === 'connect' ? others : [...others, ...nodes];
       return { nodes };
     }
     case 'network':
-      if (!draft.world.labrpc) return { ignored: 'the scenario needs the setup line “network labrpc”' };
+      if (!draft.world.labrpc) return { ignored: { code: 'needs-labrpc' } };
       draft.world.labrpc = {
         unreliable: command.unreliable ?? draft.world.labrpc.unreliable,
         reordering: command.reordering ?? draft.world.labrpc.reordering,
@@ -66,7 +68,7 @@ function setCut(draft: Draft, command: Extract<Command, { type: 'cut' | 'mend' }
   const from = resolveAll(scene, command.from);
   const to = resolveAll(scene, command.to);
   const pairs = directions(from, to, command.both);
-  if (pairs.length === 0) return { ignored: 'no link matches' };
+  if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, (rule) => withCut(rule, command.type === 'cut'));
   return { nodes: [...new Set([...from, ...to])] };
 }
@@ -96,7 +98,7 @@ function changeFigures(draft: Draft, command: Extract<Command, { type: 'link' }>
   const from = resolveAll(scene, command.from);
   const to = resolveAll(scene, command.to);
   const pairs = directions(from, to, command.both);
-  if (pairs.length === 0) return { ignored: 'no link matches' };
+  if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, edit);
   return { nodes: [...new Set([...from, ...to])] };
 }

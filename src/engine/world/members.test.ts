@@ -1,7 +1,10 @@
 // What a scenario can say about learners, witnesses and a server's own view, and what it's told when a command can't be done.
+
 import { describe, expect, it } from 'vitest';
 import { presetOf } from '../../content/presets/presets.ts';
 import { parse, wordsAfter } from '../../language/parse.ts';
+import { refusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
+import { violationText } from '../../wording/violation.ts';
 import { runTrial } from '../trial.ts';
 
 function run(text: string) {
@@ -10,13 +13,14 @@ function run(text: string) {
   const ignored: string[] = [];
   const { ok, failures, violations } = runTrial(parsed.scenario, {
     until: null,
-    onEvents: (events) => ignored.push(...events.flatMap((one) => (one.type === 'CommandIgnored' ? one.reason : []))),
+    onEvents: (events) =>
+      ignored.push(...events.flatMap((one) => (one.type === 'CommandIgnored' ? refusalLine(one.refusal) : []))),
   });
   return {
     ok,
     ignored,
-    failed: failures.map(({ message }) => message),
-    broken: violations.map(({ detail }) => detail),
+    failed: failures.map(({ problem }) => scriptProblemLine(problem)),
+    broken: violations.map(violationText),
   };
 }
 
@@ -73,8 +77,8 @@ describe('a server’s own view', () => {
   });
 
   it('isn’t an amount', () => {
-    expect(() => run('expect n3.voters > 2')).toThrow(/names servers/);
-    expect(() => run('let v = n3.voters')).toThrow(/names servers/);
+    expect(() => run('expect n3.voters > 2')).toThrow(/servers-ordered/);
+    expect(() => run('let v = n3.voters')).toThrow(/servers-in-sum/);
   });
 });
 

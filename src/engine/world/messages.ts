@@ -16,13 +16,13 @@ export function onMessage(draft: Draft, command: MessageCommand, scene: Scene): 
   const { message } = command;
   if (typeof message === 'string') {
     const envelope = firstOf(draft, (e) => messageId(e) === message);
-    if (!envelope) return { ignored: `the message ${message} is no longer in flight` };
+    if (!envelope) return { ignored: { code: 'no-such-message', message } };
     act(draft, command, envelope);
     return { nodes: [envelope.from, envelope.to] };
   }
   const from = resolveAll(scene, message.from);
   const to = resolveAll(scene, message.to, from);
-  if (from.length === 0 || to.length === 0) return { ignored: 'there’s none now' };
+  if (from.length === 0 || to.length === 0) return { ignored: { code: 'nobody' } };
   const awaited: AwaitedMessage = { command, kind: message.next, from, to, cause: latest(draft) };
   const envelope = firstOf(draft, (e) => isAwaited(awaited, e));
   if (envelope) act(draft, command, envelope);

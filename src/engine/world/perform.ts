@@ -7,6 +7,7 @@ import { withoutNames } from '../../model/meant.ts';
 import { whyNotStand } from '../../model/members.ts';
 import { snapshotEnd } from '../../model/raft.ts';
 import { hasCheckQuorum } from '../../model/reads.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import { withFields } from '../../model/withFields.ts';
 import { type ClerkNode, type Node, nodeOf, type ServerNode, type Timer, type World } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
@@ -69,7 +70,7 @@ export function performIn(draft: Draft, command: Command, line: number): void {
   const outcome = carryOut(draft, command, scene);
   if ('ignored' in outcome) {
     draft.events.splice(at, draft.events.length - at);
-    note(draft, { type: 'CommandIgnored', command: told, reason: outcome.ignored, line });
+    note(draft, { type: 'CommandIgnored', command: told, refusal: outcome.ignored, line });
   } else nodes.push(...outcome.nodes);
   if (draft.world.labrpc && BREAKS_CALLS.includes(command.type)) lookAfterCalls(draft);
 }
@@ -87,8 +88,8 @@ function carryOut(draft: Draft, command: Command, scene: Scene): Outcome {
     case 'start':
       return start(draft, command, scene);
     case 'workload':
-      return onEach(draft, resolveAll(scene, command.clerks), 'there is no such client', (node, ctx) => {
-        if (node.kind !== 'clerk') return 'is not a client';
+      return onEach(draft, resolveAll(scene, command.clerks), { code: 'no-such-client' }, (node, ctx) => {
+        if (node.kind !== 'clerk') return { code: 'not-a-client', node: node.id };
         node.load = command.load;
         node.loadTimer = null;
         scheduleLoad(node, ctx);
@@ -112,7 +113,7 @@ function carryOut(draft: Draft, command: Command, scene: Scene): Outcome {
     case 'wipe':
     case 'backup':
     case 'restore':
-      return onEach(draft, resolveAll(scene, command.nodes), noneText(command.nodes), (node, ctx) =>
+      return onEach(draft, resolveAll(scene, command.nodes), whyNobody(command.nodes), (node, ctx) =>
         changeHealth(draft, command.type, node, ctx),
       );
     case 'transfer':
@@ -132,32 +133,31 @@ function carryOut(draft: Draft, command: Command, scene: Scene): Outcome {
       draft.world.setup = { ...draft.world.setup, [command.option]: command.value };
       return { nodes: [] };
     case 'disk':
-      return onEach(draft, resolveAll(scene, command.nodes), 'no server matches', (node) => {
+      return onEach(draft, resolveAll(scene, command.nodes), { code: 'no-server-matches' }, (node) => {
         if (node.kind === 'server') node.disk = changeDisk(node.disk, command);
-        else if (node.kind !== 'store') return 'has no disk';
-        else if ('health' in command) return 'has a disk that always works';
+        else if (node.kind !== 'store') return { code: 'no-disk', node: node.id };
+        else if ('health' in command) return { code: 'disk-always-works', node: node.id };
         else node.delay = command.delay;
         return null;
       });
     case 'clock':
-      return onEach(draft, resolveAll(scene, command.nodes), noneText(command.nodes), (node) => {
+      return onEach(draft, resolveAll(scene, command.nodes), whyNobody(command.nodes), (node) => {
         changeRate(node, command.rate, draft.now);
         return null;
       });
     case 'bug': {
       const ids = resolveAll(scene, command.nodes ?? RULED);
-      return onEach(draft, ids, 'no server matches', (node) => {
-        if (node.kind === 'clerk' || node.kind === 'store') return 'can’t have this bug';
+      return onEach(draft, ids, { code: 'no-server-matches' }, (node) => {
+        if (node.kind === 'clerk' || node.kind === 'store') return { code: 'cannot-have-bug', node: node.id };
         const others = node.bugs.filter((b) => b !== command.bug);
         node.bugs = command.on ? [...others, command.bug] : others;
         return null;
       });
     }
     case 'rule':
-      if (command.code !== null && ownDecisions() === null)
-        return { ignored: 'code of your own hasn’t been allowed to run' };
-      return onEach(draft, resolveAll(scene, [{ kind: 'servers' }]), 'there are no servers', (node) => {
-        if (node.kind !== 'server') return 'isn’t a server';
+      if (command.code !== null && ownDecisions() === null) return { ignored: { code: 'code-not-allowed' } };
+      return onEach(draft, resolveAll(scene, [{ kind: 'servers' }]), { code: 'no-servers' }, (node) => {
+        if (node.kind !== 'server') return { code: 'not-a-server', node: node.id };
         const own = changeOwnRule(node.ownRules, command.rule, command.code);
         if (own === undefined) delete node.ownRules;
         else node.ownRules = own;
@@ -174,28 +174,28 @@ function carryOut(draft: Draft, command: Command, scene: Scene): Outcome {
 }
 
 /** Why nobody does it, if the selection means nobody. */
-function noneText([only, ...others]: Selection): string {
-  return only?.kind === 'leader' && others.length === 0 ? 'there’s no leader now' : 'there’s none now';
+function whyNobody([only, ...others]: Selection): CommandRefusal {
+  return { code: only?.kind === 'leader' && others.length === 0 ? 'no-leader' : 'nobody' };
 }
 
 /** Lets every named process act. The command is ignored only if none of them could do it; the last reason is reported. */
 function onEach(
   draft: Draft,
   ids: readonly NodeId[],
-  nobody: string,
-  act: (node: Node, ctx: ProcessContext) => string | null,
+  nobody: CommandRefusal,
+  act: (node: Node, ctx: ProcessContext) => CommandRefusal | null,
 ): Outcome {
   const done: NodeId[] = [];
   const { cause } = draft;
   let reason = nobody;
   for (const id of ids) {
     draft.cause = cause;
-    const refusal: { why: string | null } = { why: null };
+    const refusal: { why: CommandRefusal | null } = { why: null };
     runProcess(draft, id, (node, ctx) => {
       refusal.why = act(node, ctx);
     });
     if (refusal.why === null) done.push(id);
-    else reason = `${id} ${refusal.why}`;
+    else reason = refusal.why;
   }
   return done.length > 0 ? { nodes: done } : { ignored: reason };
 }
@@ -203,17 +203,17 @@ function onEach(
 function call(draft: Draft, command: Extract<Command, { type: 'call' }>, scene: Scene): Outcome {
   const [id] = resolve(scene, command.clerk);
   const clerk = id ? nodeOf(draft.world, id) : undefined;
-  if (!id || clerk?.kind !== 'clerk') return { ignored: 'there is no such client' };
-  if (clerk.health === 'down') return { ignored: `${id} has crashed` };
+  if (!id || clerk?.kind !== 'clerk') return { ignored: { code: 'no-such-client' } };
+  if (clerk.health === 'down') return { ignored: { code: 'crashed', node: id } };
   let via: NodeId | null = null;
   if (command.via) {
     via = resolve(scene, command.via)[0] ?? null;
-    if (!via || nodeOf(draft.world, via)?.kind !== 'server') return { ignored: 'there is no such server' };
+    if (!via || nodeOf(draft.world, via)?.kind !== 'server') return { ignored: { code: 'no-such-server' } };
   }
   const call = settle(command.call, draft);
-  if (!call) return { ignored: 'no “let” line has set this version' };
+  if (!call) return { ignored: { code: 'no-such-version' } };
   const away = strangerIn(call, draft);
-  if (away !== null) return { ignored: `there is no group ${away}` };
+  if (away !== null) return { ignored: { code: 'no-such-group', group: away } };
   runProcess(draft, id, (node, ctx) => clerkCalls(node as ClerkNode, ctx, call, via));
   return { nodes: via ? [id, via] : [id] };
 }
@@ -243,18 +243,23 @@ function strangerIn(call: SettledCall, draft: Draft): number | null {
 }
 
 function start(draft: Draft, command: Extract<Command, { type: 'start' }>, scene: Scene): Outcome {
-  return onEach(draft, resolveAll(scene, command.nodes), 'no server matches', (node, ctx) => {
-    if (node.kind !== 'server' || node.health !== 'up') return 'is not a running server';
+  return onEach(draft, resolveAll(scene, command.nodes), { code: 'no-server-matches' }, (node, ctx) => {
+    if (node.kind !== 'server' || node.health !== 'up') return { code: 'not-a-running-server', node: node.id };
     const entry = proposeDirectly(node, ctx, { type: 'value', value: valueAt(command.value, ctx.step) });
-    return entry ? null : node.raft.role.kind === 'leader' ? 'is handing over to another server' : 'is not the leader';
+    return entry ? null : { code: node.raft.role.kind === 'leader' ? 'handing-over' : 'not-leader', node: node.id };
   });
 }
 
 /** Crash, restart and the like of one process. Returns why it cannot be, or null when it is done. */
-export function changeHealth(draft: Draft, what: Command['type'], node: Node, ctx: ProcessContext): string | null {
+export function changeHealth(
+  draft: Draft,
+  what: Command['type'],
+  node: Node,
+  ctx: ProcessContext,
+): CommandRefusal | null {
   switch (what) {
     case 'crash':
-      if (node.health === 'down') return 'has already crashed';
+      if (node.health === 'down') return { code: 'already-crashed', node: node.id };
       if (node.kind === 'server') crashServer(node, ctx);
       else if (node.kind === 'clerk') crashClerk(node, ctx);
       else crashJobNode(node, ctx);
@@ -268,7 +273,7 @@ export function changeHealth(draft: Draft, what: Command['type'], node: Node, ct
       else restartJobNode(node, ctx);
       return null;
     case 'pause':
-      if (node.health !== 'up') return node.health === 'paused' ? 'is already paused' : 'has crashed';
+      if (node.health !== 'up') return { code: node.health === 'paused' ? 'already-paused' : 'crashed', node: node.id };
       node.health = 'paused';
       if (node.kind === 'worker' && node.runTimer) node.runTimer = withFields(node.runTimer, { stoppedAt: ctx.now });
       note(ctx, { type: 'NodePaused', node: node.id });
@@ -292,8 +297,8 @@ function continued({ armedAt, firesAt, cause, stoppedAt = 0 }: Timer, now: Tick)
 }
 
 /** What piled up during a pause is due now, in the order of its arrival. */
-function resume(draft: Draft, node: Node, ctx: ProcessContext): string | null {
-  if (node.health !== 'paused') return 'is not paused';
+function resume(draft: Draft, node: Node, ctx: ProcessContext): CommandRefusal | null {
+  if (node.health !== 'paused') return { code: 'not-paused', node: node.id };
   node.health = 'up';
   for (const envelope of node.inbox) {
     const waiting = again(envelope, envelope.copy, ctx.now, draft.world.nextSeq);
@@ -309,39 +314,40 @@ function resume(draft: Draft, node: Node, ctx: ProcessContext): string | null {
   return null;
 }
 
-function onServer(what: Command['type'], node: Node, ctx: ProcessContext): string | null {
-  if (node.kind !== 'server') return 'is not a server';
+function onServer(what: Command['type'], node: Node, ctx: ProcessContext): CommandRefusal | null {
+  if (node.kind !== 'server') return { code: 'not-a-server', node: node.id };
   if (what === 'wipe' || what === 'backup' || what === 'restore') return exchangeDisk(what, node, ctx);
-  if (node.health !== 'up') return node.health === 'paused' ? 'is paused' : 'has crashed';
+  if (node.health !== 'up') return { code: node.health === 'paused' ? 'paused' : 'crashed', node: node.id };
   if (what === 'timeout') return timeOut(node, ctx);
-  if (what === 'heartbeat') return forceHeartbeat(node, ctx) ? null : 'isn’t the leader and sends no heartbeats';
-  if (what === 'sync') return writeDone(node, ctx) ? null : 'isn’t writing to its disk';
+  if (what === 'heartbeat') return forceHeartbeat(node, ctx) ? null : { code: 'sends-no-heartbeats', node: node.id };
+  if (what === 'sync') return writeDone(node, ctx) ? null : { code: 'not-writing', node: node.id };
   return snapshotNow(node, ctx);
 }
 
-function exchangeDisk(what: 'wipe' | 'backup' | 'restore', node: ServerNode, ctx: ProcessContext): string | null {
+function exchangeDisk(
+  what: 'wipe' | 'backup' | 'restore',
+  node: ServerNode,
+  ctx: ProcessContext,
+): CommandRefusal | null {
   const { durable, backup } = node.disk;
   if (what === 'backup') node.disk = { ...node.disk, backup: durable };
-  else if (node.health !== 'down')
-    return `has to crash before its disk can be ${what === 'wipe' ? 'wiped' : 'restored'}`;
+  else if (node.health !== 'down') return { code: `must-crash-to-${what}`, node: node.id };
   else if (what === 'wipe') replaceDisk(node, ctx, BLANK);
-  else if (backup === undefined) return 'has no backup';
+  else if (backup === undefined) return { code: 'no-backup', node: node.id };
   else replaceDisk(node, ctx, backup);
   return null;
 }
 
-function timeOut(node: ServerNode, ctx: ProcessContext): string | null {
-  if (node.raft.role.kind === 'leader') {
-    const timer = hasCheckQuorum(ctx.setup) ? '. Its timer only checks that a majority still answers' : '';
-    return `is the leader, and a leader starts no election${timer}. To replace it, let a follower time out, or transfer`;
-  }
+function timeOut(node: ServerNode, ctx: ProcessContext): CommandRefusal | null {
+  if (node.raft.role.kind === 'leader')
+    return { code: 'leader-starts-no-election', node: node.id, hasCheckQuorum: hasCheckQuorum(ctx.setup) };
   const why = whyNotStand(node.raft, node.id);
   if (why === null) forceElection(node, ctx);
   return why;
 }
 
-function snapshotNow(node: ServerNode, ctx: ProcessContext): string | null {
-  if (node.raft.lastApplied <= snapshotEnd(node.raft)) return 'has applied nothing since its last snapshot';
+function snapshotNow(node: ServerNode, ctx: ProcessContext): CommandRefusal | null {
+  if (node.raft.lastApplied <= snapshotEnd(node.raft)) return { code: 'nothing-to-snapshot', node: node.id };
   takeSnapshot(node, ctx);
   return null;
 }

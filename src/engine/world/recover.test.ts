@@ -1,9 +1,12 @@
 // Recovery by force: the survivors go on, and the checks name exactly the writes that are lost.
+
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import type { Event } from '../../model/event.ts';
 import { situation } from '../../wording/caption.ts';
+import { refusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
+import { violationText } from '../../wording/violation.ts';
 import { runTrial } from '../trial.ts';
 
 function run(text: string) {
@@ -12,9 +15,9 @@ function run(text: string) {
   const events: Event[] = [];
   const trial = runTrial(parsed.scenario, { until: null, onEvents: (some) => events.push(...some) });
   const problems = [
-    ...events.flatMap((one) => (one.type === 'CommandIgnored' ? `ignored: ${one.reason}` : [])),
-    ...trial.failures.map(({ message }) => message),
-    ...trial.violations.map(({ invariant, detail }) => `${invariant} ${detail}`),
+    ...events.flatMap((one) => (one.type === 'CommandIgnored' ? `ignored: ${refusalLine(one.refusal)}` : [])),
+    ...trial.failures.map(({ problem }) => scriptProblemLine(problem)),
+    ...trial.violations.map((one) => `${one.invariant} ${violationText(one)}`),
   ];
   return { problems, events, world: trial.world };
 }
@@ -142,7 +145,7 @@ describe('“recover”', () => {
   });
 
   it('and the call of a sharded store lead to each other', () => {
-    expect(() => run('shards 4\nrecover n1')).toThrow(/"call c1 recover"/);
-    expect(() => run('call c1 recover')).toThrow(/"recover n1"/);
+    expect(() => run('shards 4\nrecover n1')).toThrow(/recover-with-shards/);
+    expect(() => run('call c1 recover')).toThrow(/recover-without-shards/);
   });
 });

@@ -18,16 +18,16 @@ import type { Outcome } from './links.ts';
 export function recover(draft: Draft, ids: readonly NodeId[]): Outcome {
   const { world } = draft;
   const { profile, shards } = world.setup;
-  if (shards > 0) return { ignored: 'the groups of a sharded store always have the same servers' };
+  if (shards > 0) return { ignored: { code: 'groups-are-fixed' } };
   const survivors = groupMembers(world, CLUSTER).filter(({ id }) => ids.includes(id));
   const voters = survivors.map(({ id }) => id);
   const stranger = ids.find((id) => !voters.includes(id));
-  if (stranger !== undefined) return { ignored: `${stranger} is not a server` };
-  if (survivors.length === 0) return { ignored: 'no server matches' };
+  if (stranger !== undefined) return { ignored: { code: 'not-a-server', node: stranger } };
+  if (survivors.length === 0) return { ignored: { code: 'no-server-matches' } };
   const source = bestSurvivor(survivors, profile);
   const end = lastIndex(source.raft.log);
   // Nearly always, the wrong server was named. RecoverCluster refuses an empty disk, too.
-  if (end === 0) return { ignored: `${source.id} has an empty log, so there’s nothing to recover from` };
+  if (end === 0) return { ignored: { code: 'nothing-to-recover', node: source.id } };
 
   const term = highestTerm(world) + 1;
   const kept = keptThrough(source, profile);

@@ -1,6 +1,7 @@
 // What a scenario awaits, expects and counts of the sharded store, judged on a world.
 
 import type { GroupId } from '../../model/ids.ts';
+import { isEqual } from '../../model/isEqual.ts';
 import type { MachineState } from '../../model/kv.ts';
 import { toArray } from '../../model/list.ts';
 import { groupIds } from '../../model/processes.ts';
@@ -18,10 +19,9 @@ import {
   type ShardConfig,
 } from '../../model/shard.ts';
 import { newestMachine, serversOf, type World } from '../../model/world.ts';
-import { count, listed } from '../../wording/richText.ts';
 import { rebalance } from '../machine/rebalance.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
-import type { Judgement } from './conditions.ts';
+import { HOLDS, type Judgement, unmet } from './judgement.ts';
 import { leaderOf } from './selectors.ts';
 
 type ShardCondition = Extract<
@@ -39,23 +39,24 @@ export function judgeShards(world: World, condition: ShardCondition): Judgement 
       const { shard, gid } = condition;
       const machine = newestMachine(world, gid);
       const phase = machine?.kind === 'shardKv' ? machine.shards[shard]?.phase : undefined;
-      return unless(phase === 'serving', phase ? `shard ${shard} is still ${phase}` : `group ${gid} doesn’t have it`);
+      if (phase === undefined) return unmet({ code: 'shard-elsewhere', group: gid });
+      return phase === 'serving' ? HOLDS : unmet({ code: `shard-${phase}`, shard });
     }
     case 'settled':
       return judgeSettled(world);
     case 'balanced':
       return judgeBalance(newest, condition.gids);
     case 'members': {
-      const members = newest.groups[condition.gid]?.join(' ');
-      const instead = members === undefined ? `there is no group ${condition.gid}` : `its servers are ${members}`;
-      return unless(members === condition.servers.join(' '), instead);
+      const servers = newest.groups[condition.gid];
+      if (servers === undefined) return unmet({ code: 'no-such-group', group: condition.gid });
+      return isEqual(servers, condition.servers) ? HOLDS : unmet({ code: 'servers-are', servers });
     }
     case 'moved least': {
       const before = configs.at(-2);
-      if (!before) return { holds: false, instead: 'the configuration hasn’t changed yet' };
+      if (!before) return unmet({ code: 'config-unchanged' });
       const least = moves(before.shards, rebalance(before.shards, gidsOf(newest)));
       const moved = moves(before.shards, newest.shards);
-      return unless(moved <= least, `${count(moved, 'shard')} moved and ${least === 0 ? 'none' : least} had to`);
+      return moved <= least ? HOLDS : unmet({ code: 'moved-too-many', moved, least });
     }
     case 'queries agree':
       return judgeQueries(world);
@@ -87,31 +88,27 @@ function configsOf(world: World): readonly ShardConfig[] {
   return machine?.kind === 'shardController' ? machine.configs : [];
 }
 
-function unless(fact: boolean, instead: string): Judgement {
-  return fact ? { holds: true } : { holds: false, instead };
-}
-
 /**
  * Judged by the leaders, once they have applied all that was committed before they led: what their servers knew before a
  * restart is not lost, only not applied yet.
  */
 function judgeSettled(world: World): Judgement {
   const controller = leadersMachine(world, CONTROLLER_GROUP);
-  if (!controller) return { holds: false, instead: 'the shard controller has no leader that’s ready' };
+  if (!controller) return unmet({ code: 'controller-not-ready' });
   if (controller.kind === 'kv' && controller.data[NEXT_KEY] !== controller.data[CONFIG_KEY]) {
-    return { holds: false, instead: 'a client has started a configuration change and not finished it' };
+    return unmet({ code: 'change-unfinished' });
   }
   const num = configNumber(controller);
   for (const gid of groupIds(world.processes)) {
     if (gid === CONTROLLER_GROUP) continue;
     const machine = leadersMachine(world, gid);
-    if (machine?.kind !== 'shardKv') return { holds: false, instead: `group ${gid} has no leader that’s ready` };
+    if (machine?.kind !== 'shardKv') return unmet({ code: 'group-not-ready', group: gid });
     if (!machine.nums && machine.config.num < num) {
-      return { holds: false, instead: `group ${gid} is still at configuration ${machine.config.num}, not ${num}` };
+      return unmet({ code: 'group-behind', group: gid, num: machine.config.num, newest: num });
     }
-    if (!isSettled(machine)) return { holds: false, instead: `group ${gid} is still moving shards` };
+    if (!isSettled(machine)) return unmet({ code: 'group-moving', group: gid });
   }
-  return { holds: true };
+  return HOLDS;
 }
 
 /** The machine of a group's leader, if it has applied an entry of its own term, or all there is. */
@@ -126,38 +123,31 @@ function leadersMachine(world: World, gid: GroupId): MachineState | undefined {
 
 function judgeBalance(config: ShardConfig, gids: readonly GroupId[]): Judgement {
   const has = gidsOf(config);
-  if (has.length !== gids.length || !gids.every((gid) => has.includes(gid))) {
-    return {
-      holds: false,
-      instead: has.length === 0 ? 'there are no groups' : `the groups are ${listed(has.map(String))}`,
-    };
-  }
+  if (has.length !== gids.length || !gids.every((gid) => has.includes(gid)))
+    return unmet({ code: 'groups-are', groups: has });
   const counts = has.map((gid) => config.shards.filter((owner) => owner === gid).length);
   const stray = config.shards.findIndex((owner) => (has.length === 0 ? owner !== NOBODY : !has.includes(owner)));
-  if (stray >= 0)
-    return {
-      holds: false,
-      instead: `shard ${stray} belongs to ${config.shards[stray] === NOBODY ? 'no group' : `group ${config.shards[stray]}`}`,
-    };
+  const owner = config.shards[stray];
+  if (owner !== undefined)
+    return unmet({ code: 'shard-belongs-to', shard: stray, group: owner === NOBODY ? null : owner });
   const isEven = has.length === 0 || Math.max(...counts) - Math.min(...counts) <= 1;
-  return unless(isEven, `they have ${listed(counts.map(String))} shards`);
+  return isEven ? HOLDS : unmet({ code: 'shard-counts', counts });
 }
 
 function judgeQueries(world: World): Judgement {
-  const told = new Map<number, string>();
+  const told = new Map<number, ShardConfig>();
   for (const { op, result, clerk } of toArray(world.operations)) {
     if (op.type !== 'query' || !result?.config) continue;
     const { config } = result;
-    const text = JSON.stringify(config);
     if (op.num >= 0 && op.num !== config.num && config.num > op.num) {
-      return { holds: false, instead: `${clerk} asked for configuration ${op.num} and got ${config.num}` };
+      return unmet({ code: 'wrong-config', node: clerk, asked: op.num, got: config.num });
     }
-    if ((told.get(config.num) ?? text) !== text) {
-      return { holds: false, instead: `clients got two different versions of configuration ${config.num}` };
+    if (!isEqual(told.get(config.num) ?? config, config)) {
+      return unmet({ code: 'configs-differ', num: config.num });
     }
-    told.set(config.num, text);
+    told.set(config.num, config);
   }
-  return unless(told.size > 0, 'no client has asked for a configuration yet');
+  return told.size > 0 ? HOLDS : unmet({ code: 'no-queries' });
 }
 
 function moves(before: readonly GroupId[], after: readonly GroupId[]): number {

@@ -1,4 +1,5 @@
 // What a lesson's stops do in a run: they tell, ask and wait, and change nothing else.
+
 import { describe, expect, it } from 'vitest';
 import { runHeadless } from '../../cli/headless.ts';
 import { parse } from '../../language/parse.ts';
@@ -7,6 +8,7 @@ import type { Command } from '../../model/command.ts';
 import type { Event } from '../../model/event.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
 import { createRun } from '../run.ts';
 import { jumpForward } from '../timeline/jump.ts';
 import { CHECKED, simulate } from '../timeline/source.ts';
@@ -94,12 +96,14 @@ describe('a question', () => {
   });
 
   it('fails unless exactly one choice is right', () => {
-    expect(run(`${QUESTION('no violation')}reveal\nend\n`).failures[0]?.message).toBe(
-      'expected exactly one choice to be right, but 2 are',
-    );
-    expect(run(`${QUESTION('violation')}await leader\nreveal\nend\n`).failures[0]?.message).toBe(
-      'expected exactly one choice to be right, but none is',
-    );
+    expect(
+      run(`${QUESTION('no violation')}reveal\nend\n`).failures.map(({ problem }) => scriptProblemLine(problem))[0],
+    ).toBe('expected exactly one choice to be right, but 2 are');
+    expect(
+      run(`${QUESTION('violation')}await leader\nreveal\nend\n`).failures.map(({ problem }) =>
+        scriptProblemLine(problem),
+      )[0],
+    ).toBe('expected exactly one choice to be right, but none is');
   });
 });
 
@@ -151,6 +155,8 @@ describe('a goal', () => {
     const { ok, failures, fault } = run(script.replaceAll(/ {2}solve.*\n/g, '').replace('}', '  solve pause c1\n}'));
     expect([ok, fault?.type]).toEqual([false, 'ExpectationFailed']);
     expect(failures[0]).toMatchObject({ line: 5 });
-    expect(failures[0]?.message).toMatch(/^the goal “Crash .*” wasn’t reached: .*, and it is 0, not 1$/);
+    expect(failures.map(({ problem }) => scriptProblemLine(problem))[0]).toMatch(
+      /^the goal “Crash .*” wasn’t reached: .*, and it is 0, not 1$/,
+    );
   });
 });

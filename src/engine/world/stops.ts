@@ -1,11 +1,13 @@
 // The stops of a lesson as the script comes to them: what their texts are about, which choice is right, and the solutions of goals.
+
 import type { Selection } from '../../model/command.ts';
 import { type Failure, isGoalOpen, type Stop } from '../../model/director.ts';
 import type { NodeId } from '../../model/ids.ts';
 import type { Focus, StopAction, UserCommand } from '../../model/scenario.ts';
+import type { ScriptProblem } from '../../model/scriptProblem.ts';
 import type { World } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
-import { type Judgement, judge } from './conditions.ts';
+import { judge } from './conditions.ts';
 import type { Draft } from './draft.ts';
 import { sceneOf } from './measure.ts';
 import { resolveAll, type Scene } from './selectors.ts';
@@ -51,19 +53,17 @@ function focusIn(scene: Scene, focus: Focus): Stop['about'] {
 }
 
 /** The run shows the answer to the last question: the choice whose condition holds now. There must be exactly one. */
-export function reveal(draft: Draft, line: number): Judgement {
+export function reveal(draft: Draft, line: number): ScriptProblem | null {
   const { director } = draft.world;
   const { stop } = director;
-  if (stop?.action.do !== 'question') return { holds: true };
+  if (stop?.action.do !== 'question') return null;
   const { choices } = stop.action;
   const right = choices.flatMap(({ condition }, i) => (condition && judge(draft.world, condition).holds ? [i] : []));
   const [only] = right;
-  if (only === undefined || right.length > 1) {
-    return { holds: false, instead: only === undefined ? 'none is' : `${right.length} are` };
-  }
+  if (only === undefined || right.length > 1) return { code: 'reveal', right: right.length };
   note(draft, { type: 'AnswerShown', text: choices[only]?.text ?? '', line });
   draft.world.director = { ...director, stop: { ...stop, right: only } };
-  return { holds: true };
+  return null;
 }
 
 /** Whether the goal that the script waits for has been reached. */
@@ -77,9 +77,8 @@ export function missedGoal(world: World): Failure | null {
   const { stop } = director;
   if (stop?.action.do !== 'goal' || !isGoalOpen(director)) return null;
   const verdicts = stop.action.reach.map((condition) => judge(world, condition));
-  const missing = verdicts.flatMap((verdict) => (verdict.holds ? [] : [verdict.instead]));
-  const message = `the goal “${stop.action.text}” wasn’t reached: ${missing.join(', and ')}`;
-  return { place: '', line: stop.line, message, step, at: now };
+  const mismatches = verdicts.flatMap((verdict) => (verdict.holds ? [] : [verdict.mismatch]));
+  return { place: '', line: stop.line, problem: { code: 'goal', goal: stop.action.text, mismatches }, step, at: now };
 }
 
 /** The solution of the goal that is open, as commands given by hand from now on; empty where no goal is open. */

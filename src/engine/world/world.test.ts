@@ -173,15 +173,15 @@ describe('crash and restart', () => {
     runTo(run, run.world.now + 200);
     order(run, { type: 'add', nodes: named('n4'), as: 'learner' });
     runTo(run, run.world.now + 200);
-    for (const [id, why] of [
-      ['n4', 'is a learner, so it can’t lead'],
-      ['n5', 'isn’t a member, so it can’t lead'],
+    for (const [id, code] of [
+      ['n4', 'learner-cannot-lead'],
+      ['n5', 'outsider-cannot-lead'],
     ] as const) {
-      const reason = expect.stringContaining(`${id} ${why}`);
+      const refusal = { code, node: id };
       expect(order(run, { type: 'transfer', to: { kind: 'id', id } })).toMatchObject([
-        { type: 'CommandIgnored', reason },
+        { type: 'CommandIgnored', refusal },
       ]);
-      expect(order(run, { type: 'timeout', nodes: named(id) })).toMatchObject([{ type: 'CommandIgnored', reason }]);
+      expect(order(run, { type: 'timeout', nodes: named(id) })).toMatchObject([{ type: 'CommandIgnored', refusal }]);
     }
   });
 

@@ -143,7 +143,7 @@ describe('a recorded run', () => {
   it('refuses commands, and says what to do instead', () => {
     const timeline = timelineOf(smallRun());
     seek(timeline, { step: 8 });
-    expect(performByHand(timeline, { type: 'heal' }, 500)).toMatch(/^this is a recording/);
+    expect(performByHand(timeline, { type: 'heal' }, 500)).toEqual({ code: 'is-recording' });
     expect(timeline.branches).toHaveLength(1);
   });
 });

@@ -14,7 +14,6 @@ import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
-import { findingDetail } from '../../wording/findings.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
@@ -31,8 +30,6 @@ import {
   save,
   snapshot,
 } from './state.ts';
-
-export const CANT_CHANGE = 'this is a recording. Continue from here with our own Raft to try something';
 
 /** `findings` show as events of their steps. */
 export function recordedRun(recording: Recording, findings: readonly Finding[] = []): RunSource {
@@ -73,7 +70,10 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
     },
     perform: (world, command, at, line) => {
       const stamp = { at, step: world.step, n: 0, cause: null };
-      return { world, events: [{ ...stamp, type: 'CommandIgnored', command, line, reason: CANT_CHANGE }] };
+      return {
+        world,
+        events: [{ ...stamp, type: 'CommandIgnored', command, line, refusal: { code: 'is-recording' } }],
+      };
     },
   };
 }
@@ -334,7 +334,15 @@ function noteFindings({ draft, findings, ghost, memory }: Scene): World['ghost']
     draft.cause = n < 0 ? (heard ?? null) : { step: draft.step, n };
     if (invariant === null || finding.kind === 'hint') note(draft, { type: 'MistakeFound', finding });
     else {
-      const violation = { invariant, key: facts.code, detail: findingDetail(finding), nodes, index, step, at };
+      const violation = {
+        invariant,
+        key: facts.code,
+        breach: { code: 'recorded', finding } as const,
+        nodes,
+        index,
+        step,
+        at,
+      };
       violations.push(violation);
       note(draft, { type: 'InvariantViolated', violation });
     }

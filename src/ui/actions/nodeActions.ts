@@ -1,4 +1,5 @@
 // What can be done to a process: a server, a client, or a process of a MapReduce job.
+
 import { DEFAULT_LOAD } from '../../language/bounds.ts';
 import type { Command } from '../../model/command.ts';
 import { leaderOf } from '../../model/group.ts';
@@ -6,8 +7,10 @@ import type { JobNode } from '../../model/jobNodes.ts';
 import { partOf, whyNotLead, whyNotStand } from '../../model/members.ts';
 import { newValue } from '../../model/newValue.ts';
 import { snapshotEnd } from '../../model/raft.ts';
+import type { CommandRefusal } from '../../model/refusal.ts';
 import { type ClerkNode, linkRule, type Node, type ServerNode, type World } from '../../model/world.ts';
 import { range } from '../../wording/amounts.ts';
+import { refusalLine } from '../../wording/problemLine.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 import { MEMBERSHIP } from './memberActions.ts';
 
@@ -105,7 +108,7 @@ const RAFT = [
       unavailable:
         notUp(server) ??
         (server.raft.role.kind === 'leader' ? `${server.id} is the leader, so it can’t time out` : null) ??
-        about(server.id, whyNotStand(server.raft, server.id)),
+        said(whyNotStand(server.raft, server.id)),
     }),
   },
   {
@@ -142,10 +145,10 @@ function noTransfer({ id, group, raft }: ServerNode, { nodes, unplugged }: World
   if (unplugged.includes(leader.id)) return `the leader, ${leader.id}, is disconnected`;
   // Servers can disagree about who the members are.
   if (partOf(leader.raft.members, id) === 'none') return `${leader.id} doesn’t count ${id} as a member`;
-  return about(id, whyNotLead(leader.raft.members, id));
+  return said(whyNotLead(leader.raft.members, id));
 }
 
-const about = (id: string, why: string | null) => (why === null ? null : `${id} ${why}`);
+const said = (refusal: CommandRefusal | null) => refusal && refusalLine(refusal);
 
 const notUp = ({ id, health }: Node) => (health === 'up' ? null : `${id} is ${health}`);
 

@@ -28,7 +28,8 @@ export function watchHistory(store: PageStore, judge: ReturnType<typeof createBa
     const answer = await judge(toArray(operations));
     asking = false;
     pause = Math.max(PAUSE, PAUSE_PER_CALL * operations.size, 2 * (performance.now() - began));
-    const judgement: Judgement = typeof answer === 'string' ? { verdict: 'unknown', key: '', reason: answer } : answer;
+    const judgement: Judgement =
+      typeof answer === 'string' ? { verdict: 'unknown', key: '', budget: 0, failure: answer } : answer;
     store.setState({ history: { of: operations, judgement } });
     wait(); // it may have changed meanwhile
   };

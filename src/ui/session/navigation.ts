@@ -1,9 +1,11 @@
 // Going to another moment of a run: steps, jumps, searches for a condition, and other branches. Each pauses the run.
+
 import { NEVER, type Tick } from '../../model/ids.ts';
 import type { Condition, Cursor } from '../../model/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { Figure2Id } from '../../wording/figure2.ts';
+import { requestProblemText } from '../../wording/requestProblem.ts';
 import { selectHeadTick, selectIsRecording } from '../store/selectors.ts';
 import type { PageStore } from '../store/store.ts';
 import type { RemoteReply } from '../workers/remote.ts';
@@ -100,7 +102,7 @@ export function createNavigation(store: PageStore, requests: Requests, { play, p
     };
     const receive = (reply: RemoteReply) => {
       if (reply.type === 'frame') return requests.show(reply);
-      if (reply.type === 'failed') search.refusal = reply.message;
+      if (reply.type === 'failed') search.refusal = requestProblemText(reply.problem);
       return true;
     };
     let isDone = false;

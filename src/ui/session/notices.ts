@@ -1,7 +1,8 @@
 // Notices: short messages in a corner of the page. And what a session says in them.
+
 import type { StepIndex } from '../../model/ids.ts';
 import type { BugId } from '../../model/setup.ts';
-import { stopped } from '../../wording/richText.ts';
+import { earlyEndText } from '../../wording/scriptProblem.ts';
 import { countText, secondsText } from '../../wording/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
 import { selectHasPassed } from './passed.ts';
@@ -60,13 +61,10 @@ export function endReached(state: PageState, play: () => void): NewNotice | null
   const isAtEnd = milestones.some((one) => one.kind === 'end' && one.step === step);
   if (!isAtEnd || !world) return null;
   if (world.director.ended) return selectHasPassed(state) ? scenarioFinished(state, play) : null;
-  const awaited = world.director.failures.at(-1)?.message;
   return {
     ...scenarioFinished(state, play),
     title: 'The scenario has ended early',
-    detail: awaited?.startsWith('waited')
-      ? stopped(`After you changed the run, it ${awaited}`)
-      : 'It was waiting for something that didn’t happen after you changed the run.',
+    detail: earlyEndText(world.director.failures.at(-1)?.problem),
   };
 }
 

@@ -1,13 +1,16 @@
 // Questions about a run. They change nothing.
+
 import type { Command } from '../../model/command.ts';
 import type { Event, EventRef } from '../../model/event.ts';
 import type { Condition } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
+import { mismatchText } from '../../wording/mismatch.ts';
+import { refusalLine } from '../../wording/problemLine.ts';
 import type { PageStore } from '../store/store.ts';
 import type { Requests } from './requests.ts';
 
-/** `instead` says why not; null: yes. */
+/** `instead` says why not: of a condition in a sentence, of a command as menus give their reasons; null: yes. */
 type Judgement = { readonly instead: string | null };
 
 export interface Questions {
@@ -36,9 +39,11 @@ export function createQuestions({ getState }: PageStore, { ask }: Requests): Que
 
   /** What the engine says of the moment shown. Null: the run has moved on meanwhile. */
   const judge = (request: () => Request) =>
-    ask(request, (reply): Judgement | null =>
-      reply.type === 'judgedHere' && reply.step === getState().step ? reply : null,
-    );
+    ask(request, (reply): Judgement | null => {
+      if ((reply.type !== 'judgedHere' && reply.type !== 'triedHere') || reply.step !== getState().step) return null;
+      if (reply.type === 'triedHere') return { instead: reply.refusal && refusalLine(reply.refusal) };
+      return { instead: reply.mismatch && mismatchText(reply.mismatch) };
+    });
 
   /** Whether a condition is true now. */
   const holds = (condition: Condition) => judge(() => ({ type: 'holds', condition }));

@@ -25,7 +25,7 @@ describe('a recording', () => {
     expect(world?.nodes.map(({ id }) => id)).toEqual(['n0', 'n1', 'n2']);
     expect([scenario.title, scenario.setup.servers, opening]).toEqual(['TestSmall', 3, null]);
     expect(milestones.filter(({ kind }) => kind === 'violation')).toMatchObject([
-      { text: 'Vote for an older log', step },
+      { event: { type: 'MistakeFound' }, step },
     ]);
   });
 

@@ -1,7 +1,9 @@
 // How a session asks the engine. The user's latest request counts: a long seek or search is done in slices, and ends where it is
 // as soon as the user asks for something else.
+
 import type { Cursor } from '../../model/scenario.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
+import { requestProblemText } from '../../wording/requestProblem.ts';
 import { countText, secondsText } from '../../wording/timeText.ts';
 import { selectIsRecording } from '../store/selectors.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
@@ -64,7 +66,8 @@ export function createRequests(store: PageStore, remote: Remote) {
 
   /** Tells the user why nothing was done. A lost worker has its own notice. */
   function refuse(reply: RemoteReply, title: string, tone: Notice['tone'] = 'warning'): void {
-    if (reply.type === 'failed') notify(store, { tone, title, detail: reply.message, action: null });
+    if (reply.type === 'failed')
+      notify(store, { tone, title, detail: requestProblemText(reply.problem), action: null });
   }
 
   /** Shows the place that was reached. False: there is still some way to go. */

@@ -3,7 +3,7 @@ import type { JobData } from '../../model/mapreduce.ts';
 import type { UserCommand } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { PageState } from '../store/store.ts';
-import type { RemoteReply } from '../workers/remote.ts';
+import { type RemoteReply, whyFailed } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
 
 /** What the page knows of the branches of a run. Each frame says how far its own branch has been run; the list is older. */
@@ -34,7 +34,7 @@ export function* restoreRun(
     let isReached = false;
     while (!isReached) {
       const reply = yield request;
-      if (reply.type !== 'frame') return 'message' in reply ? reply.message : 'The engine gave a wrong answer.';
+      if (reply.type !== 'frame') return whyFailed(reply) ?? 'The engine gave a wrong answer.';
       restored = applyFrame({ ...start, ...restored }, reply);
       isReached = reply.reached;
     }

@@ -312,7 +312,7 @@ describe('a jump to the end of a script', () => {
     expect(state().world?.director).toMatchObject({ frames: [], ended: !isChanged });
     const told = state().notices.map(({ detail }) => detail);
     expect(told).toEqual(
-      isChanged ? [expect.stringMatching(/^After you changed the run, it waited \d+ ms for “.+”, but .+\.$/)] : [],
+      isChanged ? [expect.stringMatching(/^After you changed the run, it waited \d+ ms for “.+”\. .+\.$/)] : [],
     );
   });
 });

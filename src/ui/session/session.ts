@@ -1,5 +1,6 @@
 // A session: one run in the engine, controlled by one page. It loads the run, performs commands in it, and restores it
 // if the engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
+
 import type { Command } from '../../model/command.ts';
 import { countStops, isGoalOpen } from '../../model/director.ts';
 import { NEVER } from '../../model/ids.ts';
@@ -8,6 +9,7 @@ import type { Corrections } from '../../model/recording.ts';
 import type { Cursor, Scenario } from '../../model/scenario.ts';
 import { hasLeftFuture } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
+import { refusalText } from '../../wording/refusal.ts';
 import { selectIsLesson, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabFor } from '../store/tabs.ts';
@@ -201,7 +203,7 @@ export function createSession({
       if (reply.nextAt === NEVER) pause();
       onDone();
       const ignored = reply.events.findLast((event) => event.step === reply.step && event.type === 'CommandIgnored');
-      if (ignored?.type === 'CommandIgnored') notify(notices.commandIgnored(ignored.reason));
+      if (ignored?.type === 'CommandIgnored') notify(notices.commandIgnored(refusalText(ignored.refusal)));
     });
   }
 

@@ -8,8 +8,9 @@ import { searchedText, serversText, together } from './bugSearch.ts';
 const run = (failure: string, step: number): FoundRun => {
   return {
     failure,
-    title: '',
-    detail: '',
+    goal: null,
+    violation: null,
+    problem: null,
     servers: 3,
     text: 'raft 1\nnodes 3\n',
     from: null,

@@ -14,7 +14,7 @@ import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.t
 import { count } from '../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../wording/bugs.ts';
 import { countText } from '../../wording/timeText.ts';
-import { createRemote, type Remote } from '../workers/remote.ts';
+import { createRemote, type Remote, whyFailed } from '../workers/remote.ts';
 
 /** Longest search, in ms of wall time. */
 const LONGEST = 60_000;
@@ -93,7 +93,7 @@ export async function startSearch(scenario: Scenario, until: StepIndex | null, g
         );
         if (isOver()) return;
         if (reply.type !== 'searched') {
-          const problem = 'message' in reply ? reply.message : 'The engine gave an unexpected answer.';
+          const problem = whyFailed(reply) ?? 'The engine gave an unexpected answer.';
           store.setState({ isRunning: false, problem });
           return;
         }

@@ -11,7 +11,7 @@ import { createPlayer, reachedInstant } from '../session/player.ts';
 import { createRequests, SLICE } from '../session/requests.ts';
 import { withUserCommands } from '../store/selectors.ts';
 import { createPageStore, pageStore } from '../store/store.ts';
-import { createRemote } from '../workers/remote.ts';
+import { createRemote, whyFailed } from '../workers/remote.ts';
 
 /** How far beyond the run's end a difference is searched for, in virtual ms. */
 const HORIZON = 60_000;
@@ -94,7 +94,8 @@ async function load({ store, requests }: Side, scenario: Scenario): Promise<void
   await requests.ask(
     () => ({ type: 'load', scenario, cursor: { step: 0 }, ...(data && { data }) }),
     (reply) => {
-      if (reply.type !== 'frame') return 'message' in reply && fail(reply.message);
+      const problem = whyFailed(reply);
+      if (reply.type !== 'frame') return problem !== null && fail(problem);
       store.setState((state) => ({
         ...applyFrame({ ...state, world: null, events: [], milestones: [] }, reply),
         scenario,

@@ -1,4 +1,5 @@
 // What has become of labs that were run: tallies, failures, and the link to the moment of each. Pure.
+
 import type { Lab } from '../../content/labs/lab.ts';
 import { LONGEST_LAB } from '../../content/labs/labScenario.ts';
 import { textOf } from '../../language/text.ts';
@@ -10,6 +11,8 @@ import { ENGINE_VERSION } from '../../model/version.ts';
 import type { TrialReply } from '../../wire/protocol.ts';
 import { count } from '../../wording/amounts.ts';
 import { invariantOf } from '../../wording/invariants.ts';
+import { scriptProblemText } from '../../wording/scriptProblem.ts';
+import { violationText } from '../../wording/violation.ts';
 
 /** A run of a lab that did not pass. */
 export interface LabFailure {
@@ -112,7 +115,7 @@ export function failureOf(
     return {
       seed,
       where: failure.line > 0 ? `line ${failure.line}` : 'your code',
-      message: failure.message,
+      message: scriptProblemText(failure.problem),
       alarm: false,
       link,
     };
@@ -123,7 +126,7 @@ export function failureOf(
     return { seed, where: 'end', message, alarm: false, link };
   }
   const where = `Broken rule: ${invariantOf(broken.invariant)?.name ?? broken.invariant}`;
-  return { seed, where, message: broken.detail, alarm: true, link };
+  return { seed, where, message: violationText(broken), alarm: true, link };
 }
 
 /** What failed and why, in one line. */

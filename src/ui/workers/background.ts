@@ -5,7 +5,7 @@ import type { Called, OwnRuleId } from '../../model/ownRule.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Operation } from '../../model/world.ts';
 import type { ExportFormat, Judgement, TrialReply } from '../../wire/protocol.ts';
-import { createRemote, type RemoteReply } from './remote.ts';
+import { createRemote, type RemoteReply, whyFailed } from './remote.ts';
 
 /** A whole lab takes some seconds on a slow phone. After so many ms of wall time, the worker is taken for dead. */
 const TIMEOUT = 120_000;
@@ -60,5 +60,5 @@ export function createBackground(
 }
 
 function reasonOf(reply: RemoteReply): string {
-  return 'message' in reply ? reply.message : `The engine gave an unexpected answer (${reply.type}).`;
+  return whyFailed(reply) ?? `The engine gave an unexpected answer (${reply.type}).`;
 }

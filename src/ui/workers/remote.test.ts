@@ -33,7 +33,7 @@ describe('the connection to the worker', () => {
     expect(asked.map(({ body }) => body.type)).toEqual(['undo']);
     answer(asked[0]?.id ?? -1, chain);
     expect(asked.map(({ body }) => body.type)).toEqual(['undo', 'redo']);
-    answer(asked[1]?.id ?? -1, { type: 'failed', message: '' });
+    answer(asked[1]?.id ?? -1, { type: 'failed', problem: { code: 'no-scenario' } });
     expect([await first, await second]).toEqual(['chain', 'failed']);
     expect(remote.isIdle()).toBe(true);
   });

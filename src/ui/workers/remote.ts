@@ -1,9 +1,17 @@
 // The connection to an engine that runs in a worker. Requests are numbered and sent one at a time, in order. A worker that dies
 // or doesn't answer is replaced. The new one knows nothing, so whoever owns the run has to load it again (see `onLost`).
+
 import type { Numbered, Reply, Request } from '../../wire/protocol.ts';
+import { requestProblemText } from '../../wording/requestProblem.ts';
 
 /** A reply, or why there is none: the worker was lost. */
 export type RemoteReply = Reply | { readonly type: 'lost'; readonly message: string };
+
+/** Why a request wasn't carried out, in sentences; null: it was. */
+export function whyFailed(reply: RemoteReply): string | null {
+  if (reply.type === 'failed') return requestProblemText(reply.problem);
+  return reply.type === 'lost' ? reply.message : null;
+}
 
 export interface Remote {
   /**

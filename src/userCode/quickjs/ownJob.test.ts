@@ -108,7 +108,7 @@ describe('what a job of the user yields', () => {
   it('is good for this code alone', () => {
     const other = results(COUNT.replace('length', 'length + 1'));
     const { world } = runTrial(scenario, { until: { tick: 20_000 }, data: { texts: {}, results: other } });
-    expect(world.job?.missing).toContain('only you can start them');
+    expect(world.job?.missing).toEqual({ code: 'code-not-run' });
   });
 
   it('shows where a reduce was given other values than the maps emit', () => {

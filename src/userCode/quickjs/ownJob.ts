@@ -1,10 +1,12 @@
 // Map and reduce that the user has written, run on the whole input of the job: each map in a world of its own, as if on a worker
 // of its own, and all reduces in one. What comes out is data, which the engine looks up in the place of calling them.
+
 import type { QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { documentsOf } from '../../engine/mapreduce/documents.ts';
 import { customDigest, inputText, nameOf, splitTexts } from '../../engine/mapreduce/plan.ts';
 import { grouped } from '../../engine/mapreduce/task.ts';
 import type { CustomResults, KeyValue } from '../../model/mapreduce.ts';
+import { missingInputText } from '../../wording/missingInput.ts';
 import { type Machine, Stopped, startMachine, type World } from './machine.ts';
 import type { SandboxError, SandboxReply, SandboxRequest } from './protocol.ts';
 
@@ -33,7 +35,8 @@ class TooMuch extends Error {}
 /** Runs the code of a job. Never throws: what is wrong is told. `patience`: see machine.ts. */
 export function runOwnJob(quickjs: QuickJSWASMModule, { job, texts }: SandboxRequest, patience?: number): SandboxReply {
   const text = inputText(job, { texts });
-  if (typeof text !== 'string') return failed('input', `The job cannot be run, because ${text.missing}.`, null);
+  if (typeof text !== 'string')
+    return failed('input', `The job cannot be run. ${missingInputText(text.missing)}`, null);
   const machine = startMachine(quickjs, patience);
   let where: SandboxError['where'] = 'code';
   try {

@@ -1,4 +1,5 @@
 // The promises that concern this run, each in a plain sentence, and whether it has held so far.
+
 import { Check, Minus, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { type Failure, failuresAsWritten } from '../../../model/director.ts';
@@ -9,7 +10,9 @@ import type { World } from '../../../model/world.ts';
 import { count } from '../../../wording/amounts.ts';
 import { type Invariant, invariantOf, invariantsFor } from '../../../wording/invariants.ts';
 import { progressWarnings } from '../../../wording/progress.ts';
+import { scriptProblemText } from '../../../wording/scriptProblem.ts';
 import { secondsText } from '../../../wording/timeText.ts';
+import { violationText } from '../../../wording/violation.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectIsRecording, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -78,7 +81,7 @@ function VerdictLine({ verdict, isSure }: { readonly verdict: InvariantVerdict; 
       <p>
         <b>{name}</b> <span className="promise-id">{id}</span>
         <span className="promise-statement">{statement}</span>
-        {first ? <span className="promise-detail">{first.detail}</span> : null}
+        {first ? <span className="promise-detail">{violationText(first)}</span> : null}
       </p>
       <p className="promise-end">
         {first ? (
@@ -106,12 +109,12 @@ function Failures({ failures }: { readonly failures: readonly Failure[] }) {
   if (failures.length === 0) return null;
   return (
     <ul className="promises failures">
-      {failures.map(({ place, line, message, step, at }) => (
+      {failures.map(({ place, line, problem, step, at }) => (
         <li key={`${place} ${step}`} className="promise broken">
           <TriangleAlert aria-label="Failed" />
           <p>
             <b>Line {line} of the scenario</b>
-            <span className="promise-detail">{message}</span>
+            <span className="promise-detail">{scriptProblemText(problem)}</span>
           </p>
           <p className="promise-end">
             <button type="button" className="button small" onClick={() => void session.seek({ step })}>

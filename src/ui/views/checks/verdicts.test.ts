@@ -2,19 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_GHOST, type Violation } from '../../../model/ghost.ts';
 import { DEFAULT_JOB } from '../../../model/mapreduce.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { violationOf } from '../../../model/violation.fixture.ts';
 import { INVARIANTS, invariantsFor } from '../../../wording/invariants.ts';
 import { worldOf } from '../../sampleWorld.fixture.ts';
 import { summary, verdicts } from './Checks.tsx';
 
-const alarm = (invariant: string, step: number): Violation => ({
-  invariant,
-  key: String(step),
-  detail: '',
-  nodes: [],
-  index: null,
-  step,
-  at: step,
-});
+const alarm = (invariant: string, step: number): Violation =>
+  violationOf({ invariant, key: String(step), step, at: step });
 const world = (step: number, violations: Violation[]) => worldOf([], { step, ghost: { ...EMPTY_GHOST, violations } });
 
 const { setup } = world(0, []);

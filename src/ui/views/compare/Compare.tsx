@@ -1,4 +1,5 @@
 // The run as it is and the same run by the original rules, side by side on one clock, with the first difference.
+
 import { Pause, Play } from 'lucide-react';
 import { type CSSProperties, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
@@ -6,6 +7,7 @@ import type { Event } from '../../../model/event.ts';
 import type { Tick } from '../../../model/ids.ts';
 import type { Cursor } from '../../../model/scenario.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { HIDDEN_FIELDS, hiddenValueText } from '../../../wording/hiddenDifference.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { Slot, Stage } from '../../LazyViews.tsx';
@@ -77,9 +79,9 @@ function Runs({ difference, rules }: { readonly difference: FirstDifference; rea
       </p>
       {cause && (
         <p>
-          Its cause is earlier, at <Instant tick={cause.at} />: from then on, {cause.node}’s {cause.what} is{' '}
-          <b>{cause.values[0]}</b> in this run, but <b>{cause.values[1]}</b> by {rules}.{' '}
-          <OpenMoment cursor={{ step: cause.step }} />
+          Its cause is earlier, at <Instant tick={cause.at} />: from then on, {cause.node}’s {HIDDEN_FIELDS[cause.what]}{' '}
+          is <b>{hiddenValueText(cause.values[0])}</b> in this run, but <b>{hiddenValueText(cause.values[1])}</b> by{' '}
+          {rules}. <OpenMoment cursor={{ step: cause.step }} />
         </p>
       )}
       <div className="compare-runs">

@@ -3,6 +3,7 @@ import type { Event, Happening } from '../../../model/event.ts';
 import type { Op } from '../../../model/kv.ts';
 import type { AppendEntriesReply } from '../../../model/raft.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
+import { violationOf } from '../../../model/violation.fixture.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { entry, envelope } from '../../sampleWorld.fixture.ts';
 import {
@@ -86,13 +87,13 @@ describe('topics of events', () => {
   it('list broken invariants and captions whatever is chosen', () => {
     const broken = event({
       type: 'InvariantViolated',
-      violation: { invariant: 'I1', key: '', detail: '', nodes: [], index: null, step: 1, at: 1 },
+      violation: violationOf({ invariant: 'I1' }),
     });
     expect(isListed(broken, [])).toBe(true);
     expect(lineStyle(broken)).toBe('alarm');
     expect(isListed(event({ type: 'NoteShown', text: 'a', line: 1 }), [])).toBe(true);
     expect(lineStyle(crash())).toBe('plain');
-    expect(lineStyle(event({ type: 'ExpectationFailed', line: 3, message: 'no' }))).toBe('failed');
+    expect(lineStyle(event({ type: 'ExpectationFailed', line: 3, problem: { code: 'let' } }))).toBe('failed');
   });
   it('do not list a command beside the event it leads to', () => {
     const performed = (type: 'crash' | 'wipe') =>

@@ -1,9 +1,11 @@
 // Calls and verdicts in words. Pure.
+
 import type { NodeId } from '../../../model/ids.ts';
 import { at, type List, last, toArray } from '../../../model/list.ts';
 import { type Operation, type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { span } from '../../../wording/amounts.ts';
+import { mismatchText } from '../../../wording/mismatch.ts';
 import { opText, resultText } from '../../../wording/op.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 
@@ -65,7 +67,7 @@ export function verdictText(judgement: Judgement | null, operations: List<Operat
         : `Not linearizable: these ${calls.length} answers contradict each other.`;
     }
     case 'unknown':
-      return `Unknown: ${judgement.reason}.`;
+      return `Unknown. ${judgement.failure ?? mismatchText({ code: 'too-many-orders', key: judgement.key, budget: judgement.budget })}`;
   }
 }
 

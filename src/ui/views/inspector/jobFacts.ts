@@ -10,6 +10,7 @@ import { bytes, count, range, sizeText, span } from '../../../wording/amounts.ts
 import { fileList } from '../../../wording/jobMessage.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
 import { messageName } from '../../../wording/message.ts';
+import { missingInputText } from '../../../wording/missingInput.ts';
 import { listed } from '../../../wording/richText.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
 
@@ -128,7 +129,7 @@ export function jobOverviewFacts(world: World): Fact[] {
   return [
     ...(setup.job ? [fact('job', jobTitle(setup.job))] : []),
     ...(table ? [fact('maps', tasksText(table, 'map')), fact('reduces', tasksText(table, 'reduce'))] : []),
-    ...(job?.missing ? [fact('missing', job.missing)] : []),
+    ...(job?.missing ? [fact('missing', missingInputText(job.missing))] : []),
     fact('busy', busy.length === 0 ? 'no worker' : namedOf(idsOf(busy), workers.length)),
     ...(down.length > 0 && tally.doneAt === null ? [fact('workers down', namedOf(idsOf(down), workers.length))] : []),
     ...(lost.length > 0

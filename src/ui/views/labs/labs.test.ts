@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import { decodeLink, scenarioOfLink } from '../../../links/link.ts';
+import { violationOf } from '../../../model/violation.fixture.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
 import {
   failureOf,
@@ -56,11 +57,11 @@ describe('a lab on a seed', () => {
   it('that fails tells of the first thing that failed, by its line in the text of the link, and leads to its very moment', () => {
     const scenario = labScenario(LAB, 7, 'vote-twice');
     const failures = [
-      { place: '0.1', line: 6, message: 'no leader', step: 44, at: 300 },
-      { place: '0.2', line: 7, message: 'later', step: 50, at: 310 },
+      { place: '0.1', line: 6, problem: { code: 'let' } as const, step: 44, at: 300 },
+      { place: '0.2', line: 7, problem: { code: 'reveal', right: 0 } as const, step: 50, at: 310 },
     ];
     const failure = failureOf(scenario, { ...passed, ok: false, failures, fault: { step: 44, at: 300 } });
-    expect(failure).toMatchObject({ seed: 7, where: 'line 6', message: 'no leader', alarm: false });
+    expect(failure).toMatchObject({ seed: 7, where: 'line 6', message: 'This amount has no value now.', alarm: false });
     const decoded = decodeLink(failure?.link ?? '');
     if (!decoded.ok) throw new Error(JSON.stringify(decoded.error));
     expect(decoded.link.cursor).toEqual({ step: 44, tick: 300 });
@@ -68,12 +69,12 @@ describe('a lab on a seed', () => {
   });
 
   it('that breaks an invariant says which', () => {
-    const violations = [{ invariant: 'I1', step: 44, at: 300, detail: 'n1 and n2 lead term 2' }];
+    const violations = [violationOf({ invariant: 'I1', step: 44, at: 300 })];
     const reply = { ...passed, ok: false, violations, fault: { step: 44, at: 300 } };
     const failure = failureOf(labScenario(LAB, 7, null), reply);
     if (!failure) throw new Error('It passed.');
-    expect(failure).toMatchObject({ message: 'n1 and n2 lead term 2', alarm: true });
-    expect(failureText(failure)).toBe('Broken rule: Election Safety. n1 and n2 lead term 2');
+    expect(failure).toMatchObject({ message: 'n1 went back from term 2 to term 1.', alarm: true });
+    expect(failureText(failure)).toBe('Broken rule: Election Safety. n1 went back from term 2 to term 1.');
   });
 });
 

@@ -1,4 +1,5 @@
 // The tab of a MapReduce job: how far it is, the way of its data, who works on what, and what comes out.
+
 import { FileUp, Play } from 'lucide-react';
 import { type DragEvent, useMemo, useRef, useState } from 'react';
 import { jobFilesOf } from '../../../model/jobFileCounts.ts';
@@ -8,6 +9,7 @@ import { JOB_LIMITS, type JobSetup } from '../../../model/mapreduce.ts';
 import type { World } from '../../../model/world.ts';
 import type { SandboxError } from '../../../userCode/quickjs/protocol.ts';
 import { sizeText } from '../../../wording/amounts.ts';
+import { missingInputText } from '../../../wording/missingInput.ts';
 import { addText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld, withUserCommands } from '../../store/selectors.ts';
@@ -50,7 +52,7 @@ function Job({ world }: { readonly world: World }) {
   const table = jobTable(world);
   const attempts = useMemo(() => toArray(world.ghost.attempts), [world.ghost.attempts]);
   const unit = pageUnit();
-  const missing = world.job?.missing ?? null;
+  const missing = world.job?.missing ? missingInputText(world.job.missing) : null;
   const input = world.setup.job?.input.kind === 'named' ? world.setup.job.input.name : null;
   const awaitsCode = missing !== null && world.setup.job?.name === 'custom';
   const wide = size.width / unit;
@@ -173,8 +175,8 @@ function MissingText({ name, missing }: { readonly name: string; readonly missin
     >
       <h3>This job reads “{name}”, which is missing.</h3>
       <p>
-        The job can’t start, because {missing}. Drop the file here (UTF-8, at most {sizeText(JOB_LIMITS.handed)}). It
-        stays in your browser.
+        The job can’t start. {missing} Drop the file here (UTF-8, at most {sizeText(JOB_LIMITS.handed)}). It stays in
+        your browser.
       </p>
       <input
         ref={file}

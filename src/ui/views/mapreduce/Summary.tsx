@@ -121,5 +121,5 @@ function useVerdict(world: World, files: JobFiles): JobResult | null {
 function verdictOf(answer: { readonly instead: string | null }): JobResult {
   return answer.instead === null
     ? { equal: true, text: 'correct: same as a simple loop' }
-    : { equal: false, text: `wrong: ${answer.instead}` };
+    : { equal: false, text: `wrong. ${answer.instead}` };
 }

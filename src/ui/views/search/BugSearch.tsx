@@ -1,4 +1,5 @@
 // The search for bugs: what to search, how it goes, and a card for each thing that went wrong.
+
 import { useEffect, useRef, useState } from 'react';
 import { parseCondition, type ScenarioError } from '../../../language/parse.ts';
 import { CARRIER_BUGS, MEMBER_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
@@ -10,6 +11,7 @@ import { BUG_IDS, type BugId, DEFAULT_SETUP, type Setup } from '../../../model/s
 import type { FoundRun } from '../../../wire/protocol.ts';
 import { count } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { foundDetail, foundTitle } from '../../../wording/foundRun.ts';
 import { seenText } from '../../../wording/seen.ts';
 import { countText } from '../../../wording/timeText.ts';
 import { areaOfRun } from '../../app/areas.ts';
@@ -203,10 +205,11 @@ function Progress({ search }: { readonly search: Search }) {
 
 /** `servers`: how many the search began with. */
 function FoundCard({ run, servers }: { readonly run: FoundRun; readonly servers: number }) {
+  const detail = foundDetail(run.failure, run.violation, run.problem);
   return (
     <li className="bug-search-card">
-      <h2>{run.title}</h2>
-      {run.detail === '' ? null : <p>{run.detail}</p>}
+      <h2>{foundTitle(run.failure, run.goal)}</h2>
+      {detail === null ? null : <p>{detail}</p>}
       <p className="faint">{`${serversText(run.servers, servers)}, ends at step ${countText(run.at.step)}`}</p>
       <p className="bug-search-links">
         {run.from === null ? (

@@ -21,6 +21,7 @@ import { IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
 import { listed } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
+import { violationText } from '../../../wording/violation.ts';
 import { adminOf, controlCommand } from '../../actions/groupActions.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
@@ -67,9 +68,9 @@ function Store({ world }: { readonly world: World }) {
           alarms={alarms}
           onChoose={setChosen}
         />
-        {[...alarms.values()].map(({ key, at, detail }) => (
-          <p key={key} className="shards-alarm">
-            At {secondsText(at)} s: {detail}
+        {[...alarms.values()].map((alarm) => (
+          <p key={alarm.key} className="shards-alarm">
+            At {secondsText(alarm.at)} s: {violationText(alarm)}
           </p>
         ))}
         <div className="shards-below">

@@ -5,6 +5,7 @@ import { groupIds, memberIds, processesOf } from '../../../model/processes.ts';
 import type { RaftState } from '../../../model/raft.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { firstConfig, type ShardConfig, type ShardKvState } from '../../../model/shard.ts';
+import { violationOf } from '../../../model/violation.fixture.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { adminOf, controlCommand, groupCommand } from '../../actions/groupActions.ts';
 import { entry, envelope, server, worldOf } from '../../sampleWorld.fixture.ts';
@@ -72,7 +73,7 @@ describe('the table of shards', () => {
 describe('an alarm about a shard', () => {
   it('stands at its shard, the first of several; alarms about anything else do not', () => {
     const alarm = (invariant: string, key: string, step: number) => {
-      return { invariant, key, detail: '', nodes: [], index: null, step, at: step };
+      return violationOf({ invariant, key, step, at: step });
     };
     const violations = [
       alarm('I35', '101/2', 5),

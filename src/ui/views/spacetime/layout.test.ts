@@ -1,6 +1,8 @@
 // Where lines, arrows and marks stand, in numbers.
+
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../model/event.ts';
+import { violationOf } from '../../../model/violation.fixture.ts';
 import type { Envelope } from '../../../model/world.ts';
 import type { RunSegment, Standing } from '../../../wire/segment.ts';
 import { vote } from '../../sampleWorld.fixture.ts';
@@ -161,7 +163,7 @@ describe('marks', () => {
   });
   const breaks = (at: number): Event => ({
     type: 'InvariantViolated',
-    violation: { invariant: 'I1', step: at, at, detail: '' } as never,
+    violation: violationOf({ invariant: 'I1', step: at, at }),
     ...when(at),
   });
   const heals = (at: number): Event => ({

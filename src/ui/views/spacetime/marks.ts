@@ -1,4 +1,5 @@
 // What happened beside messages, as marks on the lanes and flags across them; thinned to what the eye can tell apart. Pure.
+
 import type { Command } from '../../../model/command.ts';
 import type { Event, EventType } from '../../../model/event.ts';
 import { firstWhere } from '../../../model/firstWhere.ts';
@@ -6,6 +7,7 @@ import type { NodeId, Term, Tick } from '../../../model/ids.ts';
 import { onlyMeant } from '../../../model/meant.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { opText } from '../../../wording/op.ts';
+import { scriptProblemText } from '../../../wording/scriptProblem.ts';
 import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** How a mark is drawn. Those before `command` stand on a lane, the others across all of them. */
@@ -145,7 +147,7 @@ export function markText({ event }: Pick<Mark, 'event'>): string {
     case 'InvariantViolated':
       return event.violation.invariant;
     case 'ExpectationFailed':
-      return event.message;
+      return scriptProblemText(event.problem);
     default:
       return '';
   }

@@ -13,6 +13,7 @@ import { findingDetail, findingTitle } from '../../../wording/findings.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { scenarioNews } from '../../../wording/scenarioNews.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
+import { violationText } from '../../../wording/violation.ts';
 import { inspect } from '../../actions/inspect.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
 import { session } from '../../session/pageSession.ts';
@@ -201,7 +202,7 @@ function Alarm({ violation, others = 0, onShow }: AlarmProps) {
     if (broke) inspect({ kind: 'event', ref: { step: broke.step, n: broke.n } });
   };
   return (
-    <div className="verdict-line broken" role="alert" title={violation.detail}>
+    <div className="verdict-line broken" role="alert" title={violationText(violation)}>
       <TriangleAlert aria-hidden="true" />
       <h2>
         Broken<span className="verdict-kind"> rule</span>: {name}

@@ -6,6 +6,7 @@ import type { Event } from '../../../model/event.ts';
 import type { UserCommand } from '../../../model/scenario.ts';
 import type { BranchInfo, Milestone } from '../../../model/timeline.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
+import { SAMPLES } from '../../../wording/samples.fixture.ts';
 import { followed, rulerMarks, tickAt, wholeWindow, xOf, zoomed } from '../../figures/timeWindow.ts';
 import { pageStore } from '../../store/store.ts';
 import { branchText, otherBranches } from './branches.ts';
@@ -244,7 +245,8 @@ describe('the marks', () => {
   });
 
   it('names the client that sends a request', () => {
-    expect(milestoneText(milestone({ kind: 'call', node: 'c1', text: 'get x' }))).toBe('c1 sends get x');
+    const call = SAMPLES.filter(({ type }) => type === 'OperationCalled').slice(0, 1);
+    expect(milestonesOf(call, []).map(milestoneText)).toEqual(['c1 sends put x 2']);
   });
 
   it('draws neighbours of one sort as one mark and counts them', () => {

@@ -1,0 +1,13 @@
+// What a server remembers or plans differently in two runs that are compared.
+import type { NodeId, Tick } from '../model/ids.ts';
+import { secondsText } from './richText.ts';
+
+export const HIDDEN_FIELDS = {
+  votedFor: 'votedFor',
+  electionTimeout: 'next election timeout',
+  leaseStart: 'lease start',
+} as const;
+
+export function hiddenValueText(value: NodeId | Tick | null): string {
+  return typeof value === 'number' ? `${secondsText(value)} s` : (value ?? 'none');
+}
