@@ -1,6 +1,6 @@
 // The frame of the page: the top bar, and the area that is open. Which view stands where, and nothing else.
 import { lazy, Suspense } from 'react';
-import { Slot, type View } from './LazyViews.tsx';
+import { Learn, Slot, type View } from './LazyViews.tsx';
 import { hasRun } from './store/areas.ts';
 import { isEmbedded } from './store/embedded.ts';
 import {
@@ -10,6 +10,7 @@ import {
   selectFault,
   selectIsAtDebugStart,
   selectIsPresenting,
+  selectIsWritingLesson,
 } from './store/selectors.ts';
 import { type DialogId, usePage } from './store/store.ts';
 import { FaultPage } from './views/notices/FaultPage.tsx';
@@ -21,7 +22,7 @@ import { ONE_PANEL, useMedia } from './widgets/useMedia.ts';
 /** Not for phones, because it needs a library for resizing panels. */
 const WidePanels = lazy(() => import('./WidePanels.tsx'));
 const PhonePanels = lazy(() => import('./PhonePanels.tsx'));
-const Learn = lazy(() => import('./views/learn/Learn.tsx'));
+const Write = lazy(() => import('./views/write/Write.tsx'));
 const Build = lazy(() => import('./views/build/Build.tsx'));
 const TestArea = lazy(() => import('./TestArea.tsx'));
 const Debug = lazy(() => import('./views/debug/Debug.tsx'));
@@ -77,6 +78,8 @@ export function App() {
 function Area({ phone }: { readonly phone: boolean }) {
   const area = usePage(selectArea);
   const isAtDebugStart = usePage(selectIsAtDebugStart);
+  const isWritingLesson = usePage(selectIsWritingLesson);
+  if (isWritingLesson) return <Slot key="write" name="The lesson editor" view={Write} />;
   if (area === 'learn') return <Slot name="The lesson" view={Learn} />;
   if (isAtDebugStart) return <Slot name="The place for recordings" view={Debug} />;
   if (area === 'test') return <Slot name="The tests" view={TestArea} />;

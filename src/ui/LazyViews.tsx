@@ -4,6 +4,7 @@ import { Boundary } from './widgets/Boundary.tsx';
 
 export type View = ComponentType<object>;
 
+export const Learn = lazy(() => import('./views/learn/Learn.tsx'));
 export const Stage = lazy(() => import('./views/stage/Stage.tsx'));
 export const Inspector = lazy(() => import('./views/inspector/Inspector.tsx'));
 export const Events = lazy(() => import('./views/events/Events.tsx'));

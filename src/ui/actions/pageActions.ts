@@ -96,7 +96,7 @@ export const SHARE: Action = {
   id: 'share',
   group: 'Page',
   label: 'Share this moment',
-  keywords: 'link url export save embed iframe png svg animation mermaid shiviz trace offline',
+  keywords: 'link url export save embed iframe png svg picture video clip mp4 animation mermaid shiviz trace offline',
   keys: ['$mod+Shift+l'],
   unavailable: (state) => {
     if (state.area === 'build') return 'your exercises stay on this device';
@@ -157,6 +157,14 @@ export const START_JOB: Action = {
   run: () => openDialog('job'),
 };
 
+export const WRITE_LESSON: Action = {
+  id: 'write-lesson',
+  group: 'Page',
+  label: 'Write a lesson',
+  keywords: 'teach lecturer students homework quiz own create edit',
+  run: () => void import('../app/openLessonEditor.ts').then(({ openLessonEditor }) => openLessonEditor()),
+};
+
 export const SAVED_WORK: Action = {
   id: 'saved-work',
   group: 'Page',
@@ -200,6 +208,7 @@ export const PAGE_ACTIONS: readonly Action[] = [
   EDIT_RULE,
   COMPARE,
   START_JOB,
+  WRITE_LESSON,
   SAVED_WORK,
   HELP,
   PRESENT,

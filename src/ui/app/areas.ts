@@ -8,8 +8,8 @@ import { openHome } from './openPage.ts';
 import { leaveRecording, returnToRecording } from './openRecording.ts';
 
 /** The area that the current run belongs to. The tests have no run of their own. */
-export const areaOfRun = ({ scenario, recording }: Pick<PageState, 'scenario' | 'recording'>): AreaId =>
-  recording ? 'debug' : countStops(scenario.script) > 0 ? 'learn' : 'play';
+export const areaOfRun = ({ scenario, recording, isPreview }: PageState): AreaId =>
+  recording ? 'debug' : isPreview || countStops(scenario.script) > 0 ? 'learn' : 'play';
 
 export async function openArea(area: AreaId): Promise<void> {
   const state = pageStore.getState();
@@ -19,9 +19,16 @@ export async function openArea(area: AreaId): Promise<void> {
   pageStore.setState({ area, selection: null, notices: [], fault: null });
   const current = areaOfRun(state);
   if ((area === current && state.world !== null) || !hasRun(area)) return;
-  const { keepVisit, showKept } = await import('./visits.ts');
-  if (current === 'debug') leaveRecording(state);
-  else if (state.world !== null) keepVisit(SLOTS.left(current), { ...state, area: current, fault: null });
+  const { showKept } = await import('./visits.ts');
+  await leaveRun(state);
   if (area === 'debug') return returnToRecording();
   if (!(await showKept(SLOTS.left(area)))) await openHome(area);
+}
+
+/** Keeps a run for its area, because another one is about to take its place. */
+export async function leaveRun(state: PageState): Promise<void> {
+  const { keepVisit } = await import('./visits.ts');
+  const area = areaOfRun(state);
+  if (area === 'debug') leaveRecording(state);
+  else if (state.world !== null) keepVisit(SLOTS.left(area), { ...state, area, fault: null });
 }

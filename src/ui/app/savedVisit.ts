@@ -12,6 +12,8 @@ import type { PageState } from '../store/store.ts';
 export interface Visit {
   readonly area: AreaId;
   readonly testTab: PageState['testTab'];
+  /** The lesson editor was open. It shows the draft as it is now. */
+  readonly isPreview: boolean;
   /** The moment as a link; null: it was a moment of a recording, and the page can’t keep its file. */
   readonly link: string | null;
   /** That moment of the recording, or the one from which our own Raft has gone on. */
@@ -43,6 +45,7 @@ const SavedVisit = v.object({
   link: v.nullable(v.string()),
   area: v.fallback(v.picklist(AREAS.map(({ id }) => id)), 'play'),
   testTab: v.fallback(v.picklist(TEST_TABS.map(({ id }) => id)), TEST_TABS[0].id),
+  isPreview: v.fallback(v.boolean(), false),
   recordedStep: v.fallback(v.nullable(v.number()), null),
   futures: v.fallback(v.nullable(SavedFutures), null),
 });

@@ -8,6 +8,7 @@ import { encodingText } from '../../wording/encoding.ts';
 import { resumeLesson } from '../lessons/openLesson.ts';
 import { takeDraft } from '../store/draft.ts';
 import { readExercises, saveExercises } from '../store/exercises.ts';
+import { LESSON_DRAFT, takeLessonDraft } from '../store/lessonDraft.ts';
 import { addProgress } from '../store/progress.ts';
 import { addCopies, type Copy, deleteCopy } from '../store/saved.ts';
 import { pageStore } from '../store/store.ts';
@@ -59,11 +60,12 @@ export async function loadWorkFile(file: File): Promise<void> {
 /** Returns sentences that say what was added. */
 function add(work: SavedWork): readonly string[] {
   const here = readWork();
-  const { progress, code, passed, draft, copies } = additionsFrom(work, here);
+  const { progress, code, passed, draft, lessonDraft, copies } = additionsFrom(work, here);
   addProgress(progress);
   saveExercises({ code, passed });
   addCopies(copies);
   if (draft !== null) takeDraft(draft);
+  if (lessonDraft !== null) takeLessonDraft(lessonDraft);
   const hasMoved = progress.lesson !== here.progress.lesson || progress.stop !== here.progress.stop;
   if (hasMoved && pageStore.getState().area === 'learn') void resumeLesson();
   const rules = Object.keys(code).length;
@@ -72,6 +74,7 @@ function add(work: SavedWork): readonly string[] {
     hasMoved && 'your place in the lessons',
     rules > 0 && `code for ${count(rules, 'exercise')}`,
     draft !== null && 'a draft of a scenario',
+    lessonDraft !== null && 'a draft of a lesson',
   ].filter((part) => part !== false);
   if (added.length === 0 && copies.length === 0) return ['The file has nothing that isn’t here already.'];
   return [
@@ -89,7 +92,8 @@ export const ruleOfCopy = ({ of }: Copy): OwnRuleId | undefined =>
 /** Puts a copy of code or of a draft back in use. What was in use becomes a copy. */
 export function restoreCopy(copy: Copy): void {
   const rule = ruleOfCopy(copy);
-  if (rule === undefined) takeDraft(copy.text);
+  if (copy.of === LESSON_DRAFT) takeLessonDraft(copy.text);
+  else if (rule === undefined) takeDraft(copy.text);
   else {
     const replaced = readExercises().code[rule] ?? '';
     if (replaced.trim() !== '') addCopies([codeCopy(rule, replaced)]);

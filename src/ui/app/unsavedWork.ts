@@ -15,7 +15,7 @@ export const UNSAVED = {
 export function watchUnsavedWork(): void {
   if (isEmbedded) return;
   let hasTold = false;
-  for (const slot of [SLOTS.exercises, SLOTS.draft]) {
+  for (const slot of [SLOTS.exercises, SLOTS.draft, SLOTS.lessonDraft]) {
     watchSlot(slot, () => {
       if (hasTold || !isUnsaved(slot) || recall(slot) === null) return;
       hasTold = true;

@@ -24,6 +24,7 @@ function visitOf(state: PageState): Visit | null {
   return {
     area,
     testTab,
+    isPreview: state.isPreview && area === 'learn',
     link: recording ? null : encodeLink(linkOf(state)),
     recordedStep: recording && recordedStep(state),
     futures: branches.length > 1 && !recording ? { branches, branch, headStep, headTick, undone } : null,
@@ -82,9 +83,10 @@ export async function resumeVisit(): Promise<boolean> {
   return true;
 }
 
-async function show({ area, testTab, link, recordedStep: at, futures }: Visit): Promise<boolean> {
+async function show({ area, testTab, isPreview, link, recordedStep: at, futures }: Visit): Promise<boolean> {
   pageStore.setState({ testTab });
-  if (link === null && area !== 'debug') pageStore.setState({ area });
+  if (isPreview) await (await import('./openLessonEditor.ts')).openLessonEditor();
+  else if (link === null && area !== 'debug') pageStore.setState({ area });
   else if (link === null) await returnToRecording(at);
   else return (await openLink(session, link, futures)) === null;
   return true;
@@ -105,7 +107,7 @@ export async function revisit(state: unknown): Promise<void> {
 function isElsewhere(state: PageState, before: PageState): boolean {
   const isOther =
     state.area !== before.area ||
-    state.scenario.script !== before.scenario.script ||
+    (state.scenario.script !== before.scenario.script && !(state.isPreview && before.isPreview)) ||
     (state.recording === null) !== (before.recording === null) ||
     (state.continuedFrom === null) !== (before.continuedFrom === null);
   return isOther && before.world !== null && state.presenting === before.presenting;

@@ -41,6 +41,8 @@ export interface SessionOptions {
 export interface LoadOptions {
   /** Id of the preset that the scenario comes from. */
   readonly preset?: string | null;
+  /** The lesson editor stays open beside it. */
+  readonly isPreview?: boolean;
   /** The moment to show; default: the beginning. */
   readonly cursor?: Cursor;
   /** Starts playing, unless the user has done something in the meantime. */
@@ -122,6 +124,7 @@ export function createSession({
           recording: null,
           continuedFrom: null,
           preset,
+          isPreview: options.isPreview ?? false,
           before: null,
           selection: null,
           hover: null,

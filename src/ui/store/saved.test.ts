@@ -41,6 +41,7 @@ async function tab() {
     ...(await import('./exercises.ts')),
     ...(await import('./workFile.ts')),
     ...(await import('./draft.ts')),
+    ...(await import('./lessonDraft.ts')),
     ...(await import('./view.ts')),
     ...(await import('../app/savedVisit.ts')),
   };
@@ -67,6 +68,7 @@ const WORK = {
     passed: { electionQuorum: QUORUM },
   },
   draft: DRAFT,
+  lessonDraft: null,
   copies: [],
 };
 
@@ -175,6 +177,18 @@ describe('a file of saved work', () => {
     expect(page.readWorkFile('a', page.workFileText())).toMatchObject({
       work: { exercises: { code: { adoptTerm: 'a' } } },
     });
+  });
+
+  it('has the draft of a lesson, which replaces no other', async () => {
+    const page = await tab();
+    page.saveLessonDraft('one');
+    const file = page.readWork();
+    expect(page.readWorkFile('a', page.workFileText())).toMatchObject({ work: { lessonDraft: 'one' } });
+    expect(page.additionsFrom(file, { ...file, lessonDraft: null })).toMatchObject({ lessonDraft: 'one', copies: [] });
+    const copies = [{ of: 'lesson-draft', text: 'one' }];
+    expect(page.additionsFrom(file, { ...file, lessonDraft: 'two' })).toMatchObject({ lessonDraft: null, copies });
+    page.takeLessonDraft('two');
+    expect(page.readWork()).toMatchObject({ lessonDraft: 'two', copies });
   });
 
   it('of version 1 opens whole', async () => {

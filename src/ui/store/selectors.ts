@@ -40,6 +40,8 @@ export const selectHover = (state: PageState) => state.hover;
 export const selectTheme = (state: PageState) => state.theme;
 export const selectArea = (state: PageState) => state.area;
 export const selectIsPresenting = (state: PageState) => state.presenting !== null;
+export const selectIsWritingLesson = ({ area, isPreview, presenting }: PageState) =>
+  area === 'learn' && isPreview && presenting === null;
 export const selectTab = (state: PageState) => state.tab;
 export const selectLarge = (state: PageState) => state.large;
 export const selectNotices = (state: PageState) => state.notices;

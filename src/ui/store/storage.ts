@@ -17,6 +17,7 @@ export const SLOTS = {
   lessons: lasting('lessons'),
   exercises: lasting('exercises'),
   draft: lasting('draft'),
+  lessonDraft: lasting('lesson-draft'),
   copies: lasting('copies'),
   home: lasting('home'),
   /** react-resizable-panels chooses the key and the format. */

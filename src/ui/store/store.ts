@@ -94,6 +94,8 @@ export interface PageState {
   readonly scenario: Scenario;
   /** Id of the preset it came from. */
   readonly preset: string | null;
+  /** It's the preview of the lesson that the user is writing. Learn has the editor beside it then. */
+  readonly isPreview: boolean;
   readonly world: World | null;
   /** The world shown before, for "what changed". Null after going back in time. */
   readonly before: World | null;
@@ -176,6 +178,7 @@ export const createPageStore = () =>
       (): PageState => ({
         scenario: BLANK_SCENARIO,
         preset: null,
+        isPreview: false,
         world: null,
         before: null,
         hasArrived: true,

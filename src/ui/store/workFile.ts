@@ -1,5 +1,6 @@
 // The reader's work as a file, and what such a file adds to the work that is here.
 import { type Codes, exercisesIn, type SavedExercises } from './exercises.ts';
+import { LESSON_DRAFT } from './lessonDraft.ts';
 import { type Progress, progressIn } from './progress.ts';
 import { type Copy, copiesIn, isSameCopy, readSaved } from './saved.ts';
 import { type Fields, fieldsIn, itemsIn, migrated, parseJson, SAVED_VERSION, versionOf } from './savedFormat.ts';
@@ -12,6 +13,7 @@ export interface SavedWork {
   readonly progress: Progress;
   readonly exercises: SavedExercises;
   readonly draft: string | null;
+  readonly lessonDraft: string | null;
   readonly copies: readonly Copy[];
 }
 
@@ -21,6 +23,7 @@ function savedParts() {
     lessons: readSaved(SLOTS.lessons),
     exercises: readSaved(SLOTS.exercises),
     draft: recall(SLOTS.draft),
+    lessonDraft: recall(SLOTS.lessonDraft),
     copies: readSaved(SLOTS.copies),
   };
 }
@@ -30,11 +33,14 @@ export const workFileText = (): string =>
 
 const partOf = (parts: Fields, name: 'lessons' | 'exercises' | 'copies') => migrated(parts[name] ?? {}, SLOTS[name]);
 
+const draftIn = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
+
 function workIn(parts: Fields): SavedWork {
   return {
     progress: progressIn(partOf(parts, 'lessons') ?? {}),
     exercises: exercisesIn(partOf(parts, 'exercises') ?? {}),
-    draft: typeof parts.draft === 'string' && parts.draft !== '' ? parts.draft : null,
+    draft: draftIn(parts.draft),
+    lessonDraft: draftIn(parts.lessonDraft),
     copies: copiesIn(partOf(parts, 'copies') ?? {}),
   };
 }
@@ -49,7 +55,7 @@ function hasDamage(parts: Fields): boolean {
   const isCodes = (value: unknown = {}) => value === fieldsIn(value) && areTexts(Object.values(fieldsIn(value)));
   const { finished = [] } = lessons;
   return (
-    !(Array.isArray(finished) && areTexts(finished) && areTexts([parts.draft ?? ''])) ||
+    !(Array.isArray(finished) && areTexts(finished) && areTexts([parts.draft ?? '', parts.lessonDraft ?? ''])) ||
     !(isCodes(exercises.code) && isCodes(exercises.passed)) ||
     itemsIn(copies.items).length > copiesIn(copies).length
   );
@@ -84,6 +90,7 @@ export interface Additions {
   readonly code: Codes;
   readonly passed: Codes;
   readonly draft: string | null;
+  readonly lessonDraft: string | null;
   readonly copies: readonly Copy[];
 }
 
@@ -96,11 +103,13 @@ export function additionsFrom(file: SavedWork, here: SavedWork): Additions {
   const code = Object.fromEntries(theirs.filter(([rule]) => !mine.has(rule)));
   const passed = Object.entries(file.exercises.passed).filter(([rule]) => !Object.hasOwn(here.exercises.passed, rule));
   const draft = here.draft === null ? file.draft : null;
+  const lessonDraft = here.lessonDraft === null ? file.lessonDraft : null;
   const inUse = (work: SavedWork): Copy[] => [
     ...Object.entries(work.exercises.code).map(([rule, text]) => codeCopy(rule, text)),
     ...(work.draft === null ? [] : [{ of: 'draft', text: work.draft }]),
+    ...(work.lessonDraft === null ? [] : [{ of: LESSON_DRAFT, text: work.lessonDraft }]),
   ];
-  const taken = inUse({ ...file, exercises: { ...file.exercises, code }, draft });
+  const taken = inUse({ ...file, exercises: { ...file.exercises, code }, draft, lessonDraft });
   const known = [...inUse(here), ...here.copies, ...taken];
   const isNew = (copy: Copy) => copy.text.trim() !== '' && !known.some((one) => isSameCopy(one, copy));
   const { lesson, stop } = isFurther(file.progress, here.progress) ? file.progress : here.progress;
@@ -110,6 +119,7 @@ export function additionsFrom(file: SavedWork, here: SavedWork): Additions {
     code,
     passed: Object.fromEntries(passed),
     draft,
+    lessonDraft,
     copies: [...inUse(file), ...file.copies].filter(isNew),
   };
 }

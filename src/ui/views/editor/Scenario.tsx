@@ -14,11 +14,12 @@ import {
 import { BOUNDS } from '../../../language/bounds.ts';
 import { parse } from '../../../language/parse.ts';
 import { textOf } from '../../../language/text.ts';
-import { waitingLine } from '../../../model/director.ts';
+import { countStops, waitingLine } from '../../../model/director.ts';
 import { count } from '../../../wording/amounts.ts';
 import { errorHint, errorText } from '../../../wording/scenario/errors.ts';
 import { REFERENCE } from '../../../wording/scenario/reference.ts';
 import { keyText } from '../../actions/keyText.ts';
+import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { session } from '../../session/pageSession.ts';
 import {
@@ -50,6 +51,7 @@ function Reading({ draft }: { readonly draft: string | null }) {
   const current = usePage(currentLine);
   const waits = usePage(lineWaitedAt) !== null;
   const text = useRunText();
+  const isLesson = countStops(usePage(selectScenario).script) > 0;
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     if (current > 0) list.current?.children[current - 1]?.scrollIntoView({ block: 'nearest' });
@@ -65,6 +67,11 @@ function Reading({ draft }: { readonly draft: string | null }) {
             : `This run’s scenario, with what you did (${userCommands.length})`}
         </p>
         <CopyButton list={list} />
+        {isLesson && (
+          <button type="button" className="button small" onClick={() => void openLessonEditor(text)}>
+            Edit as a lesson
+          </button>
+        )}
         {draft === null ? (
           <button type="button" className="button small" onClick={() => write(text)}>
             Edit or open another…

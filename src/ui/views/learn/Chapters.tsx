@@ -1,9 +1,12 @@
 // Which lesson this is, and the way to all others: the chapters, with what the reader has finished.
-import { MenuButton, MenuGroup, MenuGroupLabel, MenuItemRadio, MenuProvider } from '@ariakit/react';
-import { Check } from 'lucide-react';
+import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
+import { Check, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { CHAPTERS } from '../../../content/lessons/lessons.ts';
+import { runAction } from '../../actions/action.ts';
+import { WRITE_LESSON } from '../../actions/pageActions.ts';
 import { openLesson, quizId } from '../../lessons/openLesson.ts';
+import { isEmbedded } from '../../store/embedded.ts';
 import { readProgress } from '../../store/progress.ts';
 import { selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -41,6 +44,15 @@ export default function Chapters(props: { readonly className: string; readonly c
             ))}
           </MenuGroup>
         ))}
+        {!isEmbedded && (
+          <MenuItem className="menu-item" onClick={() => void runAction(WRITE_LESSON)}>
+            <span>
+              <h3>{WRITE_LESSON.label}</h3>
+              <p>Your own stops, questions and goals, as a link for students.</p>
+            </span>
+            <PenLine aria-hidden />
+          </MenuItem>
+        )}
       </ButtonMenu>
     </MenuProvider>
   );

@@ -1,10 +1,9 @@
 // The run and its picture as files for other programs.
 
 import { useState } from 'react';
-import { encodeLink } from '../../../links/link.ts';
+import { encodeLink, type Link } from '../../../links/link.ts';
 import { groupIds, processesOf } from '../../../model/processes.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
-import { linkOf } from '../../app/permalink.ts';
 import { background } from '../../session/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
@@ -19,7 +18,7 @@ interface FileKind {
   readonly ending: string;
   /** Why it can't be made of this run, to follow "Not available:". */
   readonly unavailable?: (state: PageState) => string | null;
-  readonly make: (state: PageState) => Promise<string | Blob>;
+  readonly make: (state: PageState, link: Link) => Promise<string | Blob>;
 }
 
 const text = (format: ExportFormat) => async (state: PageState) => {
@@ -69,18 +68,26 @@ const FILES: readonly FileKind[] = [
   },
 ];
 
-/** The whole page as one file, which opens at this moment (scripts/build/oneFile.ts). */
-async function wholePage(state: PageState): Promise<Blob> {
+/** The whole page as one file, which opens as the link does (scripts/build/oneFile.ts). */
+async function wholePage(_: PageState, link: Link): Promise<Blob> {
   const answer = await fetch('./offline.html').catch(() => null);
   const page = answer?.ok ? await answer.text() : '';
   const empty = 'data-moment=""';
   if (!page.includes(empty)) throw new Error('This file is only on the website, and it can’t be reached now.');
-  const moment = encodeLink(linkOf(state)).replaceAll('&', '&amp;');
+  const moment = encodeLink(link).replaceAll('&', '&amp;');
   return new Blob([page.replace(empty, () => `data-moment="${moment}"`)], { type: 'text/html' });
 }
 
 /** `name`: of the files, without their endings. */
-export function SaveAs({ state, name }: { readonly state: PageState; readonly name: string }) {
+export function SaveAs({
+  state,
+  link,
+  name,
+}: {
+  readonly state: PageState;
+  readonly link: Link;
+  readonly name: string;
+}) {
   const [told, setTold] = useState('');
   const [isBusy, setBusy] = useState(false);
   /** Of the animation, in virtual ms: at first, time for an election. */
@@ -89,7 +96,7 @@ export function SaveAs({ state, name }: { readonly state: PageState; readonly na
     setBusy(true);
     setTold('One moment…');
     try {
-      saveFile(`${name}${ending}`, await make(state));
+      saveFile(`${name}${ending}`, await make(state, link));
       setTold(`Saved as ${name}${ending}`);
     } catch (error) {
       setTold(error instanceof Error ? error.message : String(error));

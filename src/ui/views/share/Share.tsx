@@ -2,9 +2,12 @@
 import { Check, Copy, Download } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { textOf } from '../../../language/text.ts';
+import { encodeLink } from '../../../links/link.ts';
+import { studentLink } from '../../../links/studentLink.ts';
+import { countStops } from '../../../model/director.ts';
 import { count } from '../../../wording/amounts.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
-import { addressOf, linkOf } from '../../app/permalink.ts';
+import { fullAddress, linkOf } from '../../app/permalink.ts';
 import { session } from '../../session/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
@@ -25,10 +28,13 @@ export default function Share() {
 }
 
 function Shared({ state }: { readonly state: PageState }) {
-  const link = linkOf(state);
-  const address = addressOf(state);
   const scenario = withUserCommands(state);
   const text = textOf(scenario);
+  const isLesson = countStops(scenario.script) > 0;
+  // Outside of Learn, the link to the moment would show a lesson without its buttons, and perhaps with its answers.
+  const [isForStudents, setForStudents] = useState(isLesson && (state.area !== 'learn' || state.isPreview));
+  const link = isForStudents ? studentLink(scenario, state.preset) : linkOf(state);
+  const address = fullAddress(`#${encodeLink(link)}`);
   const parts = contents({
     title: scenario.title,
     preset: link.preset,
@@ -40,7 +46,21 @@ function Shared({ state }: { readonly state: PageState }) {
   });
   return (
     <>
-      <p className="share-intro">This link opens exactly what you see now: the same run at the same moment.</p>
+      {isLesson && (
+        <div className="share-kinds" role="radiogroup" aria-label="What the link opens">
+          {[true, false].map((one) => (
+            <label key={`${one}`}>
+              <input type="radio" name="kind" checked={one === isForStudents} onChange={() => setForStudents(one)} />
+              {one ? 'Link for students' : 'This moment'}
+            </label>
+          ))}
+        </div>
+      )}
+      <p className="share-intro">
+        {isForStudents
+          ? 'This link opens the lesson at its first stop. It shows neither the text nor the answers.'
+          : 'This link opens exactly what you see now: the same run at the same moment.'}
+      </p>
       <CopyField
         label={`Link, ${countText(address.length)} characters`}
         text={address}
@@ -49,7 +69,7 @@ function Shared({ state }: { readonly state: PageState }) {
         solid
       />
       <dl className="share-parts">
-        {parts.map(({ name, text: what }) => (
+        {parts.slice(0, isForStudents ? 1 : undefined).map(({ name, text: what }) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{what}</dd>
@@ -68,7 +88,7 @@ function Shared({ state }: { readonly state: PageState }) {
       </details>
       <details className="share-text">
         <summary>Save as a file</summary>
-        <SaveAs state={state} name={fileName(scenario.title).replace('.raft', '')} />
+        <SaveAs state={state} link={link} name={fileName(scenario.title).replace('.raft', '')} />
       </details>
       <details className="share-text">
         <summary>Scenario text</summary>

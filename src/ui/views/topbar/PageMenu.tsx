@@ -3,7 +3,17 @@ import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/reac
 import type { ReactNode } from 'react';
 import { type Action, runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
-import { ENLARGE, HELP, isDark, PALETTE, PRESENT, SAVED_WORK, SETTINGS, THEME } from '../../actions/pageActions.ts';
+import {
+  ENLARGE,
+  HELP,
+  isDark,
+  PALETTE,
+  PRESENT,
+  SAVED_WORK,
+  SETTINGS,
+  THEME,
+  WRITE_LESSON,
+} from '../../actions/pageActions.ts';
 import { REDO, UNDO } from '../../actions/timeActions.ts';
 import { selectArea, selectIsAtDebugStart, selectTab } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -35,6 +45,7 @@ export default function PageMenu(props: { readonly className: string; readonly c
         {hasPanels && !phone && <Item action={ENLARGE.side} />}
         {!phone && <Item action={PRESENT} />}
         {area === 'play' && <Item action={SETTINGS} />}
+        <Item action={WRITE_LESSON} />
         <Item action={SAVED_WORK} />
         <Item action={THEME} label={dark ? 'Light colours' : 'Dark colours'} />
         <Item action={HELP} />

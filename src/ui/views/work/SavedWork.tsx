@@ -6,6 +6,7 @@ import { OWN_RULE_IDS, OWN_RULES } from '../../../model/ownRule.ts';
 import { count } from '../../../wording/amounts.ts';
 import { loadStore, loadWorkFile, restoreCopy, ruleOfCopy, saveWorkToFile } from '../../app/savedWork.ts';
 import { UNSAVED } from '../../app/unsavedWork.ts';
+import { LESSON_DRAFT } from '../../store/lessonDraft.ts';
 import { type Copy, deleteCopy } from '../../store/saved.ts';
 import { isUnsaved, SLOTS, watchSlot } from '../../store/storage.ts';
 import { openDialog } from '../../store/view.ts';
@@ -13,7 +14,12 @@ import { readWork } from '../../store/workFile.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import './work.css';
 
-const WORK_SLOTS = [SLOTS.lessons, SLOTS.exercises, SLOTS.draft, SLOTS.copies];
+const WORK_SLOTS = [SLOTS.lessons, SLOTS.exercises, SLOTS.draft, SLOTS.lessonDraft, SLOTS.copies];
+
+const DRAFTS = new Map([
+  ['draft', 'A draft of a scenario'],
+  [LESSON_DRAFT, 'A draft of a lesson'],
+]);
 
 function useSavedWork() {
   const [work, setWork] = useState(readWork);
@@ -31,7 +37,7 @@ function close(): void {
 }
 
 export default function SavedWork() {
-  const { progress, exercises, draft, copies } = useSavedWork();
+  const { progress, exercises, draft, lessonDraft, copies } = useSavedWork();
   const loaded = useStore(loadStore);
   const written = OWN_RULE_IDS.filter((rule) => exercises.code[rule]?.trim()).length;
   return (
@@ -44,6 +50,7 @@ export default function SavedWork() {
         <li>{count(progress.finished.length, 'finished lesson')}</li>
         <li>Code for {count(written, 'exercise')}</li>
         {draft !== null && <li>A draft of a scenario</li>}
+        {lessonDraft !== null && <li>A draft of a lesson</li>}
       </ul>
       {WORK_SLOTS.some(isUnsaved) && (
         <p className="saved-work-note" data-problem>
@@ -96,7 +103,7 @@ function Buttons() {
 
 function OtherVersion({ copy }: { readonly copy: Copy }) {
   const rule = ruleOfCopy(copy);
-  const title = rule ? OWN_RULES[rule].title : copy.of === 'draft' ? 'A draft of a scenario' : null;
+  const title = rule ? OWN_RULES[rule].title : (DRAFTS.get(copy.of) ?? null);
   return (
     <details>
       <summary>{title ?? `Something that this page can’t read (${copy.of})`}</summary>

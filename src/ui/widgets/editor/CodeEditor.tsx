@@ -27,6 +27,8 @@ export interface CodeField {
 interface Props {
   readonly value: string;
   readonly onChange: (text: string) => void;
+  /** Gets the line of the cursor, from 1, whenever that may have changed. */
+  readonly onCursor?: (line: number) => void;
   /** Doesn't change later. */
   readonly language: 'scenario' | 'javascript';
   /** The accessible name. */
@@ -80,7 +82,8 @@ export default function CodeEditor(props: Props) {
         editorTheme,
         changing.current.of([]),
         later.of(language === 'scenario' ? scenarioLanguage : []),
-        EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+        EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+          if (docChanged || selectionSet) latest.current.onCursor?.(state.doc.lineAt(state.selection.main.head).number);
           if (!docChanged || transactions.some((one) => one.annotation(fromPage))) return;
           written.current = state.doc.toString();
           latest.current.onChange(written.current);

@@ -1,0 +1,42 @@
+// A lecturer writes a lesson and gives it to students.
+import { LESSON_TEMPLATE } from '../src/content/lessons/template.ts';
+import { expect, rewrite, test } from './fixtures.ts';
+
+test('a lesson is written beside its preview, outlasts a reload, and opens for students', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open();
+  await playground.menu('Write a lesson');
+  const editor = page.getByRole('textbox', { name: 'Lesson text' });
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(lesson).toContainText('This server leads.');
+
+  await rewrite(editor, LESSON_TEMPLATE.replace('await value x=1', 'await value x=2'));
+  await expect(page.getByRole('button', { name: /^Line 8.*wait for something else/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Copy link for students' })).toBeDisabled();
+
+  await rewrite(editor, LESSON_TEMPLATE.replace('This server leads', 'Homework'));
+  await expect(lesson).toContainText('It follows the new leader now.');
+  await page.reload();
+  await expect(lesson).toContainText('Homework');
+  await editor.getByText('The next leader has it').click();
+  await expect(lesson).toContainText('The next leader has it');
+
+  const { link } = await playground.shared();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(lesson).toContainText('Homework');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect(lesson.getByRole('button', { name: 'No', exact: true })).toBeEnabled();
+  await expect(page.getByText('The next leader has it')).toHaveCount(0);
+});
+
+test('a lesson that is shared from Play opens as a lesson', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open(`#v=1&tab=scenario&t=${encodeURIComponent(LESSON_TEMPLATE)}`);
+  await expect(page.getByText('The next leader has it')).toBeVisible();
+  const { link } = await playground.shared();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('This server leads.');
+  await expect(page.getByText('The next leader has it')).toHaveCount(0);
+});

@@ -1,0 +1,73 @@
+// The row above the text of a lesson: add a part, and open, save or begin a text.
+import { Download, FilePlus2, FolderOpen, Plus } from 'lucide-react';
+import { type ReactNode, type RefObject, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { LESSON_PARTS, LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
+import { readScenarioFile } from '../../app/scenarioFile.ts';
+import { saveLessonDraft, takeLessonDraft } from '../../store/lessonDraft.ts';
+import { saveFile } from '../../widgets/copy.ts';
+import type { CodeField } from '../../widgets/editor/CodeEditor.tsx';
+import { withPart } from './lessonText.ts';
+
+const KEPT = 'Your earlier text is in the menu, under “Save or load your work”.';
+
+export function Tools({ text, field }: { readonly text: string; readonly field: RefObject<CodeField | null> }) {
+  const file = useRef<HTMLInputElement>(null);
+  /** It's shown until the text changes. */
+  const [note, setNote] = useState<{ readonly of: string; readonly says: string } | null>(null);
+  const take = (other: string) => setNote(takeLessonDraft(other) ? { of: other, says: KEPT } : null);
+  const open = async (chosen: File) => {
+    const read = await readScenarioFile(chosen);
+    if ('text' in read) take(read.text);
+    else setNote({ of: text, says: read.refusal });
+  };
+  /** Selects the part's sentence, so that typing replaces it. */
+  const add = (word: string, part: string) => {
+    const added = withPart(text, part);
+    flushSync(() => saveLessonDraft(added.text));
+    const lines = part.split('\n');
+    const offset = lines.findIndex((line) => line.startsWith(word));
+    const length = (lines[offset] ?? '').replace(/ \{$/, '').length - word.length - 1;
+    field.current?.select({ line: added.line + offset, column: word.length + 2, length });
+  };
+  return (
+    <div className="write-tools">
+      {Object.entries(LESSON_PARTS).map(([word, part]) => (
+        <button
+          key={word}
+          type="button"
+          className="button small"
+          aria-label={`Add a ${word}`}
+          onClick={() => add(word, part)}
+        >
+          <Plus aria-hidden /> {word}
+        </button>
+      ))}
+      <input
+        ref={file}
+        type="file"
+        hidden
+        onChange={({ target }) => {
+          const [chosen] = target.files ?? [];
+          if (chosen) void open(chosen);
+          target.value = ''; // so that the same file can be opened again
+        }}
+      />
+      <Tool label="Start again from the template" onClick={() => take(LESSON_TEMPLATE)}>
+        <FilePlus2 aria-hidden />
+      </Tool>
+      <Tool label="Open a file" onClick={() => file.current?.click()}>
+        <FolderOpen aria-hidden />
+      </Tool>
+      <Tool label="Save as a file" onClick={() => saveFile('lesson.raft', text)}>
+        <Download aria-hidden />
+      </Tool>
+      <p role="status">{note?.of === text && note.says}</p>
+    </div>
+  );
+}
+
+function Tool(props: { readonly label: string; readonly onClick: () => void; readonly children: ReactNode }) {
+  const { label, ...rest } = props;
+  return <button type="button" className="button bare small icon" aria-label={label} title={label} {...rest} />;
+}

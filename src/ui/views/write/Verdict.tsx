@@ -1,0 +1,72 @@
+// What stands below the text of a lesson: its problems or that it has none, and the language at a glance.
+import { Check } from 'lucide-react';
+import { countStops } from '../../../model/director.ts';
+import { count } from '../../../wording/amounts.ts';
+import { REFERENCE } from '../../../wording/scenario/reference.ts';
+import { allowCodeOf } from '../../session/ownCode.ts';
+import type { Tried } from './preview.ts';
+import type { Problem } from './problems.ts';
+
+interface Props {
+  readonly tried: Tried | null;
+  readonly onAllowed: () => void;
+  readonly onSelect: (problem: Problem) => void;
+}
+
+export function Verdict(props: Props) {
+  return (
+    <div className="write-verdict">
+      <div role="status">
+        <Result {...props} />
+      </div>
+      <details>
+        <summary>What you can write</summary>
+        {REFERENCE.map(({ title, lines }) => (
+          <div key={title}>
+            <h3 className="heading">{title}</h3>
+            <pre className="code">{lines.join('\n')}</pre>
+          </div>
+        ))}
+      </details>
+    </div>
+  );
+}
+
+function Result({ tried, onAllowed, onSelect }: Props) {
+  if (tried === null) return <p>Running your lesson…</p>;
+  const { scenario, run, problems } = tried;
+  if (problems.length > 0 || scenario === null) {
+    return problems.map((problem) => (
+      <button
+        key={`${problem.line}.${problem.column}.${problem.message}`}
+        type="button"
+        className="write-problem"
+        onClick={() => onSelect(problem)}
+      >
+        <b>Line {problem.line}</b>
+        <span>
+          {problem.message} <span className="muted">{problem.advice}</span>
+        </span>
+      </button>
+    ));
+  }
+  if (run === null) {
+    const allow = () => {
+      allowCodeOf(scenario);
+      onAllowed();
+    };
+    return (
+      <p>
+        This lesson has rules in JavaScript.
+        <button type="button" className="text-button" onClick={allow}>
+          Run this code
+        </button>
+      </p>
+    );
+  }
+  return (
+    <p>
+      <Check aria-hidden /> It runs to its end, in {count(countStops(scenario.script), 'step')}.
+    </p>
+  );
+}

@@ -1,0 +1,84 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { LESSONS } from '../../../content/lessons/lessons.ts';
+import { LESSON_PARTS, LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
+import { reportTrial } from '../../../engine/trial.ts';
+import { parse } from '../../../language/parse.ts';
+import { decodeLink, encodeLink, scenarioOfLink } from '../../../links/link.ts';
+import { studentLink } from '../../../links/studentLink.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { placeAt, stopsIn, withPart } from './lessonText.ts';
+import { type Problem, problemsOfRun } from './problems.ts';
+
+function read(text: string): Scenario {
+  const parsed = parse(text);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
+  return parsed.scenario;
+}
+
+function problemsOf(text: string): Problem[] {
+  const scenario = read(text);
+  return problemsOfRun(text, scenario.script, reportTrial(scenario));
+}
+
+const lineOf = (text: string, words: string) => text.split('\n').findIndex((line) => line.includes(words)) + 1;
+
+describe('a lesson that is being written', () => {
+  it('runs as the template, and with every part added', () => {
+    let text: string = LESSON_TEMPLATE;
+    for (const part of [...Object.values(LESSON_PARTS), LESSON_PARTS.goal]) {
+      expect(problemsOf(text)).toEqual([]);
+      const added = withPart(text, part);
+      expect(added.text.split('\n')[added.line - 1]).toBe(part.split('\n')[0]);
+      text = added.text;
+    }
+    expect(stopsIn(read(text).script)).toHaveLength(8);
+    expect(problemsOf(text)).toEqual([]);
+  });
+
+  it('runs after each step of the tutorial', () => {
+    const parts = [...readFileSync('docs/write-a-lesson.md', 'utf8').matchAll(/^```text\n(.*?)^```/gms)];
+    const texts = parts.map((_, i) => parts.slice(0, i + 1).reduce((text, [, part]) => text + part, ''));
+    expect(texts.map((text) => stopsIn(read(text).script).length)).toEqual([1, 2, 4]);
+    expect(texts.flatMap(problemsOf)).toEqual([]);
+  });
+
+  it.each([
+    ['title', 1, 'text'],
+    ['stop This server', 1, 'text'],
+    ['choice No', 2, 'text'],
+    ['because Four', 2, 'answer'],
+    ['crash $old', 2, 'answer'],
+    ['about $old', 3, 'text'],
+    ['hint', 3, 'hints'],
+    ['wait 200', 4, 'text'],
+  ])('shows for the line with "%s" stop %i', (words, stop, shows) => {
+    const line = lineOf(LESSON_TEMPLATE, words);
+    expect(placeAt(LESSON_TEMPLATE, read(LESSON_TEMPLATE).script, line)).toEqual({ stop, shows });
+  });
+
+  it('shows each stop of our own lessons for its first line', () => {
+    for (const { text } of LESSONS) {
+      const { script } = read(text);
+      const stops = stopsIn(script);
+      expect(stops.map(({ line }) => placeAt(text, script, line).stop)).toEqual(stops.map((_, i) => i + 1));
+    }
+  });
+
+  it.each([
+    ['await value x=1', 'await value x=2', 'await value x=2', 'wait for something else'],
+    ['if no leader', 'if leader', 'reveal', 'Exactly one'],
+    ['solve restart $old', 'solve heal', 'goal Restart', '“solve”'],
+    ['wait 200', 'end', 'stop It follows', '“end” above'],
+  ])('is told where it fails if "%s" becomes "%s"', (right, wrong, where, advice) => {
+    const text = LESSON_TEMPLATE.replace(right, wrong);
+    expect(problemsOf(text)[0]).toMatchObject({ line: lineOf(text, where), advice: expect.stringContaining(advice) });
+  });
+
+  it('goes to students at its first stop, without what its writer did', () => {
+    const decoded = decodeLink(encodeLink(studentLink(read(`${LESSON_TEMPLATE}\nby hand\n@900 crash n1\n`))));
+    expect(decoded).toMatchObject({ link: { stop: 1, cursor: null, view: { tab: null } } });
+    const opened = decoded.ok && scenarioOfLink(decoded.link);
+    expect(opened).toMatchObject({ scenario: { script: read(LESSON_TEMPLATE).script, userCommands: [] } });
+  });
+});
