@@ -8,8 +8,8 @@ import { parse } from '../language/parse.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
 import { encodingText } from '../wording/encoding.ts';
+import { sentences } from '../wording/richText.ts';
 import { errorHint, errorText } from '../wording/scenario/errors.ts';
-import { paragraph } from '../wording/scenario/lists.ts';
 import { UsageError } from './program.ts';
 
 /** The largest file of a kind, and a sentence that says so. */
@@ -76,7 +76,7 @@ export function scenarioIn(name: string, text: string): Scenario {
   const parsed = parse(text);
   if (parsed.ok) return parsed.scenario;
   const errors = parsed.errors.map(
-    (error) => `${name}:${error.line}:${error.column}: ${paragraph(errorText(error), errorHint(error))}`,
+    (error) => `${name}:${error.line}:${error.column}: ${sentences(errorText(error), errorHint(error))}`,
   );
   throw new UsageError(errors.map(printable).join('\n'));
 }

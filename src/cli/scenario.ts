@@ -13,8 +13,9 @@ import type { JobData } from '../model/mapreduce.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { eventLine } from '../wording/line.ts';
 import { missingInputLine } from '../wording/problemLine.ts';
+import { sentences } from '../wording/richText.ts';
 import { errorText } from '../wording/scenario/errors.ts';
-import { didYouMean, paragraph } from '../wording/scenario/lists.ts';
+import { didYouMean } from '../wording/scenario/lists.ts';
 import { readArguments, type ScenarioArguments, USAGE } from './arguments.ts';
 import { type Outcome, runHeadless } from './headless.ts';
 import { dataFor, readJobTexts } from './jobTexts.ts';
@@ -47,7 +48,7 @@ function presetsAndLabs(name: string): string {
   const presets = PRESETS.map(({ id }) => id);
   const labs = LABS.map(({ id }) => id);
   const hint = didYouMean(wordsMeant(name, [...presets, ...labs]));
-  return ` ${paragraph("It isn't a preset or a lab either.", hint)}\nPresets: ${presets.join(', ')}.\nLabs: ${labs.join(', ')}.`;
+  return ` ${sentences("It isn't a preset or a lab either.", hint)}\nPresets: ${presets.join(', ')}.\nLabs: ${labs.join(', ')}.`;
 }
 
 /** The scenario on another seed. Its text says so, too: lines are looked up there, and links carry it. */

@@ -4,8 +4,7 @@ import type { LogIndex, Tick } from '../model/ids.ts';
 import { majority } from '../model/quorum.ts';
 import type { Finding } from '../model/recording.ts';
 import { opText } from './op.ts';
-import { listed, secondsText } from './richText.ts';
-import { paragraph } from './scenario/lists.ts';
+import { listed, secondsText, sentences } from './richText.ts';
 
 type Code = FindingFacts['code'];
 type FactsOf<C extends Code> = Extract<FindingFacts, { readonly code: C }>;
@@ -35,7 +34,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'voted-twice': {
     title: 'Voted twice in one term',
     detail: (facts) =>
-      paragraph(
+      sentences(
         twoVotes(facts),
         whyOneVote(facts),
         facts.isShown ? null : 'The picture may show this vote only some steps later.',
@@ -49,7 +48,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'vote-for-older-log': {
     title: 'Vote for an older log',
     detail: ({ node, term, candidate, own, theirs }) =>
-      paragraph(
+      sentences(
         `${node} voted for ${candidate} in term ${term}, although its own log is newer (term ${own.term}, index ${own.index}).`,
         theirs.index === 0
           ? `${candidate}’s log is empty.`
@@ -87,7 +86,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'entries-not-saved': {
     title: 'Entries not saved',
     detail: ({ node, from, to, leader }) =>
-      paragraph(
+      sentences(
         from === to
           ? `${node} confirmed entry ${from} to ${leader} without saving it first.`
           : `${node} confirmed ${entries(from, to)} to ${leader} without saving them first.`,
@@ -102,7 +101,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'deleted-without-conflict': {
     title: 'Entries deleted without a conflict',
     detail: (facts) =>
-      paragraph(
+      sentences(
         deletion(facts),
         facts.request?.isOvertaken ? 'A newer message had overtaken that one.' : null,
         `Nothing in the leader’s log contradicts ${entries(facts.from, facts.to)}, and only entries that conflict may go (§5.3).`,
@@ -126,7 +125,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'committed-entry-missing': {
     title: 'Committed entry missing in a new leader’s log',
     detail: ({ node, term, index, value, applied, own, end, deletions }) =>
-      paragraph(
+      sentences(
         `${node} leads term ${term} without entry ${index} (${value}), which ${applied.by} applied at ${seconds(applied.at)}.`,
         own ? `Its own entry ${index} is ${opText(own)}.` : `Its log ends at ${end}.`,
         'Every later leader must have what is committed (§5.4).',
@@ -140,7 +139,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'two-commands-applied': {
     title: 'Two commands applied at one index',
     detail: ({ node, index, logIndex, value, first }) =>
-      paragraph(
+      sentences(
         `${node} applied ${value} at index ${index}, where ${first.by} had applied ${first.value} at ${seconds(first.at)}. All servers must apply the same commands (§5.4.3).`,
         otherNumber(index, logIndex),
       ),
@@ -153,7 +152,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'applied-out-of-order': {
     title: 'Applied out of order',
     detail: ({ node, index, logIndex, expected, isSnapshotOwed }) =>
-      paragraph(
+      sentences(
         `${node} applied index ${index}, but ${expected} was next.`,
         otherNumber(index, logIndex),
         isSnapshotOwed
@@ -169,7 +168,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   'refused-again-and-again': {
     title: 'Asks for the same place again and again',
     detail: (facts) =>
-      paragraph(
+      sentences(
         `${facts.node} keeps asking ${facts.follower} whether its entry ${facts.prevLogIndex} is from term ${facts.prevLogTerm ?? '?'}, and is refused every time.`,
         refusalSays(facts),
         'After a refusal, nextIndex has to go back (§5.3).',

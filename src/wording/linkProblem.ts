@@ -1,8 +1,8 @@
 // Why a link can't be opened, with the remedy, and how the moment that it led to differs from the one that was shared.
 import type { LinkDamage, LinkProblem, MissedMoment, MomentDifference } from '../model/linkProblem.ts';
 import { byCode } from './coded.ts';
-import { listed, secondsText } from './richText.ts';
-import { didYouMean, paragraph } from './scenario/lists.ts';
+import { listed, secondsText, sentences } from './richText.ts';
+import { didYouMean } from './scenario/lists.ts';
 
 const damageText = byCode<LinkDamage>({
   cut: () => 'This link is damaged: it was cut off or changed.',
@@ -19,11 +19,11 @@ export const linkProblemText = byCode<LinkProblem>({
   'too-long': ({ length, most }) => `This link has ${length} characters. The page can open links of up to ${most}.`,
   newer: () =>
     'This link was made with a newer version of this page. Reload the page, or open the link where it was made.',
-  damaged: ({ damage }) => paragraph(damageText(damage), 'Copy it again from where it was made.'),
+  damaged: ({ damage }) => sentences(damageText(damage), 'Copy it again from where it was made.'),
   'unknown-revision': ({ preset }) =>
     `This link was made with a text of "${preset}" that this version doesn’t have. Reload the page, or open the link where it was made.`,
   'unknown-preset': ({ preset, presets, meant }) =>
-    paragraph(
+    sentences(
       `There is no scenario called "${preset}" on this page.`,
       didYouMean(meant) ?? `There are ${listed(presets)}.`,
     ),
@@ -43,5 +43,5 @@ const ENGINE_TEXTS = {
 };
 
 export function missedMomentText({ difference, engine }: MissedMoment): string {
-  return paragraph(differenceText(difference), engine && ENGINE_TEXTS[engine]);
+  return sentences(differenceText(difference), engine && ENGINE_TEXTS[engine]);
 }

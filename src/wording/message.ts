@@ -17,7 +17,9 @@ export interface MessageText {
 
 /** The paper's name of a message: `AppendEntries`. Clerk is a word of the labs, so it says client instead. */
 export function messageName(message: Message): string {
-  return message.type === 'ForeignMessage' ? message.name : message.type.replace(/^Clerk/, 'Client');
+  if (message.type === 'ClerkRequest') return 'ClientRequest';
+  if (message.type === 'ClerkReply') return 'ClientReply';
+  return message.type === 'ForeignMessage' ? message.name : message.type;
 }
 
 /** The texts of a message. */

@@ -100,8 +100,8 @@ export function wayOf(message: MessageId): string {
 }
 
 /** The items of a list with the words between them. The only place that knows English lists. */
-function separated<T>(items: readonly T[]): (T | string)[] {
-  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? ' and ' : ', ', item]));
+function separated<T>(items: readonly T[], last = ' and '): (T | string)[] {
+  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? last : ', ', item]));
 }
 
 /** The words as a list: `n1`, `n1 and n2`, `n1, n2 and n3`. */
@@ -109,7 +109,12 @@ export function listed(words: readonly string[]): string {
   return separated(words).join('');
 }
 
-/** The same list, of mentions of processes. */
+/** The words as alternatives: `a, b or c`. */
+export function eitherOf(words: readonly string[]): string {
+  return separated(words, ' or ').join('');
+}
+
+/** Mentions of processes as a list. */
 export function nodes(ids: readonly NodeId[]): readonly TextSpan[] {
   return separated(ids.map((node) => ({ node })));
 }

@@ -3,8 +3,8 @@ import { printable } from '../../files/printable.ts';
 import type { MissingProcess, Mistake } from '../../language/errors.ts';
 import type { FreeText, LessonText, StatementBlock } from '../../language/wanted.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP } from '../../model/shard.ts';
-import { listed } from '../richText.ts';
-import { didYouMean, eitherOf, paragraph, shortened } from './lists.ts';
+import { eitherOf, listed, sentences } from '../richText.ts';
+import { didYouMean, shortened } from './lists.ts';
 import { badNumberText } from './numbers.ts';
 import { examplesFor, unexpectedText } from './unexpected.ts';
 
@@ -102,7 +102,7 @@ const TEXTS: { readonly [C in Mistake['code']]: (mistake: Mistake & { readonly c
   'time-goes-back': ({ found }) =>
     `The lines after "by hand" must be in order of time, but ${found} is earlier than the line above it.`,
   'bad-name': ({ found }) => `"${shortened(found)}" isn’t a name. Names look like $old.`,
-  'unknown-name': ({ name, meant }) => paragraph(`No line above this one defines $${name}.`, didYouMean(meant)),
+  'unknown-name': ({ name, meant }) => sentences(`No line above this one defines $${name}.`, didYouMean(meant)),
   'no-client': ({ word }) => `Only a client can ask for "${word}". Write "call c1 ${word} ...".`,
   'no-shards': ({ word }) => `"${word}" needs a sharded store. Add the setup line "shards 10" to get one.`,
   'recover-with-shards': () =>
@@ -133,12 +133,12 @@ const TEXTS: { readonly [C in Mistake['code']]: (mistake: Mistake & { readonly c
   'bad-draw': ({ most }) => `The number after "any" must be from 1 to ${most}.`,
   singular: ({ word, plural }) => `Which ${word}? Write "any ${word}" for one, or "${plural}" for all.`,
   'unknown-process': ({ found, meant }) =>
-    paragraph(`There is no server or client called "${shortened(found)}".`, didYouMean(meant)),
+    sentences(`There is no server or client called "${shortened(found)}".`, didYouMean(meant)),
   'unknown-server': ({ found, servers }) =>
     `There is no server called "${shortened(found)}". This run has ${listed(servers)}.`,
-  'missing-process': (missing) => paragraph(missingText(missing), remedyText(missing)),
+  'missing-process': (missing) => sentences(missingText(missing), remedyText(missing)),
   'no-groups': ({ group }) => `There is no group ${group}. To get groups, write "shards 10" in the setup.`,
-  'unknown-group': ({ group, groups }) => paragraph(`There is no group ${group}.`, groupsText(groups)),
+  'unknown-group': ({ group, groups }) => sentences(`There is no group ${group}.`, groupsText(groups)),
 
   // ---- lessons
   'lone-about': () => 'After "about" comes the text that it belongs to: a stop, question or goal.',

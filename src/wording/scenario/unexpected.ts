@@ -8,8 +8,8 @@ import { plainCharacters } from '../../language/spelling.ts';
 import { SCRIPT_WORDS } from '../../language/statements.ts';
 import type { Wanted, WantedName } from '../../language/wanted.ts';
 import { CHECKED_INVARIANTS } from '../../model/invariants.ts';
-import { listed } from '../richText.ts';
-import { didYouMean, eitherOf, paragraph, quoted, shortened } from './lists.ts';
+import { eitherOf, listed, sentences } from '../richText.ts';
+import { didYouMean, quoted, shortened } from './lists.ts';
 import { CONDITION_EXAMPLES, JOB_EXAMPLES, SHARD_EXAMPLES } from './reference.ts';
 
 /** The sentence for a wrong word, and the one for a line that ends too early. */
@@ -225,8 +225,8 @@ export function unexpectedText({ wanted, found, words, meant, cause }: Unexpecte
   const [wrong, missing] = sentencesFor(wanted, shortened(found ?? ''), words);
   const why = cause && lookalikeText(cause);
   return found === null
-    ? paragraph('This line isn’t finished.', missing, why)
-    : paragraph(wrong, didYouMean(meant), why);
+    ? sentences('This line isn’t finished.', missing, why)
+    : sentences(wrong, didYouMean(meant), why);
 }
 
 function lookalikeText(cause: Lookalike): string {
