@@ -22,14 +22,14 @@ interface Hand {
   readonly choose: (item: Locator) => Promise<void>;
 }
 
-/** What to do for the goals of the first three lessons: to which server, and the name of the menu item. */
-const DEEDS: Readonly<Record<string, readonly [role: string, item: string]>> = {
-  'Crash the server.': ['leader', 'Crash'],
-  'Bring the server back.': ['crashed', 'Restart'],
-  'Start an election yourself: let a follower’s time run out.': ['follower', 'Time out'],
-};
+/** What to do for the goals of the first three lessons: to which server, and the name of the menu item if it takes one. */
+const DEEDS: readonly (readonly [said: RegExp, role: string, item?: string])[] = [
+  [/the (leader|server) to crash it/, 'leader'],
+  [/to restart it|Bring the server back/, 'crashed'],
+  [/let a follower’s time run out/, 'follower', 'Time out'],
+];
 
-const FIRST_LESSONS = ['One server isn’t enough', 'How a leader is elected', 'One vote in each term'];
+const FIRST_LESSONS = ['Crash the leader', 'One server isn’t enough', 'How a leader is elected'];
 
 /** Reads the first three lessons, answers all questions and reaches all goals. */
 async function finishLessons(view: View, { forward, press, choose }: Hand): Promise<void> {
@@ -47,10 +47,15 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
         await press(view.getByRole('list', { name: 'Answers' }).getByRole('button').first());
         await expect(view.getByLabel('Right', { exact: true })).toHaveCount(1);
       } else if (label === 'Hint') {
-        const [role, deed] = DEEDS[said] ?? [];
-        if (!role || !deed) throw new Error(`What is to be done here? ${said}`);
+        const [, role, deed] = DEEDS.find(([words]) => words.test(said)) ?? [];
+        if (!role) throw new Error(`What is to be done here? ${said}`);
         await press(view.locator(`[data-node][data-role="${role}"]`).first());
-        await choose(view.getByRole('menuitem', { name: deed, exact: true }));
+        if (deed) await choose(view.getByRole('menuitem', { name: deed, exact: true }));
+        if (said.includes('the leader to crash it')) {
+          await expect(text).toContainText('The data is still there', inWords);
+          await expect(button).toHaveText('Continue');
+          continue;
+        }
         await expect(view.getByText('Done!', { exact: true })).toBeInViewport();
       }
       if ((await labelOf(button)) === 'Next') break;
@@ -105,6 +110,7 @@ test.describe('the first three lessons', () => {
   test('by finger', { tag: '@phone-only' }, async ({ playground }) => {
     const { page } = playground;
     await playground.open('');
+    await expect(textOf(page)).toContainText('Tap the leader to crash it.', inWords);
     const press = (target: Locator) => target.tap();
     await finishLessons(page, { forward: () => forwardOf(page).tap(), press, choose: press });
   });
@@ -120,17 +126,25 @@ test.describe('the first three lessons', () => {
   });
 });
 
-test('at the first visit something moves and a sentence explains it; Play is a click away, and the next visit goes there', async ({
+test('at the first visit time runs and one click crashes the leader; Play is a click away, and the next visit goes there', async ({
   playground,
 }) => {
   const { page } = playground;
   await playground.open('');
-  expect(await playground.standsStill(), 'for readers who want no motion').toBe(0);
+  await expect(textOf(page)).toContainText('Click the leader to crash it.', inWords);
+  const start = await playground.tick();
+  await playground.frames(20);
+  expect(await playground.tick(), 'for readers who want no motion').toBe(start);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('about:blank');
   await playground.open('');
-  await expect(textOf(page)).toHaveText(/\w+ \w+ \w+/);
-  await playground.pastTick(5);
+  await playground.pastTick(start + 20);
+  await playground.node('n3').click({ force: true });
+  await expect(page.locator('.lesson-hints')).toContainText('The leader is the square one', inWords);
+  await playground.node('n1').click({ force: true });
+  await expect(textOf(page)).toContainText('The data is still there', inWords);
+  await expect(playground.inRole('crashed')).toHaveCount(1);
+  await expect(playground.inRole('leader')).toHaveCount(1);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
   await page.goto('about:blank');
@@ -172,7 +186,7 @@ test('between two stops, the text says what is so there, not what was said befor
   await page.keyboard.press('.');
   await playground.standsStill();
   await expect(textOf(page)).not.toHaveClass(/past/);
-  await expect(textOf(page)).toHaveText(/^(?!n1 leads, and x is 1).*\bn\d\b.*\.$/, inWords);
+  await expect(textOf(page)).toHaveText(/^(?!n1 leads, and has x = 1).*\bn\d\b.*\.$/, inWords);
   await page.keyboard.press('PageUp');
   await expect(textOf(page)).toContainText('Next, n1 is cut off', inWords);
 });
@@ -205,4 +219,43 @@ test('a reader who has done more than a task needs, and hasn’t solved it, is t
   await expect(page.locator('.lesson-note')).toContainText('The task isn’t done yet', { timeout: 3000 });
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(playground.inRole('crashed')).toHaveCount(0);
+});
+
+test('a test that isn’t passed has a score and no tick, and the last one leads to the ending', async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await page.addInitScript(() => {
+    localStorage.setItem('raft-playground.preferences', '{"speed":1}');
+    localStorage.setItem('raft-playground.lessons', '{"finished":["terms"],"lesson":"quiz-clients","stop":2}');
+  });
+  await playground.open('');
+  for (const label of ['Continue', 'Continue', 'Next']) {
+    await page.getByRole('button', { name: 'Show the answer' }).click();
+    await page.getByRole('button', { name: label }).click();
+  }
+  await expect(textOf(page)).toHaveText('0 of 3 right');
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(page.getByText(/You have 1 of \d+ ticks/)).toBeVisible();
+  await page.getByRole('button', { name: /^Shards/ }).click();
+  await expect(page.locator('.lesson-title')).toHaveText('Sharing the data');
+});
+
+test('breaking Raft earns a replay, which a friend can watch and then try', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open('#v=1&p=two-winners&stop=2&speed=0.2');
+  for (const id of ['n2', 'n1']) await playground.choose(playground.node(id), /^Time out/);
+  const reward = page.getByRole('region', { name: 'Replay' });
+  await expect(reward).toContainText('You broke Raft in 2 moves');
+  const link = String(await reward.getByRole('link', { name: 'Watch it' }).getAttribute('href'));
+  await page.goto('about:blank');
+  await playground.open(new URL(link).hash);
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
+  await page.getByRole('button', { name: 'Skip' }).click();
+  await expect(reward).toContainText('n2 is made to time out');
+  await expect(playground.inRole('leader')).toHaveCount(2);
+  await reward.getByRole('button', { name: 'Try it yourself' }).click();
+  await expect(forwardOf(page)).toHaveText('Hint');
+  await expect(playground.inRole('leader')).toHaveCount(0);
 });

@@ -263,7 +263,7 @@ test('back leads to a recording from another area, and from what our own Raft ha
   await expect(findings).toBeVisible();
   const step = await playground.step();
   await playground.area('Learn');
-  await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Hint' })).toBeVisible();
   await page.goBack();
   await expect(findings).toBeVisible();
   await playground.atStep(step);
@@ -292,7 +292,7 @@ test('a reload or a look at another area keeps all branches of the run, and what
   await playground.menu('Redo');
   await expect(playground.node('n2')).toHaveAttribute('data-role', 'crashed');
   await playground.area('Learn');
-  await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Hint' })).toBeVisible();
   await playground.area('Play');
   await page.getByRole('button', { name: '1 other branch' }).click();
   await page.getByRole('button', { name: /^Switch to branch: Crash n1/ }).click();

@@ -76,7 +76,7 @@ test('a presented question and its answer are in sight as a whole', async ({ pla
 
 test('the menu of a presented server stands beside it, with every action in sight', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=after-a-crash&stop=1');
+  await playground.open('#v=1&p=terms&stop=1');
   await page.keyboard.press('Shift+F');
   await expect(page.getByRole('button', { name: 'Leave the presentation' })).toBeVisible();
   await playground.frames(5);

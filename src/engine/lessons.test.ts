@@ -6,12 +6,16 @@ import { chapterQuiz } from '../content/lessons/quiz.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { parse } from '../language/parse.ts';
 import { print } from '../language/print.ts';
+import { countStops } from '../model/director.ts';
 import type { Event } from '../model/event.ts';
+import { dataOf } from '../model/kv.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
+import { serversOf } from '../model/world.ts';
 import { speedOnLoad } from '../ui/session/player.ts';
 import { scriptProblemLine } from '../wording/problemLine.ts';
 import { violationText } from '../wording/violation.ts';
+import { haltsOf, piledSenders } from './lessonHalts.fixture.ts';
 import { runTrial } from './trial.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
@@ -38,6 +42,13 @@ function run(scenario: Scenario, seed = scenario.setup.seed) {
   return { faults, told };
 }
 
+/** The texts of the stops and answers whose picture points at nothing, or has messages piled up on their sender. */
+function unclearHalts(scenario: Scenario): string[] {
+  return haltsOf(scenario)
+    .filter(({ world }) => !world.director.stop?.about || piledSenders(world).length > 0)
+    .map(({ text }) => text);
+}
+
 describe('the path', () => {
   it('names each chapter and each lesson once, and no lesson like a preset', () => {
     const ids = [...CHAPTERS, ...LESSONS, ...PRESETS].map(({ id }) => id);
@@ -45,15 +56,24 @@ describe('the path', () => {
     for (const id of ids) expect(id).toMatch(/^[a-z][a-z0-9-]*$/);
   });
 
-  it('begins with something that moves, a sentence and something to do, all in the first seconds', () => {
-    const [first] = LESSONS;
-    const { told } = run(read(first?.text ?? ''));
-    const sentence = told[0];
-    const task = told.find((event) => event.type === 'StopReached' && event.stop === 'goal');
-    expect(told.indexOf(task as Event)).toBeLessThan(3);
-    // At the usual speed, a second shows 50 ms.
-    expect(sentence?.at).toBeLessThan(100);
-    expect(task?.at).toBeLessThan(200);
+  it('begins with five servers that have x = 1 and a leader to crash, however long the reader waits', () => {
+    const scenario = read(LESSONS[0]?.text ?? '');
+    const [first] = haltsOf(scenario);
+    expect(first?.text).toContain('Click the leader to crash it.');
+    const crash = { type: 'crash', nodes: [{ kind: 'leader' }] } as const;
+    for (const wait of [...SEEDS.map((i) => i * 7), 9000]) {
+      const tick = (first?.world.now ?? 0) + wait;
+      const halts = haltsOf({ ...scenario, userCommands: [{ tick, after: 0, command: crash }] });
+      const data = halts.slice(0, 2).map(({ world }) => serversOf(world).map(({ machine }) => dataOf(machine).x));
+      expect(data.map((values) => values.filter((x) => x === '1').length)).toEqual([5, 4]);
+      expect(halts).toHaveLength(countStops(scenario.script));
+      expect(halts.at(-1)?.world.director.failures).toEqual([]);
+    }
+  });
+
+  it('has no hint that needs a keyboard or a mouse', () => {
+    const lines = [...LESSONS, ...PRESETS].flatMap(({ text }) => text.split('\n'));
+    expect(lines.filter((line) => /Shift|Ctrl|\b[Pp]ress\b|right.click|double.click|hover/.test(line))).toEqual([]);
   });
 });
 
@@ -88,6 +108,10 @@ describe('each lesson', () => {
     expect(early).toHaveLength(id === 'split-votes' ? 1 : 0);
   });
 
+  it.each(LESSONS)('$id points at something at each stop, and has no messages piled up there', ({ text }) => {
+    expect(unclearHalts(read(text))).toEqual([]);
+  });
+
   it.each(LESSONS)('$id is right on every seed', ({ text }) => {
     const scenario = read(text);
     const count = (type: string) => scenario.script.filter(({ action }) => action.do === type).length;
@@ -107,6 +131,7 @@ describe('the questions at the end of a chapter', () => {
       const scenario = read(chapterQuiz(id, seed));
       const { faults, told } = run(scenario);
       expect({ seed, faults }).toEqual({ seed, faults: [] });
+      expect({ seed, unclear: unclearHalts(scenario) }).toEqual({ seed, unclear: [] });
       const shown = told.flatMap((event) => (event.type === 'AnswerShown' ? event.text : []));
       expect(shown).toHaveLength(scenario.script.filter(({ action }) => action.do === 'question').length);
       shown.forEach((answer, i) => {

@@ -80,7 +80,8 @@ export const GLOSSARY = {
   },
   index: { meaning: 'The place of an entry in the log, counted from 1.', also: ['indexes'] },
   committed: {
-    meaning: 'Safe for ever: a majority has stored the entry, and every later leader will have it.',
+    meaning:
+      'Safe for ever: every later leader will have the entry. A leader commits an entry of its own term, and all before it, once a majority has it.',
     also: ['commit', 'commits'],
   },
   applied: {

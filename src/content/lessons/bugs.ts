@@ -1,65 +1,73 @@
-// Chapter 6: servers with bugs. The reader breaks what the chapters before have explained.
-import type { Chapter } from './lesson.ts';
+// Servers with bugs. The reader breaks a rule that the lesson before has explained. The stop before each goal also begins its replay.
+import type { Chapter, Lesson } from './lesson.ts';
 
-export const BUGS: Chapter = {
-  id: 'bugs',
-  title: 'Break it yourself',
-  lessons: [
-    {
-      id: 'two-winners',
-      title: 'Make two leaders',
-      summary: 'One server has a bug: it votes for everybody. Use it to break Raft.',
-      text: `raft 1
-title Make two leaders
-nodes 3  latency 200  election 20000..30000  noop off
+/** It needs nothing but terms and votes, so it stands among the lessons about elections. */
+export const TWO_WINNERS: Lesson = {
+  id: 'two-winners',
+  title: 'Break it yourself: two leaders',
+  summary: 'One server has a bug: it votes for everybody. Use it to break Raft, and share the replay.',
+  text: `raft 1
+title Break it yourself: two leaders
+nodes 3  clerks 2  latency 20  election 20000..30000  retry 5000  noop off
 bug vote-twice on n3
 
-wait 20
+cut n1 <> n2
 
 about n3
-stop These servers follow every rule of Raft, except one. n3 forgets who it voted for, so it votes for everybody who asks.
+stop n3 has a bug: it forgets its vote, so it votes for everybody who asks. And n1 and n2 can’t reach each other.
 
 about n1 | n2
-goal Make two leaders in the same term. {
+goal Break Raft: make two leaders in the same term. {
   reach violation
   reach n1.role = leader
   reach n2.role = leader
-  hint Both n1 and n2 have to be candidates in the same term. So they must run out of time almost together.
-  hint Click n1 and choose Time out. Then do the same with n2, before the first message arrives.
-  hint If it was too late, crash all servers, restart them and try again.
-  solve timeout n1, n2
+  reach n1.currentTerm = n2.currentTerm
+  hint n1 and n2 each need two votes: their own, and that of n3.
+  hint Click n1 and choose Time out. Then do the same with n2.
+  solve timeout n1
+  solve +60 timeout n2
 }
+wait 10
 
 about n1, n3 | n2, n3
-stop You did it. Each got the vote of n3, so each has two of three votes. Two majorities, but n3 didn’t do its part.
+stop Each got the vote of n3, so each has two of three votes. With one vote per term, only one could have won.
 
-question Now each leader gets a new entry for its log. What will happen? {
+about n1, c1 | n2, c2
+question Now c1 sends x = 1 to n1, and c2 sends x = 2 to n2. What will happen? {
   choice One of them is refused
-    if count of servers with entry 1 < 2
-    because Both think that they lead, so both accept the request.
-  choice The logs will differ
-    if n1.lastIndex = n2.lastIndex
-    because Both write into the same place of their logs. Nobody can say which entry is right.
+    if open = 1
+    because Both leaders reach n3, so each thinks that it has a majority.
+  choice The servers will disagree
+    if n1.lastApplied + n2.lastApplied = 2
+    because Each leader thinks that it alone decides, and each tells its client that the value is saved.
 }
-start n1 a
-start n2 b
-wait 20
+call c1 put x 1 via n1
+call c2 put x 2 via n2
+await answered
+expect value x=1 on n1
+expect value x=2 on n2
 reveal
 
-about entry 1 of n1, n2
-stop Red means that a rule of Raft is broken. One server with one small mistake is enough.
+about n1 | n2
+stop n1 has x = 1, and n2 has x = 2. One small mistake in one server was enough.
 
-stop Now you know why a vote must be on disk: a server that forgets its vote in a crash behaves just like n3.
+about n3
+stop Remember: a server must never forget its vote, not even in a crash. Otherwise it behaves just like n3.
 end
 `,
-    },
+};
+
+export const BUGS: Chapter = {
+  id: 'bugs',
+  title: 'Break it again',
+  lessons: [
     {
       id: 'lose-a-change',
       title: 'Lose a confirmed change',
       summary: 'These servers don’t compare logs when they vote. Make them forget what they promised to keep.',
       text: `raft 1
 title Lose a confirmed change
-latency 15  election 20000..30000  retry 100
+latency 15  election 20000..30000  retry 100  noop off
 bug no-log-check
 
 timeout n1
@@ -67,44 +75,43 @@ await leader n1
 cut n1 <> n4, n5
 call c1 put x 1
 await answered
-await value x=1 on n1, n2, n3
 crash n1
 wait 20
 heal
 expect n4.lastIndex = 0
 expect n5.lastIndex = 0
 
-about entry 2 of n2, n3
-stop x is 1: a majority has stored it, and the client knows that. Then n1 crashed. n4 and n5 don’t have the entry yet.
+about entry 1 of n1, n2, n3
+stop n1 committed x = 1, told the client, and crashed. The others have a bug: they vote without comparing logs.
 
-about servers
-goal These servers have a bug: they vote for anybody, without comparing logs. Make them lose x. {
+about log of up
+goal Break Raft: get a leader elected that doesn’t have x = 1. {
   reach violation
   reach leader n4, n5
-  reach count of up with entry 2 = 0
-  hint Who doesn’t know that x is 1?
-  hint Let n4 or n5 win an election: click it and choose Time out.
-  solve timeout any up without entry 2
+  hint Whose log is empty?
+  hint Click n4 or n5, and choose Time out.
+  solve timeout any up without entry 1
 }
+wait 6
 
-question The client reads x. What does it get? {
+about c1, leader
+question The client was told that x = 1 is saved. Now it reads x. What does it get? {
   choice 1
     if answer c1 = 1
     because The new leader has never heard of x, and the others copy its log.
-  choice Nothing
+  choice There is no x
     if answer c1 = none
-    because The new leader has no x. It has overwritten the entry on the other servers.
+    because The new leader has never heard of x. Its entry for this read replaces x = 1 on n2 and n3.
 }
-call c1 get x
+call c1 get x via leader
 await answered
 reveal
 
-about log of servers
-stop A confirmed change is gone. Without the bug, n2 and n3 would have refused to vote: their logs are newer.
+about entry 1 of up
+stop The confirmed change is gone from these logs. Without the bug, n2 and n3 would have refused their votes: their logs were newer.
 
-stop You can try many more bugs in Play: choose “Set up a cluster” from the list of scenarios. Many have been found in real programs.
-
-stop That’s the end of the path. Now go and play: crash servers, cut the network, and ask “Why?” when something surprises you.
+about servers
+stop Many bugs like this one have been found in real programs. You can try more of them in Play, with “Add a bug”.
 end
 `,
     },

@@ -1,5 +1,9 @@
-// Chapter 4: what a service needs besides agreement: disks, clients that ask again, reads that are up to date, short logs.
+// What a service needs besides agreement: disks, clients that ask again, reads that are up to date, short logs.
 import type { Chapter } from './lesson.ts';
+
+/** Lines by which a client sets x to each of these numbers, one after the other. */
+const writes = (first: number, last: number): string =>
+  Array.from({ length: last - first + 1 }, (_, i) => `call c1 put x ${first + i}\nawait answered`).join('\n');
 
 export const CLIENTS: Chapter = {
   id: 'clients',
@@ -23,17 +27,18 @@ await n3.lastIndex = 2
 wait 5
 
 about entry 2 of n2, n3
-stop n2 and n3 have received a new entry, but only in memory. They don’t answer yet: first, their disks must write it.
+stop n2 and n3 have received the entry x = 1, but only in memory. They don’t answer yet: first, their disks must write it.
 await answered
 
 about entry 2 of servers
-stop Now it’s on their disks, so they’ve confirmed it. The client knows that x is 1. Here comes the next change.
+stop Now it’s on their disks, so they’ve confirmed it. The client knows that x = 1 is saved. Here comes the next change.
 call c1 put x 2
 await n2.lastIndex = 3
 await n3.lastIndex = 3
 wait 20
 
-question The disks are still writing when the power fails. Which entries will be left? {
+about entry 3 of servers
+question The disks are still writing x = 2 when the power fails. Which of the three entries will be left? {
   choice All three
     if n2.lastIndex = 3
     because Memory is empty after a power cut. Only what’s on disk is left.
@@ -49,20 +54,22 @@ wait 20
 restart servers
 reveal
 
-about servers
+about log of servers
 stop So what was confirmed survives every power cut: a server keeps its log on disk.
 
 about servers
-stop Two small things must be on disk, too: the current term, and who the server has voted for.
+stop Two small things must be on disk, too: the current term, and the server’s vote in that term.
 disk servers 0
 link n2 <> n3 latency 60
 timeout n1, n2
 await n3.currentTerm = 2
 expect n3.votedFor = n1
+wait 4
 
-about n3
+about n1, n2, n3
 stop Here’s why. n1 and n2 both want to lead. n3 has just voted for n1. The request of n2 hasn’t arrived yet.
 
+about n3
 question n3 crashes and restarts at once. Then the request of n2 arrives, for the same term. What does n3 do? {
   choice It votes for n2
     if n3.votedFor = n2
@@ -85,18 +92,18 @@ crash servers
 about servers
 goal The power has failed once more. Bring all servers back. {
   reach count of up = 3
-  hint Click them one by one and choose Restart.
-  hint Or press B to restart all of them.
+  hint Click them one by one.
   solve restart servers
 }
-timeout n1
-await leader n1
+if no leader { timeout n1 }
+await leader
 await value x=2 on servers
 
-about log of servers
-stop They have a leader again, and it has found out what’s committed. x is 2, as it was before.
+about servers
+stop They have a leader again, and it has found out what’s committed. All three have x = 2, as before.
 
-stop Remember: the term, the vote and the log must be on disk before a server answers anybody.
+about servers
+stop Remember: when its term, its vote or its log changes, a server writes that to its disk before it answers.
 end
 `,
     },
@@ -118,11 +125,12 @@ await value x=ab on n1
 wait 10
 
 about link n1 <> c1
-stop The client has added b to x, and it worked: x is ab. But the answer got lost on its way.
+stop The client has appended b to x, and it worked: n1 has x = ab. But the answer got lost on its way.
 
 about c1
 stop The client can’t know that. Was its request lost, or only the answer? All it can do is ask again.
 
+about c1, n1
 question It sends the same request again. What will x be then? {
   choice ab
     if value x=ab on n1
@@ -135,19 +143,20 @@ await n1.commitIndex = 4
 wait 20
 reveal
 
-about entry 3 of n1, n2, n3
-stop The request is in the log twice, in entries 3 and 4. But every server carried it out only once.
+about log of servers
+stop The request is in the log twice, in entries 3 and 4. But no server carries it out a second time.
 
 about link n1 <> c1
 goal The client is still waiting. Repair its connection. {
   reach answered
-  hint Press the button Repair the network.
+  hint Use the button “Repair the network”.
   solve heal
 }
 
 about c1
 stop Now it has its answer: the same one that got lost. So it can ask as often as it likes.
 
+about servers
 question The leader crashes, and another one takes over. Will it also recognise an old request? {
   choice Yes
     if value x=abc on leader
@@ -165,7 +174,8 @@ await leader n2
 await answered
 reveal
 
-stop Remember: a client asks until it gets an answer, and numbers its requests. So each one counts exactly once.
+about c1
+stop Remember: a client asks until it gets an answer, and numbers its requests. So each request is carried out only once.
 end
 `,
     },
@@ -183,15 +193,16 @@ call c1 put x 1
 await value x=1 on servers
 
 about n1
-stop n1 leads, and x is 1. Next, n1 is cut off from the other servers, together with a client.
+stop n1 leads, and has x = 1. Next, n1 is cut off from the other servers, together with a client.
 partition n1, c1 | n2, n3, n4, n5, c2
 await leader n2, n3, n4, n5
 call c2 put x 2
 await answered c2
 
 about n1, c1 | rest
-stop On the other side, a new leader was elected. Then another client changed x from 1 to 2.
+stop On the other side, a new leader was elected. Then c2 changed the value to x = 2. n1 still has x = 1.
 
+about c1, n1
 question c1 asks n1 for x. What does it get? {
   choice 1
     if answer c1 = 1
@@ -210,18 +221,18 @@ reveal
 about n1
 stop A leader can be replaced without noticing. So even for a read, it first makes sure that a majority still follows it.
 
-about n1
+about log of n1
 stop The simplest way: it puts the read into its log like a write, and answers when that entry is committed.
 
 about n1, c1 | rest
 goal Help the client: repair the network, and wait for its answer. {
   reach answered
-  hint Press the button Repair the network.
+  hint Use the button “Repair the network”.
   solve heal
 }
 
 about c1
-stop Now it gets the latest value. Every answer fits into one order of all requests. That’s called linearizable.
+stop Now it gets the latest value, x = 2. To its clients, the cluster looks like a single server. That’s called linearizable.
 bug on local-read
 partition leader, c1 | rest
 let old = leader
@@ -233,7 +244,8 @@ await answered c2
 about $old | leader
 stop Some programs take a shortcut. Now these servers answer reads from memory, and their leader is cut off, together with c1.
 
-question c2 has just set x to 3. Now c1 asks the leader that is cut off. What does it read? {
+about $old, c1 | leader, c2
+question c2 has just saved x = 3. Now c1 asks the leader that is cut off. What does it read? {
   choice 3
     if answer c1 = 3
     because The old leader doesn’t know the new value, and now it doesn’t ask anybody.
@@ -246,7 +258,8 @@ await answered c1
 expect violation I31
 reveal
 
-stop Remember: only a leader that a majority has just confirmed can give the latest value.
+about $old | leader
+stop Remember: only a leader that a majority has just confirmed can be sure that its value is the latest.
 end
 `,
     },
@@ -260,12 +273,13 @@ nodes 3  latency 5  election 900..1200  snapshot-every 6  retry 100
 
 timeout n1
 await leader n1
-repeat 4 { call c1 append x .; await answered }
+${writes(1, 4)}
 
 about log of servers
-stop Each request adds an entry to the log. After some months, that would be millions, and a restart would take hours.
+stop Each request adds an entry. Soon there would be millions, and a server would have to apply them all after each restart.
 
-question This store holds a single value: x. Do the servers need all these entries to know x? {
+about log of servers
+question The data is a single value: x. Do the servers need all these entries to know x? {
   choice Yes
     if n1.snapshotIndex = 0
     because What counts is the result. Once an entry is applied, its effect is part of the data.
@@ -273,32 +287,32 @@ question This store holds a single value: x. Do the servers need all these entri
     if n1.snapshotIndex > 0
     because The data is the result of all applied entries. So a copy of the data can replace them.
 }
-call c1 append x .
+call c1 put x 5
 await n1.snapshotIndex > 0
 await n2.snapshotIndex > 0
 await n3.snapshotIndex > 0
 reveal
 
 about log of servers
-stop Each server has saved a snapshot: a copy of its data, and the index of the last entry in it. Those entries are deleted.
+stop Each server has saved a snapshot: a copy of its data, with the place and term of the last applied entry. Those entries are deleted.
 
 about n3
 goal Now crash n3, so that it misses something. {
   reach n3.role = down
   hint Click n3.
-  hint Choose Crash.
   solve crash n3
 }
-repeat 7 { call c1 append x .; await answered }
+${writes(6, 12)}
 await n1.snapshotIndex > 6
 
 about log of n1, n3
-stop n1 and n2 went on and have made another snapshot. The next entry that n3 needs doesn’t exist any more.
+stop The others went on, and the leader n1 has made another snapshot. It no longer has the next entry that n3 needs.
 
+about log of n1, n3
 question n3 restarts. How can it catch up? {
   choice With old entries
     if n3.snapshotIndex = 6
-    because They’re deleted on all servers.
+    because The leader has deleted them.
   choice With a snapshot
     if n3.snapshotIndex > 6
     because The leader sends its whole snapshot in place of the deleted entries. Then it sends the entries after it.
@@ -309,11 +323,12 @@ question n3 restarts. How can it catch up? {
 restart n3
 await n3.snapshotIndex > 6
 reveal
-await value x=............ on servers
+await value x=12 on servers
+
+about servers
+stop All three have x = 12 now. Snapshots also help a new server that starts with nothing.
 
 about log of servers
-stop All three stores are equal again. Snapshots also help a new server that starts with nothing.
-
 stop Remember: a snapshot replaces applied entries by their result. Each server makes its own, whenever its log gets too long.
 end
 `,

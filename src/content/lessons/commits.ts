@@ -1,4 +1,4 @@
-// Chapter 2: what a leader does with a request, and why nothing that was confirmed gets lost.
+// What a leader does with a request, and why nothing that was confirmed gets lost.
 import type { Chapter } from './lesson.ts';
 
 export const COMMITS: Chapter = {
@@ -11,25 +11,27 @@ export const COMMITS: Chapter = {
       summary: 'Follow a client’s request until every server has carried it out.',
       text: `raft 1
 title The log
-latency 20  election 600..900  noop off
+latency 40  election 900..1200  heartbeat 250  noop off
 
 timeout n1
 await leader n1
-link n1 <> n4, n5 latency 90
+wait 90
+link n1 <> n4, n5 latency 100
 call c1 put x 7
 await n1.lastIndex = 1
+wait 22
 
 about entry 1 of n1
-stop A client has asked the leader to set x to 7. The leader writes this into its log: the list of all changes, in order.
+stop A client wants x = 7. The leader writes this as an entry into its log: the list of all changes, in order.
 
 about entry 1 of n1
-stop x itself hasn’t changed yet. First, other servers must have this entry, too. Otherwise a crash could destroy it.
-wait 10
+stop The leader’s data hasn’t changed yet. First, other servers must have this entry, too. Otherwise a crash could destroy it.
 
 about messages of n1
 stop So it sends the entry to its followers. The way to n4 and n5 is slow today.
 
-question When will the leader tell the client that x is 7? {
+about entry 1 of n1
+question When will the leader tell the client that x = 7 is saved? {
   choice At once
     if count of servers with entry 1 = 1
     because Then the change would be lost if the leader crashed.
@@ -41,22 +43,23 @@ question When will the leader tell the client that x is 7? {
     because Then a single slow or crashed server could stop everything.
 }
 await n1.commitIndex = 1
+wait 8
 reveal
 
 about entry 1 of n1, n2, n3
-stop An entry that a majority has stored is committed. It can’t be lost any more, even if any two servers crash.
+stop A majority has stored the leader’s new entry, so the leader commits it. Now it can’t be lost, even if any two servers crash.
 
 about n1
-stop Now the leader applies the entry: it carries out the change, so x is 7. Then it answers the client.
+stop The leader has also applied the entry: it has changed its data to x = 7. Then it answers the client.
 await answered
 
-about log of n2, n3
-stop n2 and n3 have stored the entry, but they don’t know yet that it’s committed. The next message from the leader tells them.
+about log of servers
+stop The followers have stored the entry, but they don’t know yet that it’s committed. The next message from the leader tells them.
 await n2.commitIndex = 1
 await n3.commitIndex = 1
 
 about n1, n2, n3
-stop Now they’ve applied it, too. Servers always apply the same entries in the same order, so they all get the same data.
+stop Now n2 and n3 have applied it, too. Servers always apply the same entries in the same order, so they all get the same data.
 let k = n1.commitIndex
 
 about c1
@@ -64,20 +67,21 @@ goal Send a request yourself, and follow it until it’s committed. {
   reach n1.commitIndex > $k
   reach answered
   hint Click the client c1.
-  hint Choose one of its requests, such as Put x.
+  hint Choose Put x.
   solve call c1 put x 8
 }
 
-stop Remember: the leader logs a request and copies it. A majority commits it. Then it’s applied, and the client gets its answer.
+about log of servers
+stop Remember: the leader logs a request and copies it. When a majority has this new entry, the leader commits it, applies it and answers.
 end
 `,
     },
     {
       id: 'after-a-crash',
-      title: 'The leader crashes',
+      title: 'How many crashes are too many?',
       summary: 'Crash the leader, then more servers, and find out how many crashes are too many.',
       text: `raft 1
-title The leader crashes
+title How many crashes are too many?
 latency 10  election 100..200  heartbeat 30  noop off
 
 timeout n1
@@ -86,53 +90,56 @@ call c1 put x 1
 await value x=1 on servers
 
 about n1
-goal x is 1 on all five servers. Crash the leader, n1. {
+goal All five servers have x = 1. Crash the leader, n1. {
   reach no leader
   reach count of down >= 1
   hint Click n1.
-  hint Choose Crash.
   solve crash n1
 }
 
 about up
 stop The others don’t know it yet. They will only notice that no more heartbeats come.
 
+about up
 question What will happen to x? {
   choice It stays 1
     if value x=1 on leader
     because The new leader has every committed entry. Nothing that was confirmed is lost.
   choice It’s lost
     if value x=none on leader
-    because x was on all five servers, not only on the leader.
+    because x = 1 was on all five servers, not only on the leader.
 }
 await leader
+wait 4
 reveal
 
 about leader
-stop There’s a new leader, in a new term. It knows that x is 1.
+stop There’s a new leader, in a new term. It has x = 1.
 
-question The client doesn’t know that yet. It asks n1 to set x to 2. What happens? {
+about c1, n1
+question The client doesn’t know that n1 has crashed. It sends x = 2 to n1. What happens? {
   choice Its request is lost
     if open of c1 = 1
-    because The client gets no answer from n1, so it doesn’t give up. It asks the next server.
+    because The client gets no answer from n1, but it doesn’t give up. It asks the next server.
   choice It finds the new leader
     if answered
     because A client that gets no answer asks another server. That server may tell it who leads.
 }
 call c1 put x 2
 await answered
+await value x=2 on up
 reveal
 
 about up
-goal Four servers are left. Crash one more. {
+goal Four servers are left. Crash one more: a follower. {
   reach count of down = 2
   reach leader
-  hint Click any server that is still running.
-  hint Choose Crash. Then watch until there’s a leader.
+  hint Click any follower.
   solve crash any follower
 }
 
-question Three of five are left. Can the client still set x to 3? {
+about up
+question Three of five are left. Can the client still change x to 3? {
   choice Yes
     if answered
     because Three of five are a majority. They can elect a leader and commit entries.
@@ -141,11 +148,12 @@ question Three of five are left. Can the client still set x to 3? {
     because Three of five are still a majority, so the service goes on.
 }
 call c1 put x 3
-wait 250
+await answered
 reveal
-crash any up
+crash any follower
 
-question Now a third server has crashed. Can the client set x to 4? {
+about up
+question Now a third server has crashed. Can the client change x to 4? {
   choice Yes
     if answered
     because Two of five aren’t a majority. They can’t commit anything.
@@ -162,11 +170,11 @@ goal Help the client: restart a server. {
   reach count of up >= 3
   reach answered
   hint Click a server that has crashed.
-  hint Choose Restart.
   solve restart any down
 }
 
-stop Remember: more than half must be running. Three servers survive one crash, five survive two, and seven survive three.
+about up
+stop Remember: a majority must be running and connected. Three servers survive one crash, five survive two, and seven survive three.
 end
 `,
     },
@@ -188,7 +196,8 @@ wait 20
 about n1, n2 | n3, n4, n5
 stop The network has split. Messages reach only the servers on the same side. n1 still leads, but it has only one follower left.
 
-question A client asks n1 to set x to 2. Will that be committed? {
+about n1, n2, c1
+question The client c1 sends x = 2 to n1. Will that be committed? {
   choice Yes
     if answered c1
     because n1 and n2 are only two of five. That’s not a majority.
@@ -200,11 +209,13 @@ call c1 put x 2
 wait 70
 reveal
 await leader n3, n4, n5
+wait 4
 
 about leader | n1
 stop The other side heard no heartbeats, so it has elected a leader of its own. Now there are two leaders, in two terms.
 
-question Another client asks the new leader to set x to 3. Will that be committed? {
+about leader, c2
+question The client c2 sends x = 3 to the new leader. Will that be committed? {
   choice Yes
     if answered c2
     because The new leader reaches three of five servers. That’s a majority.
@@ -214,15 +225,16 @@ question Another client asks the new leader to set x to 3. Will that be committe
 }
 call c2 put x 3 via leader
 await answered c2
+await value x=3 on n3, n4, n5
 reveal
 
 about n1, n2 | n3, n4, n5
-stop Only one side can have a majority. So only one of the two leaders can change the data.
+stop Only one side can have a majority. There, x = 3 is committed. On the side of n1, x = 2 still waits.
 
 about n1, n2 | rest
 goal Repair the network. {
   reach n1.role = follower
-  hint Press the button Repair the network.
+  hint Use the button “Repair the network”.
   solve heal
 }
 link c1 <> servers latency 120
@@ -230,22 +242,25 @@ link c1 <> servers latency 120
 about n1
 stop The old leader saw a higher term in a message. So it stepped down at once, and is a follower now.
 
-question n1 and n2 still have the entry that was never committed. What will happen to it? {
+about entry 2 of n1, n2
+question n1 and n2 still have the entry x = 2, which was never committed. What will happen to it? {
   choice Everybody gets it
     if value x=2 on n1, n2
     because It isn’t committed, and the new leader doesn’t have it.
   choice It’s replaced
     if value x=3 on n1, n2
-    because The followers copy the log of their leader. Nobody was told that x is 2, so nothing is lost.
+    because The followers copy the log of their leader. Nobody was told that x = 2 was saved, so no promise is broken.
 }
 await value x=3 on n1, n2
 reveal
+link c1 <> servers latency 10
 await answered
-expect value x=2 on leader
+await value x=2 on servers
 
-about c1
-stop The first client had to ask again. This time it found the new leader, and x is 2.
+about c1, leader
+stop c1 had to ask again. This time it found the new leader, which has committed x = 2 as a new entry.
 
+about servers
 stop Remember: a leader without a majority can accept requests, but never commit them. When it sees a higher term, it steps down.
 end
 `,
@@ -265,13 +280,14 @@ call c1 put x 1
 await value x=1 on n1, n2, n3
 
 about entry 1 of n1, n2, n3
-stop This entry is committed: three of five servers have it. n4 and n5 have heard nothing of it.
+stop The leader n1 has committed its entry x = 1: three of five servers have it. n4 and n5 have heard nothing of it.
 crash n1, n2
 wait 20
 
-about n3 | n4, n5
+about entry 1 of n3
 stop n1 and n2 have crashed. Of the three servers that are left, only n3 has the entry.
 
+about log of n3, n4, n5
 question n4 starts an election. It needs three votes. Will it win? {
   choice Yes
     if leader n4
@@ -284,16 +300,16 @@ timeout n4
 wait 50
 reveal
 
-about n3
+about log of n3, n4
 stop A server refuses its vote if its own log is newer. So only a server with all committed entries can win.
 
 about n1, n2, n3 | n3, n4, n5
 stop Why is there always such a server? Because any two majorities have a server in common. Here it’s n3.
 
 about n1, n2, n3 | n3, n4, n5
-stop Count it: three and three are six, but there are only five servers. So one of them must be in both.
+stop Count it: three and three are six, but there are only five servers. So at least one must be in both.
 
-about up
+about log of up
 goal Choose a server that can win, and let it run out of time. {
   reach leader n3
   hint It needs the votes of all three servers.
@@ -305,15 +321,13 @@ call c1 get x
 await answered
 
 about c1 | leader
-stop n3 leads, and the client reads x: it’s still 1. The entry has survived two crashes.
+stop n3 leads, and the client reads x = 1. The entry has survived two crashes.
 
 about n1, n2, n3 | n3, n4, n5
-stop The same server prevents two leaders in one term. Both would need its vote, and it has only one.
+stop This overlap also prevents two leaders in one term. Both would need the vote of one server, and it has only one.
 
-about servers
-stop Servers can also be added or removed while Raft runs. That happens one at a time, so that old and new majorities overlap, too.
-
-stop Remember: any two majorities have a server in common. So every new leader knows all committed entries.
+about n1, n2, n3 | n3, n4, n5
+stop Remember: any two majorities have a server in common. So every new leader has all committed entries.
 end
 `,
     },

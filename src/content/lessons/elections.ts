@@ -1,10 +1,56 @@
-// Chapter 1: why there are several servers, and how they choose one that leads.
+// Why there are several servers, and how they choose one that leads.
+import { TWO_WINNERS } from './bugs.ts';
 import type { Chapter } from './lesson.ts';
 
 export const ELECTIONS: Chapter = {
   id: 'elections',
   title: 'Choosing a leader',
   lessons: [
+    {
+      id: 'crash-the-leader',
+      title: 'Crash the leader',
+      summary: 'Five servers keep one value. Crash the one that leads, and see what happens.',
+      text: `raft 1
+title Crash the leader
+latency 10  election 60..190  heartbeat 30  noop off
+
+timeout n1
+await leader n1
+call c1 put x 1
+await value x=1 on servers
+wait 25
+
+about leader
+goal Five servers keep the same data: x = 1. Click the leader to crash it. {
+  reach no leader
+  reach count of down >= 1
+  hint The leader is the square one. The round ones follow it.
+  solve crash leader
+}
+await leader
+wait 15
+
+about leader
+stop The other four noticed the silence and elected a new leader. The data is still there: x = 1.
+call c1 put x 2 via leader
+await value x=2 on up
+
+about down
+goal They keep working, too: now they have x = 2. Click the crashed server to restart it. {
+  reach count of up = 5
+  reach value x=2 on servers
+  hint It’s n1, the one with the cross.
+  solve restart n1
+}
+
+about servers
+stop n1 has caught up by itself. All five have x = 2, and nobody had to repair anything.
+
+about servers
+stop The rules behind this are called Raft. Diego Ongaro and John Ousterhout published them in a paper in 2014. Let’s see how they work.
+end
+`,
+    },
     {
       id: 'one-server',
       title: 'One server isn’t enough',
@@ -17,19 +63,20 @@ timeout n1
 call c1 put x 1
 await answered
 
-stop This page teaches Raft: how several servers keep the same data, even when some of them crash.
+about n1
+stop Why five servers? Let’s see what happens with a single one.
 
 about c1, n1
-stop Let’s begin with a single server. A client has just saved a value on it: x is 1. This is the only copy.
+stop The client c1 has just saved a value on the server: x = 1. This is the only copy.
 
 about n1
-goal Crash the server. {
+goal Click the server to crash it. {
   reach count of down = 1
-  hint Click n1 in the picture.
-  hint Choose Crash.
+  hint The server is n1.
   solve crash n1
 }
 
+about c1, n1
 question The client wants to read x. What will happen? {
   choice It gets 1
     if answer c1 = 1
@@ -46,16 +93,17 @@ about n1
 goal Bring the server back. {
   reach count of up = 1
   reach answered
-  hint Click n1 again.
-  hint Choose Restart.
+  hint Click n1 again to restart it.
   solve restart n1
 }
 
-about c1
-stop Now the client has its answer: x is 1. The value was on the server’s disk, so the crash didn’t destroy it.
+about c1, n1
+stop Now the client has its answer: x = 1. The value was on the server’s disk, so the crash didn’t destroy it.
 
-stop But while it was down, nobody could use it. And if its disk had failed, x would be lost.
+about n1
+stop But while the server was down, nobody could use it. And if its disk had failed, x would be lost.
 
+about n1
 stop So Raft keeps the same data on several servers. They must agree on every change, so they choose one that decides: the leader.
 end
 `,
@@ -73,6 +121,7 @@ wait 40
 about servers
 stop Five servers have just started. None of them leads. Each waits a random time, and its arc shows how much is left.
 
+about servers
 question Who will be the first to run out of time? Look at the arcs. {
   choice n1
     if n1.role = candidate
@@ -91,18 +140,20 @@ question Who will be the first to run out of time? Look at the arcs. {
     because The server with the shortest arc is the first.
 }
 await elections >= 1
+wait 8
 reveal
 
 about messages of servers
-stop This server’s time is up, so it starts an election. It votes for itself and asks all others for their votes.
+stop This server’s time is up, so it starts an election. As a candidate, it votes for itself and asks the others for their votes.
 await leader
+wait 8
 
 about leader
-stop It got votes from a majority, which is three of five. So it’s the leader. The others are its followers.
+stop It got votes from a majority: at least three of five. So it’s the leader. The others are its followers.
 wait 20
 
 about servers
-stop The number in each server has gone from 0 to 1. It’s the term: it counts the elections.
+stop Every server is in term 1 now. The term is a number that goes up with each new election.
 wait 35
 
 about messages of leader
@@ -119,10 +170,12 @@ goal Start an election yourself: let a follower’s time run out. {
   hint Choose Time out.
   solve timeout any follower
 }
+wait 8
 
 about leader
-stop A majority has voted again, in a new term. So a leader can be replaced at any time.
+stop A majority has voted again, in a new term. So a leader can be replaced, even if it hasn’t crashed.
 
+about servers
 stop Remember: a server that hears no heartbeat for a while starts an election. With the votes of a majority, it becomes the leader.
 end
 `,
@@ -147,14 +200,16 @@ about n1
 stop n1 is paused: it does nothing for a while. Without its heartbeats, other servers will soon run out of time.
 timeout n2
 +5 timeout n3
+wait 8
 
 about n2 | n3
-stop n2 and n3 ran out of time together. Both start an election in term 2, and vote for themselves.
+stop n2 and n3 ran out of time almost together. Both start an election in term 2, and vote for themselves.
 
+about messages to n4
 question Both ask n4 for its vote. The request from n2 arrives first. Who gets the vote? {
   choice n2
     if n4.votedFor = n2
-    because A server has one vote in each term. The first candidate to ask gets it.
+    because A server has one vote in each term, and n2 was the first to ask for it.
   choice n3
     if n4.votedFor = n3
     because n4 has only one vote in term 2, and n2 was the first to ask.
@@ -164,10 +219,12 @@ question Both ask n4 for its vote. The request from n2 arrives first. Who gets t
 wait 25
 reveal
 await leader n2
+wait 8
 
 about n2, n4, n5 | n3
 stop n2 won with three votes of five. The other two aren’t enough, so nobody else can win this term.
 
+about n1 | n2
 question n1 is going to continue. It still thinks that it leads. What will happen? {
   choice It leads again
     if leader n1
@@ -177,16 +234,18 @@ question n1 is going to continue. It still thinks that it leads. What will happe
     because Every message carries a term. A server that sees a higher term than its own moves on to that term, as a follower.
   choice There are two leaders for good
     if n1.role = leader
-    because They can both lead for a moment, but the first message with a higher term ends it.
+    because n1 leads an older term than n2. The first message with a higher term ends that.
 }
 resume n1
 wait 60
 reveal
 
+about servers
 stop Remember: a term is one round of leadership. It begins with an election and has at most one leader.
 end
 `,
     },
+    TWO_WINNERS,
     {
       id: 'split-votes',
       title: 'When nobody wins',
@@ -203,6 +262,7 @@ wait 8
 about n1 | n2
 stop Two of these four servers ran out of time at the same moment. Both ask the others for their votes.
 
+about messages of n1, n2
 question n1 reaches n3 first, and n2 reaches n4 first. Who will win? {
   choice n1
     if n1.role = leader
@@ -220,6 +280,7 @@ reveal
 about n1, n3 | n2, n4
 stop This is a split vote. Nobody can vote again in this term, so the servers need another election.
 
+about n1 | n2
 question Imagine that n1 and n2 wait equally long and then try again. What happens? {
   choice One of them wins
     if leader
@@ -233,7 +294,7 @@ wait 53
 reveal
 
 about servers
-stop That’s why every server waits a random time. Then one is usually clearly first, and gets all the votes.
+stop That’s why every server waits a random time. Then one is usually clearly first, and wins.
 
 about servers
 goal Break the tie: let just one server run out of time. {
@@ -242,9 +303,10 @@ goal Break the tie: let just one server run out of time. {
   hint Choose Time out.
   solve timeout any server
 }
+wait 10
 
 about leader
-stop This time, one server got a majority. Split votes cost some time, but they never do any harm.
+stop This time, one server got a majority. Split votes cost some time, but they never put the data at risk.
 end
 `,
     },

@@ -1,16 +1,50 @@
-// The path: every lesson, in the order in which they lead to each other.
+// The paths: every lesson, in the order in which they lead to each other.
 import { BUGS } from './bugs.ts';
 import { CLIENTS } from './clients.ts';
 import { CLUSTERS } from './clusters.ts';
 import { COMMITS } from './commits.ts';
 import { ELECTIONS } from './elections.ts';
-import type { Chapter, Lesson } from './lesson.ts';
+import { JOBS } from './jobs.ts';
+import type { Chapter, Lesson, Path } from './lesson.ts';
 import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
 import { READS } from './reads.ts';
 
-/** The chapters from zero on. The first lesson is what a newcomer sees. */
-export const CHAPTERS: readonly Chapter[] = [ELECTIONS, COMMITS, LOGS, CLIENTS, READS, MEMBERS, CLUSTERS, BUGS];
+/** Raft alone, from zero on. Its first lesson is what a newcomer sees. */
+export const MAIN_PATH: Path = {
+  title: 'Raft',
+  summary: 'How servers elect a leader and never lose a confirmed change.',
+  ending: 'You’ve seen how servers elect a leader, agree on a log and survive crashes. That’s Raft.',
+  chapters: [ELECTIONS, COMMITS, BUGS, LOGS, CLIENTS],
+};
+
+/** Each further path needs only the main one. */
+export const PATHS: readonly Path[] = [
+  MAIN_PATH,
+  {
+    title: 'Raft in production',
+    summary: 'Fast reads, and changing servers while they run.',
+    ending: 'You’ve seen how a cluster answers reads quickly, and changes its servers without stopping.',
+    chapters: [READS, MEMBERS],
+  },
+  {
+    title: 'Shards',
+    summary: 'More data than one group of servers can hold.',
+    ending: 'You’ve seen how several Raft groups share the data, and move it while it’s in use.',
+    chapters: [CLUSTERS],
+  },
+  {
+    title: 'MapReduce',
+    summary: 'More work than one computer can do.',
+    ending: 'You’ve seen how workers share a job, and finish it although some of them fail.',
+    chapters: [JOBS],
+  },
+];
+
+export const CHAPTERS: readonly Chapter[] = PATHS.flatMap(({ chapters }) => chapters);
 
 /** All lessons in one row. */
 export const LESSONS: readonly Lesson[] = CHAPTERS.flatMap(({ lessons }) => lessons);
+
+/** The title of the test at the end of a chapter. */
+export const quizTitle = ({ title }: Chapter): string => `Test: ${title}`;

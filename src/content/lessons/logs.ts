@@ -1,4 +1,4 @@
-// Chapter 3: logs that differ, how they become the same again, and who may lead meanwhile.
+// Logs that differ, how they become the same again, and who may lead meanwhile.
 import type { Chapter } from './lesson.ts';
 
 export const LOGS: Chapter = {
@@ -19,10 +19,11 @@ start n1 a
 await committed a on 3
 
 about log of servers
-stop All three logs have entry a. Next, the leader n1 loses its connection to the others.
+stop From here on, letters stand for changes. All three logs have entry a. Next, the leader n1 loses its connection to the others.
 cut n1 <> n2, n3
 start n1 b
 start n1 c
+wait 8
 
 about log of n1
 stop n1 still thinks that it leads. It has added the entries b and c to its log, but it can’t send them to anybody.
@@ -32,7 +33,7 @@ start n2 d
 start n2 e
 await committed e on 2
 
-about log of n2, n3
+about log of servers
 stop Meanwhile, n2 was elected. It has committed d and e in the same places. So the logs differ.
 heal
 timeout n3
@@ -40,8 +41,9 @@ await leader n3
 wait 8
 
 about messages of n3
-stop n1 is back, and n3 leads now. It can’t see the log of n1, so its messages say which entry comes before the new ones.
+stop n1 is reconnected. The new leader, n3, can’t see the log of n1. So its messages say which entry comes before the new ones.
 
+about entry 3 of n1, n3
 question n3 says: “Before this comes entry 3, from term 2.” Entry 3 of n1 is from term 1. What does n1 do? {
   choice It accepts the message
     if applied 3 on 3
@@ -53,9 +55,10 @@ question n3 says: “Before this comes entry 3, from term 2.” Entry 3 of n1 is
 wait 25
 reveal
 
-about messages to n3
-stop So n3 goes back in its log until it finds an entry that both have. Here that’s entry 1. Then it sends everything after it.
+about entry 1 of n1, n3
+stop So n3 goes back in its log until it finds an entry that both have. Here that’s a. Then it sends everything after it.
 
+about log of n1, n3
 question n1 has b and c, n3 has d and e. What will be in the log of n1 after a? {
   choice b and c
     if committed b on 1
@@ -86,14 +89,15 @@ goal Try it: crash n2, let the client c1 write something, then restart n2. {
   solve +100 restart n2
 }
 
-stop Remember: if two logs have an entry with the same index and term, everything before it is the same, too.
+about log of servers
+stop Remember: if two logs have an entry from the same term in the same place, they are equal up to there.
 end
 `,
     },
     {
       id: 'newest-log',
       title: 'Who can be elected?',
-      summary: 'Five servers whose logs differ, as in Figure 7 of the paper. Find out who can win.',
+      summary: 'After several crashes, the logs of five servers differ. Find out who can win.',
       text: `raft 1
 title Who can be elected?
 latency 15  election 20000..30000  noop off
@@ -111,10 +115,10 @@ cut n1 <> n2
 start n1 d
 timeout n3
 await leader n3
-start n3 x
-await committed x on 3
+start n3 e
+await committed e on 3
 cut n3 <> n4, n5
-start n3 y
+start n3 f
 wait 20
 restart servers
 heal
@@ -123,15 +127,16 @@ expect n4.lastIndex = 2
 expect n5.lastIndex = 2
 
 about log of servers
-stop These logs are the result of several crashes. The number in each entry is the term in which it was made.
+stop These logs are the result of several crashes. Each entry keeps the term in which it was made.
 
-about entry 2 of n3, n4, n5
-stop a and x were committed before the crashes. No server remembers that now, but the next leader must still have both.
+about log of n3, n4, n5
+stop a and e were committed before the crashes. No server remembers that now, but the next leader must still have both.
 
+about log of n1
 question n1 has the longest log, with four entries. Can it become the leader? {
   choice Yes
     if leader n1
-    because Its log is long, but its last entry is old. It doesn’t have x.
+    because Its log is long, but its last entry is old. It doesn’t have e.
   choice No
     if n1.role = candidate
     because Three servers have an entry from term 2. The last entry of n1 is only from term 1, so they refuse.
@@ -146,6 +151,7 @@ stop To compare two logs, look at the last entries. The one with the higher term
 about log of n3, n4
 stop If both are from the same term, the longer log is newer. So the log of n3 is newer than that of n4.
 
+about log of servers
 question Now n4 asks for votes. Who will refuse? {
   choice Nobody
     if n3.votedFor = n4
@@ -158,19 +164,23 @@ timeout n4
 wait 40
 reveal
 
-about leader
+about log of n4
 stop n4 leads. Its log isn’t the newest of all, but it has every committed entry. That’s what matters.
 timeout n1
 wait 40
+expect n1.lastIndex = 4
+expect no leader
 
 about log of servers
-goal n1 tries again and again. Let a server win that has x in its log. {
+goal n1 has ended that term with another election, and lost again. Let a server win that has e in its log. {
   reach leader n3, n4, n5
-  hint n1 and n2 don’t have x, so the others refuse to vote for them.
+  hint n1 and n2 don’t have e, so the other three refuse to vote for them.
   hint Click n3, n4 or n5, and choose Time out.
   solve timeout n5
 }
+wait 6
 
+about log of servers
 stop Remember: a server votes only for a candidate whose log is at least as new as its own.
 end
 `,
@@ -193,18 +203,20 @@ await leader n1
 cut n1 <> n3, n4, n5
 start n1 b
 await n2.lastIndex = 2
+wait 6
 
 about entry 2 of n1, n2
-stop n1 leads term 2. Its new entry b has reached only n2. Then n1 crashes.
+stop This is Figure 8 of the Raft paper. n1 leads term 2. Its new entry b has reached only n2. Next, n1 crashes.
 crash n1
 wait 20
 timeout n5
 await leader n5
 cut n5 <> all
 start n5 c
+wait 6
 
 about entry 2 of n5
-stop n5 was elected with the votes of n3 and n4. It leads term 3 and has written c in the same place. Then it crashes.
+stop n5 was elected with the votes of n3 and n4. It leads term 3 and has written c in the same place. Next, it crashes.
 crash n5
 wait 20
 heal
@@ -221,10 +233,11 @@ expect n4.lastIndex = 1
 about entry 2 of n1, n2, n3
 stop n1 is back and leads term 4. It has sent b to n3, so three of five servers have b now.
 
+about entry 2 of n1, n2, n3
 question Is b committed? {
   choice Yes
     if n1.commitIndex = 2
-    because A majority has it. But b is from an earlier term, and that makes a difference.
+    because A majority has it. But that’s enough only for an entry of the leader’s own term.
   choice No
     if n1.commitIndex < 2
     because b is from term 2, and n1 leads term 4. Copies alone don’t make an old entry safe.
@@ -232,37 +245,36 @@ question Is b committed? {
 wait 20
 reveal
 
-about n1
+about log of n1, n5
 stop Why not? See what could happen next: n1 crashes, and n5 comes back.
 crash n1
 heal
 restart n5
 wait 10
 
+about entry 2 of n2, n3, n5
 question The last entry of n5 is c, from term 3. Can n5 win an election? {
   choice Yes
     if leader n5
     because b is from term 2, and c is from term 3. So n5 has the newest log, and the others vote for it.
   choice No
     if no leader
-    because The others have b from term 2. But c is from term 3, so it’s newer.
+    because n2 and n3 have b, from term 2. But c is from term 3, so it’s newer.
 }
 timeout n5
 wait 40
 timeout n5
 wait 40
 reveal
-await n3.lastIndex = 2
-await n2.lastIndex = 2
-wait 40
+wait 80
 
 about entry 2 of n2, n3, n5
-stop n5 has replaced b with c everywhere. If n1 had told a client that b was committed, that would now be a lie.
-
-about leader
-stop So a leader counts copies only for entries of its own term. Older entries are committed together with them.
+stop n5 has replaced b with c on n2 and n3. Had n1 told a client that b was committed, that would now be a lie.
 
 about log of leader
+stop So a leader counts copies only for entries of its own term. Older entries are committed together with them.
+
+about c1, n5
 goal Help n5 to commit c: give it an entry of its own term. {
   reach n5.commitIndex >= 3
   hint Every request of a client becomes a new entry.
@@ -273,7 +285,8 @@ goal Help n5 to commit c: give it an entry of its own term. {
 about log of leader
 stop The new entry is from the leader’s own term. As soon as a majority has it, everything before it is committed, too.
 
-stop That’s why most leaders begin their term with an empty entry: then they don’t have to wait for a client.
+about log of leader
+stop That’s why a new leader usually begins its term with an empty entry, called a no-op. Then it needn’t wait for a client.
 end
 `,
     },

@@ -28,9 +28,10 @@ wait 60
 about entry 3 of n1, n2, n3, n4
 stop The leader has added n4. The list of members is in the log, like all data: this entry is the new list.
 
-about n4
+about log of n4
 stop So n4 is a member now, and the leader has sent it the whole log.
 
+about n1, n2 | n3, n4
 question Now n3 and n4 crash. Are n1 and n2 enough to commit another entry? {
   choice Yes
     if answered
@@ -48,21 +49,21 @@ about n3, n4
 goal The client is still waiting. Help it with as little as possible. {
   reach answered
   hint One more server is enough.
-  hint Select n3 or n4, and press Shift+X to restart it.
-  solve restart n4
+  hint Click n3 or n4 to restart it.
+  solve restart any down
 }
 restart down
 await value x=2 on n1, n2, n3, n4
 wait 60
 
 about n5
-stop A new server counts at once, even if its log is still empty. Until it has caught up, it can hold up the others.
+stop A new member counts at once, even if its log is still empty. Until it has caught up, it can hold up the others.
 
 about n5
 goal So add n5 as a learner first: it gets the log, but nobody waits for it. {
   reach n5.commitIndex = n1.commitIndex
   reach voters = n1, n2, n3, n4
-  hint Open the menu of n5 with a right click.
+  hint Click n5.
   hint Choose Add as a learner.
   solve add n5 as learner
 }
@@ -71,11 +72,12 @@ wait 60
 about n5
 goal n5 has the whole log. Now give it a vote. {
   reach voters = n1, n2, n3, n4, n5
-  hint It’s in the same menu.
+  hint Click n5 again: it’s in the same menu.
   solve promote n5
 }
 
-stop Remember: the members are in the log. A new server gets the log first, and then a vote.
+about servers
+stop Remember: the list of members is in the log. A new server should get the log first, and then a vote.
 end
 `,
     },
@@ -95,15 +97,16 @@ add n4, n5 as learner
 await value x=1 on servers
 wait 60
 
-about n2, n3
+about n2, n3 | n4, n5
 stop n2 and n3 are old computers. n4 and n5 will replace them. They already have the log.
 
 about n1, n2, n3 | n1, n4, n5
-stop Servers don’t switch at the same moment. n2 and n3 could elect one leader by the old list, n4 and n5 another one.
+stop Servers don’t switch at the same moment. n2 and n3 could elect a leader by the old list, n4 and n5 by the new.
 
 about n1, n2, n3 | n1, n4, n5
-stop So there’s a step in between, called joint consensus. During this step, the old and the new servers decide together.
+stop So there’s a step in between, called joint consensus. During it, every decision needs a majority of the old list and of the new.
 
+about n1, n2, n3 | n1, n4, n5
 question Next, somebody switches off n2 and n3 before the change begins. Can n1, n4 and n5 complete it? {
   choice Yes
     if voters = n1, n4, n5
@@ -121,8 +124,8 @@ about n2, n3
 goal Without a majority of the old servers, n1 has stopped leading. Help the others to complete the change. {
   reach voters = n1, n4, n5
   hint Two of the three old servers have to be running.
-  hint Select n2 or n3, and press Shift+X to restart it.
-  solve restart n2
+  hint Click n2 or n3 to restart it.
+  solve restart any down
 }
 wait 60
 crash n2, n3
@@ -133,7 +136,7 @@ stop Done: n1, n4 and n5 are the cluster now, and n2 and n3 are switched off.
 about n1
 goal n1 is an old computer, too. Remove it. {
   reach voters = n4, n5
-  hint Open the menu of n1 with a right click.
+  hint Click n1.
   hint Choose Remove from the cluster.
   solve remove n1
 }
@@ -142,6 +145,7 @@ crash n1
 about n4, n5
 stop n1 is switched off now. If a leader is removed, it leads until that is committed. Then the others elect a new one.
 
+about n4, n5
 stop Remember: one server can be added or removed at a time. For more, the old and the new majority have to agree.
 end
 `,

@@ -32,9 +32,10 @@ stop There’s a faster way, called ReadIndex. The leader only sends heartbeats,
 await answered
 
 about n1
-stop A majority has answered. So nobody else led when c1 asked, and the data of n1 was up to date.
+stop A majority has answered. So there was no newer leader when c1 asked, and n1 could answer from its own data.
 let i = n1.lastIndex
 
+about log of n1
 question Now three clients read x at the same time. By how much will the log grow? {
   choice By 3 entries
     if n1.lastIndex - $i = 3
@@ -59,13 +60,14 @@ about n1, n2
 goal Three servers have crashed. n1 still leads, but c1 gets no answer. Help it with as little as possible. {
   reach answered
   hint n1 needs answers from a majority: three of five servers, itself included.
-  hint Select one of the crashed servers, and press Shift+X to restart it.
-  solve restart n3
+  hint Click one of the crashed servers to restart it.
+  solve restart any down
 }
 
-about n1, n2, n3
+about up
 stop One server was enough: with n1 and n2, that’s a majority.
 
+about n1
 stop Remember: a leader can answer reads without the log, if a majority has just confirmed that it still leads.
 end
 `,
@@ -89,14 +91,16 @@ await answered c2
 crash n1
 
 about entry 3 of n2, n3, n4, n5
-stop n1 has told c2 that x is 2, and then it crashed. The others have that entry, but haven’t heard that it’s committed.
+stop n1 told c2 that x = 2 is saved, and then it crashed. The others have that entry, but haven’t heard that it’s committed.
 timeout n2
 await leader n2
+wait 8
 
+about n2, c1
 question n2 has just been elected. Now c1 asks it for x. What happens first? {
   choice It answers 1
     if answer c1 = 1
-    because c2 already knows that x is 2, so this would be out of date. n2 is more careful.
+    because c2 already knows that x = 2 is saved, so this would be out of date. n2 is more careful.
   choice It answers 2
     if answer c1 = 2
     because It has that entry, but it can’t know yet whether it’s committed. For all it knows, the entry could still get lost.
@@ -108,13 +112,13 @@ call c1 get x via n2
 wait 15
 reveal
 
-about n2
-stop So a new leader first adds an empty entry of its own term. When that’s committed, everything before it is, too.
+about log of n2
+stop So a new leader first adds an empty entry of its own term: the no-op. When that’s committed, everything before it is, too.
 await answered c1
 expect answer c1 = 2
 
 about n2, c1
-stop Now n2 knows, and c1 has its answer: x is 2.
+stop Now n2 knows, and c1 has its answer: x = 2.
 wait 60
 
 about n3
@@ -128,6 +132,7 @@ await n3.commitIndex = n3.lastIndex
 about log of n3
 stop n3 has added an empty entry, too, and can answer reads from now on.
 
+about log of n3
 stop Remember: a new leader answers reads only after it has committed an entry of its own term.
 end
 `,
@@ -147,9 +152,10 @@ await value x=1 on servers
 wait 100
 
 about n1
-stop The arc around n1 is its lease. While it lasts, the others promise to elect nobody else. Each heartbeat renews it.
+stop The arc around n1 is its lease. While it lasts, a majority refuses to elect anybody else. Their answers to heartbeats renew it.
 partition n1, c1 | rest
 
+about n1, c1 | rest
 question n1 and c1 are cut off from the rest. Right after that, c1 asks n1 for x. Does it get an answer? {
   choice Yes
     if answered c1
@@ -168,12 +174,12 @@ call c1 get x
 wait 40
 
 about n1 | leader
-stop The lease has run out, and the others have a new leader, which has set x to 2. n1 can’t answer c1 any more.
+stop The lease has run out, and the others have a new leader, with x = 2. n1 can’t answer c1 any more.
 
 about n1, c1 | rest
 goal c1 has asked n1 again. Repair the network, so that c1 gets the new value. {
   reach answer c1 = 2
-  hint Press the button Repair the network.
+  hint Use the button “Repair the network”.
   solve heal
 }
 await value x=2 on servers
@@ -190,7 +196,8 @@ await leader.currentTerm > $t
 call c2 put x 3 via leader
 await answered c2
 
-question This leader was cut off, too. The others have a new one, and x is 3. c1 asks the old leader. What does it get? {
+about $old, c1 | leader
+question This leader was cut off, too. The others have a new one, with x = 3. c1 asks the old leader. What does it get? {
   choice 3
     if answer c1 = 3
     because The old leader is cut off, so it can’t know that value.
@@ -206,6 +213,7 @@ wait 50
 expect violation I31
 reveal
 
+about $old | leader
 stop Remember: a lease saves time, but only if all clocks run about equally fast. ReadIndex doesn’t need clocks.
 end
 `,

@@ -24,7 +24,7 @@ note A client asks the leader to set x to 1. The leader adds the request to its 
 await committed x=1 on 1
 wait 50
 
-note At least three of five servers have the entry. That’s a majority, so it’s committed: it can’t be lost any more.
+note At least three of five servers have the leader’s new entry. That’s a majority, so the leader commits it: it can’t be lost any more.
 wait 150
 await answered
 await committed x=1 on 5

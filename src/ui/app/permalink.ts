@@ -13,6 +13,7 @@ import { linkProblemText, missedMomentText } from '../../wording/linkProblem.ts'
 import { errorText } from '../../wording/scenario/errors.ts';
 import { countText } from '../../wording/timeText.ts';
 import { LESSON_STOPS } from '../lessons/lesson.ts';
+import { isLiveGoal } from '../lessons/oneClick.ts';
 import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Futures } from '../session/restore.ts';
@@ -47,7 +48,8 @@ export const fullAddress = (link: string): string => `${location.href.replace(/[
 function currentStop(state: PageState): number | null {
   const { area, world, step } = state;
   const stop = world?.director.stop;
-  return area === 'learn' && stop?.step === step && selectUserCommands(state).length === 0 ? stop.number : null;
+  const isThere = world && stop && (stop.step === step || isLiveGoal(world.director));
+  return area === 'learn' && isThere && selectUserCommands(state).length === 0 ? stop.number : null;
 }
 
 /** What a link says of the place in the page: a tab of the Play area, or a word for another area. In Learn, it says nothing. */

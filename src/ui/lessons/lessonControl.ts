@@ -1,15 +1,19 @@
 // What the reader of a lesson can do: go on, go back, answer, ask for help, and return after trying something else.
 
 import { countStops } from '../../model/director.ts';
-import type { StepIndex } from '../../model/ids.ts';
-import type { Cursor } from '../../model/scenario.ts';
+import type { NodeId, StepIndex } from '../../model/ids.ts';
+import type { Cursor, Scenario } from '../../model/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { haltBetween, isRepeat } from '../session/halts.ts';
-import { session } from '../session/pageSession.ts';
+import { mayAutoplay, session } from '../session/pageSession.ts';
+import { selectLastTry } from '../store/selectors.ts';
 import { type LessonHelp, NO_HELP, type PageState, pageStore } from '../store/store.ts';
 import { select } from '../store/view.ts';
 import { captionsOrEvents, LESSON_STOPS, type LessonState, lessonState, placeBefore } from './lesson.ts';
+import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { goalReachedOwnWay, takeSolution } from './ownWay.ts';
+import { readingOf, showEnding } from './reading.ts';
+import { isReplayAhead } from './replay.ts';
 
 const { getState, setState } = pageStore;
 
@@ -41,8 +45,9 @@ export async function goForward(): Promise<void> {
   select(null); // what was selected would cover the next text or hint
   if (phase === 'left') return returnToLesson();
   if (phase === 'free') return isOver ? session.seek(START) : goOn(eventsToShow(true));
-  if (phase === 'act' && stop?.action.do === 'goal') return showHelp(stop.action.hints.length, stop.step);
-  if (isOver) return (await import('./openLesson.ts')).openNextLesson();
+  if (phase === 'act' && stop?.action.do === 'goal' && !isReplayAhead(getState()))
+    return showHelp(stop.action.hints.length, stop.step);
+  if (isOver) return (await import('./openLesson.ts')).openNext();
   if (getState().playing) return session.jump(LESSON_HALTS, true);
   const goal = goalReachedOwnWay(getState());
   if (goal) await takeSolution(session, goal);
@@ -79,7 +84,8 @@ export async function goBack(): Promise<void> {
   const state = here();
   if (state === null) return;
   if (state.phase === 'left') return returnToLesson();
-  const { step, milestones } = getState();
+  const { step, milestones, scenario } = getState();
+  if (state.isOver && readingOf(scenario.script).ending !== null) return showEnding(scenario.script, null);
   if (state.phase !== 'free') return session.seek({ step: placeBefore(LESSON_STOPS, step, milestones) });
   const halts = milestones.filter((one) => !isRepeat(one, milestones));
   const before = placeBefore(eventsToShow(false), step, halts);
@@ -96,11 +102,47 @@ export async function showStop(number: number): Promise<void> {
   if (known.length < number) await (await import('../app/permalink.ts')).goToStop(session, number - known.length);
 }
 
+/** The same lesson without the reader's answers and anybody's commands, at a stop. */
+export async function startOver(number = 1): Promise<void> {
+  const { readAgain } = await import('../../language/text.ts');
+  const { scenario, preset } = getState();
+  const read = readAgain(scenario);
+  if (!read.ok) return;
+  setState({ lessonHelp: NO_HELP });
+  await session.load(read.scenario, { preset, keepsUrl: true });
+  await showStop(number);
+}
+
 /** Picks a choice, and lets the run show what happens. */
 export function answer(choice: number): void {
   help({ choice });
   select(null);
   if (!getState().playing) session.play();
+}
+
+/** Lets time run at a live goal, unless the page is only passing it on the way to another stop. */
+export async function playLiveGoal(scenario: Scenario): Promise<void> {
+  await session.settled();
+  const { world, scenario: shown } = getState();
+  const isThere = shown === scenario && world !== null && isLiveGoal(world.director);
+  if (isThere && session.settled() === null && mayAutoplay()) session.play();
+}
+
+/** A click on a process, for a goal that needs no more than that. False: the goal has no use for it. */
+export function clickForGoal(id: NodeId): boolean {
+  const state = getState();
+  if (state.world === null) return false;
+  const command = commandOfClick(state.world, id);
+  const isLive = isLiveGoal(state.world.director);
+  if (command) {
+    void session.perform(command).then(() => (isLive && here()?.phase === 'reached' ? goForward() : undefined));
+    return true;
+  }
+  // A newcomer who clicks the wrong server needs the hint, not a menu.
+  const hasHint = state.world.director.stop?.action.do === 'goal' && state.world.director.stop.action.hints.length > 0;
+  const needsHint = isLive && hasHint && selectLastTry(state) === undefined;
+  if (needsHint) help({ hints: Math.max(1, selectHelp(state).hints) });
+  return needsHint;
 }
 
 /** The next hint, or the solution once there are no more. It begins where the goal does, whatever the reader has tried. */

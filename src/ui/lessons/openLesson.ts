@@ -1,45 +1,48 @@
-// Opens lessons and the questions at the end of a chapter: by id, the next one, or where the reader stopped last time.
-import { CHAPTERS, LESSONS } from '../../content/lessons/lessons.ts';
+// Opens lessons and tests: by id, the next one, or where the reader stopped last time.
+import { LESSONS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
 import { parse } from '../../language/parse.ts';
+import { FIRST } from '../app/firstScenario.ts';
 import { goToStop } from '../app/permalink.ts';
 import { session } from '../session/pageSession.ts';
 import { readProgress } from '../store/progress.ts';
 import { NO_HELP, pageStore } from '../store/store.ts';
+import { placeToday } from './place.ts';
+import { readingOf, showEnding } from './reading.ts';
+import { chapterOfQuiz, idAfter, openId } from './route.ts';
 
-/** The id of the questions at the end of a chapter. */
-export const quizId = (chapter: string) => `quiz-${chapter}`;
-
-/** The whole path: after the lessons of each chapter its questions. */
-const PATH: readonly string[] = CHAPTERS.flatMap(({ id, lessons }) => [...lessons.map((one) => one.id), quizId(id)]);
-
-/** Questions are about another run each time. */
+/** A test is about another run each time. */
 function textOf(id: string): string | undefined {
-  const chapter = CHAPTERS.find((one) => quizId(one.id) === id);
+  const chapter = chapterOfQuiz(id);
   if (chapter) return chapterQuiz(chapter.id, Math.floor(Math.random() * 1_000_000));
   return LESSONS.find((one) => one.id === id)?.text;
 }
 
-/** Opens a lesson at a stop (from 1; 0: its beginning), or a chapter's questions. False: there's no such lesson. */
+/** Opens a lesson or test at a stop (from 1; 0: its beginning). False: there's no such lesson. */
 export async function openLesson(id: string, stop = 0): Promise<boolean> {
   const parsed = parse(textOf(id) ?? '');
   if (!parsed.ok) return false;
+  // What comes before their first stop only sets the scene.
+  const first = id === FIRST.id || chapterOfQuiz(id) ? Math.max(1, stop) : stop;
   pageStore.setState({ area: 'learn', lessonHelp: NO_HELP });
-  await session.load(parsed.scenario, { preset: id, autoplay: stop === 0 });
-  await goToStop(session, stop);
+  await session.load(parsed.scenario, { preset: id, autoplay: first === 0 });
+  await goToStop(session, first);
   return true;
 }
 
-/** After the last one, the first one begins again. */
-export async function openNextLesson(): Promise<void> {
-  const { preset } = pageStore.getState();
-  const next = PATH[PATH.indexOf(preset ?? '') + 1] ?? PATH[0];
-  if (next !== undefined) await openLesson(next);
+/** What comes after the last stop: the score of a test, then the next lesson, or else the ending. */
+export async function openNext(): Promise<void> {
+  const state = pageStore.getState();
+  const { script } = state.scenario;
+  const id = openId(state);
+  if (chapterOfQuiz(id) && readingOf(script).ending === null) return showEnding(script, 'score');
+  const next = idAfter(id);
+  if (next === undefined) showEnding(script, 'end');
+  else await openLesson(next);
 }
 
 /** Where the reader stopped last time, or the first lesson. */
 export async function resumeLesson(): Promise<void> {
-  const { lesson, stop } = readProgress();
-  const isQuiz = lesson?.startsWith(quizId(''));
-  if (lesson === null || !(await openLesson(lesson, isQuiz ? 0 : stop))) await openNextLesson();
+  const { lesson, stop } = await placeToday(readProgress());
+  if (lesson === null || !(await openLesson(lesson, stop))) await openLesson(FIRST.id);
 }

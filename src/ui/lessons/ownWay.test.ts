@@ -22,6 +22,10 @@ describe('a goal', () => {
     expect(isSolution(userCommands(crash('n1'), crash('n2')), solution(crash('n1', 'n2')))).toBe(true);
     expect(isSolution(userCommands(crash('n3'), crash('n1')), solution(crash('n1')))).toBe(false);
     expect(isSolution(userCommands(crash('n1'), { type: 'heal' }), solution(crash('n1')))).toBe(false);
+    expect(isSolution(userCommands(crash('n2'), crash('n1')), solution(crash('n1'), crash('n2')))).toBe(true);
+    const leader = solution({ type: 'crash', nodes: [{ kind: 'leader' }] });
+    expect(isSolution(userCommands(crash('n1')), leader)).toBe(true);
+    expect(isSolution(userCommands(crash('n2'), crash('n1')), leader)).toBe(false);
     const any = solution({ type: 'crash', nodes: [{ kind: 'any', count: 1, of: { kind: 'followers' } }] });
     expect(isSolution(userCommands(crash('n4')), any)).toBe(true);
     expect(isSolution(userCommands(crash('n4'), crash('n5')), any)).toBe(false);

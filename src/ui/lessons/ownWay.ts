@@ -21,7 +21,16 @@ export function goalReachedOwnWay(state: PageState): Stop | null {
 /** Whether the commands do the same as a solution: the same kinds of commands, to the processes that it names or leaves open. */
 export function isSolution(done: readonly UserCommand[], solution: readonly Solving[]): boolean {
   const isAsked = ({ command }: UserCommand) => solution.some((one) => one.command.type === command.type);
-  return done.every(isAsked) && solution.every(({ command }) => isDone(command, done));
+  return done.every(isAsked) && solution.every(({ command }) => isDone(joined(command, solution), done));
+}
+
+/** A command with the processes of all commands of its kind in a solution. */
+function joined(asked: Command, solution: readonly Solving[]): Command {
+  if (!('nodes' in asked && asked.nodes)) return asked;
+  const nodes = solution.flatMap(({ command }) =>
+    command.type === asked.type && 'nodes' in command ? (command.nodes ?? []) : [],
+  );
+  return { ...asked, nodes };
 }
 
 function isDone(asked: Command, done: readonly UserCommand[]): boolean {
@@ -29,9 +38,10 @@ function isDone(asked: Command, done: readonly UserCommand[]): boolean {
   if (!('nodes' in asked && asked.nodes)) return same.length === 1;
   const meant = new Set(same.flatMap((command) => ('nodes' in command ? (command.nodes ?? []).map(nameOf) : [])));
   if (asked.nodes.every(({ kind }) => kind === 'id'))
-    return meant.size === asked.nodes.length && asked.nodes.every((one) => meant.has(nameOf(one)));
-  const [any] = asked.nodes;
-  return meant.size > 0 && (any?.kind !== 'any' || meant.size <= any.count);
+    return meant.size === new Set(asked.nodes.map(nameOf)).size && asked.nodes.every((one) => meant.has(nameOf(one)));
+  const [first] = asked.nodes;
+  const most = first?.kind === 'any' ? first.count : first?.kind === 'leader' ? asked.nodes.length : Infinity;
+  return meant.size > 0 && meant.size <= most;
 }
 
 const nameOf = (one: Selector) => (one.kind === 'id' ? one.id : JSON.stringify(one));

@@ -11,11 +11,14 @@ import { createSession } from './session.ts';
 export const jobData = (scenario: Scenario) =>
   scenario.setup.job === null ? null : import('./jobData.ts').then(({ jobDataFor }) => jobDataFor(scenario));
 
+/** Whether a run may start playing by itself now. */
+export const mayAutoplay = (): boolean => !hasKeysForPage() && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+
 export const session = createSession({
   store: pageStore,
   remote: createRemote(),
   jobData,
-  mayAutoplay: () => !hasKeysForPage() && !matchMedia('(prefers-reduced-motion: reduce)').matches,
+  mayAutoplay,
   // Otherwise, copying or reloading the URL would lead to the run before.
   onNewRun() {
     if (location.hash === '') return;

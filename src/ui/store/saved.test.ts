@@ -47,6 +47,8 @@ async function tab() {
   };
 }
 
+const finishing = (lesson: string) => ({ finished: [lesson], lesson, stop: 4, revision: 'abcd' });
+
 const stored = (key: string) => JSON.parse(local.get(key) ?? 'null');
 
 beforeEach(() => {
@@ -61,7 +63,7 @@ afterAll(() => {
 });
 
 const WORK = {
-  progress: { finished: ['one-server', 'choose-a-leader'], lesson: 'terms', stop: 6 },
+  progress: { finished: ['one-server', 'choose-a-leader'], lesson: 'terms', stop: 6, revision: null },
   exercises: {
     open: 'adoptTerm',
     code: { electionQuorum: QUORUM, adoptTerm: UNFINISHED },
@@ -101,7 +103,7 @@ describe('what the page doesn’t understand', () => {
     const page = await tab();
     expect(page.readExercises()).toEqual({ open: 'electionQuorum', code: { later: 'a', adoptTerm: 'b' }, passed: {} });
     page.saveExercises({ code: { adoptTerm: 'c' } });
-    page.noteProgress('terms', 2, true);
+    page.addProgress(finishing('terms'));
     expect(stored(EXERCISES)).toMatchObject({ ...exercises, code: { later: 'a', adoptTerm: 'c', odd: 5 } });
     expect(stored(LESSONS)).toMatchObject({ finished: ['a', { id: 'b' }, 'terms'], stars: 3 });
   });
@@ -147,9 +149,9 @@ describe('two tabs', () => {
   it('keep each other’s code and lessons', async () => {
     const [one, other] = [await tab(), await tab()];
     one.saveExercises({ code: { adoptTerm: 'a' } });
-    one.noteProgress('terms', 9, true);
+    one.addProgress(finishing('terms'));
     other.saveExercises({ code: { electionQuorum: 'b' } });
-    other.noteProgress('one-server', 4, true);
+    other.addProgress(finishing('one-server'));
     expect(stored(EXERCISES).code).toEqual({ adoptTerm: 'a', electionQuorum: 'b' });
     expect(stored(LESSONS).finished).toEqual(['terms', 'one-server']);
   });

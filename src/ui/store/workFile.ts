@@ -112,10 +112,10 @@ export function additionsFrom(file: SavedWork, here: SavedWork): Additions {
   const taken = inUse({ ...file, exercises: { ...file.exercises, code }, draft, lessonDraft });
   const known = [...inUse(here), ...here.copies, ...taken];
   const isNew = (copy: Copy) => copy.text.trim() !== '' && !known.some((one) => isSameCopy(one, copy));
-  const { lesson, stop } = isFurther(file.progress, here.progress) ? file.progress : here.progress;
+  const further = isFurther(file.progress, here.progress) ? file.progress : here.progress;
   const finished = [...new Set(file.progress.finished)].filter((id) => !here.progress.finished.includes(id));
   return {
-    progress: { finished, lesson, stop },
+    progress: { ...further, finished },
     code,
     passed: Object.fromEntries(passed),
     draft,

@@ -1,49 +1,31 @@
-// Which lesson this is, and the way to all others: the chapters, with what the reader has finished.
+// Which lesson this is, and the way to all others: the paths and their chapters, with what the reader has finished.
 import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
 import { Check, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { CHAPTERS } from '../../../content/lessons/lessons.ts';
+import type { Chapter, Path } from '../../../content/lessons/lesson.ts';
+import { MAIN_PATH, PATHS } from '../../../content/lessons/lessons.ts';
 import { runAction } from '../../actions/action.ts';
 import { WRITE_LESSON } from '../../actions/pageActions.ts';
-import { openLesson, quizId } from '../../lessons/openLesson.ts';
+import { openLesson } from '../../lessons/openLesson.ts';
+import { openId, quizId } from '../../lessons/route.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { readProgress } from '../../store/progress.ts';
-import { selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
-const QUIZ = 'Questions about a run that nobody has seen before.';
+const QUIZ = { title: 'Test yourself', summary: 'Other numbers each time. Get all answers right to earn the tick.' };
 
 /** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
 export default function Chapters(props: { readonly className: string; readonly children: ReactNode }) {
-  const lesson = usePage(selectPreset) ?? '';
+  const lesson = usePage(openId) ?? '';
   const { finished } = readProgress();
   return (
     <MenuProvider defaultOpen values={{ lesson }} defaultActiveId={lesson}>
       <MenuButton {...props} />
       <ButtonMenu className="lesson-menu more-below" aria-label="Lessons">
-        {CHAPTERS.map(({ id, title, lessons }) => (
-          <MenuGroup key={id}>
-            <MenuGroupLabel className="heading menu-heading">{title}</MenuGroupLabel>
-            {[...lessons, { id: quizId(id), title: 'Test yourself', summary: QUIZ }].map((one) => (
-              <MenuItemRadio
-                key={one.id}
-                id={one.id}
-                className="menu-item"
-                name="lesson"
-                value={one.id}
-                hideOnClick
-                onClick={() => void openLesson(one.id)}
-              >
-                <span>
-                  <h3>{one.title}</h3>
-                  <p>{one.summary}</p>
-                </span>
-                {finished.includes(one.id) && <Check aria-label="Finished" />}
-              </MenuItemRadio>
-            ))}
-          </MenuGroup>
-        ))}
+        {PATHS.flatMap((path) =>
+          path.chapters.map((chapter) => <Group key={chapter.id} path={path} chapter={chapter} finished={finished} />),
+        )}
         {!isEmbedded && (
           <MenuItem className="menu-item" onClick={() => void runAction(WRITE_LESSON)}>
             <span>
@@ -55,5 +37,41 @@ export default function Chapters(props: { readonly className: string; readonly c
         )}
       </ButtonMenu>
     </MenuProvider>
+  );
+}
+
+interface GroupProps {
+  readonly path: Path;
+  readonly chapter: Chapter;
+  readonly finished: readonly string[];
+}
+
+function Group({ path, chapter, finished }: GroupProps) {
+  return (
+    <MenuGroup>
+      {chapter === path.chapters[0] && (
+        <p className="lesson-path" role="presentation">
+          {path === MAIN_PATH ? 'The main path' : 'A further path'}: {path.title}
+        </p>
+      )}
+      <MenuGroupLabel className="heading menu-heading">{chapter.title}</MenuGroupLabel>
+      {[...chapter.lessons, { id: quizId(chapter), ...QUIZ }].map(({ id, title, summary }) => (
+        <MenuItemRadio
+          key={id}
+          id={id}
+          className="menu-item"
+          name="lesson"
+          value={id}
+          hideOnClick
+          onClick={() => void openLesson(id)}
+        >
+          <span>
+            <h3>{title}</h3>
+            <p>{summary}</p>
+          </span>
+          {finished.includes(id) && <Check aria-label="Finished" />}
+        </MenuItemRadio>
+      ))}
+    </MenuGroup>
   );
 }

@@ -1,5 +1,6 @@
 // The buttons that lead through a lesson.
 import { ArrowLeft, ArrowRight, Pause } from 'lucide-react';
+import type { Command } from '../../../model/command.ts';
 import { isGoalOpen } from '../../../model/director.ts';
 import { hasCuts, type World } from '../../../model/world.ts';
 import { forwardLabel, type LessonState } from '../../lessons/lesson.ts';
@@ -11,8 +12,10 @@ import {
   selectHelp,
   showStop,
 } from '../../lessons/lessonControl.ts';
+import { isLiveGoal } from '../../lessons/oneClick.ts';
+import { isReplayAhead } from '../../lessons/replay.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectPlaying } from '../../store/selectors.ts';
+import { selectLastTry, selectPlaying, selectUserCommands } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 
 /** Always in the same place, whatever the text says. */
@@ -20,8 +23,10 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
   const { hints } = usePage(selectHelp);
   const playing = usePage(selectPlaying);
   const { phase, stop, total } = state;
+  const isReplaying = usePage(isReplayAhead) && phase === 'act';
+  const isWaiting = usePage(selectLastTry) === undefined && isLiveGoal(world.director);
   const isFirst = usePage(({ step, shownAt }) =>
-    phase === 'free' ? shownAt === 0 : phase !== 'left' && stop?.number === 1 && step <= stop.step,
+    phase === 'free' ? shownAt === 0 : phase !== 'left' && stop?.number === 1 && (step <= stop.step || isWaiting),
   );
   return (
     <footer className="lesson-controls">
@@ -63,19 +68,28 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
         )}
         <button
           type="button"
-          className={`button lesson-forward ${phase === 'act' || playing ? '' : 'solid'}`}
+          className={`button lesson-forward ${(phase === 'act' && !isReplaying) || playing ? '' : 'solid'}`}
           onClick={() => void goForward()}
         >
-          {forwardLabel(state, hints, playing)} <ArrowRight aria-hidden />
+          {isReplaying ? (playing ? 'Skip' : 'Watch the replay') : forwardLabel(state, hints, playing)}{' '}
+          <ArrowRight aria-hidden />
         </button>
       </div>
     </footer>
   );
 }
 
-/** Where the reader may act, a network that is cut can be repaired with one click. */
+/** The commands that cut or repair the network. */
+const NETWORK: readonly Command['type'][] = ['cut', 'partition', 'disconnect', 'heal', 'mend', 'connect'];
+
+/** A network that is cut can be repaired with one click, unless the cut is a part of the goal's scene. */
 function Repair({ world }: { readonly world: World }) {
-  const mayAct = isGoalOpen(world.director) || world.director.handStep !== null;
+  const { stop, handStep } = world.director;
+  const solution = stop?.action.do === 'goal' ? stop.action.solution : [];
+  const isAboutNetwork = [...solution, ...usePage(selectUserCommands)].some(({ command }) =>
+    NETWORK.includes(command.type),
+  );
+  const mayAct = handStep !== null || (isGoalOpen(world.director) && isAboutNetwork);
   if (!mayAct || !hasCuts(world)) return null;
   return (
     <button type="button" className="button small lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>

@@ -1,20 +1,21 @@
 // What the lesson says and asks at this moment, and the buttons that lead on.
 import { lazy, Suspense, useEffect, useLayoutEffect } from 'react';
 import { countStops } from '../../../model/director.ts';
-import type { World } from '../../../model/world.ts';
+import type { Solving } from '../../../model/scenario.ts';
+import { serversOf, type World } from '../../../model/world.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
 import { isBetweenStops, type LessonState, lessonState, type Phase } from '../../lessons/lesson.ts';
 import { selectHelp } from '../../lessons/lessonControl.ts';
 import { goalReachedOwnWay } from '../../lessons/ownWay.ts';
+import { useReading } from '../../lessons/reading.ts';
+import { isReplayAhead } from '../../lessons/replay.ts';
 import { session } from '../../session/pageSession.ts';
-import { noteProgress } from '../../store/progress.ts';
 import {
   selectLastTry,
   selectMilestones,
   selectPlaying,
-  selectPreset,
   selectScenario,
   selectUserCommands,
 } from '../../store/selectors.ts';
@@ -24,10 +25,14 @@ import { Sentences, sentencesOf, showWhole } from '../../widgets/Sentences.tsx';
 import { useSize } from '../../widgets/useSize.ts';
 import { Choices, Hints } from './Choices.tsx';
 import { Controls } from './Controls.tsx';
+import { useDeviceWords } from './deviceWords.ts';
 import { Sentence } from './Sentence.tsx';
+import { useLessonEffects } from './useLessonEffects.ts';
 import './lesson.css';
 
 const Happened = lazy(() => import('./Happened.tsx'));
+const Ending = lazy(() => import('./Ending.tsx'));
+const Reward = lazy(() => import('./Reward.tsx'));
 
 /** What leads to a goal usually does so within this time, in virtual ms. Until then, the page doesn't suggest starting again. */
 const PATIENCE = 600;
@@ -37,17 +42,16 @@ export function Lesson({ world }: { readonly world: World }) {
   const playing = usePage(selectPlaying);
   const state = lessonState(world, countStops(script));
   const { phase, stop } = state;
-  const lesson = usePage(selectPreset);
-  const number = stop?.number ?? 0;
-  useEffect(() => {
-    if (lesson !== null && number > 0) noteProgress(lesson, number, state.isOver);
-  }, [lesson, number, state.isOver]);
+  useLessonEffects(world, state);
+  const { ending } = useReading(script);
+  const forDevice = useDeviceWords();
   // After a key, the server that was clicked last would get a ring, as if the next text were about it.
   useEffect(() => {
     const focused = document.activeElement;
     if (playing && focusMover() === 'pointer' && focused instanceof SVGElement) focused.blur();
   }, [playing]);
   const lastTry = usePage(selectLastTry);
+  const isWatching = usePage(isReplayAhead);
   const { choice: picked, hints } = usePage(selectHelp);
   const isOwnWay = usePage((page) => phase === 'reached' && !playing && goalReachedOwnWay(page) !== null);
   const isLive = phase === 'free' || phase === 'left';
@@ -61,9 +65,19 @@ export function Lesson({ world }: { readonly world: World }) {
   // The reader has done more than the goal needs, needs help, or what leads to it would have worked by now.
   const isAstray =
     lastTry !== undefined &&
+    !isWatching &&
     (world.now > lastTry.tick + PATIENCE ||
       (hints > 0 && !playing) ||
-      (stop?.action.do === 'goal' && tries > stop.action.solution.length));
+      (stop?.action.do === 'goal' && tries > triesOf(stop.action.solution, world)));
+  const goal = stop?.action.do === 'goal' ? stop.action : null;
+  const hasBroken = phase === 'reached' && !playing && goal?.reach.some(({ kind }) => kind === 'violation');
+  if (state.isOver && ending !== null) {
+    return (
+      <Suspense fallback={null}>
+        <Ending kind={ending} />
+      </Suspense>
+    );
+  }
   return (
     <>
       <div className="lesson-body more-below">
@@ -71,15 +85,22 @@ export function Lesson({ world }: { readonly world: World }) {
         <p className="lesson-kind">
           {phase === 'free' && seen && !state.isOver ? (
             <Suspense fallback={null}>{playing ? '\u00a0' : <Happened />}</Suspense>
+          ) : isWatching ? (
+            'A replay of somebody’s moves'
           ) : (
             kindOf(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
           )}
         </p>
-        <Sentence text={seen ? seen.title : textAt(world, state, title)} isPast={isPast} isLive={isLive} />
+        <Sentence text={seen ? seen.title : forDevice(textAt(world, state, title))} isPast={isPast} isLive={isLive} />
         {stop?.action.do === 'question' && phase !== 'left' && !isPast && (
           <Choices stop={stop} choices={stop.action.choices} />
         )}
-        {stop?.action.do === 'goal' && phase === 'act' && <Hints hints={stop.action.hints} />}
+        {goal && phase === 'act' && <Hints hints={goal.hints.map(forDevice)} />}
+        {goal && hasBroken && (
+          <Suspense fallback={null}>
+            <Reward isOwn={hints <= goal.hints.length} />
+          </Suspense>
+        )}
         {phase === 'act' && lastTry && stop && world.step > stop.step && (
           <p className="lesson-note">
             {situation(world, world.now).title}{' '}
@@ -104,6 +125,13 @@ export function Lesson({ world }: { readonly world: World }) {
       <Controls state={state} world={world} />
     </>
   );
+}
+
+/** How many commands a solution takes by hand: one that names several servers takes one for each. */
+function triesOf(solution: readonly Solving[], world: World): number {
+  const isForMany = ({ command }: Solving) =>
+    'nodes' in command && command.nodes?.some(({ kind }) => kind === 'servers' || kind === 'of');
+  return solution.some(isForMany) ? serversOf(world).length : solution.length;
 }
 
 function kindOf({ phase, isOver, stop }: LessonState, playing: boolean, picked: number | null): string {

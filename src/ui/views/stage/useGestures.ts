@@ -5,6 +5,7 @@ import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useR
 import type { NodeId } from '../../../model/ids.ts';
 import { inspect } from '../../actions/inspect.ts';
 import type { Point } from '../../figures/geometry.ts';
+import { clickForGoal } from '../../lessons/lessonControl.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { session } from '../../session/pageSession.ts';
 import { pageStore, type Selection } from '../../store/store.ts';
@@ -133,7 +134,7 @@ export function useGestures(layout: StageLayout | null, wiring: Wiring | null, u
       const held = press.current;
       endPress();
       if (!held || held.pointerId !== event.pointerId || !layout || !wiring) return;
-      if (gesture.kind === 'none') return pick(held.target, held.client);
+      if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
       if (gesture.kind === 'link') {
         setGesture(IDLE);
         if (gesture.to) void session.perform(dragProposal(wiring, gesture.from, gesture.to).command);
@@ -165,7 +166,7 @@ export function useGestures(layout: StageLayout | null, wiring: Wiring | null, u
         // What is picked already has no use for them: they are the page's (play; deliver this message now).
         if (isPicked(event.target)) return;
         if (event.key === ' ' && isInLesson()) return; // it goes on with the lesson
-        pick(target, middleOf(event.target));
+        pick(target, middleOf(event.target), target.kind === 'node' ? target.id : null);
       } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
         void showMenu(target, middleOf(event.target));
       } else return;
@@ -176,8 +177,9 @@ export function useGestures(layout: StageLayout | null, wiring: Wiring | null, u
   return { gesture, handlers, confirm, cancel };
 }
 
-/** A click, a tap or Enter: in a lesson it shows what can be done, elsewhere the details. */
-function pick(target: Selection | null, at: Point): void {
+/** A click, a tap or Enter: in a lesson it serves the goal or shows what can be done, elsewhere the details. A message can cover `process`. */
+function pick(target: Selection | null, at: Point, process: NodeId | null): void {
+  if (process && isInLesson() && clickForGoal(process)) return;
   if (target && isInLesson()) void showMenu(target, at);
   else inspect(target);
 }

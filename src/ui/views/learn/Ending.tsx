@@ -1,0 +1,163 @@
+// What comes after the last stop: the score of a test, the end of a path, or the end of a lesson that is on no path.
+import { ArrowLeft, ArrowRight, Check, X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { Path } from '../../../content/lessons/lesson.ts';
+import { MAIN_PATH, PATHS } from '../../../content/lessons/lessons.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { openArea } from '../../app/areas.ts';
+import { goBack, goForward, startOver } from '../../lessons/lessonControl.ts';
+import { openLesson } from '../../lessons/openLesson.ts';
+import { isPassed, type Ending as Kind, marksOf } from '../../lessons/reading.ts';
+import { idsOf, openId, pathOf } from '../../lessons/route.ts';
+import { isEmbedded } from '../../store/embedded.ts';
+import { readProgress } from '../../store/progress.ts';
+import { selectScenario } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import './ending.css';
+
+export default function Ending({ kind }: { readonly kind: Kind }) {
+  const scenario = usePage(selectScenario);
+  const id = usePage(openId);
+  const path = pathOf(id);
+  if (id === null || !path) return <LessonEnd scenario={scenario} />;
+  return kind === 'score' ? <Score id={id} scenario={scenario} /> : <PathEnd path={path} />;
+}
+
+function Score({ id, scenario }: { readonly id: string; readonly scenario: Scenario }) {
+  const hasPassed = isPassed(marksOf(scenario.script));
+  const buttons = (
+    <>
+      <button type="button" className={`button ${hasPassed ? '' : 'solid'}`} onClick={() => void openLesson(id)}>
+        Try again
+      </button>
+      <button type="button" className={`button ${hasPassed ? 'solid' : ''}`} onClick={() => void goForward()}>
+        Next <ArrowRight aria-hidden />
+      </button>
+    </>
+  );
+  return (
+    <Frame kind={hasPassed ? 'Passed' : 'Not passed yet'} headline={scoreText(scenario)} buttons={buttons}>
+      <p className="lesson-note">
+        {hasPassed ? 'You’ve earned the tick.' : 'The tick needs all answers right.'} Each try has other numbers.
+      </p>
+      <Marks scenario={scenario} />
+    </Frame>
+  );
+}
+
+function scoreText({ script }: Scenario): string {
+  const marks = marksOf(script);
+  return `${marks.filter(({ isRight }) => isRight).length} of ${marks.length} right`;
+}
+
+function Marks({ scenario }: { readonly scenario: Scenario }) {
+  return (
+    <ol className="marks">
+      {marksOf(scenario.script).map(({ stop, text, isRight }) => (
+        <li key={stop} className={isRight ? 'right' : ''}>
+          {isRight ? <Check aria-label="Right" /> : <X aria-label="Not right" />} {text}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function PathEnd({ path }: { readonly path: Path }) {
+  const { finished } = readProgress();
+  const leftOf = (one: Path) => idsOf(one).filter((id) => !finished.includes(id));
+  const open = (one: Path) => void openLesson(leftOf(one)[0] ?? idsOf(one)[0] ?? '');
+  const all = idsOf(path).length;
+  const left = leftOf(path).length;
+  const play = !isEmbedded && (
+    <button type="button" className="button solid" onClick={() => void openArea('play')}>
+      Go and play <ArrowRight aria-hidden />
+    </button>
+  );
+  return (
+    <Frame kind="The end of this path" headline={path.ending} buttons={play}>
+      <p className="lesson-note">
+        {left === 0 ? `You have all ${all} ticks.` : `You have ${all - left} of ${all} ticks. `}
+        {left > 0 && (
+          <button type="button" className="text-button" onClick={() => open(path)}>
+            Get the next one
+          </button>
+        )}
+      </p>
+      <ul className="ending-offers" aria-label="Other paths">
+        {PATHS.filter((one) => one !== path).map((one) => (
+          <Offer key={one.title} {...one} isFinished={leftOf(one).length === 0} onClick={() => open(one)} />
+        ))}
+      </ul>
+    </Frame>
+  );
+}
+
+/** Somebody's own lesson. */
+function LessonEnd({ scenario }: { readonly scenario: Scenario }) {
+  const hasQuestions = marksOf(scenario.script).length > 0;
+  const again = (
+    <button type="button" className="button" onClick={() => void startOver()}>
+      Start again
+    </button>
+  );
+  return (
+    <Frame kind="The end" headline={hasQuestions ? scoreText(scenario) : scenario.title} buttons={again}>
+      {hasQuestions && <Marks scenario={scenario} />}
+      <ul className="ending-offers" aria-label="Lessons to go on with">
+        <Offer {...MAIN_PATH} title="Learn Raft" onClick={() => void openLesson(idsOf(MAIN_PATH)[0] ?? '')} />
+      </ul>
+    </Frame>
+  );
+}
+
+interface OfferProps {
+  readonly title: string;
+  readonly summary: string;
+  readonly isFinished?: boolean;
+  readonly onClick: () => void;
+}
+
+function Offer({ title, summary, isFinished = false, onClick }: OfferProps) {
+  return (
+    <li>
+      <button type="button" className="lesson-choice" onClick={onClick}>
+        <span>
+          {title} <small>{summary}</small>
+        </span>
+        {isFinished ? <Check aria-label="Finished" /> : <ArrowRight aria-hidden />}
+      </button>
+    </li>
+  );
+}
+
+interface FrameProps {
+  readonly kind: string;
+  readonly headline: string;
+  readonly buttons: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The same places as at a stop. The button that led here is gone, so the headline takes the focus. */
+function Frame({ kind, headline, buttons, children }: FrameProps) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  return (
+    <>
+      <div className="lesson-body more-below ending">
+        <p className="lesson-kind">{kind}</p>
+        <h3 className="lesson-text" ref={heading} tabIndex={-1}>
+          {headline}
+        </h3>
+        {children}
+      </div>
+      <footer className="lesson-controls">
+        <div className="lesson-buttons ending-buttons">
+          <button type="button" className="button bare lesson-back" aria-label="Back" onClick={() => void goBack()}>
+            <ArrowLeft aria-hidden /> <span>Back</span>
+          </button>
+          {buttons}
+        </div>
+      </footer>
+    </>
+  );
+}

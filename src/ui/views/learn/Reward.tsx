@@ -1,0 +1,56 @@
+// What the reader gets for breaking a rule of Raft: what they did, what broke, and a link to the replay.
+import { useMemo } from 'react';
+import { count } from '../../../wording/richText.ts';
+import { fullAddress } from '../../app/permalink.ts';
+import { startOver } from '../../lessons/lessonControl.ts';
+import { isReplay } from '../../lessons/replay.ts';
+import { rewardOf } from '../../lessons/reward.ts';
+import { usePage } from '../../store/store.ts';
+import { CopyButton } from '../../widgets/CopyButton.tsx';
+import { useNewInSight } from '../../widgets/useNewInSight.ts';
+import './ending.css';
+
+/** The list ends here, so that the button stays in sight. The replay has all moves. */
+const MOST_MOVES = 4;
+
+/** `isOwn`: the reader did it, and didn't ask for the solution. */
+export default function Reward({ isOwn }: { readonly isOwn: boolean }) {
+  const state = usePage((all) => all);
+  const reward = useMemo(() => rewardOf(state), [state]);
+  const card = useNewInSight<HTMLElement>(1);
+  if (reward === null) return null;
+  const { moves, broken, link } = reward;
+  const isShared = isReplay(state);
+  return (
+    <section className="reward" ref={card} aria-label="Replay">
+      <h3>
+        {isShared ? 'This replay' : isOwn ? 'You' : 'The solution'} broke Raft in {count(moves.length, 'move')}
+      </h3>
+      <ol>
+        {moves.slice(0, MOST_MOVES).map((move, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the moves never change their order
+          <li key={i}>{i === MOST_MOVES - 1 && moves.length > MOST_MOVES ? `${move}, and more` : move}</li>
+        ))}
+      </ol>
+      <p>
+        Broken: <strong>{broken.name}</strong>. “{broken.statement}”
+      </p>
+      <div className="reward-buttons">
+        <CopyButton label="Copy a link to the replay" text={() => fullAddress(link)} />
+        {isShared ? (
+          <button
+            type="button"
+            className="text-button"
+            onClick={() => void startOver(state.world?.director.stop?.number)}
+          >
+            Try it yourself
+          </button>
+        ) : (
+          <a className="text-button" href={fullAddress(link)} target="_blank" rel="noreferrer">
+            Watch it
+          </a>
+        )}
+      </div>
+    </section>
+  );
+}
