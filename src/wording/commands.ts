@@ -8,7 +8,7 @@ import { commandSentence, namedIds } from './command.ts';
 import { findingDetail, findingTitle } from './findings.ts';
 import { invariantOf } from './invariants.ts';
 import { refusalText } from './refusal.ts';
-import { nodes, paragraph, plural, report, type Sentence, stopped, type TextSpan, write } from './richText.ts';
+import { nodes, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { ruleFaultText } from './ruleFault.ts';
 import { scriptProblemText } from './scriptProblem.ts';
 import { violationText } from './violation.ts';
@@ -88,7 +88,7 @@ export function commandEventSentence(event: CommandEvent): Sentence {
       const [title, detail] = [findingTitle(facts.code), findingDetail(event.finding)];
       const text = paragraph(
         kind === 'rule' ? write`**Wrong decision: ${title}**.` : write`**Hint: ${title}**.`,
-        stopped(detail),
+        detail,
       );
       return rule === null ? report(text) : decision(text, rule, WHY[rule]);
     }
