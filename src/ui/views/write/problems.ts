@@ -1,8 +1,10 @@
 // What is wrong with a lesson: in its text, or when it runs. Each problem says where it is and what to do.
+
 import type { ScenarioError } from '../../../language/parse.ts';
 import type { Statement } from '../../../model/scenario.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
 import { errorHint, errorText } from '../../../wording/scenario/errors.ts';
+import { scriptProblemText } from '../../../wording/scriptProblem.ts';
 import type { TextPosition } from '../../widgets/editor/CodeEditor.tsx';
 import { stopsIn } from './lessonText.ts';
 
@@ -35,7 +37,7 @@ export function problemsOfRun(text: string, script: readonly Statement[], run: T
   if (typeof run === 'string') return [at(1, run)];
   const stops = stopsIn(script);
   if (stops.length === 0) return [at(1, 'Nothing waits for the student yet. Add a stop, a question or a goal.')];
-  if (run.failures.length > 0) return run.failures.map(({ line, message }) => at(line, message));
+  if (run.failures.length > 0) return run.failures.map(({ line, problem }) => at(line, scriptProblemText(problem)));
   const missed = stops[run.stops.length];
   if (!missed) return [];
   const advice = 'Look for an “end” above it, or a goal that its “solve” doesn’t reach.';
