@@ -1,10 +1,12 @@
 // The shape of the repository as a test. Each rule is tried on the repository, and on a small one that breaks it: a
 // rule that cannot fail would be a paragraph.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { banRule } from '../scripts/tidy/bans.ts';
 import { doorRule, engineOrderRule, layerRule, reactRootRule, threadRule, viewRule } from '../scripts/tidy/layers.ts';
+import { proseRule } from '../scripts/tidy/prose.ts';
 import { deadFileRule, hostRule, lengthRule, nameRule, purposeRule } from '../scripts/tidy/shape.ts';
 import { readSource, type Source } from '../scripts/tidy/source.ts';
 
@@ -79,6 +81,27 @@ describe('the parts of the engine', () => {
       'src/engine/world/a.ts:2',
       'src/engine/timeline/a.ts:2',
       'src/engine/odd/a.ts',
+    ]);
+  });
+});
+
+describe('sentences', () => {
+  it('are not in the engine, its data or its replies', () => expect(proseRule(repository)).toEqual([]));
+
+  it('are told from codes, keywords and errors for programmers', () => {
+    const complaints = proseRule(
+      small({
+        'src/engine/a.ts': "const a = 'there is no leader';\nconst b = 'no leader';\nconst c = 'Not now.';",
+        'src/model/b.ts': `const a = \`\${id} is not paused\`;\nconst b = \`\${a} \${b} \${c} \${d}\`;`,
+        'src/engine/c.ts': "throw new Error('this can never happen');",
+        'src/engine/d.test.ts': "it('says what it tests');",
+        'src/wording/e.ts': "const a = 'There is no leader.';",
+      }),
+    );
+    expect(complaints.map((text) => text.split(': ')[0])).toEqual([
+      'src/engine/a.ts:1',
+      'src/engine/a.ts:3',
+      'src/model/b.ts:1',
     ]);
   });
 });

@@ -3,7 +3,8 @@ import type { Finding, RecordingInfo, Remark } from '../model/recording.ts';
 import { encodingText } from '../wording/encoding.ts';
 import { findingDetail, findingTitle } from '../wording/findings.ts';
 
-export interface FindingJson extends Omit<Finding, 'facts' | 'later'> {
+export interface FindingJson extends Omit<Finding, 'facts' | 'rule' | 'later'> {
+  readonly rule: string | null;
   readonly title: string;
   readonly detail: string;
   readonly later: readonly FindingJson[];
@@ -28,8 +29,10 @@ export function runJson(info: RecordingInfo): RunJson {
 }
 
 function findingJson(finding: Finding): FindingJson {
-  const { kind, rule, invariant, index, facts, nodes, step, at, times, later } = finding;
+  const { kind, invariant, index, facts, nodes, step, at, times, later } = finding;
   const [title, detail] = [findingTitle(facts.code), findingDetail(finding)];
+  // Released reports have an older name for this rule.
+  const rule = finding.rule === 'isStale' ? 'ignoreStaleReply' : finding.rule;
   return { kind, rule, invariant, index, title, detail, nodes, step, at, times, later: later.map(findingJson) };
 }
 

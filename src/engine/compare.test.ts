@@ -52,7 +52,7 @@ describe('the first difference between two runs', () => {
       50,
       'n2 votes for n3 in term 1. Both logs were empty when n3 asked.',
     ]);
-    expect(difference?.cause).toMatchObject({ at: 25, node: 'n2', what: 'votedFor', values: ['none', 'n1'] });
+    expect(difference?.cause).toMatchObject({ at: 25, node: 'n2', what: 'votedFor', values: [null, 'n1'] });
   });
 
   it('has no cause before it, if the servers were alike until then', () => {

@@ -1,12 +1,12 @@
 // Runs two versions of a scenario side by side, and finds the first thing that happens in only one of them.
+
 import type { Event } from '../model/event.ts';
 import type { Tick } from '../model/ids.ts';
+import { isEqual } from '../model/isEqual.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Scenario, UserCommand } from '../model/scenario.ts';
 import type { ServerNode, World } from '../model/world.ts';
-import { diff } from '../wire/delta.ts';
 import type { CompareRequest, Difference, HiddenDifference } from '../wire/protocol.ts';
-import { plain, sentence } from '../wording/sentence.ts';
 import { CHECKED, simulate } from './timeline/source.ts';
 import { type Arrival, advance, inOrder, nextTick } from './timeline/walk.ts';
 
@@ -76,10 +76,15 @@ function firstPair(one: readonly Event[], two: readonly Event[]): Pair | null {
   return null;
 }
 
-/** Bookkeeping that no sentence mentions makes no difference until something follows from it. */
 function isSame(a: Event, b: Event): boolean {
-  if (isSwitch(a) && isSwitch(b)) return true;
-  return diff(a, b).kind === 'same' || (a.at === b.at && plain(sentence(a)) === plain(sentence(b)));
+  return (isSwitch(a) && isSwitch(b)) || isEqual(withoutBookkeeping(a), withoutBookkeeping(b));
+}
+
+/** Bookkeeping makes no difference until something follows from it. What a follower confirms shows in its reply. */
+function withoutBookkeeping(event: Event): Event {
+  if (event.type === 'AppendAccepted') return { ...event, matchIndex: 0 };
+  if (!('envelope' in event) || !('refusals' in event.envelope.message)) return event;
+  return { ...event, envelope: { ...event.envelope, message: { ...event.envelope.message, refusals: 0 } } };
 }
 
 /** A command that replaces or restores a rule. Nothing has followed from it yet. */

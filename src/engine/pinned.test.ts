@@ -61,8 +61,8 @@ function withoutWords(event: Event): object {
       return { ...event, problem: undefined, message: '' };
     case 'InvariantViolated':
       return { ...event, violation: { ...event.violation, breach: undefined } };
-    default:
-      return event;
+    default: // The digests were made when this rule had another name.
+      return 'rule' in event && event.rule === 'isStale' ? { ...event, rule: 'ignoreStaleReply' } : event;
   }
 }
 

@@ -1,4 +1,5 @@
 // What runs beside the run that is shown: a scenario from beginning to end in one go, and the verdict about a history.
+
 import { DEFAULT_WITHIN } from '../language/bounds.ts';
 import { type Failure, isGoalOpen } from '../model/director.ts';
 import type { Event } from '../model/event.ts';
@@ -7,7 +8,8 @@ import type { StepIndex, Tick } from '../model/ids.ts';
 import { bySeverity } from '../model/invariants.ts';
 import { toArray } from '../model/list.ts';
 import type { JobData } from '../model/mapreduce.ts';
-import type { Condition, Cursor, Scenario, Statement, UserCommand } from '../model/scenario.ts';
+import type { Cursor, Scenario, Statement, UserCommand } from '../model/scenario.ts';
+import { actionsOf, conditionsOf } from '../model/scriptParts.ts';
 import { isStoreOperation, type Operation, type World } from '../model/world.ts';
 import type { Judgement, TrialReply } from '../wire/protocol.ts';
 import { judgeHistory } from './history/linearizability.ts';
@@ -180,18 +182,11 @@ function isReached(place: Place, userCommands: readonly UserCommand[], until: Cu
  * contradict each other unless a rule is broken, so a script that wants them to has asked for that too.
  */
 function expectedViolations(script: readonly Statement[]): string[] {
-  const wanted = wantedConditions(script);
+  const wanted = actionsOf(script)
+    .filter((action) => ['await', 'expect', 'goal'].includes(action.do))
+    .flatMap(conditionsOf);
   const named = wanted.flatMap((one) => (one.kind === 'violation' ? [one.invariant ?? 'any'] : []));
   return named.length === 0 && wanted.some(({ kind }) => kind === 'not linearizable') ? ['any'] : named;
-}
-
-function wantedConditions(script: readonly Statement[]): readonly Condition[] {
-  return script.flatMap(({ action }) => {
-    if ('body' in action) return wantedConditions(action.body);
-    if (action.do === 'choose') return action.options.flatMap(({ body }) => wantedConditions(body));
-    if (action.do === 'goal') return action.reach;
-    return action.do === 'await' || action.do === 'expect' ? [action.condition] : [];
-  });
 }
 
 /** Which of two faults, in their order, to tell of: the first, unless a more serious rule was broken after it. */

@@ -45,3 +45,6 @@ export const MEMBER_BUGS = [
 
 /** Those that only flow control can break: a window, or snapshots in parts. */
 export const FLOW_BUGS = ['answers-each-refusal', 'full-window', 'parts-go-on'] as const;
+
+/** A bug of a sharded store, whoever hands its shards over. */
+export type ShardBugId = (typeof SHARD_BUGS | typeof CARRIER_BUGS)[number];

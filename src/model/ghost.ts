@@ -1,5 +1,7 @@
 // History variables (ghost state): what the checks remember about the past of a run. The engine itself never reads them.
+
 import type { Breach } from './breach.ts';
+import type { CopyOf } from './copyOf.ts';
 import type { GroupId, LogIndex, NodeId, StepIndex, Term, Tick } from './ids.ts';
 import type { AttemptRecord } from './jobEvent.ts';
 import type { MachineState } from './kv.ts';
@@ -80,7 +82,7 @@ export function makeHistory(
   machine: GroupHistory['machine'],
   configs: GroupHistory['configs'],
   reinstalled: GroupHistory['reinstalled'],
-): GroupHistory {
+): CopyOf<GroupHistory> {
   return { terms, committed, machine, configs, reinstalled };
 }
 
@@ -141,7 +143,7 @@ export function makeGhost(
   violations: Ghost['violations'],
   lostDisks: Ghost['lostDisks'],
   beforeRecoveries: Ghost['beforeRecoveries'],
-): Ghost {
+): CopyOf<Ghost> {
   return { groups, store, attempts, job, clients, violations, lostDisks, beforeRecoveries };
 }
 

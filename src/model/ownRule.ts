@@ -1,28 +1,30 @@
 // The decisions of Raft that users can write themselves, in JavaScript: the names of what each gets, in order.
+
 import type { Coded, NoValues } from './coded.ts';
 import type { Command } from './command.ts';
 import type { LogIndex, NodeId } from './ids.ts';
-import type { Scenario, Statement } from './scenario.ts';
+import type { Scenario } from './scenario.ts';
+import { actionsOf, commandsOf } from './scriptParts.ts';
 
 export const OWN_RULES = {
-  electionQuorum: { title: 'How many votes are enough?', params: ['servers'] },
-  adoptTerm: { title: 'When is a term over?', params: ['server', 'term'] },
-  grantVote: { title: 'Who gets the vote?', params: ['server', 'request'] },
-  countVote: { title: 'Does this answer count?', params: ['server', 'reply'] },
-  acceptAppend: { title: 'Do the logs match?', params: ['log', 'request'] },
-  findConflict: { title: 'Which entries must go?', params: ['log', 'entries'] },
-  backUpNext: { title: 'Where do the logs part?', params: ['log', 'reply'] },
-  followCommit: { title: 'How far may a follower commit?', params: ['server', 'request'] },
-  majorityStores: { title: 'What does a majority have?', params: ['stored'] },
-  mayCommit: { title: 'Which entries may the leader commit?', params: ['server', 'entryTerm'] },
-  acceptSnapshot: { title: 'Is this snapshot new?', params: ['server', 'snapshot'] },
-  applyOnce: { title: 'Has this request been applied?', params: ['last', 'request'] },
-  isStale: { title: 'Is this message from an old term?', params: ['server', 'term'] },
-  advanceMatch: { title: 'What is a follower known to have?', params: ['matchIndex', 'reply'] },
-  keepSuffix: { title: 'Which entries stay after a snapshot?', params: ['log', 'snapshot'] },
-  persistBeforeReply: { title: 'Does the disk come first?', params: [] },
-  readThroughLog: { title: 'Do reads go through the log?', params: [] },
-} as const satisfies Readonly<Record<string, { readonly title: string; readonly params: readonly string[] }>>;
+  electionQuorum: { params: ['servers'] },
+  adoptTerm: { params: ['server', 'term'] },
+  grantVote: { params: ['server', 'request'] },
+  countVote: { params: ['server', 'reply'] },
+  acceptAppend: { params: ['log', 'request'] },
+  findConflict: { params: ['log', 'entries'] },
+  backUpNext: { params: ['log', 'reply'] },
+  followCommit: { params: ['server', 'request'] },
+  majorityStores: { params: ['stored'] },
+  mayCommit: { params: ['server', 'entryTerm'] },
+  acceptSnapshot: { params: ['server', 'snapshot'] },
+  applyOnce: { params: ['last', 'request'] },
+  isStale: { params: ['server', 'term'] },
+  advanceMatch: { params: ['matchIndex', 'reply'] },
+  keepSuffix: { params: ['log', 'snapshot'] },
+  persistBeforeReply: { params: [] },
+  readThroughLog: { params: [] },
+} as const satisfies Readonly<Record<string, { readonly params: readonly string[] }>>;
 
 /** Scenarios and links contain it, so it never changes. */
 export type OwnRuleId = keyof typeof OWN_RULES;
@@ -81,21 +83,5 @@ export function ownRulesIn({
   script,
   userCommands,
 }: Pick<Scenario, 'script' | 'userCommands'>): readonly OwnRuleCommand[] {
-  return [...script.flatMap(commandsOf), ...userCommands.map(({ command }) => command)].filter(isOwnRule);
-}
-
-function commandsOf({ action }: Statement): readonly Command[] {
-  switch (action.do) {
-    case 'command':
-      return [action.command];
-    case 'repeat':
-    case 'if':
-      return action.body.flatMap(commandsOf);
-    case 'choose':
-      return action.options.flatMap(({ body }) => body.flatMap(commandsOf));
-    case 'goal':
-      return action.solution.map(({ command }) => command);
-    default:
-      return [];
-  }
+  return [...actionsOf(script).flatMap(commandsOf), ...userCommands.map(({ command }) => command)].filter(isOwnRule);
 }

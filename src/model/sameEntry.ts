@@ -1,4 +1,5 @@
 // Whether two entries are the same. Servers share their entry objects, so comparing the references is mostly enough.
+import { isEqual } from './isEqual.ts';
 import { isKvOp, type KvOp, type Op } from './kv.ts';
 import type { Entry } from './raft.ts';
 
@@ -10,8 +11,7 @@ export function sameEntry(a: Entry, b: Entry): boolean {
 function sameOp(a: Op, b: Op): boolean {
   if (a === b) return true;
   if (isKvOp(a)) return isKvOp(b) && sameKvOp(a, b);
-  // The others are rare. Their fields are always in the same order, so their JSON can be compared.
-  return a.type === b.type && JSON.stringify(a) === JSON.stringify(b);
+  return a.type === b.type && isEqual(a, b);
 }
 
 function sameKvOp(a: KvOp, b: KvOp): boolean {

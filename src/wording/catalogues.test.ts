@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { RULES } from '../model/rule.ts';
 import { BUG_IDS } from '../model/setup.ts';
 import { BUG_TEXTS } from './bugs.ts';
 import { INVARIANTS, invariantOf } from './invariants.ts';
+import { RULES } from './ruleTitles.ts';
 
 describe('the invariants in words', () => {
   it('are those that are checked, in order', () => {

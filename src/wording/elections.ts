@@ -212,5 +212,5 @@ function ignored(event: EventOf<'ReplyIgnored'>): Sentence {
       : write`${node} ignores a reply from ${from}: **${node} no longer waits for it**.`,
     'old-request': write`${node} ignores a reply from ${from}: **it answers a request from before ${from}’s last refusal**.`,
   }[reason];
-  return decision(text, rule, isVote ? WHY.countVote : WHY.ignoreStaleReply);
+  return decision(text, rule, isVote ? WHY.countVote : WHY.isStale);
 }

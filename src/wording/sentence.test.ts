@@ -1,9 +1,10 @@
 // Every event as its line and its sentence, side by side: what is printed here is what people read, so it is read before
 // it is changed. The table is in the order of samples.fixture.ts.
+
 import { describe, expect, it } from 'vitest';
-import { RULES } from '../model/rule.ts';
 import { eventLine } from './line.ts';
 import { spanText } from './richText.ts';
+import { RULES } from './ruleTitles.ts';
 import { SAMPLES } from './samples.fixture.ts';
 import { plain, sentence } from './sentence.ts';
 import { WHY } from './why.ts';

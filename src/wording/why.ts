@@ -1,6 +1,8 @@
 // Why each rule exists: what would go wrong without it.
-import { RULES, type RuleId } from '../model/rule.ts';
+
+import type { RuleId } from '../model/rule.ts';
 import type { Sentence, TextSpan } from './richText.ts';
+import { RULES } from './ruleTitles.ts';
 
 /** One clause per rule, without a full stop, because `decision` adds the place in the paper. */
 export const WHY: Readonly<Record<RuleId, string>> = {
@@ -76,8 +78,7 @@ export const WHY: Readonly<Record<RuleId, string>> = {
     'The message can be lost and the receiver can crash, so the old copy is the only one until the new owner has the shard in its log',
   recallState:
     'Term, vote and log must survive a crash, or the server could vote twice in a term or lose entries it has confirmed',
-  ignoreStaleReply:
-    'A late reply describes the past, and acting on it could count votes or entries that no longer exist',
+  isStale: 'A late reply describes the past, and acting on it could count votes or entries that no longer exist',
   assignTask: 'Workers differ in speed and can crash, so each one gets a new task only when it is ready for it',
   startReduces: 'Any map task can produce any key, so a reduce task that starts too early could miss some values',
   reissueTask:

@@ -1,5 +1,6 @@
 // The key/value machine with sessions: a request that is retried runs once and gets its first answer (dissertation §6.3).
 // A versioned put needs no session: whoever asks twice is told by the version (6.5840 of 2025).
+import type { CopyOf } from '../../model/copyOf.ts';
 import type { NodeId } from '../../model/ids.ts';
 import type { KvOp, KvState, OpResult, Refusal, Session } from '../../model/kv.ts';
 import type { MachineRules } from './machineRules.ts';
@@ -8,7 +9,7 @@ import type { MachineRules } from './machineRules.ts';
 export const EMPTY_KV: KvState = { kind: 'kv', data: {}, sessions: {} };
 
 /** Without rules of a server: a client’s requests are numbered, and one that is not newer than the last has been applied. */
-const NUMBERED: Pick<MachineRules, 'isRepeated'> = { isRepeated: (last, request) => request <= last };
+const NUMBERED: Pick<MachineRules, 'applyOnce'> = { applyOnce: (last, request) => request <= last };
 
 /** An op that must not run twice. */
 type KvWrite = KvOp & { readonly type: 'put' | 'append' | 'cas' };
@@ -59,12 +60,12 @@ function putVersion(state: KvState, op: KvOp): { state: KvState; result: OpResul
 export function applyKv(
   state: KvState,
   op: KvOp,
-  rules: Pick<MachineRules, 'isRepeated'> = NUMBERED,
+  rules: Pick<MachineRules, 'applyOnce'> = NUMBERED,
 ): { state: KvState; result: OpResult; repeated: boolean } {
   if (op.type === 'vput') return { ...putVersion(state, op), repeated: false };
   if (!isWrite(op)) return { state, result: readKv(state, op.key), repeated: false };
   const session = Object.hasOwn(state.sessions, op.clientId) ? state.sessions[op.clientId] : undefined;
-  if (session && rules.isRepeated(session.requestId, op.requestId, op.type))
+  if (session && rules.applyOnce(session.requestId, op.requestId, op.type))
     return { state, result: session.result, repeated: true };
   const { data, result } = execute(state.data, op);
   const sessions: Record<NodeId, Session> = { ...state.sessions };
@@ -73,7 +74,11 @@ export function applyKv(
 }
 
 /** A state with other data and sessions. Field by field: every write comes this way, and a spread takes several times as long. */
-function withSessions({ kind, versions }: KvState, data: KvState['data'], sessions: KvState['sessions']): KvState {
+function withSessions(
+  { kind, versions }: KvState,
+  data: KvState['data'],
+  sessions: KvState['sessions'],
+): CopyOf<KvState, 'versions'> {
   return versions === undefined ? { kind, data, sessions } : { kind, data, sessions, versions };
 }
 

@@ -14,7 +14,7 @@ export interface MachineRules {
   /** The rules of a MapReduce job, for servers that are its coordinator. */
   readonly ofJob: JobRules;
   /** Dissertation §6.3: has a client's request been applied? Its requests are numbered, and `last` is the highest applied so far. */
-  isRepeated(last: number, request: number, type: Op['type']): boolean;
+  applyOnce(last: number, request: number, type: Op['type']): boolean;
   /** Lab 4A: does a new configuration leave shards where they are, as far as its balance lets them? */
   moveFewest(): boolean;
   /** Lab 4B: may an op run on this shard, where it stands in the log? Undefined: the group has no such shard. */
@@ -36,7 +36,7 @@ export interface MachineRules {
 
 export const MACHINE_RULES: MachineRules = {
   ofJob: BY_THE_BOOK,
-  isRepeated: (last, request) => request <= last,
+  applyOnce: (last, request) => request <= last,
   moveFewest: () => true,
   servesShard: (shard) => shard?.phase === 'serving',
   acceptConfig: (state, config) => config.num === state.config.num + 1 && isSettled(state),

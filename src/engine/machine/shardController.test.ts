@@ -181,7 +181,7 @@ describe('a change that is asked for twice', () => {
 
   it('is made twice without sessions', () => {
     const state = stateAfter('join 1', 'join 2', 'leave 2');
-    const again = applyControl(state, op('join 2', 2), { ...PAPER, isRepeated: () => false });
+    const again = applyControl(state, op('join 2', 2), { ...PAPER, applyOnce: () => false });
     expect(again).toMatchObject({ repeated: false, result: { ok: true } });
     expect(newestConfig(again.state).num).toBe(4);
   });

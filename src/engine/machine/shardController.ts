@@ -14,7 +14,7 @@ import type { MachineRules } from './machineRules.ts';
 import { dealAnew, rebalance } from './rebalance.ts';
 
 /** What the shard controller asks of the rules. */
-type ControllerRules = Pick<MachineRules, 'isRepeated' | 'moveFewest'>;
+type ControllerRules = Pick<MachineRules, 'applyOnce' | 'moveFewest'>;
 
 /** The controller before the first change, of a store of so many shards. */
 export function emptyController(shards: number): ShardControllerState {
@@ -32,7 +32,7 @@ export function applyControl(
     return { state, result: { ok: true, value: null, config }, repeated: false };
   }
   const session = Object.hasOwn(state.sessions, op.clientId) ? state.sessions[op.clientId] : undefined;
-  if (session && rules.isRepeated(session.requestId, op.requestId, op.type))
+  if (session && rules.applyOnce(session.requestId, op.requestId, op.type))
     return { state, result: session.result, repeated: true };
   const next = nextConfig(newestConfig(state), op, rules);
   const result: OpResult = { ok: next !== null, value: null };

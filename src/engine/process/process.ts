@@ -1,4 +1,5 @@
 // A process receives a message or wakes up, whatever its kind.
+import type { CopyOf } from '../../model/copyOf.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
 import { isJobNode } from '../../model/jobNodes.ts';
 import type { RaftState } from '../../model/raft.ts';
@@ -20,7 +21,7 @@ export function open(node: Node): Node {
 
 function openServer(node: ServerNode): ServerNode {
   const raft = openRaft(node.raft);
-  const copy: ServerNode = {
+  const copy: CopyOf<ServerNode, 'ownRules' | 'reads'> = {
     kind: 'server',
     id: node.id,
     group: node.group,
@@ -50,7 +51,7 @@ function openServer(node: ServerNode): ServerNode {
   return copy;
 }
 
-function openRaft(raft: RaftState): RaftState {
+function openRaft(raft: RaftState): CopyOf<RaftState> {
   return {
     currentTerm: raft.currentTerm,
     votedFor: raft.votedFor,
@@ -64,7 +65,7 @@ function openRaft(raft: RaftState): RaftState {
   };
 }
 
-function openClerk(node: ClerkNode): ClerkNode {
+function openClerk(node: ClerkNode): CopyOf<ClerkNode> {
   return {
     kind: 'clerk',
     id: node.id,

@@ -2,7 +2,9 @@
 // versioned key/value store. Who wants to change it announces the next one there: a put for one version lets one clerk through.
 // Then each shard that moves is frozen, installed and deleted, and the configuration is published. Any clerk can end what another
 // has begun, for all that it needs is what was announced; and groups refuse whoever comes too late (machine/shardFence.ts).
+
 import type { GroupId, NodeId } from '../../model/ids.ts';
+import { isEqual } from '../../model/isEqual.ts';
 import type { ClientOp, KvOp, OpResult } from '../../model/kv.ts';
 import type { Setup } from '../../model/setup.ts';
 import {
@@ -84,7 +86,7 @@ export function afterAnswer(
       if (announced.num <= config.num) return propose(reconfiguration, rules);
       if (announced.num > config.num + 1) return { ...reconfiguration, stage: 'reads' }; // what it has read is out of date
       return goOver(
-        { ...reconfiguration, next: announced, isOwn: reconfiguration.isOwn !== false && same(announced, next) },
+        { ...reconfiguration, next: announced, isOwn: reconfiguration.isOwn !== false && isEqual(announced, next) },
         rules,
       );
     }
@@ -117,7 +119,7 @@ const DONE: OpResult = { ok: true, value: null };
 function afterReading(reconfiguration: Reconfiguration, config: ShardConfig, rules: Rules): Reconfiguration | OpResult {
   const { call, next, isOwn } = reconfiguration;
   if (call.type === 'query') return { ...DONE, config };
-  const isInForce = isOwn === null ? same(config, next) : isOwn && next !== null && config.num >= next.num;
+  const isInForce = isOwn === null ? isEqual(config, next) : isOwn && next !== null && config.num >= next.num;
   if (isInForce) return DONE;
   const known = { ...reconfiguration, config };
   return rules.announceChange() ? { ...known, stage: 'looks' } : propose(known, rules);
@@ -162,8 +164,4 @@ function hadOwner({ config, shard }: Reconfiguration): boolean {
 
 function getsOwner({ next, shard }: Reconfiguration): boolean {
   return (next?.shards[shard] ?? NOBODY) !== NOBODY;
-}
-
-function same(a: ShardConfig | null, b: ShardConfig | null): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -91,7 +91,7 @@ export function refuse(
   note(out, {
     type: 'AppendRefused',
     node: out.self,
-    rule: reason === 'old-term' ? 'ignoreStaleReply' : 'acceptAppend',
+    rule: reason === 'old-term' ? 'isStale' : 'acceptAppend',
     leader: request.leaderId,
     reason,
     leaderTerm: request.term,

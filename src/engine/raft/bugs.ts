@@ -1,14 +1,14 @@
 // Known bugs as replaced rules. Each is what somebody really wrote; the texts that describe them are wording/bugs.ts.
+import type { ShardBugId } from '../../model/bugGroups.ts';
 import type { JobBugId } from '../../model/mapreduce.ts';
 import { everyVoter } from '../../model/members.ts';
 import { type Log, type RequestVote, snapshotEnd } from '../../model/raft.ts';
 import type { BugId } from '../../model/setup.ts';
-import { isSettled } from '../../model/shard.ts';
 import { lastIndex, lastTerm, truncateFrom } from './log.ts';
 import { PAPER, type Rules } from './rules.ts';
 
 /** What each bug of a Raft server puts in the place of the paper's rule. */
-type Bugs = Readonly<Record<Exclude<BugId, JobBugId>, Partial<Rules>>>;
+type Bugs = Readonly<Record<Exclude<BugId, JobBugId | ShardBugId>, Partial<Rules>>>;
 
 /** Votes by another comparison of the two logs. */
 function votesIf(isUpToDate: (log: Log, request: RequestVote) => boolean): Partial<Rules> {
@@ -189,13 +189,13 @@ export const BUGS: Bugs = {
   },
 
   // The machine keeps no sessions: a retried request runs again.
-  'no-dedup': { isRepeated: () => false },
+  'no-dedup': { applyOnce: () => false },
 
   // Knows only the last request again: an older one that comes late runs again.
-  'only-last-known': { isRepeated: (last, request) => request === last },
+  'only-last-known': { applyOnce: (last, request) => request === last },
 
   // A put may run twice, since it writes the same value.
-  'puts-repeat': { isRepeated: (last, request, type) => type !== 'put' && PAPER.isRepeated(last, request, type) },
+  'puts-repeat': { applyOnce: (last, request, type) => type !== 'put' && PAPER.applyOnce(last, request, type) },
 
   // Clients that wait are known by the index of their entry alone, and stay when the server leads no more.
   'answer-by-index': { answerWaiter: (_waiter, applied) => (applied === null ? 'wait' : 'done') },
@@ -226,57 +226,6 @@ export const BUGS: Bugs = {
 
   // A leader keeps its lease when it asks another server to take over (raft-rs #234).
   'lease-after-transfer': { mayLease: () => true },
-
-  // Shards are dealt out in turn whenever a group comes or goes, whoever had them.
-  'deal-anew': { moveFewest: () => false },
-
-  // A group runs whatever it is asked, whoever owns the shard.
-  'serve-anything': { servesShard: () => true },
-
-  // While a shard comes or goes the whole group serves nobody.
-  'stand-still': { servesShard: (shard, state) => PAPER.servesShard(shard, state) && isSettled(state) },
-
-  // Whether the shard is served was asked when the request came, and is not asked again where it stands in the log.
-  'owner-on-arrival': { servesShard: (shard) => shard !== undefined && shard.phase !== 'arriving' },
-
-  // Goes straight to the newest configuration, and does not wait for shards of the last one.
-  'skip-configs': { configAfter: () => -1, acceptConfig: (state, config) => config.num > state.config.num },
-
-  // The data of a shard move, the sessions of its clients do not.
-  'sessions-stay': { moveSessions: () => false },
-
-  // Installs a shard whenever one arrives, also an old one over what has been written since.
-  'stale-shard': {
-    acceptShard: (state, op) => state.config.shards[op.shard] === state.gid,
-    fenceShard: (op, seen) => op.num >= seen,
-  },
-
-  // Serves a shard before its data is there.
-  'served-empty': { servesShard: (shard) => shard !== undefined && shard.phase !== 'leaving' },
-
-  // Says that it has a shard as soon as it has written it into its own log.
-  'confirm-early': { confirmCommitted: () => false },
-
-  // Deletes a shard as soon as it has sent it.
-  'delete-on-send': { keepUntilInstalled: () => false },
-
-  // A clerk carries out a change that nobody but it knows of.
-  'no-announcement': { announceChange: () => false },
-
-  // A clerk publishes a configuration, and carries the shards afterwards.
-  'publish-first': { publishLast: () => false },
-
-  // A group does for a clerk whatever it asks, however late it comes.
-  'no-fence': { fenceShard: () => true },
-
-  // A shard may be installed twice for the same configuration.
-  'installed-twice': { fenceShard: (op, seen) => op.num >= seen },
-
-  // A shard may be frozen only once, so whoever asks again gets nothing.
-  'frozen-once': { fenceShard: (op, seen) => (op.type === 'deleteShard' ? op.num >= seen : op.num > seen) },
-
-  // A group keeps what has been carried away.
-  'keep-moved': { deleteMoved: () => false },
 
   // Changes the members as soon as it leads. The dissertation had it so at first.
   'early-change': { hasCommitted: () => true },

@@ -14,7 +14,7 @@ import { becomeFollower } from './term.ts';
 export function commitHint(raft: RaftState, out: RaftOutput, refusal: VoteRefusal | null): { committed?: LogEnd } {
   const { members, commitIndex, log } = raft;
   const hasLeft = members.index > 0 && !everyVoter(members).includes(out.self);
-  if (refusal !== 'log-behind' || !hasLeft || !out.rules.persistCommit()) return {};
+  if (refusal !== 'log-behind' || !hasLeft || !out.rules.tellsCommitWhenGone()) return {};
   return { committed: { index: commitIndex, term: termAt(log, commitIndex) ?? 0 } };
 }
 

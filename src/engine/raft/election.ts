@@ -1,4 +1,5 @@
 // Leader election (§5.2) with the restriction of §5.4.1.
+import type { CopyOf } from '../../model/copyOf.ts';
 import type { Tally } from '../../model/event.ts';
 import type { NodeId } from '../../model/ids.ts';
 import { everyone, everyVoter, mayStand } from '../../model/members.ts';
@@ -186,7 +187,11 @@ export function countVote(raft: RaftState, out: RaftOutput, voter: NodeId, grant
 }
 
 /** (Every vote comes this way. A spread takes several times as long as a literal.) */
-export function withVote(candidate: Candidate, voter: NodeId, granted: boolean): Candidate {
+export function withVote(
+  candidate: Candidate,
+  voter: NodeId,
+  granted: boolean,
+): CopyOf<Candidate, 'neededOfOld' | 'asksFirst'> {
   const { needed, neededOfOld, asksFirst } = candidate;
   const votes: Record<NodeId, boolean> = { ...candidate.votes };
   votes[voter] = granted;

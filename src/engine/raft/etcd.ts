@@ -32,6 +32,10 @@ export const ETCD: Rules = {
   // Only a follower takes TimeoutNow.
   standsAgain: () => false,
 
+  // A transfer sends the missing entries at once, and TimeoutNow only when they have arrived (tracker.ts).
+  catchesUpAtOnce: () => true,
+  repeatsTimeoutNow: () => false,
+
   // A follower doesn’t look at entries before its commit index. It answers how far it has committed.
   skipCommitted: (raft, request) => request.prevLogIndex < raft.commitIndex,
 
@@ -48,6 +52,9 @@ export const ETCD: Rules = {
 
   // So a server that restarts must know what was committed, or it would go back to earlier members.
   persistCommit: () => true,
+
+  // And a removed server may be the only one that knows of its removal.
+  tellsCommitWhenGone: () => true,
 
   // An entry of an earlier term that isn’t applied yet could be a configuration.
   hasCommitted: ({ log, lastApplied, currentTerm }) =>

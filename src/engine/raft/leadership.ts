@@ -37,7 +37,7 @@ export function startTransfer(raft: RaftState, out: RaftOutput, to: NodeId): voi
   const next = progressOf(role, to);
   const missing = lastIndex(raft.log) - (next?.matchIndex ?? 0);
   note(out, { type: 'TransferStarted', node: out.self, rule: 'mayHandOver', to, missing });
-  if (!handOver(raft, out) && next && out.rules.usesTracker()) setPeer(raft, sendNews(raft, out, next));
+  if (!handOver(raft, out) && next && out.rules.catchesUpAtOnce()) setPeer(raft, sendNews(raft, out, next));
 }
 
 /** TimeoutNow arrives; its term has been considered. The leader agrees, so there's no need to ask first. */

@@ -174,8 +174,8 @@ const OWN: { readonly [R in OwnRuleId]: (ask: Ask, before: Rules, fail: Fail) =>
   }),
 
   applyOnce: (ask, before) => ({
-    isRepeated: (last, request, type) =>
-      ask([last, request], isYesOrNo, YES_OR_NO) ?? before.isRepeated(last, request, type),
+    applyOnce: (last, request, type) =>
+      ask([last, request], isYesOrNo, YES_OR_NO) ?? before.applyOnce(last, request, type),
   }),
 };
 

@@ -27,8 +27,8 @@ const shared = new Map<string, OwnRules>();
 export function changeOwnRule(own: OwnRules | undefined, rule: OwnRuleId, code: string | null): OwnRules | undefined {
   const { [rule]: _old, ...others } = own ?? {};
   const now: OwnRules = code === null ? others : { ...others, [rule]: code };
+  if (Object.keys(now).length === 0) return undefined;
   const key = JSON.stringify(Object.entries(now).sort());
-  if (key === '[]') return undefined;
   const same = shared.get(key) ?? now;
   shared.set(key, same);
   return same;

@@ -1,4 +1,5 @@
 // What a leader knows of its followers, and how it sends them a batch, a heartbeat or a snapshot.
+import type { CopyOf } from '../../model/copyOf.ts';
 
 import type { LogIndex, NodeId } from '../../model/ids.ts';
 import type { AppendEntries, Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
@@ -70,7 +71,10 @@ export function setPeer(raft: RaftState, progress: Progress): void {
 }
 
 /** The same leader with other plans for its followers. (A literal is copied several times faster than a spread.) */
-export function withPeers(role: Leader, peers: readonly Progress[]): Leader {
+export function withPeers(
+  role: Leader,
+  peers: readonly Progress[],
+): CopyOf<Leader, 'answered' | 'transferTo' | 'rounds'> {
   const { answered, transferTo, rounds } = role;
   if (answered === undefined && transferTo === undefined && rounds === undefined) return { kind: 'leader', peers };
   return withFields(role, { peers });

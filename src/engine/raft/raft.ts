@@ -54,7 +54,7 @@ export function receive(raft: RaftState, out: RaftOutput, from: NodeId, message:
   const { type, term } = message;
   if ((type === 'RequestVote' || type === 'PreVote') && ignoresCandidate(raft, out, message)) return;
   if (term < raft.currentTerm && out.rules.dropOldTerm(type, isGuarded(raft, out))) {
-    note(out, { type: 'ReplyIgnored', node: out.self, rule: 'ignoreStaleReply', from, reason: 'old-sender' });
+    note(out, { type: 'ReplyIgnored', node: out.self, rule: 'isStale', from, reason: 'old-sender' });
     return;
   }
   // A term that is only asked about hasn't begun, and a yes doesn't begin it.
@@ -71,8 +71,7 @@ export function receive(raft: RaftState, out: RaftOutput, from: NodeId, message:
     case 'AppendEntriesReply':
       handleAppendEntriesReply(raft, out, from, message);
       completeChange(raft, out);
-      // TimeoutNow may be lost, so every answer repeats it. etcd sends it once (tracker.ts).
-      if (!out.rules.usesTracker()) handOver(raft, out);
+      if (out.rules.repeatsTimeoutNow()) handOver(raft, out);
       return;
     case 'InstallSnapshot':
       return handleInstallSnapshot(raft, out, message);

@@ -157,7 +157,7 @@ function noteAnswer(raft: RaftState, from: NodeId): void {
 }
 
 function ignore(out: RaftOutput, from: NodeId, reason: 'not-waiting' | 'old-term' | 'old-request'): null {
-  note(out, { type: 'ReplyIgnored', node: out.self, rule: 'ignoreStaleReply', from, reason });
+  note(out, { type: 'ReplyIgnored', node: out.self, rule: 'isStale', from, reason });
   return null;
 }
 

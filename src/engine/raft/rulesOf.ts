@@ -1,6 +1,8 @@
 // The rules that a server decides by: the paper's, but for its bugs and what the user has written.
+
 import type { BugId, Setup } from '../../model/setup.ts';
 import type { ServerNode } from '../../model/world.ts';
+import { BUGS_OF_SHARDS } from '../machine/shardBugs.ts';
 import { jobRulesWith } from '../mapreduce/bugs.ts';
 import { BUGS } from './bugs.ts';
 import { ETCD } from './etcd.ts';
@@ -8,7 +10,7 @@ import { ownDecisions } from './ownRules.ts';
 import { PAPER, type Rules } from './rules.ts';
 
 /** A job's bugs replace no rule of Raft, so they have no entry. */
-const REPLACED: Partial<Record<BugId, Partial<Rules>>> = BUGS;
+const REPLACED: Partial<Record<BugId, Partial<Rules>>> = { ...BUGS, ...BUGS_OF_SHARDS };
 
 const made = new Map<string, Rules>();
 

@@ -1,6 +1,7 @@
 // The next world while it is being made: one step or one command opens what it touches, and shares the rest.
 
 import type { LinkRule } from '../../model/command.ts';
+import type { CopyOf } from '../../model/copyOf.ts';
 import type { Event, EventRef } from '../../model/event.ts';
 import type { GroupId, NodeId, Tick } from '../../model/ids.ts';
 import { isRequest } from '../../model/messageTraits.ts';
@@ -109,7 +110,7 @@ export function beginDraft(before: World, now: Tick, cause: EventRef | null, tak
       job: before.job,
       tally: before.tally,
       ghost: before.ghost,
-    },
+    } satisfies CopyOf<World, 'nextMessages'>,
     setup: before.setup,
     now,
     step,

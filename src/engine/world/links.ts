@@ -1,6 +1,7 @@
 // Commands that change links: cut, mend, partition, heal, and the figures of a link.
 
 import type { Command, LinkRule } from '../../model/command.ts';
+import type { CopyOf } from '../../model/copyOf.ts';
 import type { LinkId, NodeId } from '../../model/ids.ts';
 import { linkId } from '../../model/ids.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
@@ -74,7 +75,12 @@ function setCut(draft: Draft, command: Extract<Command, { type: 'cut' | 'mend' }
 }
 
 /** (As a literal, not a spread: every message reads such a rule.) */
-const withCut = ({ latency, loss, duplicate }: LinkRule, cut: boolean): LinkRule => ({ cut, loss, duplicate, latency });
+const withCut = ({ latency, loss, duplicate }: LinkRule, cut: boolean): CopyOf<LinkRule> => ({
+  cut,
+  loss,
+  duplicate,
+  latency,
+});
 
 function change(draft: Draft, pairs: readonly [NodeId, NodeId][], edit: (rule: LinkRule) => LinkRule): void {
   const links = { ...draft.world.links };

@@ -1,7 +1,9 @@
 // How the test of a recorded run cuts servers off, told in the words of a command.
+
 import { note } from '../../engine/base/recorder.ts';
 import type { Command, Selection } from '../../model/command.ts';
 import type { NodeId } from '../../model/ids.ts';
+import { isEqual } from '../../model/isEqual.ts';
 import { linkRule, serversOf } from '../../model/world.ts';
 import type { RecordedAction, RecordedStep } from '../import/recording.ts';
 import type { Scene } from './scene.ts';
@@ -32,7 +34,7 @@ export function noteLinks(scene: Scene, { from, to, up }: RecordedAction & { kin
     command = { type: up ? 'mend' : 'cut', from: select([from]), to: select([to]), both: false };
   }
   const before = scene.cuts ?? { type: 'heal' };
-  if (JSON.stringify(command) === JSON.stringify(before)) return;
+  if (isEqual(command, before)) return;
   scene.cuts = command;
   for (const change of changes(before, command))
     note(scene.draft, { type: 'CommandPerformed', command: change, nodes: namedIn(change), line: BY_TEST });

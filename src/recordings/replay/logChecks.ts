@@ -144,7 +144,7 @@ export function logChecks({
         since: moment,
         isStill: isTaken,
         claim: {
-          rule: 'ignoreStaleReply',
+          rule: 'isStale',
           facts: { code: 'taken-from-old-leader', ...taken, term: was.currentTerm, leaderTerm: term },
           nodes: [id, asked.from],
           index: first.index,

@@ -277,7 +277,7 @@ function noteDecision(
   const conflict = PAPER.acceptAppend(raft.log, entries);
   if (term > entries.term) {
     const none = { ownTerm: null, conflictIndex: 0, conflictTerm: 0 };
-    note(draft, { ...refused, rule: 'ignoreStaleReply', reason: 'old-term', ...none });
+    note(draft, { ...refused, rule: 'isStale', reason: 'old-term', ...none });
   } else if (conflict) note(draft, { ...refused, rule: 'acceptAppend', ...conflict });
 }
 

@@ -18,6 +18,10 @@ export interface LeadershipRules {
   mayHandOver(raft: RaftState, to: NodeId): boolean;
   /** Dissertation §3.10: does a candidate start another election when a leader asks it to take over? */
   standsAgain(): boolean;
+  /** Dissertation §3.10: does a leader repeat TimeoutNow with every answer that it gets? The message may be lost. */
+  repeatsTimeoutNow(): boolean;
+  /** Dissertation §3.10: does the next leader get its missing entries as soon as a transfer starts, or as every follower does? */
+  catchesUpAtOnce(): boolean;
 }
 
 export const LEADERSHIP_RULES: LeadershipRules = {
@@ -32,4 +36,6 @@ export const LEADERSHIP_RULES: LeadershipRules = {
 
   mayHandOver: (raft, to) => progressOf(raft.role, to)?.matchIndex === lastIndex(raft.log),
   standsAgain: () => true,
+  repeatsTimeoutNow: () => true,
+  catchesUpAtOnce: () => false,
 };

@@ -19,6 +19,8 @@ export interface MemberRules {
   mayLeaveJoint(raft: RaftState): boolean;
   /** Dissertation §4.2.1: a learner gets a vote when it has what is committed. A server that isn't a learner can be added at once. */
   isCaughtUp(raft: RaftState, id: NodeId): boolean;
+  /** Does a server that is no voter any more say what is committed when it refuses a vote? See engine/raft/commitHint.ts. */
+  tellsCommitWhenGone(): boolean;
 }
 
 export const MEMBER_RULES: MemberRules = {
@@ -32,4 +34,5 @@ export const MEMBER_RULES: MemberRules = {
   isCaughtUp({ role, members, commitIndex }, id) {
     return !members.learners?.includes(id) || (progressOf(role, id)?.matchIndex ?? 0) >= commitIndex;
   },
+  tellsCommitWhenGone: () => false,
 };

@@ -1,9 +1,10 @@
 // The area Build: twelve exercises, each a decision of Raft that the reader writes and the lab tests run.
+
 import { Check } from 'lucide-react';
 import { useMemo } from 'react';
 import { EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
 import { ownRaft } from '../../../content/exercises/ownRules.ts';
-import { OWN_RULES } from '../../../model/ownRule.ts';
+import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { fullAddress } from '../../app/permalink.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
@@ -62,7 +63,7 @@ function Exercises() {
                 requestAnimationFrame(() => document.querySelector('.task')?.scrollIntoView());
               }}
             >
-              <span>{OWN_RULES[rule].title}</span>
+              <span>{OWN_RULE_TITLES[rule]}</span>
               {ticks.includes(rule) && <Check aria-label="Finished" />}
             </button>
           </li>
@@ -96,7 +97,7 @@ function Finished() {
 
 function Task({ exercise }: { readonly exercise: Exercise }) {
   const { rule, text, gets } = exercise;
-  const { title } = OWN_RULES[rule];
+  const title = OWN_RULE_TITLES[rule];
   const code = useWork((work) => work.code)[rule] ?? '';
   const verdict = useWork((work) => work.verdict);
   const isRunning = verdict?.kind === 'running';

@@ -1,8 +1,10 @@
 // A dialog in which the user replaces a decision of the running cluster by their own code.
+
 import { useEffect, useState } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
-import { OWN_RULE_IDS, OWN_RULES, type OwnRuleId } from '../../../model/ownRule.ts';
+import { OWN_RULE_IDS, type OwnRuleId } from '../../../model/ownRule.ts';
 import { serversOf } from '../../../model/world.ts';
+import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
@@ -74,7 +76,7 @@ export default function EditRule() {
       >
         {OWN_RULE_IDS.map((id) => (
           <option key={id} value={id}>
-            {OWN_RULES[id].title}
+            {OWN_RULE_TITLES[id]}
           </option>
         ))}
       </select>

@@ -1,12 +1,13 @@
 // Answers "why?": a sentence, then the chain of causes, each with the rule that decided. A click jumps to the cause.
+
 import { ChevronRight } from 'lucide-react';
 import { type CSSProperties, useEffect, useState } from 'react';
 import type { Event, EventOf } from '../../../model/event.ts';
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
-import { RULES } from '../../../model/rule.ts';
 import type { Message } from '../../../model/world.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { opPhrase } from '../../../wording/op.ts';
+import { RULES } from '../../../wording/ruleTitles.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';

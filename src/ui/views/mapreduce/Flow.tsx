@@ -1,5 +1,7 @@
 // The way of the data: splits and maps at the left, the files between maps and reduces as a matrix, reduces and outputs beneath.
+
 import { memo, type PointerEvent, useMemo, useState } from 'react';
+import { isEqual } from '../../../model/isEqual.ts';
 import type { FileCell, FileState, JobFiles } from '../../../model/jobFileCounts.ts';
 import { bytes, count, sizeText } from '../../../wording/amounts.ts';
 import { taskTile } from '../../../wording/taskTile.ts';
@@ -30,7 +32,7 @@ export function Flow({ maps, reduces, files }: Props) {
   };
   const look = (event: PointerEvent<SVGSVGElement>) => {
     const place = placeAt(event);
-    setLooked((was) => (isSamePlace(was, place) ? was : place));
+    setLooked((was) => (isEqual(was, place) ? was : place));
   };
   const pick = (event: PointerEvent<SVGSVGElement>) => {
     const place = placeAt(event);
@@ -86,10 +88,6 @@ export function Flow({ maps, reduces, files }: Props) {
       <FlowTable maps={maps} reduces={reduces} files={files} />
     </section>
   );
-}
-
-function isSamePlace(a: FlowPlace | null, b: FlowPlace | null): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
 }
 
 function placeText(

@@ -3,6 +3,7 @@
 import { readAgain } from '../../../language/text.ts';
 import { CHANGEABLE, SWITCHES } from '../../../model/changeable.ts';
 import type { Command, Selection } from '../../../model/command.ts';
+import { isEqual } from '../../../model/isEqual.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { BUG_IDS, SETUP_FIELDS, SETUP_OPTIONS, type Setup, type SetupField } from '../../../model/setup.ts';
 import type { SetupOption } from '../../../model/setupOption.ts';
@@ -10,13 +11,11 @@ import { errorText } from '../../../wording/scenario/errors.ts';
 import { optionName } from '../../../wording/setupOptions.ts';
 import { bugPlace } from './draft.ts';
 
-const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
-
 /** The changed options that need a new run, as a sentence calls them. */
 export function newRunChanges(running: Setup, next: Setup): string[] {
   return SETUP_FIELDS.flatMap((field) => {
     const { changedBy }: SetupOption = SETUP_OPTIONS[field];
-    return changedBy !== undefined || isSame(running[field], next[field]) ? [] : [optionName(field)];
+    return changedBy !== undefined || isEqual(running[field], next[field]) ? [] : [optionName(field)];
   });
 }
 
@@ -30,7 +29,7 @@ const SERVERS: Selection = [{ kind: 'servers' }];
 
 /** The commands that bring a running cluster from one setup to another, as far as commands can. */
 export function liveCommands(running: Setup, next: Setup): Command[] {
-  const ifChanged = <F extends SetupField>(field: F) => (isSame(running[field], next[field]) ? null : next[field]);
+  const ifChanged = <F extends SetupField>(field: F) => (isEqual(running[field], next[field]) ? null : next[field]);
   const link: { readonly [F in ChangedByLink]: Setup[F] | null } = {
     loss: ifChanged('loss'),
     duplicate: ifChanged('duplicate'),
@@ -65,8 +64,8 @@ export function selectionAt(place: string): Selection | null {
 
 /** The setup for the same script from its beginning: what the script itself has changed is as it was, and what the user has changed stays. */
 export function beforeScript(start: Setup, running: Setup, next: Setup): Setup {
-  const untouched = SETUP_FIELDS.filter((field) => isSame(running[field], next[field]));
-  const bugs = isSame(running.bugs, next.bugs) ? start.bugs : next.bugs;
+  const untouched = SETUP_FIELDS.filter((field) => isEqual(running[field], next[field]));
+  const bugs = isEqual(running.bugs, next.bugs) ? start.bugs : next.bugs;
   return { ...next, ...Object.fromEntries(untouched.map((field) => [field, start[field]])), bugs };
 }
 

@@ -3,6 +3,7 @@
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import { leadersOf, membersInUse } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
+import { isEqual } from '../../../model/isEqual.ts';
 import { workersOf } from '../../../model/jobNodes.ts';
 import { groupIds, idsOfKind, memberIds } from '../../../model/processes.ts';
 import { CLUSTER } from '../../../model/setup.ts';
@@ -208,7 +209,7 @@ const WHOLE: readonly Side[] = [];
 /** The same object for as long as it holds the same, so that what is computed from it is kept. */
 function useStable<T>(value: T): T {
   const kept = useRef(value);
-  if (value !== kept.current && JSON.stringify(value) !== JSON.stringify(kept.current)) kept.current = value;
+  if (!isEqual(value, kept.current)) kept.current = value;
   return kept.current;
 }
 

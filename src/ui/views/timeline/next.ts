@@ -9,6 +9,7 @@ import { taskName } from '../../../model/mapreduce.ts';
 import { withNodes, withoutNames } from '../../../model/meant.ts';
 import { kindOf } from '../../../model/messageTraits.ts';
 import type { Action, UserCommand } from '../../../model/scenario.ts';
+import { selectorsOf } from '../../../model/scriptParts.ts';
 import {
   type Envelope,
   linkRule,
@@ -87,19 +88,23 @@ export function nextEvent(
   return at === NEVER ? nextOf('the scenario continues', nextAt) : nextOf(clusterText(world, at), at);
 }
 
-/** Where room is short, a message goes without its sender. */
-const nextOf = (text: string, at: Tick): Next => ({
-  text,
-  short: text.length > ROOM ? text.replace(/^\w+’s /, '') : text,
-  at,
-});
+/** What happens. Where room is short, a message goes without its sender: that is `brief`. */
+type Words = string | { readonly text: string; readonly brief: string };
+
+const sentBy = (sender: NodeId, brief: string): Words => ({ text: `${sender}’s ${brief}`, brief });
+
+function nextOf(words: Words, at: Tick): Next {
+  if (typeof words === 'string') return { text: words, short: words, at };
+  return { text: words.text, short: words.text.length > ROOM ? words.brief : words.text, at };
+}
 
 function commandNext(world: World, command: Command, at: Tick): Next {
-  const text = commandText(world, command);
+  const words = commandText(world, command);
+  const text = typeof words === 'string' ? words : words.text;
   return { text, short: text.length > ROOM ? (IN_SHORT[command.type] ?? text) : text, at };
 }
 
-function clusterText(world: World, at: Tick): string {
+function clusterText(world: World, at: Tick): Words {
   const { nemesis, bus, nodes } = world;
   if (nemesis && nemesis.nextAt <= at) return 'a random fault';
   const envelope = bus[0];
@@ -174,9 +179,9 @@ function nextCommand(world: World): { readonly command: Command | null; readonly
   return null;
 }
 
-const hasName = (command: Command) => JSON.stringify(command).includes('"kind":"name"');
+const hasName = (command: Command) => selectorsOf(command).some(({ kind }) => kind === 'name');
 
-function commandText(world: World, command: Command): string {
+function commandText(world: World, command: Command): Words {
   const envelope = 'message' in command ? messageMeant(world, command) : undefined;
   if (envelope && command.type === 'deliver') return arrivalText(world, envelope);
   if (envelope && command.type === 'drop') return fateText(envelope, 'lost');
@@ -213,25 +218,25 @@ function messageMeant({ bus }: World, { message: meant }: MessageCommand): Envel
   );
 }
 
-function fateText({ from, to, message }: Envelope, fate: 'lost' | 'duplicated'): string {
+function fateText({ from, to, message }: Envelope, fate: 'lost' | 'duplicated'): Words {
   const [what, many] = burden(message);
-  return `${from}’s ${what} to ${to} ${many ? 'are' : 'is'} ${fate}`;
+  return sentBy(from, `${what} to ${to} ${many ? 'are' : 'is'} ${fate}`);
 }
 
-function arrivalText(world: World, envelope: Envelope): string {
+function arrivalText(world: World, envelope: Envelope): Words {
   if (endsAtCut(world, envelope)) return fateText(envelope, 'lost');
   const { from, to, message } = envelope;
   const [what, many] = burden(message);
   const receiver = nodeOf(world, to);
   // Short, for this is a narrow line.
   if (receiver?.health === 'down') return `${to} misses ${from}’s ${what}`;
-  if (receiver?.health === 'paused') return `${from}’s ${what} ${many ? 'wait' : 'waits'} for ${to}`;
+  if (receiver?.health === 'paused') return sentBy(from, `${what} ${many ? 'wait' : 'waits'} for ${to}`);
   return reachText(envelope, mayBeLost(world, envelope));
 }
 
-function reachText({ from, to, message }: Envelope, isUnsure: boolean): string {
+function reachText({ from, to, message }: Envelope, isUnsure: boolean): Words {
   const [what, many] = burden(message);
-  return `${from}’s ${what} ${isUnsure ? 'may reach' : many ? 'reach' : 'reaches'} ${to}`;
+  return sentBy(from, `${what} ${isUnsure ? 'may reach' : many ? 'reach' : 'reaches'} ${to}`);
 }
 
 /** Whether the network loses messages by chance: that's decided when they are due. */
@@ -285,7 +290,7 @@ function burden(message: Message): readonly [string, boolean] {
   }
 }
 
-function wakeText(node: Node, at: Tick): string {
+function wakeText(node: Node, at: Tick): Words {
   if (node.kind === 'clerk')
     return node.retryTimer && node.retryTimer.firesAt <= at ? `${node.id} retries` : `${node.id} sends a request`;
   if (node.kind === 'store') return `${node.id} finishes a request`;
@@ -300,7 +305,7 @@ function wakeText(node: Node, at: Tick): string {
   if (node.disk.writing && node.disk.writing.doneAt <= at) return `${node.id} finishes a disk write`;
   if (node.heartbeatTimer && node.heartbeatTimer.firesAt <= at) {
     const isHeldBack = node.bugs.includes('block-on-fsync') && node.disk.writing !== null;
-    return isHeldBack ? `${node.id}’s heartbeat waits for its disk` : `${node.id} sends heartbeats`;
+    return isHeldBack ? sentBy(node.id, 'heartbeat waits for its disk') : `${node.id} sends heartbeats`;
   }
   if (node.electionTimer && node.electionTimer.firesAt <= at) {
     const isLeader = node.raft.role.kind === 'leader'; // with CheckQuorum

@@ -1,9 +1,11 @@
 // The dialog that saves the reader's progress and code to a file, loads such a file, and lists the copies.
+
 import { Download, Upload } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { OWN_RULE_IDS, OWN_RULES } from '../../../model/ownRule.ts';
+import { OWN_RULE_IDS } from '../../../model/ownRule.ts';
 import { count } from '../../../wording/amounts.ts';
+import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { loadStore, loadWorkFile, restoreCopy, ruleOfCopy, saveWorkToFile } from '../../app/savedWork.ts';
 import { UNSAVED } from '../../app/unsavedWork.ts';
 import { LESSON_DRAFT } from '../../store/lessonDraft.ts';
@@ -103,7 +105,7 @@ function Buttons() {
 
 function OtherVersion({ copy }: { readonly copy: Copy }) {
   const rule = ruleOfCopy(copy);
-  const title = rule ? OWN_RULES[rule].title : (DRAFTS.get(copy.of) ?? null);
+  const title = rule ? OWN_RULE_TITLES[rule] : (DRAFTS.get(copy.of) ?? null);
   return (
     <details>
       <summary>{title ?? `Something that this page can’t read (${copy.of})`}</summary>
