@@ -73,7 +73,7 @@ test('a loop without end is stopped, and the page goes on', async ({ playground 
   await playground.open(ownCode(ENDLESS));
   const code = page.getByRole('region', { name: 'Own code' });
   await code.getByRole('button', { name: 'Run this code in the sandbox' }).click();
-  await expect(code.getByRole('status')).toContainText('it takes too long', { timeout: 40_000 });
+  await expect(code.getByRole('status')).toContainText('It takes too long', { timeout: 40_000 });
   await expect(code.getByRole('button', { name: 'Run this code in the sandbox' })).toBeEnabled();
   await playground.command('until now >= 100');
   await playground.pastTick(100);

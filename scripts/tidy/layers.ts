@@ -17,7 +17,7 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     packages: /^$/,
   },
   'userCode/quickjs': {
-    layers: ['model', 'wording', 'engine'],
+    layers: ['model', 'engine'],
     packages: /^(quickjs-emscripten-core|@jitl\/quickjs-wasmfile-release-sync)$/,
   },
   'userCode/wasi': { layers: ['model', 'recordings/import', 'engine'], packages: /^$/ },

@@ -1,10 +1,12 @@
 // The user's own code in the shell: rules of Raft, and a job's map and reduce. It runs in the page's sandbox, which is loaded for it.
+
 import { createOwnDecisions } from '../engine/raft/ownDecisions.ts';
 import { setOwnDecisions } from '../engine/raft/ownRules.ts';
 import { printable } from '../files/printable.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import { ownRulesIn } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { jobCodeText } from '../wording/codeFault.ts';
 import { UsageError } from './program.ts';
 
 /** The code in a scenario, as its lines begin: `rule grantVote`, `job custom`. */
@@ -31,6 +33,7 @@ export async function withOwnResults(name: string, { setup: { job } }: Scenario,
   const { runJobInSandbox } = await import('../userCode/quickjs/startJob.ts');
   const reply = await runJobInSandbox({ job, texts: data.texts });
   if (reply.ok) return { ...data, results: reply.results };
-  const { message, line } = reply.error;
+  const { line } = reply.error;
+  const message = jobCodeText(reply.error);
   throw new UsageError(printable(`${name}: ${message}${line === null ? '' : ` See line ${line} of the job’s code.`}`));
 }

@@ -8,6 +8,7 @@ import type { CallRule, OwnRuleId } from '../model/ownRule.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
+import { failedCallText } from '../wording/codeFault.ts';
 import { ruleFaultLine, scriptProblemLine } from '../wording/problemLine.ts';
 import { createOwnDecisions } from './raft/ownDecisions.ts';
 import { setOwnDecisions } from './raft/ownRules.ts';
@@ -25,8 +26,9 @@ it('writes each call the way one would say it', () => {
   for (const { rule, cases } of EXERCISES) {
     for (const one of cases) {
       const told = firstMistake({ rule, cases: [one] }, [{ ok: true, value: 'wrong' }]);
-      expect(told?.call).toMatch(/^\w+\(.*\)$/);
-      expect(told?.call).not.toMatch(/–|undefined|terms \d+(?![\d,])/);
+      const call = told && 'call' in told ? told.call : '';
+      expect(call).toMatch(/^\w+\(.*\)$/);
+      expect(call).not.toMatch(/–|undefined|terms \d+(?![\d,])/);
     }
   }
 });
@@ -128,7 +130,10 @@ describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
   });
 
   it.each(WRONG[rule] ?? [])('tells the writer of %s what is wrong', (code, told) => {
-    expect(tried(rule, code)?.message).toMatch(told);
+    const mistake = tried(rule, code);
+    expect(mistake && 'fault' in mistake ? failedCallText(mistake.fault, mistake.line) : mistake?.message).toMatch(
+      told,
+    );
   });
 });
 

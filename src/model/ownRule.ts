@@ -1,6 +1,7 @@
 // The decisions of Raft that users can write themselves, in JavaScript: the names of what each gets, in order.
 
 import type { Coded, NoValues } from './coded.ts';
+import type { CodeFault } from './codeFault.ts';
 import type { Command } from './command.ts';
 import type { LogIndex, NodeId } from './ids.ts';
 import type { Scenario } from './scenario.ts';
@@ -68,7 +69,7 @@ export interface FailedRule extends RuleFailure {
 /** What calling a user's code gave: a plain value, or why there is none. */
 export type Called =
   | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly message: string; readonly line: number | null };
+  | { readonly ok: false; readonly fault: CodeFault; readonly line: number | null };
 
 /** Calls the code of a rule with plain values. The same code and values always give the same. */
 export type CallRule = (rule: OwnRuleId, code: string, args: readonly unknown[]) => Called;

@@ -20,7 +20,9 @@ export const refusalLine = (refusal: CommandRefusal): string => clause(refusalTe
 export const missingInputLine = (missing: MissingInput): string => clause(missingInputText(missing));
 
 export const ruleFaultLine = (fault: RuleFault): string =>
-  fault.code === 'threw' ? ruleFaultText(fault).slice(0, -1) : clause(ruleFaultText(fault));
+  fault.code === 'threw' && fault.error.fault.code === 'thrown'
+    ? ruleFaultText(fault).slice(0, -1)
+    : clause(ruleFaultText(fault));
 
 export function mismatchLine(mismatch: Mismatch): string {
   const text = mismatchText(mismatch);

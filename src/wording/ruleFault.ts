@@ -1,9 +1,11 @@
 // Why a rule that the user has written couldn't decide.
+
 import type { RuleFault } from '../model/ownRule.ts';
 import { byCode } from './coded.ts';
+import { codeFaultText } from './codeFault.ts';
 
 export const ruleFaultText = byCode<RuleFault>({
-  threw: ({ error: { message, line } }) => (line === null ? `${message}.` : `${message} (line ${line}).`),
+  threw: ({ error: { fault, line } }) => codeFaultText(fault, line),
   'leaves-gap': ({ index, end }) => `It accepted entry ${index}, but the log ends at ${end}, so there would be a gap.`,
   'wrong-value'({ value, wanted }) {
     const shown = value.length > 40 ? `${value.slice(0, 39)}…` : value;

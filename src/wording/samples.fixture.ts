@@ -317,7 +317,10 @@ const ONE: { readonly [T in Exclude<EventType, JobHappening['type']>]: Of<T> } =
     type: 'RuleFailed',
     node: 'n1',
     ownRule: 'grantVote',
-    fault: { code: 'threw', error: { ok: false, message: 'x is not defined', line: 2 } },
+    fault: {
+      code: 'threw',
+      error: { ok: false, fault: { code: 'thrown', name: null, said: 'x is not defined' }, line: 2 },
+    },
   },
   NoteShown: { type: 'NoteShown', text: 'The leader now loses two followers', line: 8 },
   StopReached: { type: 'StopReached', stop: 'question', text: 'Who will win?', line: 9 },

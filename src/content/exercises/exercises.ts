@@ -1,5 +1,5 @@
 // Twelve exercises: whoever finishes them has written every decision of Raft. The solutions are the paper's rules as JavaScript.
-import type { OwnRuleId } from '../../model/ownRule.ts';
+import type { Called, OwnRuleId } from '../../model/ownRule.ts';
 
 /** A call of the rule, and what it should return. `why` helps those whose code returns something else. */
 export interface Case {
@@ -447,36 +447,27 @@ function snapshot(lastIncludedIndex: number, commitIndex: number, own: object, r
   };
 }
 
-/** What became of a call: the sandbox's answer. */
-type Result =
-  | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly message: string; readonly line: number | null };
-
+/** A wrong result. */
 export interface Mistake {
   readonly message: string;
-  /** The call, as one would write it; null: the code failed. */
-  readonly call: string | null;
-  readonly line: number | null;
+  /** The call, as one would write it. */
+  readonly call: string;
 }
 
 /** The first case that the code doesn't pass; null: it passes all. `results` are in the order of the cases. */
 export function firstMistake(
   { rule, cases }: Pick<Exercise, 'rule' | 'cases'>,
-  results: readonly Result[],
-): Mistake | null {
+  results: readonly Called[],
+): Mistake | Extract<Called, { readonly ok: false }> | null {
   for (const [i, { args, returns, why }] of cases.entries()) {
     const result = results[i];
     if (!result) continue;
-    if (!result.ok) {
-      const { line } = result;
-      const place = line === null ? '' : ` in line ${line}`;
-      return { message: `Your code failed${place}: ${result.message}.`, call: null, line };
-    }
+    if (!result.ok) return result;
     if ((result.value ?? null) === returns) continue;
     const got =
       result.value === undefined ? 'nothing. Is a “return” missing?' : `${short(JSON.stringify(result.value))}.`;
     const message = `${why} It should return ${JSON.stringify(returns)}, but your code returned ${got}`;
-    return { message, call: `${rule}(${args.map(shown).join(', ')})`, line: null };
+    return { message, call: `${rule}(${args.map(shown).join(', ')})` };
   }
   return null;
 }

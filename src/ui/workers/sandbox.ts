@@ -1,5 +1,6 @@
 // The one door to the sandbox: a thread that is started for one job, when the reader has said so, and ended when it has answered.
 // Nothing else starts it: no link, no scenario, no reload.
+import type { JobCodeProblem } from '../../model/codeFault.ts';
 import type { CustomResults, JobSetup, Texts } from '../../model/mapreduce.ts';
 import type { SandboxReply, SandboxRequest } from '../../userCode/quickjs/protocol.ts';
 
@@ -29,7 +30,7 @@ export function runOwnCode(
 ): Promise<SandboxReply> {
   const thread = start();
   return new Promise<SandboxReply>((resolve) => {
-    const late = setTimeout(() => answer(stopped('Your code took too long and was stopped.')), patience);
+    const late = setTimeout(() => answer(stopped({ code: 'no-answer' })), patience);
     function answer(reply: SandboxReply): void {
       clearTimeout(late);
       thread.terminate();
@@ -37,12 +38,12 @@ export function runOwnCode(
       resolve(reply);
     }
     thread.onmessage = ({ data }: MessageEvent<SandboxReply>) => answer(data);
-    thread.onerror = (error) => answer(stopped(`The sandbox stopped working (${error.message || 'unknown reason'}).`));
+    thread.onerror = (error) => answer(stopped({ code: 'thread-failed', said: error.message }));
     const request: SandboxRequest = { job, texts };
     thread.postMessage(request);
   });
 }
 
-function stopped(message: string): SandboxReply {
-  return { ok: false, error: { where: 'limit', message, line: null } };
+function stopped(problem: JobCodeProblem): SandboxReply {
+  return { ok: false, error: { ...problem, line: null } };
 }

@@ -1,6 +1,7 @@
 // A machine within the machine: QuickJS, compiled to WebAssembly. What runs in it has the JavaScript language and nothing else:
 // no page, no network, no storage, no clock and no chance. How long it may run is counted in its own instructions, so that a run
 // that is cut off is cut off at the same place on every computer.
+
 import {
   DefaultIntrinsics,
   type QuickJSContext,
@@ -8,6 +9,7 @@ import {
   type QuickJSRuntime,
   type QuickJSWASMModule,
 } from 'quickjs-emscripten-core';
+import type { CodeFault } from '../../model/codeFault.ts';
 
 /** Memory that the code may take, in bytes. */
 const MEMORY = 96 * 1024 * 1024;
@@ -22,12 +24,14 @@ const FILE = 'own.js';
 
 /** The code has thrown, or has been stopped. */
 export class Stopped extends Error {
+  readonly fault: CodeFault;
   /** Line of the code, from 1; null: not known. */
   readonly line: number | null;
   /** It has used up its time or its memory. */
   readonly isLimit: boolean;
-  constructor(message: string, line: number | null, isLimit: boolean) {
-    super(message);
+  constructor(fault: CodeFault, line: number | null, isLimit: boolean) {
+    super(fault.code);
+    this.fault = fault;
     this.line = line;
     this.isLimit = isLimit;
   }
@@ -95,7 +99,6 @@ function load(runtime: QuickJSRuntime, before: string, code: string, isSpent: ()
 
 /** How QuickJS puts it when it expects more code. */
 const END_OF_CODE = "unexpected token in expression: ''";
-const TOO_SHORT = 'the code ends too early, so a “}” may be missing';
 
 type Outcome = ReturnType<QuickJSContext['evalCode']>;
 
@@ -107,13 +110,16 @@ function unwrap(context: QuickJSContext, outcome: Outcome, isSpent: () => boolea
     string,
     unknown
   >;
-  const text = (typeof message === 'string' ? message : String(thrown)).replace(END_OF_CODE, TOO_SHORT);
+  const said = typeof message === 'string' ? message : String(thrown);
   const line = new RegExp(`${FILE}:(\\d+)`).exec(typeof stack === 'string' ? stack : '')?.[1];
-  const isLimit = isSpent() || /out of memory|stack overflow/.test(text);
-  const full = typeof name === 'string' && name !== 'Error' ? `${name}: ${text}` : text;
+  const isLimit = isSpent() || /out of memory|stack overflow/.test(said);
+  const fault: CodeFault =
+    said === END_OF_CODE
+      ? { code: 'ends-early' }
+      : { code: 'thrown', name: typeof name === 'string' && name !== 'Error' ? name : null, said };
   // Where code is stopped says little about what takes so long.
   throw new Stopped(
-    isSpent() ? 'it takes too long' : full,
+    isSpent() ? { code: 'too-slow' } : fault,
     line === undefined || isLimit ? null : Number(line),
     isLimit,
   );

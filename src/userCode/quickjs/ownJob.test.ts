@@ -10,6 +10,7 @@ import { storeOf } from '../../model/jobNodes.ts';
 import { DEFAULT_JOB, type JobSetup } from '../../model/mapreduce.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { defaultsWith } from '../../model/setup.ts';
+import { jobCodeText } from '../../wording/codeFault.ts';
 import { runOwnJob } from './ownJob.ts';
 import type { SandboxReply } from './protocol.ts';
 
@@ -33,7 +34,7 @@ function says(expression: string): string {
     `function map() { emit('it', ${expression}); } function reduce(key, values) { return values[0]; }`,
     'x\n',
   );
-  return reply.ok ? (reply.results.reduces.it?.output ?? '') : reply.error.message;
+  return reply.ok ? (reply.results.reduces.it?.output ?? '') : jobCodeText(reply.error);
 }
 
 describe('a job of the user', () => {
@@ -148,13 +149,13 @@ describe('the sandbox', () => {
   });
 
   it('has no modules to import', () => {
-    expect(run(`import fs from 'fs';\n${COUNT}`)).toMatchObject({ ok: false, error: { where: 'code' } });
+    expect(run(`import fs from 'fs';\n${COUNT}`)).toMatchObject({ ok: false, error: { part: 'code' } });
   });
 
   it('ends what does not end by itself, at the same place every time', () => {
     const endless = `function map() {\n  for (;;) emit;\n}\nfunction reduce() {}`;
     const reply = run(endless, 'x\n', {}, 200);
-    expect(reply).toMatchObject({ ok: false, error: { where: 'limit', line: null } });
+    expect(reply).toMatchObject({ ok: false, error: { fault: { code: 'too-slow' }, line: null } });
     expect(run(endless, 'x\n', {}, 200)).toEqual(reply);
   });
 
@@ -162,25 +163,32 @@ describe('the sandbox', () => {
     ['memory', 'function map() { const all = []; for (;;) all.push({}); } function reduce() {}'],
     ['stack', 'function map() { map(); } function reduce() {}'],
   ])('ends what takes too much %s', (_, code) => {
-    expect(run(code, 'x\n')).toMatchObject({ ok: false, error: { where: 'limit' } });
+    expect(run(code, 'x\n')).toMatchObject({
+      ok: false,
+      error: { fault: { said: expect.stringMatching(/out of memory|stack overflow/) } },
+    });
   });
 
   it.each([
-    ['function map( {', 'code', 1],
-    ['function reduce() {}', 'code', null],
-    ['function map() {}', 'code', null],
-    ['function map() {}\nfunction reduce() {}\nnonsense();', 'code', 3],
-    ['function map() {\n\n  nonsense();\n}\nfunction reduce() {}', 'map', 3],
-    ["function map() { emit('a', 1); }\nfunction reduce() {\n  throw new Error('no');\n}", 'reduce', 3],
-    ["function map() { throw 'text'; }\nfunction reduce() {}", 'map', null],
-  ] as const)('says what is wrong with %j, and where', (code, where, line) => {
+    ['function map( {', /^The code could not be run: SyntaxError/, 1],
+    ['function reduce() {}', /no function map/, null],
+    ['function map() {}', /no function reduce/, null],
+    ['function map() {}\nfunction reduce() {}\nnonsense();', /^The code could/, 3],
+    ['function map() {\n\n  nonsense();\n}\nfunction reduce() {}', /^The map could/, 3],
+    [
+      "function map() { emit('a', 1); }\nfunction reduce() {\n  throw new Error('no');\n}",
+      /^The reduce could not be run: no\.$/,
+      3,
+    ],
+    ["function map() { throw 'text'; }\nfunction reduce() {}", /^The map could not be run: text\.$/, null],
+  ] as const)('says what is wrong with %j, and where', (code, told, line) => {
     const reply = run(code, 'x\n');
-    expect(reply).toMatchObject({ ok: false, error: { where, line } });
-    if (!reply.ok) expect(reply.error.message).toMatch(/^The.*[^.]\.$/);
+    expect(reply).toMatchObject({ ok: false, error: { line } });
+    if (!reply.ok) expect(jobCodeText(reply.error)).toMatch(told);
   });
 
   it('says when there is no input', () => {
     const reply = run(COUNT, '', { input: { kind: 'named', name: 'notes', digest: null } });
-    expect(reply).toMatchObject({ ok: false, error: { where: 'input' } });
+    expect(reply).toMatchObject({ ok: false, error: { code: 'no-input' } });
   });
 });

@@ -5,10 +5,10 @@ import type { QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { documentsOf } from '../../engine/mapreduce/documents.ts';
 import { customDigest, inputText, nameOf, splitTexts } from '../../engine/mapreduce/plan.ts';
 import { grouped } from '../../engine/mapreduce/task.ts';
+import type { JobCodeProblem } from '../../model/codeFault.ts';
 import type { CustomResults, KeyValue } from '../../model/mapreduce.ts';
-import { missingInputText } from '../../wording/missingInput.ts';
 import { type Machine, Stopped, startMachine, type World } from './machine.ts';
-import type { SandboxError, SandboxReply, SandboxRequest } from './protocol.ts';
+import type { SandboxReply, SandboxRequest } from './protocol.ts';
 
 /** Most pairs of a key and a value that all maps may emit together, and most characters of them and of the output. */
 const MOST_PAIRS = 500_000;
@@ -30,43 +30,39 @@ function runReduce(groups) {
   }));
 }`;
 
-class TooMuch extends Error {}
-
 /** Runs the code of a job. Never throws: what is wrong is told. `patience`: see machine.ts. */
 export function runOwnJob(quickjs: QuickJSWASMModule, { job, texts }: SandboxRequest, patience?: number): SandboxReply {
   const text = inputText(job, { texts });
-  if (typeof text !== 'string')
-    return failed('input', `The job cannot be run. ${missingInputText(text.missing)}`, null);
+  if (typeof text !== 'string') return failed({ code: 'no-input', missing: text.missing });
   const machine = startMachine(quickjs, patience);
-  let where: SandboxError['where'] = 'code';
+  let part: 'code' | 'map' | 'reduce' = 'code';
   try {
     const lacking = lackingIn(machine, job.code);
-    if (lacking) return failed('code', `There is no function ${lacking} in the code.`, null);
-    where = 'map';
+    if (lacking) return failed({ code: 'no-function', name: lacking });
+    part = 'map';
     const maps = splitTexts(text, nameOf(job), job.splits).map((split) => mapSplit(machine, job.code, split));
-    checkSize(maps);
-    where = 'reduce';
+    const excess = excessOf(maps);
+    if (excess) return failed(excess);
+    part = 'reduce';
     const reduces = reduceAll(machine, job.code, maps);
     machine.close();
     return { ok: true, results: { digest: customDigest(job, text), maps, reduces } };
   } catch (error) {
-    if (error instanceof TooMuch) return failed('limit', error.message, null);
     if (!(error instanceof Stopped)) throw error;
-    const { message, line, isLimit } = error;
-    return failed(isLimit ? 'limit' : where, `The ${where} could not be run: ${message}.`.replace(/\.+$/, '.'), line);
+    return failed({ code: 'stopped', part, fault: error.fault }, error.line);
   }
 }
 
 /** The function that the code must have and has not; null: it has both. */
-function lackingIn(machine: Machine, code: string): string | null {
+function lackingIn(machine: Machine, code: string): 'map' | 'reduce' | null {
   const world = machine.load(BEFORE, code);
-  const lacking = ['map', 'reduce'].find((name) => world.call('isThere', name) === '');
+  const lacking = (['map', 'reduce'] as const).find((name) => world.call('isThere', name) === '');
   world.close();
   return lacking ?? null;
 }
 
-function failed(where: SandboxError['where'], message: string, line: number | null): SandboxReply {
-  return { ok: false, error: { where, message, line } };
+function failed(problem: JobCodeProblem, line: number | null = null): SandboxReply {
+  return { ok: false, error: { ...problem, line } };
 }
 
 function mapSplit(machine: Machine, code: string, split: string): KeyValue[] {
@@ -85,14 +81,12 @@ function pairs(json: string): KeyValue[] {
   return found;
 }
 
-function checkSize(maps: readonly (readonly KeyValue[])[]): void {
+function excessOf(maps: readonly (readonly KeyValue[])[]): JobCodeProblem | null {
   const count = maps.reduce((sum, map) => sum + map.length, 0);
-  if (count > MOST_PAIRS) throw new TooMuch(`The maps emit ${count} pairs; at most ${MOST_PAIRS} are allowed.`);
+  if (count > MOST_PAIRS) return { code: 'many-pairs', count, most: MOST_PAIRS };
   let length = 0;
   for (const map of maps) for (const { key, value } of map) length += key.length + value.length;
-  if (length > MOST_TEXT) {
-    throw new TooMuch(`The maps emit ${length} characters; at most ${MOST_TEXT} are allowed.`);
-  }
+  return length > MOST_TEXT ? { code: 'much-text', count: length, most: MOST_TEXT } : null;
 }
 
 function reduceAll(machine: Machine, code: string, maps: readonly (readonly KeyValue[])[]): CustomResults['reduces'] {

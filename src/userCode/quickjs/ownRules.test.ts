@@ -1,6 +1,7 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant } from 'quickjs-emscripten-core';
 import { expect, it } from 'vitest';
+import { codeFaultText } from '../../wording/codeFault.ts';
 import { startRules } from './ownRules.ts';
 
 const quickjs = await newQuickJSWASMModuleFromVariant(variant);
@@ -23,16 +24,18 @@ it('calls the code with its arguments', () => {
 
 it.each([
   ['return nonsense;', /nonsense.*not defined/, 1],
-  ['\n\nthrow new Error("no");', /^no$/, 3],
+  ['\n\nthrow new Error("no");', /^no\.$/, 3],
   ['return (;', /SyntaxError/, 1],
   ['while (true) {', /^SyntaxError: the code ends too early/, 1],
   ['if (term > 1) {\n  return true;', /SyntaxError/, 2],
+  ['return () => 1;', /^It returned a function/, null],
+  ['return 0 / 0;', /^It returned NaN/, null],
   ['for (;;);', /takes too long/, null],
   ['const all = []; for (;;) all.push(new Array(100000).fill(1));', /too long|memory/, null],
 ])('says what is wrong with %j', (code, message, line) => {
   const called = call('adoptTerm', code, [{}, 1]);
   expect(called).toMatchObject({ ok: false, line });
-  if (!called.ok) expect(called.message).toMatch(message);
+  if (!called.ok) expect(codeFaultText(called.fault)).toMatch(message);
   expect(call('adoptTerm', 'return true;', [{}, 1])).toEqual({ ok: true, value: true });
 });
 

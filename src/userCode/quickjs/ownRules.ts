@@ -24,8 +24,8 @@ function withTerms(value) {
 }
 function callRule(json) {
   var result = rule.apply(undefined, JSON.parse(json).map(withTerms));
-  if (typeof result === 'function') throw new Error('it returned a function instead of a value');
-  if (typeof result === 'number' && !isFinite(result)) throw new Error('it returned ' + result);
+  if (typeof result === 'function') return 'function';
+  if (typeof result === 'number' && !isFinite(result)) return String(result);
   return result === undefined ? '' : JSON.stringify(result);
 }
 function freeze(value) {
@@ -45,6 +45,14 @@ freeze(function* () {}); // its prototype has no name
 /** The code as a function. Its first line is the second one here. */
 const asFunction = (rule: OwnRuleId, code: string) =>
   `const rule = function ${rule}(${OWN_RULES[rule].params.join(', ')}) { 'use strict';\n${code}\n}; Object.freeze(rule); Object.freeze(globalThis);`;
+
+/** `callRule` answers with JSON, or with a word of its own for what JSON can't carry. */
+function resultOf(answer: string): Called {
+  if (answer === 'function') return { ok: false, fault: { code: 'returned-function' }, line: null };
+  if (/^(NaN|-?Infinity)$/.test(answer))
+    return { ok: false, fault: { code: 'returned-no-number', value: answer }, line: null };
+  return { ok: true, value: answer === '' ? undefined : JSON.parse(answer) };
+}
 
 /** Starts a sandbox for rules. Code that was stopped may have left things behind, so it ends with its machine. */
 export function startRules(quickjs: QuickJSWASMModule): CallRule {
@@ -68,8 +76,7 @@ export function startRules(quickjs: QuickJSWASMModule): CallRule {
   return (rule, code, args): Called => {
     machine.refresh();
     try {
-      const text = prepare(rule, code).call('callRule', JSON.stringify(args));
-      return { ok: true, value: text === '' ? undefined : JSON.parse(text) };
+      return resultOf(prepare(rule, code).call('callRule', JSON.stringify(args)));
     } catch (error) {
       if (!(error instanceof Stopped)) throw error;
       if (error.isLimit) {
@@ -78,7 +85,7 @@ export function startRules(quickjs: QuickJSWASMModule): CallRule {
       }
       // If a brace is missing, the mistake is noticed only after the last line.
       const line = error.line === null ? null : Math.min(error.line - 1, code.split('\n').length);
-      return { ok: false, message: error.message, line };
+      return { ok: false, fault: error.fault, line };
     }
   };
 }

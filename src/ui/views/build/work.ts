@@ -1,4 +1,5 @@
 // The reader's work on the exercises: their code, which is kept in this browser, and the tests that run it.
+
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { EXERCISES, type Exercise, firstMistake } from '../../../content/exercises/exercises.ts';
@@ -6,8 +7,10 @@ import { withOwnRules } from '../../../content/exercises/ownRules.ts';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import { LABS, labOf } from '../../../content/labs/labs.ts';
+import { isSyntaxError } from '../../../model/codeFault.ts';
 import { OWN_RULE_IDS, type OwnRuleId, type OwnRules } from '../../../model/ownRule.ts';
 import { count } from '../../../wording/amounts.ts';
+import { cannotRunText, failedCallText } from '../../../wording/codeFault.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { background } from '../../session/pageSession.ts';
 import { failureOf, failureText, type LabFailure } from '../../sideRuns/labResults.ts';
@@ -109,7 +112,9 @@ export async function testExercise(exercise: Exercise): Promise<void> {
   if (!tests.isCurrent()) return;
   if (typeof called === 'string') return tests.say({ ...FAILED, text: called });
   const mistake = firstMistake(exercise, called);
-  if (mistake) return tests.say({ ...FAILED, text: mistake.message, call: mistake.call, line: mistake.line });
+  if (mistake && 'fault' in mistake)
+    return tests.say({ ...FAILED, text: failedCallText(mistake.fault, mistake.line), line: mistake.line });
+  if (mistake) return tests.say({ ...FAILED, text: mistake.message, call: mistake.call });
   const own = { ...finishedRules(workStore.getState()), [rule]: code };
   const labs = exercise.labs.flatMap((id) => labOf(id) ?? []);
   const failure = await runLabs(labs, own, tests);
@@ -185,9 +190,9 @@ export async function brokenCode(
 ): Promise<ExerciseResult | null> {
   const [first] = cases;
   const called = await background.callRule(rule, code, first ? [first.args] : []);
-  const result = typeof called === 'string' ? { ok: false as const, message: called, line: null } : called[0];
-  if (!result || result.ok || !result.message.startsWith('SyntaxError')) return null;
-  const verdict = { ...FAILED, text: `This code can’t run: ${result.message}.`, line: result.line };
+  const result = typeof called === 'string' ? undefined : called[0];
+  if (!result || result.ok || !isSyntaxError(result.fault)) return null;
+  const verdict = { ...FAILED, text: cannotRunText(result.fault), line: result.line };
   workStore.setState({ verdict });
   return verdict;
 }

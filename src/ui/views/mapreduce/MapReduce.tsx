@@ -9,6 +9,7 @@ import { JOB_LIMITS, type JobSetup } from '../../../model/mapreduce.ts';
 import type { World } from '../../../model/world.ts';
 import type { SandboxError } from '../../../userCode/quickjs/protocol.ts';
 import { sizeText } from '../../../wording/amounts.ts';
+import { jobCodeText } from '../../../wording/codeFault.ts';
 import { missingInputText } from '../../../wording/missingInput.ts';
 import { addText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
@@ -115,7 +116,7 @@ function OwnCode({ job, missing }: { readonly job: JobSetup; readonly missing: s
     setRunning(false);
     setWrong(reply.error);
   };
-  if (wrong?.where === 'input' && job.input.kind === 'named') {
+  if (wrong?.code === 'no-input' && job.input.kind === 'named') {
     return <MissingText name={job.input.name} missing={missing} />;
   }
   return (
@@ -130,7 +131,7 @@ function OwnCode({ job, missing }: { readonly job: JobSetup; readonly missing: s
           <Play aria-hidden="true" /> {running ? 'Running…' : 'Run this code in the sandbox'}
         </button>
         <p className="muted" role="status">
-          {wrong === null ? '' : wrong.line === null ? wrong.message : `Line ${wrong.line}: ${wrong.message}`}
+          {wrong === null ? '' : wrong.line === null ? jobCodeText(wrong) : `Line ${wrong.line}: ${jobCodeText(wrong)}`}
         </p>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long code is scrolled by keyboard, too */}
