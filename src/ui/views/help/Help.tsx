@@ -38,7 +38,7 @@ export default function Help() {
           </section>
           <SignList />
         </div>
-        <div>
+        <div className="help-keyboard">
           {[...keysIn(usePage(selectArea))].map(([group, rows]) => (
             <section key={group}>
               <h3 className="heading">{group}</h3>

@@ -103,7 +103,7 @@ export const LEGEND: readonly SignGroup[] = [
       {
         sign: { kind: 'terms' },
         meaning:
-          'The badge is the server’s term. Each term has its own colour. Among many servers, “t2” is short for it, and those without a badge are in their leader’s term.',
+          'The badge is the server’s term. Each term has its own colour. Among many servers, “t2” is short for it, and most followers have none.',
       },
       {
         sign: { kind: 'server', shape: 'follower', term: 1 },

@@ -21,7 +21,8 @@ import { GROUP_COLOURS, groupColor, groupLine, groupSoft } from '../../theme/gro
 import { fitting } from './fitting.ts';
 import type { Box, Land } from './layoutGroups.ts';
 import type { StageLayout } from './layoutStage.ts';
-import { isApart, type Wiring } from './sides.ts';
+import { isApart, sidesOf, type Wiring } from './sides.ts';
+import { sideWords } from './sideWords.ts';
 import './lands.css';
 
 /** All lands, beneath the servers. */
@@ -152,7 +153,7 @@ export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & 
   const isCutOff = serversOf(world).every(
     (other) => other.group === group || members.every(({ id }) => isApart(world, id, other.id)),
   );
-  const cut = isCutOff ? ['cut off'] : [];
+  const cut = [...splitRemarks(world, group), ...(isCutOff ? ['cut off'] : [])];
   if (group === CONTROLLER_GROUP) {
     const look = isLost ? 'lost' : 'in';
     const next = announcedConfig(world);
@@ -170,6 +171,17 @@ export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & 
   const shards = owned === 1 ? '1 shard' : `${owned} shards`;
   const remarks = isLost ? [...state, ...cut, ...config] : [...cut, ...config, ...state, shards];
   return { group, look: isLost ? 'lost' : isIn ? 'in' : 'out', remarks, squares };
+}
+
+/** `split 2 | 1`, if a partition runs through a group. */
+function splitRemarks(world: Pick<World, 'nodes'> & Wiring, group: GroupId): string[] {
+  const sides = sidesOf(
+    world,
+    groupMembers(world, group).map(({ id }) => id),
+  );
+  if (sides.length < 2) return [];
+  const isStuck = sides.every((side) => sideWords(world, group, side).verdict === 'no majority');
+  return [`split ${sides.map((side) => side.length).join(' | ')}`, ...(isStuck ? ['no side has a majority'] : [])];
 }
 
 function squaresOf({ shards }: ShardConfig): Square[] {

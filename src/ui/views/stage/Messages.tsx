@@ -24,6 +24,8 @@ import './message.css';
 /** With more than this in flight labels would cover one another; then only the chosen message has one. */
 const LABELS_PAUSED = 14;
 const LABELS_PLAYING = 8;
+/** From a message to the ring that points at it. */
+const POINTER = 4.5;
 
 interface Props {
   readonly bus: readonly Envelope[];
@@ -77,7 +79,16 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
       const { radius, light } = messageLook(envelope.message);
       const said = isChosen ? id : (spokesmen.get(id) ?? id);
       const rank = isChosen ? 0 : light ? 2 : 1;
-      return { id, said, placed, text, radius, scale, rank, isChosen };
+      return {
+        id,
+        said,
+        placed,
+        text,
+        radius: radius + (isChosen || isNamed(envelope) ? POINTER : 0),
+        scale,
+        rank,
+        isChosen,
+      };
     })
     .sort((a, b) => a.rank - b.rank);
   const figures = shown.map(({ envelope, id, placed: { x, y } }): Figure => {
@@ -209,11 +220,11 @@ const Glyph = memo(function Glyph({
       >
         <circle className="hit" r={10} />
         <circle className="focus-ring" r={radius + 6} />
-        {pointed && <circle className="pointer" r={radius + 4.5} />}
+        {pointed && <circle className="pointer" r={radius + POINTER} />}
         {selected && <circle className="selected-ring" r={radius + 4.5} />}
         <MessageFigure look={look} />
       </g>
-      {label !== null && <MessageLabel text={label} radius={radius} angle={angle} />}
+      {label !== null && <MessageLabel text={label} radius={radius + (pointed ? POINTER : 0)} angle={angle} />}
     </g>
   );
 });

@@ -8,13 +8,27 @@ import { columnWords, type SideWords } from './sideWords.ts';
 
 export function Partition({ layout, world }: { readonly layout: StageLayout; readonly world: World }) {
   const group = layout.rings[0]?.group ?? 0;
+  const headings = layout.columns.map((column) => headingOf(column, columnWords(world, group, column.sides)));
+  const fontSize = Math.min(...headings.map(({ largest }) => largest));
   return (
     <g className="partition">
       {layout.walls.map((wall) => (
         <WallLine key={wall.x} wall={wall} />
       ))}
-      {layout.columns.map((column) => (
-        <Heading key={column.heading.x} column={column} words={columnWords(world, group, column.sides)} />
+      {headings.map(({ x, y, count, verdict, hasTwoLines, name }) => (
+        // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a text is not interactive
+        <text
+          key={x}
+          className={`side-heading${verdict === 'a majority' ? ' majority' : ''}`}
+          x={x}
+          y={round(y + fontSize + 1)}
+          fontSize={fontSize}
+          role="img"
+          aria-label={name}
+        >
+          {hasTwoLines ? `${count} ` : `${count}: `}
+          <tspan {...(hasTwoLines && { x, dy: fontSize + 3 })}>{verdict}</tspan>
+        </text>
       ))}
     </g>
   );
@@ -36,28 +50,13 @@ const WallLine = memo(function WallLine({ wall: { x, top, bottom } }: { readonly
 const LETTER = 0.52;
 const BEYOND = 14;
 
-function Heading({ column, words: { counts, verdict } }: { readonly column: Column; readonly words: SideWords }) {
-  const { heading, seats, sides } = column;
+/** The longest wording that fits above a column, and the largest font size that it can have. */
+function headingOf({ heading, seats, sides }: Column, { counts, verdict }: SideWords) {
   const least = seats[0]?.fontSize ?? 12;
   const hasTwoLines = heading.height > 2 * least;
-  const lineOf = (count: string) => (hasTwoLines ? count : `${count}: ${verdict}`);
-  const fits = (text: string) => text.length * LETTER * least <= heading.width + BEYOND;
-  const count = counts.find((text) => fits(lineOf(text))) ?? counts.at(-1) ?? '';
-  const fontSize =
-    !hasTwoLines && lineOf(count).length * LETTER * (least + 3) < heading.width - BEYOND ? least + 3 : least;
-  const x = round(heading.x + heading.width / 2);
-  return (
-    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a text is not interactive
-    <text
-      className={`side-heading${verdict === 'a majority' ? ' majority' : ''}`}
-      x={x}
-      y={round(heading.y + fontSize + 1)}
-      fontSize={fontSize}
-      role="img"
-      aria-label={`Cut off from the others: ${sides.map((side) => side.join(', ')).join('; ')}. ${counts[0]}: ${verdict}`}
-    >
-      {hasTwoLines ? `${count} ` : `${count}: `}
-      <tspan {...(hasTwoLines && { x, dy: least + 3 })}>{verdict}</tspan>
-    </text>
-  );
+  const widthOf = (count: string) => (hasTwoLines ? count : `${count}: ${verdict}`).length * LETTER;
+  const count = counts.find((text) => widthOf(text) * least <= heading.width + BEYOND) ?? counts.at(-1) ?? '';
+  const largest = !hasTwoLines && widthOf(count) * (least + 3) < heading.width ? least + 3 : least;
+  const name = `Cut off from the others: ${sides.map((side) => side.join(', ')).join('; ')}. ${counts[0]}: ${verdict}`;
+  return { x: round(heading.x + heading.width / 2), y: heading.y, count, verdict, hasTwoLines, largest, name };
 }

@@ -15,6 +15,9 @@ function boxOf(layout: StageLayout, id: NodeId): Box | null {
 
 /** `pointed`: the names, with spaces between them. */
 export const Pointers = memo(function Pointers({ layout, pointed }: { layout: StageLayout; pointed: string }) {
+  const named = [...new Set(pointed.split(' '))];
+  // A whole group has one pointer.
+  const lands = layout.rings.filter(({ ids, land }) => land && ids.every((id) => named.includes(id)));
   const everybody = [...layout.servers, ...layout.cards].map(({ id }) => id);
   // A text, so that a move of the pointer within one thing changes nothing.
   const hovered = usePage(({ hover }) =>
@@ -26,8 +29,11 @@ export const Pointers = memo(function Pointers({ layout, pointed }: { layout: St
         const box = boxOf(layout, id);
         return box && <rect key={id} className="hovered" data-hovered={id} {...grown(box, 1)} rx={10} />;
       })}
-      {pointed.split(' ').map((id) => {
-        const box = boxOf(layout, id);
+      {lands.map(({ group, ids, land }) =>
+        land ? <path key={group} className="pointer" data-pointed={ids.join(' ')} d={cornersPath(land.box)} /> : null,
+      )}
+      {named.map((id) => {
+        const box = lands.some(({ ids }) => ids.includes(id)) ? null : boxOf(layout, id);
         return box && <path key={id} className="pointer" data-pointed={id} d={cornersPath(box)} />;
       })}
     </g>

@@ -218,6 +218,7 @@ function areasOf(world: World, layout: StageLayout, sides: readonly Side[], abou
   if (layout.columns.length > 0) return [];
   if (sides.length > 1)
     return sides.flatMap((side) => (isRestOfStore(layout, side) ? [] : [{ side, look: 'apart' as const }]));
+  if (layout.rings.length > 1) return [];
   const { voters, outgoing } = membersInUse(world, CLUSTER);
   const sets = about?.kind === 'nodes' && about.sets.length > 1 ? about.sets : outgoing ? [voters, outgoing] : [];
   return sets.map((side, i) => ({ side, look: i % 2 === 0 ? ('first' as const) : ('second' as const) }));

@@ -49,6 +49,8 @@ export const ServerMark = memo(function ServerMark(props: Props) {
   const colours = { '--c': termColor(term), '--soft': termSoft(term), '--ink': termInk(term) } as CSSProperties;
   const arc = arcOf(server, setup, radius);
   const data = isStateless || untold.includes('applied') ? null : dataShown(server, dataKey);
+  // On a small land beside a large one, there's no room to say whose value it is.
+  const isBare = place.label === 'none' && radius < 20;
   const badgePlace = badgeAt(place);
   return (
     <g
@@ -72,7 +74,7 @@ export const ServerMark = memo(function ServerMark(props: Props) {
         {shape !== 'crashed' && shape !== 'leader' && <path className="timer-track" d={gaugePath(radius)} />}
         {arc && <TimerArc arc={arc} isPainted={hasPaintedArc(server)} />}
         <Body shape={shape} radius={radius} part={part} />
-        {data && <Data data={data} radius={radius * (part === 'learner' ? LEARNER : 1)} least={fontSize} />}
+        {data && !isBare && <Data data={data} radius={radius * (part === 'learner' ? LEARNER : 1)} least={fontSize} />}
         {server.health === 'paused' && <PauseBars radius={radius} />}
         <Votes server={server} place={place} />
         {server.disk.writing && shape !== 'crashed' && (

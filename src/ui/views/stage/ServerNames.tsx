@@ -6,6 +6,7 @@ import type { ServerNode } from '../../../model/world.ts';
 import { round } from '../../figures/geometry.ts';
 import { selectIsStateless } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { termColor } from '../../theme/termColor.ts';
 import { baseLine, labelBox } from './footprint.ts';
 import { type Free, labelRoom, labelWords } from './labelRoom.ts';
 import { type ServerPlace, type StageLayout, serverPlace } from './layoutStage.ts';
@@ -85,8 +86,14 @@ function ServerLabel({ server, place, free, stale, isStateless, part }: NameProp
   const more = remark(server);
   const y = round(baseLine(box, place));
   const look = `label${server.health !== 'down' && server.raft.role.kind === 'leader' ? ' leads' : ''}`;
+  const term = server.raft.currentTerm;
+  const isColoured = term > 0 && server.health !== 'down' && !dense;
   const name = (
-    <tspan className="name" fontSize={dense ? fontSize : fontSize + 2}>
+    <tspan
+      className="name"
+      style={isColoured ? { fill: termColor(term) } : undefined}
+      fontSize={dense ? fontSize : fontSize + 2}
+    >
       {server.id}
     </tspan>
   );

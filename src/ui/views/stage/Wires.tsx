@@ -6,7 +6,7 @@ import { linkRule } from '../../../model/world.ts';
 import { cubicDirection, cubicPath, degrees, onCubic, openPath, type Point, round } from '../../figures/geometry.ts';
 import { betweenServers, LANE } from './channel.ts';
 import type { jobWires } from './layoutJob.ts';
-import type { ServerPlace, StageLayout } from './layoutStage.ts';
+import { MANY, type ServerPlace, type StageLayout } from './layoutStage.ts';
 import { isApart, type Side, sideShape, type Wiring } from './sides.ts';
 import { waysOf } from './ways.ts';
 import './wires.css';
@@ -46,7 +46,7 @@ export const Links = memo(function Links({ wiring, layout, sides, wires, selecte
     [wiring, layout, sides, wires],
   );
   return (
-    <g className="links">
+    <g className={layout.servers.length > MANY ? 'links many' : 'links'}>
       {shapes.map((shape) => (
         <LinkLine key={`${shape.a}>${shape.b}`} shape={shape} selected={isPair(selected, shape)} />
       ))}

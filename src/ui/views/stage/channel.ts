@@ -20,7 +20,6 @@ import {
   type CardPlace,
   cardPlace,
   messageScale,
-  rightOf,
   type ServerPlace,
   type StageLayout,
   serverPlace,
@@ -46,10 +45,7 @@ export function channel(layout: StageLayout, from: NodeId, to: NodeId): Cubic | 
   const lane = layout.radius * LANE;
   const card = cardPlace(layout, from) ?? cardPlace(layout, to);
   const [a, b] = [serverPlace(layout, from), serverPlace(layout, to)];
-  if (a && b) {
-    const way = betweenServers(layout, a, b, lane, EDGE * messageScale(layout));
-    return layout.walls.some(({ x }) => a.centre.x < x !== b.centre.x < x) ? way : ahead(way);
-  }
+  if (a && b) return ahead(betweenServers(layout, a, b, lane, EDGE * messageScale(layout)), layout);
   const server = a ?? b;
   if (card?.kind !== 'clerk' || !server) return null;
   const out = cardToServer(layout, card, server, cardPlace(layout, from) ? lane : -lane);
@@ -60,10 +56,11 @@ export function channel(layout: StageLayout, from: NodeId, to: NodeId): Cubic | 
 const HEAD_START = { share: 0.16, most: 30 };
 
 /** Messages that have just left for several servers are apart from each other, so that one sees where each is going. */
-function ahead(way: Cubic): Cubic {
+function ahead(way: Cubic, { walls }: StageLayout): Cubic {
   const { a, b, d } = way;
   if (distanceToLine(b, a, d) > 0.01) return way;
-  const start = moved(a, direction(a, d), Math.min(HEAD_START.most, distance(a, d) * HEAD_START.share));
+  const toWalls = walls.filter(({ x }) => a.x < x !== d.x < x).map(({ x }) => Math.abs(x - a.x) / 3);
+  const start = moved(a, direction(a, d), Math.min(HEAD_START.most, distance(a, d) * HEAD_START.share, ...toWalls));
   return { a: start, b: along(start, d, 1 / 3), c: along(start, d, 2 / 3), d };
 }
 
@@ -164,8 +161,8 @@ function cardToServer(layout: StageLayout, card: CardPlace, server: ServerPlace,
   const lane = Math.abs(aside);
   let [best, most] = [BENDS[0] as Bend, Number.NEGATIVE_INFINITY];
   const bends = isBelow(layout) ? BENDS_AT_DOORS : BENDS;
-  // Only a card that stands beyond a wall has a way through it.
-  const walls = layout.walls.filter(({ x }) => (server.centre.x < x ? card.x < x : rightOf(card) > x));
+  // A way goes round the end of a wall, unless that reaches down between the card and the server.
+  const walls = layout.walls.filter(({ x, bottom }) => bottom < card.y || server.centre.x < x === card.x < x);
   for (const bend of bends) {
     const curve = bowed(layout, card, server, 0, bend);
     let [room, clear] = [CLEAR, CLEAR];

@@ -8,7 +8,7 @@ const MARGIN = 16;
 /** What the cards of a wide stage leave the words of its height. */
 const WORDS_LEAST = 160;
 /** On a lower stage than this, cards below the servers have one line. */
-const LOW = 330;
+const LOW = { silent: 330, usual: 400 };
 /** `least`: a card can be so narrow if another one then fits beside it. */
 export const CARD = { width: 156, least: 130, height: 44, gap: 8 };
 export const SMALL_CARD = { width: 120, least: 98, height: 24, gap: 6 };
@@ -42,9 +42,9 @@ export function cardsBeside(clerks: readonly NodeId[], size: StageSize): Cards {
 }
 
 /** Cards in rows along the lower edge. `flat`: there is much else to be seen. */
-export function cardsBelow(clerks: readonly NodeId[], size: Size, flat: boolean): Cards {
+export function cardsBelow(clerks: readonly NodeId[], size: StageSize, flat: boolean): Cards {
   if (clerks.length === 0) return { places: [], taken: 0 };
-  const most = flat || size.height < LOW ? 0 : 4;
+  const most = flat || size.height < (size.isSilent ? LOW.silent : LOW.usual) ? 0 : 4;
   const card = clerks.length <= most ? CARD : clerks.length <= most + 3 ? SMALL_CARD : NAME_CARD;
   const wide = size.width - 2 * MARGIN;
   const perRow = clamp(Math.floor((wide + card.gap) / (card.least + card.gap)), 1, clerks.length);

@@ -24,7 +24,7 @@ const SMALLEST = 15;
 const DENSE_RADIUS = 19;
 const NEAR = 0.38;
 /** A ring is at most so many times as tall as it is wide, and if possible at most so many times as wide as it is tall. */
-const TALL = 1.8;
+const TALL = { beside: 1.15, upright: 1.6 };
 const WIDE = [1.45, 2.4, Number.POSITIVE_INFINITY];
 const DENSE = { tall: 3, wide: 2.2 };
 /** So many parts of an ellipse are measured. */
@@ -99,10 +99,17 @@ export function layoutRing(count: number, room: Room, wish: RingWish): SeatedRin
   for (const seating of seatings(count, wish.upright)) {
     for (let radius = wish.radius; radius >= SMALLEST && radius * seating.merit > most; radius--) {
       const ring = seated(seating, room, radius, wish.fontSize);
-      if (ring) [best, most] = [ring, radius * seating.merit];
+      const worth = ring ? radius * seating.merit * airiness(ring) : 0;
+      if (worth > most) [best, most] = [ring, worth];
     }
   }
   return best;
+}
+
+/** 1 where messages have long ways between neighbours, and a little less where they haven't. */
+function airiness({ seats, radius }: SeatedRing): number {
+  const gaps = seats.slice(1).map((seat, i) => distance(seat.centre, seats[i]?.centre ?? seat.centre));
+  return 0.7 + 0.3 * Math.min(1, ...gaps.map((gap) => gap / (5 * radius)));
 }
 
 function seated({ units, labels, isBrief }: Seating, room: Room, radius: number, fontSize: number): SeatedRing | null {
@@ -110,7 +117,11 @@ function seated({ units, labels, isBrief }: Seating, room: Room, radius: number,
   const { across, down } = axes(units, servers.map(extent), room);
   if (across.most < 0 || down.most < 0) return null;
   // Two servers side by side, or one above the other, keep near enough to be seen together.
-  const ry = Math.min(down.most, across.most * TALL, radius * (units.length > 2 ? 5 : 3));
+  const ry = Math.min(
+    down.most,
+    across.most * (labels.includes('left') ? TALL.beside : TALL.upright),
+    radius * (units.length > 2 ? 5 : 3),
+  );
   for (const wide of WIDE) {
     const rx = Math.min(across.most, Math.max(ry, 2 * radius) * wide);
     const centre = { x: across.middle(rx), y: down.middle(ry) };
@@ -119,7 +130,7 @@ function seated({ units, labels, isBrief }: Seating, room: Room, radius: number,
       return { ...server, centre: { x: centre.x + x * rx, y: centre.y + y * ry } };
     });
     // A wider ring is better than one with short ways for the messages.
-    const air = rx < across.most ? 1.6 * radius : Math.max(18, 1.8 * radius - 18);
+    const air = rx < across.most ? 2 * radius : Math.max(18, 1.8 * radius - 18);
     if (seats.every((a, i) => seats.slice(i + 1).every((b) => isClear(a, b, air))))
       return { centre, rx, ry, radius, seats };
   }
@@ -153,7 +164,9 @@ export function layoutDenseRing(count: number, room: Room, { radius: most, fontS
   const places = even.map((angle) => onEllipse(centre, rx, ry, angle));
   const gaps = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place)).filter((gap) => gap > 0);
   const radius = Math.min(wished, Math.max(5, Math.min(...gaps) * NEAR));
-  const seats = even.map((angle, i) => ({ ...footprint(angle, radius), centre: places[i] ?? centre }));
+  // A name stands where the ellipse faces, which on a flat one is up or down for longer.
+  const facing = (angle: number) => Math.atan2(Math.sin(angle) * ry, Math.cos(angle) * rx);
+  const seats = even.map((angle, i) => ({ ...footprint(facing(angle), radius), centre: places[i] ?? centre }));
   return { centre, rx, ry, radius, seats };
 }
 

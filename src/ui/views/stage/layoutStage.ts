@@ -77,6 +77,12 @@ const AIR = 12;
 const SMALL_TYPE = 480;
 /** More servers than this are drawn densely. */
 const MOST_ROOMY = 9;
+/** More servers than this have smaller letters and fainter links. */
+export const MANY = 6;
+/** Where the servers of all lands are at least so large, no land needs more room than the others. */
+const LEGIBLE = 20;
+/** On a narrower land, the names of the servers would cover each other. */
+const NAMELESS = 64;
 /** The least width of the shard controller's land. */
 const CONTROLLER = 168;
 
@@ -139,8 +145,8 @@ interface Ground extends Pick<StageLayout, 'words' | 'narrow'> {
 type Picture = Pick<StageLayout, 'radius' | 'rings' | 'servers' | 'cards' | 'columns' | 'walls'>;
 
 /** Texts are 14 px high, but 12 on a phone, and among many servers outside of lessons. */
-function fontSizeOf({ width, isSilent }: StageSize, dense: boolean): number {
-  return width < SMALL_TYPE || (dense && !isSilent) ? 12 : 14;
+function fontSizeOf({ width, isSilent }: StageSize, areMany: boolean): number {
+  return width < SMALL_TYPE || (areMany && !isSilent) ? 12 : 14;
 }
 
 /** A cluster that has the whole stage: beside the words, or between them and the cards. */
@@ -153,7 +159,11 @@ function cluster({ group, ids }: Group, split: Split | null, { size, words, narr
     bottom: size.height - MARGIN / 2 - (isBelow ? cards.taken : 0),
   };
   const dense = ids.length > MOST_ROOMY;
-  const wish = { radius: wishedRadius(ids.length, room), fontSize: fontSizeOf(size, dense), upright: narrow };
+  const wish = {
+    radius: wishedRadius(ids.length, room),
+    fontSize: fontSizeOf(size, ids.length > MANY),
+    upright: narrow,
+  };
   const { seats, ...ring } = (!dense && layoutRing(ids.length, room, wish)) || layoutDenseRing(ids.length, room, wish);
   const rings = [{ group, ids, ...ring, land: null }];
   if (split === null) {
@@ -191,7 +201,8 @@ function lands(groups: readonly Group[], ground: Ground): Picture {
   const servers = rings.flatMap(({ ids, centre, rx, ry, radius, land }, ring) =>
     ids.map((id, i): ServerPlace => {
       const angle = (2 * Math.PI * i) / ids.length;
-      const label = !land || land.bare ? 'none' : labelSide(angle, isUpright(land.box), BESIDE);
+      const label =
+        !land || land.bare || land.box.width < NAMELESS ? 'none' : labelSide(angle, isUpright(land.box), BESIDE);
       const place = ids.length === 1 ? centre : onEllipse(centre, rx, ry, angle);
       return { id, centre: place, radius, label, isBrief: true, dense: true, fontSize, ring };
     }),
@@ -205,7 +216,8 @@ function landsIn(
 ) {
   if (narrow) {
     const room = { left: 4, right: width - 4, top: bottomOf(words) + 4, bottom: height - taken - MARGIN / 2 - 2 };
-    return focus === null ? ringsIn(groups, room) : ringsAround(groups, focus, room);
+    const alike = ringsIn(groups, room);
+    return focus === null || alike.radius >= LEGIBLE ? alike : ringsAround(groups, focus, room);
   }
   const [store, controller] = [groups.slice(0, -1), groups.slice(-1)];
   const [right, bottom] = [width - MARGIN / 2, height - MARGIN / 2];

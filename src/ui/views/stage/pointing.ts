@@ -10,6 +10,8 @@ export type About = Focus<readonly NodeId[], number>;
 export function pointedAt(about: About | null, world: Pick<World, 'nodes'>): readonly NodeId[] {
   if (about?.kind === 'link') return [...new Set([...about.from, ...about.to])];
   if (about?.kind !== 'nodes') return [];
+  // Groups have their own ground.
+  if (new Set(serversOf(world).map(({ group }) => group)).size > 1) return about.sets.flat();
   const [first = [], ...others] = about.sets;
   const named = first.filter((id) => others.every((set) => set.includes(id)));
   const servers = serversOf(world).map(({ id }) => id);

@@ -63,6 +63,7 @@ describe('the data of a server', () => {
     ['x', '', 60, 40, ['x = ""']],
     ['name', 'Alexander', 60, 40, ['name =', '…exander']],
     ['x', 'abcdefgh', 40, 20, ['x=…gh']],
+    ['username', '7', 40, 40, ['user…', '7']],
     ['name', '7', 20, 15, ['7']],
     ['x', '日本語日本語', 45, 40, ['x =', '…本語']],
     ['x', '1', 5, 4, undefined],

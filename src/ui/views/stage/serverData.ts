@@ -133,10 +133,16 @@ function tail(text: string, width: number): string {
   return `…${letters.join('').trimStart()}`;
 }
 
-/** The data as it fits: on one line, on two, shortened, or the value alone. null: not even a letter fits. */
+/** The beginning of a key, in so many font sizes. */
+function head(text: string, width: number): string {
+  const reversed = (it: string) => [...it].reverse().join('');
+  return reversed(tail(reversed(text), width));
+}
+
+/** The data as it fits: on one line, on two, shortened, or the value alone. null: there is no room for it. */
 export function fitData({ key, value }: ServerData, { width, height, least, most }: DataRoom): DataLines | null {
   const room = width / least;
-  if (room < LETTER) return null;
+  if (room < 1.8 * LETTER) return null;
   const sized = (lines: readonly string[], space: number): DataLines => {
     const widest = Math.max(...lines.map((line) => widthOf(line, space)));
     return {
@@ -152,7 +158,9 @@ export function fitData({ key, value }: ServerData, { width, height, least, most
   if (value !== null && !`${name}${held}`.includes(' ') && widthOf(whole, 0) <= room) return sized([whole], 0);
   if (height >= 2 * least) {
     const lines =
-      value === null ? ['no', tail(name, room)] : [`${tail(name, room - LETTER - SPACE)} =`, tail(held, room)];
+      value === null
+        ? ['no', head(name, room)]
+        : [widthOf(`${name} =`, SPACE) <= room ? `${name} =` : head(name, room), tail(held, room)];
     return sized(lines, SPACE);
   }
   const left = room - widthOf(`${name}=`, SPACE);

@@ -36,20 +36,25 @@ export function roleWord(server: ServerNode, stale: boolean, part: Part = 'voter
   return kind === 'candidate' || role.includes(' ') ? 'paused' : `paused ${role}`;
 }
 
+/** The least radius of a server among many for `term 2`, and of a follower for `t2`. */
+const [WHOLE_BADGE, ANY_BADGE] = [18, 12];
+
 /**
  * What the badge of a server says; null: it has none. Among many there's no room for all, so a server has none while it is in its
  * leader's term, and the others have short ones. `leaders`: of all groups, the one with the highest term first.
  */
 export function badgeText(
   server: ServerNode,
-  { dense, label }: ServerPlace,
+  { dense, label, radius }: ServerPlace,
   leaders: readonly ServerNode[],
 ): string | null {
   const term = server.raft.currentTerm;
   if (!dense) return `term ${term}`;
   const leader = leaders.find(({ group }) => group === server.group);
   if (label === 'none' || term === 0 || server.health === 'down') return null;
-  if (leader === server) return label === 'above' || label === 'below' ? `term ${term}` : `t${term}`;
+  const isWide = radius >= WHOLE_BADGE && (label === 'above' || label === 'below');
+  if (leader === server) return isWide ? `term ${term}` : `t${term}`;
+  if (radius < ANY_BADGE && server.raft.role.kind === 'follower') return null;
   return leader?.raft.currentTerm === term ? null : `t${term}`;
 }
 

@@ -63,7 +63,7 @@ function paintedArc(server: ServerNode, setup: Setup, layout: StageLayout, shown
   return {
     x: place.centre.x,
     y: place.centre.y,
-    line: 3,
+    line: layout.dense ? 2 : 3,
     path: gaugePath(arc.radius, timerShare(arc.timer, shownAt, arc.longest)),
     color: termColor(server.raft.currentTerm),
     strength: server.health === 'paused' ? 0.45 : 1,

@@ -2,15 +2,24 @@
 import type { MessageId, NodeId } from '../../../model/ids.ts';
 import { endsAtCut } from '../../../model/labrpc.ts';
 import { type Envelope, messageId } from '../../../model/world.ts';
-import { type Cubic, cubicDirection, degrees, distance, onCubic, type Point, round } from '../../figures/geometry.ts';
+import {
+  type Cubic,
+  clamp,
+  cubicDirection,
+  degrees,
+  distance,
+  onCubic,
+  type Point,
+  round,
+} from '../../figures/geometry.ts';
 import { drawnProgress, strength } from '../../figures/motion.ts';
 import type { MessagePose } from '../../figures/paintMessage.ts';
 import { channel } from './channel.ts';
 import type { StageLayout } from './layoutStage.ts';
 import type { Wiring } from './sides.ts';
 
-/** No tail is longer, in stage units. */
-const TAIL = 36;
+/** The length of a tail, in stage units. One that has just been sent has a short one, which shows where it's going. */
+const TAIL = [12, 36] as const;
 
 /** The way between two processes. */
 export interface Way {
@@ -86,7 +95,7 @@ export function placeInto(
   placed.x = round(at.x);
   placed.y = round(at.y);
   placed.angle = angle ?? angleAt(curve, done);
-  placed.travelled = Math.min(TAIL, Math.round(distance(curve.a, at) / 4) * 4);
+  placed.travelled = clamp(Math.round(distance(curve.a, at) / 4) * 4, ...TAIL);
   placed.strength = round(strength(envelope, shownAt, cut ? stopAt : 1));
   return placed;
 }
