@@ -615,7 +615,7 @@ describe('the checks', () => {
       {
         invariant: 'I1',
         key: '1/1',
-        detail: 'n1 and n2 were both leaders in term 1.',
+        breach: { code: 'two-leaders', node: 'n2', term: 1, other: 'n1', isOtherLeading: true, votedForBoth: [] },
         nodes: ['n1', 'n2'],
         index: null,
         step: after.step,
