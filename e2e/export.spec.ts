@@ -4,55 +4,71 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect, playgroundOn, test } from './fixtures.ts';
 
+const SENTENCE = 'All have it <b>now</b> & for ever.';
+const WRITE = `raft 1
+nodes 3
+timeout n1
+await leader n1
+call c1 put x 1
+await value x=1 on servers
+stop ${SENTENCE}
+`;
+
 async function save(page: Page, name: string): Promise<Buffer> {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
   return readFileSync(await download.path());
 }
 
-test('a moment is saved as a picture and as a diagram', async ({ playground }) => {
+test('a moment is saved as a picture, a clip and a diagram', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=leader-in-minority&at=119.511');
-  const stage = await page.getByRole('region', { name: 'The cluster' }).boundingBox();
+  await playground.open(`#v=1&stop=1&t=${encodeURIComponent(WRITE)}`);
+  await expect(page.getByText(SENTENCE)).toBeVisible();
+  const step = await playground.step();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page.getByText('Save as a file').click();
-
-  const png = await save(page, 'PNG');
+  await page.getByText('Picture or video').click();
   // Away from the page's policy, which forbids what these files contain.
   const reader = await page.context().newPage();
-  const size = await reader.evaluate(async (base64) => {
-    const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-    const { width, height } = await createImageBitmap(new Blob([bytes], { type: 'image/png' }));
-    return { width, height };
-  }, png.toString('base64'));
-  expect(size.width).toBe(2 * Math.floor(stage?.width ?? 0));
+  await page.bringToFront();
 
-  await page.getByRole('spinbutton', { name: 'The last' }).fill('20');
-  const moving = await save(page, 'Animation');
-  const frames = await page.evaluate(async (base64) => {
-    const data = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-    const decoder = new ImageDecoder({ data, type: 'image/png' });
-    await decoder.tracks.ready;
-    await decoder.completed;
-    const { frameCount = 0 } = decoder.tracks.selectedTrack ?? {};
-    const { image } = await decoder.decode({ frameIndex: frameCount - 1 });
-    return { count: frameCount, ms: (image.duration ?? 0) / 1000 };
-  }, moving.toString('base64'));
-  expect(frames).toEqual({ count: 6, ms: 80 });
-  await playground.atStep(119);
+  const png = await save(page, 'PNG');
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)], 'width and height').toEqual([2560, 1440]);
 
   const svg = (await save(page, 'SVG')).toString();
   const texts = await reader.evaluate((text) => {
     const file = new DOMParser().parseFromString(text, 'image/svg+xml');
-    return [...file.querySelectorAll('parsererror, text')].map((one) => one.textContent).join();
+    return [...file.querySelectorAll('parsererror, text')].map((one) => one.textContent);
   }, svg);
-  expect(texts).toContain('n1');
-  expect(texts).toContain('candidate');
+  expect(texts[0]).toBe(SENTENCE);
+  expect(texts.join()).toContain('leader');
+  expect(
+    texts.filter((text) => text === 'x = 1'),
+    'three servers and their logs',
+  ).toHaveLength(6);
   expect(svg).not.toContain('var(');
 
+  await page.getByRole('spinbutton', { name: 'The last' }).fill('10');
+  const clip = await save(page, 'Video');
+  await playground.atStep(step);
+  await reader.bringToFront();
+  const played = await reader.evaluate(async (base64) => {
+    const video = document.createElement('video');
+    video.muted = true;
+    video.src = URL.createObjectURL(new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))]));
+    await video.play();
+    return [video.videoWidth, video.videoHeight, Math.round(video.duration * 10) / 10];
+  }, clip.toString('base64'));
+  expect(played, '10 ms at 1/20, and two seconds for the last frame').toEqual([1280, 720, 2.2]);
   await reader.close();
 
+  await page.getByText('Picture or video').click();
+  await page.evaluate(() => Reflect.deleteProperty(globalThis, 'VideoEncoder'));
+  await expect(page.getByRole('button', { name: 'Video' })).toHaveCount(0);
+  await page.getByText('Picture or video').click();
+  await expect(page.getByText('this browser can’t encode video here')).toBeVisible();
+
+  await page.getByText('Save as a file').click();
   expect((await save(page, 'Mermaid')).toString()).toMatch(
-    /^sequenceDiagram\n {2}participant n1\n(.*\n)*.*Note over n3: candidate/,
+    /^sequenceDiagram\n {2}participant n1\n(.*\n)*.*Note over n1: candidate/,
   );
 });
 

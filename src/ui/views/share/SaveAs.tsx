@@ -1,15 +1,11 @@
-// The run and its picture as files for other programs.
-
-import { useState } from 'react';
+// The run as files for other programs.
 import { encodeLink, type Link } from '../../../links/link.ts';
 import { groupIds, processesOf } from '../../../model/processes.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
 import { background } from '../../session/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
-import { saveFile } from '../../widgets/copy.ts';
-import { animation } from './animation.ts';
-import { stagePng, stageSvg } from './picture.ts';
+import { SaveRow, useSaving } from './Saving.tsx';
 
 interface FileKind {
   readonly label: string;
@@ -18,13 +14,13 @@ interface FileKind {
   readonly ending: string;
   /** Why it can't be made of this run, to follow "Not available:". */
   readonly unavailable?: (state: PageState) => string | null;
-  readonly make: (state: PageState, link: Link) => Promise<string | Blob>;
+  readonly make: (state: PageState, link: Link) => Promise<Blob>;
 }
 
 const text = (format: ExportFormat) => async (state: PageState) => {
   const made = await background.exported(withUserCommands(state), format, state.step);
   if (made === null) throw new Error('The engine couldn’t write this file. Try again.');
-  return made;
+  return new Blob([made], { type: 'text/plain' });
 };
 
 const isOwnRun = ({ recording }: PageState) => (recording === null ? null : 'this run is a recording');
@@ -43,8 +39,6 @@ const FILES: readonly FileKind[] = [
     unavailable: isOwnRun,
     make: wholePage,
   },
-  { label: 'PNG', about: 'The picture for slides', ending: '.png', make: stagePng },
-  { label: 'SVG', about: 'The picture for print, at any size', ending: '.svg', make: stageSvg },
   {
     label: 'Mermaid',
     about: 'A sequence diagram for notes',
@@ -88,67 +82,30 @@ export function SaveAs({
   readonly link: Link;
   readonly name: string;
 }) {
-  const [told, setTold] = useState('');
-  const [isBusy, setBusy] = useState(false);
-  /** Of the animation, in virtual ms: at first, time for an election. */
-  const [length, setLength] = useState(200);
-  const save = async (ending: string, make: FileKind['make']) => {
-    setBusy(true);
-    setTold('One moment…');
-    try {
-      saveFile(`${name}${ending}`, await make(state, link));
-      setTold(`Saved as ${name}${ending}`);
-    } catch (error) {
-      setTold(error instanceof Error ? error.message : String(error));
-    }
-    setBusy(false);
-  };
-  const tell = (share: number) => setTold(`Drawing the pictures: ${Math.floor(share * 100)} %`);
+  const { told, isBusy, save } = useSaving(name);
   return (
     <>
       <ul className="share-files">
-        {FILES.map(({ label, about, ending, unavailable, make }) => {
-          const reason = unavailable?.(state) ?? null;
-          return (
-            <li key={label}>
-              <SaveButton label={label} isOff={isBusy || reason !== null} onSave={() => save(ending, make)} />
-              <span>{reason === null ? about : `Not available: ${reason}`}</span>
-            </li>
-          );
-        })}
-        <li>
-          <SaveButton
-            label="Animation"
-            isOff={isBusy}
-            onSave={() => save('-animation.png', () => animation(state, length, tell))}
-          />
-          <label>
-            The last{' '}
-            <input
-              className="field"
-              type="number"
-              min={10}
-              max={10_000}
-              step={10}
-              value={length}
-              onChange={({ target }) => setLength(Math.min(10_000, Math.max(1, target.valueAsNumber || 1)))}
-            />{' '}
-            ms as a moving PNG
-          </label>
-        </li>
+        {FILES.map(({ label, about, ending, unavailable, make }) => (
+          <SaveRow
+            key={label}
+            label={label}
+            isBusy={isBusy}
+            unavailable={unavailable?.(state) ?? null}
+            onSave={() =>
+              void save(
+                () => make(state, link),
+                () => ending,
+              )
+            }
+          >
+            {about}
+          </SaveRow>
+        ))}
       </ul>
       <p className="muted" role="status">
         {told}
       </p>
     </>
-  );
-}
-
-function SaveButton(props: { readonly label: string; readonly isOff: boolean; readonly onSave: () => Promise<void> }) {
-  const { label, isOff, onSave } = props;
-  return (
-    <button type="button" className="button" disabled={isOff} onClick={() => void onSave()}>
-      {label}
-    </button>
   );
 }

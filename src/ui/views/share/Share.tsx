@@ -14,6 +14,7 @@ import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { copyText, saveFile } from '../../widgets/copy.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
+import { Pictures } from './Pictures.tsx';
 import { SaveAs } from './SaveAs.tsx';
 import './share.css';
 
@@ -35,6 +36,8 @@ function Shared({ state }: { readonly state: PageState }) {
   const [isForStudents, setForStudents] = useState(isLesson && (state.area !== 'learn' || state.isPreview));
   const link = isForStudents ? studentLink(scenario, state.preset) : linkOf(state);
   const address = fullAddress(`#${encodeLink(link)}`);
+  const name = fileName(scenario.title).replace('.raft', '');
+  const [hasPictures, setHasPictures] = useState(false);
   const parts = contents({
     title: scenario.title,
     preset: link.preset,
@@ -77,6 +80,10 @@ function Shared({ state }: { readonly state: PageState }) {
         ))}
       </dl>
       <p className="share-note">The link contains everything. Nothing is uploaded.</p>
+      <details className="share-text" onToggle={({ currentTarget }) => setHasPictures(currentTarget.open)}>
+        <summary>Picture or video</summary>
+        {hasPictures && state.world && <Pictures state={state} world={state.world} name={name} />}
+      </details>
       <details className="share-text">
         <summary>Embed in a web page</summary>
         <CopyField
@@ -88,7 +95,7 @@ function Shared({ state }: { readonly state: PageState }) {
       </details>
       <details className="share-text">
         <summary>Save as a file</summary>
-        <SaveAs state={state} link={link} name={fileName(scenario.title).replace('.raft', '')} />
+        <SaveAs state={state} link={link} name={name} />
       </details>
       <details className="share-text">
         <summary>Scenario text</summary>

@@ -1,0 +1,89 @@
+// The moment as a picture, and the time before it as a clip, below a preview of both.
+import { useRef, useState } from 'react';
+import type { World } from '../../../model/world.ts';
+import { createPageStore, type PageState } from '../../store/store.ts';
+import { FRAME_RATE, framesBetween } from './clip.ts';
+import { slidePng, slideSvg } from './picture.ts';
+import { forSlide, hasVideoEncoder, NO_VIDEO, recordClip } from './recordClip.ts';
+import { SaveRow, useSaving } from './Saving.tsx';
+import { Slide } from './Slide.tsx';
+
+/** In virtual ms: time for an election. */
+const USUAL_LENGTH = 300;
+
+/** `name`: of the files, without their endings. */
+export function Pictures({
+  state,
+  world,
+  name,
+}: {
+  readonly state: PageState;
+  readonly world: World;
+  readonly name: string;
+}) {
+  const [store] = useState(() => {
+    const created = createPageStore();
+    created.setState(forSlide(state), true);
+    return created;
+  });
+  const slide = useRef<HTMLDivElement>(null);
+  const { told, tell, isBusy, save } = useSaving(name);
+  const [length, setLength] = useState(`${Math.min(USUAL_LENGTH, Math.floor(state.shownAt))}`);
+  const from = Math.max(0, Math.floor(state.shownAt) - Math.max(1, Number(length)));
+  const frames = framesBetween(from, state.shownAt, state.speed);
+  const saveSlide = (make: (slide: HTMLElement) => Promise<Blob>) => () => {
+    const shown = slide.current;
+    if (shown)
+      void save(
+        () => make(shown),
+        ({ type }) => ENDINGS[type] ?? '',
+      );
+  };
+  const svg = async (shown: HTMLElement) => new Blob([await slideSvg(shown)], { type: 'image/svg+xml' });
+  const clip = (shown: HTMLElement) =>
+    recordClip({ slide: shown, store }, state, frames, (share) =>
+      tell(`Drawing the clip: ${Math.floor(share * 100)} %`),
+    );
+  const noClip = !hasVideoEncoder()
+    ? NO_VIDEO
+    : state.shownAt < 1
+      ? 'no time has passed yet. Let the run play first'
+      : null;
+  return (
+    <>
+      <Slide store={store} last={world} ref={slide} />
+      <ul className="share-files">
+        <SaveRow label="PNG" isBusy={isBusy} onSave={saveSlide(slidePng)}>
+          This picture, for slides
+        </SaveRow>
+        <SaveRow label="SVG" isBusy={isBusy} onSave={saveSlide(svg)}>
+          For print, at any size
+        </SaveRow>
+        <SaveRow label="Video" isBusy={isBusy} unavailable={noClip} onSave={saveSlide(clip)}>
+          <label>
+            The last{' '}
+            <input
+              className="field"
+              type="number"
+              min={1}
+              max={Math.floor(state.shownAt)}
+              value={length}
+              onChange={({ target }) => setLength(target.value)}
+            />{' '}
+            ms, as a clip of {Math.round(frames.length / FRAME_RATE)} s
+          </label>
+        </SaveRow>
+      </ul>
+      <p className="muted" role="status">
+        {told}
+      </p>
+    </>
+  );
+}
+
+const ENDINGS: Readonly<Record<string, string>> = {
+  'image/png': '.png',
+  'image/svg+xml': '.svg',
+  'video/mp4': '.mp4',
+  'video/webm': '.webm',
+};

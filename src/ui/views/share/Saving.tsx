@@ -1,0 +1,51 @@
+// A row with a button that saves a file, and what the user is told while it's made.
+import { type ReactNode, useState } from 'react';
+import { bytes } from '../../../wording/amounts.ts';
+import { saveFile } from '../../widgets/copy.ts';
+
+interface Saving {
+  readonly told: string;
+  readonly tell: (text: string) => void;
+  readonly isBusy: boolean;
+  /** The message of an error that `make` throws is for the user. */
+  readonly save: (make: () => Promise<Blob>, endingOf: (file: Blob) => string) => Promise<void>;
+}
+
+/** `name`: of the files, without their endings. */
+export function useSaving(name: string): Saving {
+  const [told, tell] = useState('');
+  const [isBusy, setBusy] = useState(false);
+  const save: Saving['save'] = async (make, endingOf) => {
+    setBusy(true);
+    tell('One moment…');
+    try {
+      const file = await make();
+      saveFile(name + endingOf(file), file);
+      tell(`Saved as ${name}${endingOf(file)}, ${bytes(file.size)}`);
+    } catch (error) {
+      tell(error instanceof Error ? error.message : String(error));
+    }
+    setBusy(false);
+  };
+  return { told, tell, isBusy, save };
+}
+
+interface RowProps {
+  readonly label: string;
+  readonly isBusy: boolean;
+  /** Why the file can't be made, to follow "Not available:". */
+  readonly unavailable?: string | null;
+  readonly onSave: () => void;
+  readonly children: ReactNode;
+}
+
+export function SaveRow({ label, isBusy, unavailable = null, onSave, children }: RowProps) {
+  return (
+    <li>
+      <button type="button" className="button" disabled={isBusy || unavailable !== null} onClick={onSave}>
+        {label}
+      </button>
+      <span>{unavailable === null ? children : `Not available: ${unavailable}`}</span>
+    </li>
+  );
+}

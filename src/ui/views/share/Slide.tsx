@@ -1,0 +1,76 @@
+// What a picture or a clip shows: the sentence, the cluster and the logs. It has the same size on every screen.
+import { type CSSProperties, type Ref, Suspense } from 'react';
+import { countStops } from '../../../model/director.ts';
+import { serversOf, type World } from '../../../model/world.ts';
+import { unitsKept } from '../../../wording/amounts.ts';
+import { scriptCaption, situation } from '../../../wording/caption.ts';
+import { secondsText } from '../../../wording/timeText.ts';
+import { LogBoard, Stage } from '../../LazyViews.tsx';
+import { isBetweenStops, lessonState } from '../../lessons/lesson.ts';
+import { useScene } from '../../lessons/useScene.ts';
+import { selectScenario, selectWorld } from '../../store/selectors.ts';
+import { type PageState, type PageStore, StoreContext, usePage } from '../../store/store.ts';
+import { pageUnit, useSize } from '../../widgets/useSize.ts';
+import { SLIDE } from './picture.ts';
+import './slide.css';
+
+interface Props {
+  readonly store: PageStore;
+  /** The world of the last frame. It decides the layout, so that nothing jumps in a clip. */
+  readonly last: World;
+  readonly ref: Ref<HTMLDivElement>;
+}
+
+/** It's scaled down to the width that it's given. */
+export function Slide({ store, last, ref }: Props) {
+  const [room, { width }] = useSize<HTMLDivElement>();
+  const style = { '--scale': width / (SLIDE.width * pageUnit()) } as CSSProperties;
+  return (
+    <div className="slide-room" ref={room} inert aria-hidden>
+      <div className="slide" ref={ref} style={style}>
+        <StoreContext value={store}>
+          <Content last={last} />
+        </StoreContext>
+      </div>
+    </div>
+  );
+}
+
+function Content({ last }: Pick<Props, 'last'>) {
+  const world = usePage(selectWorld) ?? last;
+  const { title } = usePage(selectScenario);
+  const sentence = unitsKept(usePage(sentenceOf));
+  const time = usePage(({ shownAt }) => secondsText(shownAt));
+  const scene = useScene(last);
+  const servers = serversOf(last);
+  const rows = servers.filter(({ group }) => group === servers.at(-1)?.group).length;
+  const hasLogs = servers.some(({ raft: { log } }) => log.base + log.entries.size > 0);
+  return (
+    <Suspense fallback={<div className="slide-loading" />}>
+      <p className={sentence.length > LARGE_LETTERS ? 'slide-sentence long' : 'slide-sentence'}>{sentence}</p>
+      <Stage hides={scene.hides.filter((what) => what !== 'messages' || world === last)} />
+      {hasLogs && (
+        <div className="slide-logs" style={{ '--rows': rows } as CSSProperties}>
+          <LogBoard world={world} scene={{ ...scene, shown: 'both' }} />
+        </div>
+      )}
+      <p className="slide-foot">
+        <span>{title}</span>
+        <span className="number">{time} s</span>
+      </p>
+    </Suspense>
+  );
+}
+
+/** So many letters fit into two large lines. */
+const LARGE_LETTERS = 140;
+
+/** The text of the lesson or scenario for as long as it's true, otherwise what the page makes of the situation. */
+function sentenceOf({ world, scenario, shownAt }: PageState): string {
+  if (world === null) return '';
+  const state = lessonState(world, countStops(scenario.script));
+  const { phase, stop } = state;
+  if (phase === 'ask' && stop) return stop.action.text;
+  const isOfScript = phase !== 'answered' && !isBetweenStops(state, world);
+  return (isOfScript ? scriptCaption(world) : null) ?? situation(world, Math.floor(shownAt)).title;
+}
