@@ -2,14 +2,18 @@
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EXERCISES, firstMistake, paperRule } from '../content/exercises/exercises.ts';
+import { withOwnRules } from '../content/exercises/ownRules.ts';
+import { showOf } from '../content/exercises/shows.ts';
 import { labOf } from '../content/labs/labs.ts';
 import { parse } from '../language/parse.ts';
+import { withoutBugs } from '../language/withoutBugs.ts';
 import type { CallRule, OwnRuleId } from '../model/ownRule.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
 import { failedCallText } from '../wording/codeFault.ts';
 import { ruleFaultLine, scriptProblemLine } from '../wording/problemLine.ts';
+import { firstDifference } from './compare.ts';
 import { createOwnDecisions } from './raft/ownDecisions.ts';
 import { setOwnDecisions } from './raft/ownRules.ts';
 import { runTrial } from './trial.ts';
@@ -127,6 +131,17 @@ describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
     expect(tried(rule, solution)).toBeNull();
     expect(text.split(' ').length).toBeLessThan(40);
     expect(hints.length).toBeGreaterThan(0);
+  });
+
+  it('has a short run that passes with its solution, and that a typical mistake changes', () => {
+    const { ok, world } = runTrial(withOwnRules(showOf(rule), { [rule]: solution }), { until: null });
+    expect([ok, world.director.ended]).toEqual([true, true]);
+    expect(world.now).toBeLessThan(1500);
+    const changes = ([code]: readonly [string, RegExp]) => {
+      const scenario = withOwnRules(showOf(rule), { [rule]: code });
+      return firstDifference({ scenario, other: withoutBugs(scenario), until: world.now }) !== null;
+    };
+    expect(WRONG[rule]?.some(changes)).toBe(true);
   });
 
   it.each(WRONG[rule] ?? [])('tells the writer of %s what is wrong', (code, told) => {

@@ -13,6 +13,9 @@ export const Logs = lazy(() => import('./views/logs/Logs.tsx'));
 
 export const LogBoard = lazy(() => import('./views/logs/LogBoard.tsx'));
 
+/** The stages and the clock of a comparison. */
+export const Runs = lazy(() => import('./views/compare/Runs.tsx'));
+
 export const Figure2 = lazy(() => import('./views/figure2/Figure2.tsx'));
 
 /** The menu of scenarios, for `LazyMenu`. */

@@ -10,6 +10,7 @@ import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
 import { useNewInSight } from '../../widgets/useNewInSight.ts';
+import { Cluster } from './Cluster.tsx';
 import { Outcome } from './Outcome.tsx';
 import { RuleEditor } from './RuleEditor.tsx';
 import {
@@ -32,6 +33,7 @@ export default function Build() {
     <main className="page-main build">
       <Exercises />
       {exercise && <Task key={exercise.rule} exercise={exercise} />}
+      {exercise && <Cluster exercise={exercise} />}
     </main>
   );
 }

@@ -9,6 +9,7 @@ import { labScenario } from '../../../content/labs/labScenario.ts';
 import { LABS, labOf } from '../../../content/labs/labs.ts';
 import { isSyntaxError } from '../../../model/codeFault.ts';
 import { OWN_RULE_IDS, type OwnRuleId, type OwnRules } from '../../../model/ownRule.ts';
+import type { Scenario } from '../../../model/scenario.ts';
 import { count } from '../../../wording/amounts.ts';
 import { cannotRunText, failedCallText } from '../../../wording/codeFault.ts';
 import { allowCode } from '../../session/ownCode.ts';
@@ -16,6 +17,7 @@ import { background } from '../../session/pageSession.ts';
 import { failureOf, failureText, type LabFailure } from '../../sideRuns/labResults.ts';
 import { readExercises, saveExercises } from '../../store/exercises.ts';
 import { SLOTS, watchSlot } from '../../store/storage.ts';
+import { watchRight, watchWrong } from './watch.ts';
 
 /** Each lab test runs on these seeds. */
 const SEEDS = [1, 2, 3];
@@ -23,7 +25,7 @@ const MORE_SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 /**
  * What the tests say about the code. `call`: the one that gave a wrong answer. `line`: of the code, from 1. `run`: a link to the failed
- * run, at the moment it went wrong.
+ * run, at the moment it went wrong, and `scenario` is that run's.
  */
 export type ExerciseResult =
   | { readonly kind: 'running'; readonly text: string }
@@ -34,6 +36,7 @@ export type ExerciseResult =
       readonly call: string | null;
       readonly line: number | null;
       readonly run: string | null;
+      readonly scenario: Scenario | null;
     };
 
 interface Work {
@@ -49,7 +52,7 @@ const workStore = createStore<Work>()(() => ({ ...readExercises(), hints: {}, ve
 
 export const useWork = <T>(selector: (work: Work) => T): T => useStore(workStore, selector);
 
-const FAILED = { kind: 'failed', call: null, line: null, run: null } as const;
+const FAILED = { kind: 'failed', call: null, line: null, run: null, scenario: null } as const;
 
 /** Grows whenever the tests under way are of no use any more. */
 let round = 0;
@@ -98,7 +101,7 @@ function beginTests(): TestRun {
 const finishedRules = (work: Work): OwnRules =>
   Object.fromEntries(OWN_RULE_IDS.flatMap((id) => (isFinished(work, id) ? [[id, work.passed[id]]] : [])));
 
-/** Runs the cases of an exercise, then its lab tests with all rules that have passed so far. */
+/** Runs the cases of an exercise, then its lab tests with all rules that have passed so far. The cluster beside it shows the result. */
 export async function testExercise(exercise: Exercise): Promise<void> {
   const { rule, cases } = exercise;
   const code = (workStore.getState().code[rule] ?? '').trimEnd();
@@ -114,12 +117,17 @@ export async function testExercise(exercise: Exercise): Promise<void> {
   const mistake = firstMistake(exercise, called);
   if (mistake && 'fault' in mistake)
     return tests.say({ ...FAILED, text: failedCallText(mistake.fault, mistake.line), line: mistake.line });
-  if (mistake) return tests.say({ ...FAILED, text: mistake.message, call: mistake.call });
+  if (mistake) {
+    void watchWrong(exercise, code, null);
+    return tests.say({ ...FAILED, text: mistake.message, call: mistake.call });
+  }
   const own = { ...finishedRules(workStore.getState()), [rule]: code };
   const labs = exercise.labs.flatMap((id) => labOf(id) ?? []);
   const failure = await runLabs(labs, own, tests);
   if (!tests.isCurrent()) return;
+  if (failure?.scenario) void watchWrong(exercise, code, failure.scenario);
   if (failure) return tests.say(failure);
+  void watchRight(exercise, code);
   saveExercises({ passed: { [rule]: code } });
   tests.say({
     kind: 'passed',
@@ -153,10 +161,10 @@ async function runLabs(
   own: OwnRules,
   { isCurrent, say }: TestRun,
   seeds = SEEDS,
-): Promise<ExerciseResult | null> {
+): Promise<Extract<ExerciseResult, { kind: 'failed' }> | null> {
   allowCode(...Object.values(own));
   for (const lab of labs) {
-    let shortest: { readonly failure: LabFailure; readonly steps: number } | null = null;
+    let shortest: { readonly failure: LabFailure; readonly steps: number; readonly scenario: Scenario } | null = null;
     for (const seed of seeds) {
       say({ kind: 'running', text: `Running the lab test ${lab.name} on seed ${seed} of ${seeds.length}…` });
       const scenario = withOwnRules(labScenario(lab, seed), own);
@@ -164,12 +172,12 @@ async function runLabs(
       if (!isCurrent()) return null;
       const failure = failureOf(scenario, reply, lab.longest);
       const steps = typeof reply === 'string' ? 0 : reply.steps;
-      if (failure && (!shortest || steps < shortest.steps)) shortest = { failure, steps };
+      if (failure && (!shortest || steps < shortest.steps)) shortest = { failure, steps, scenario };
     }
     if (shortest) {
       const { seed, link } = shortest.failure;
       const text = `The lab test ${lab.name} failed on seed ${seed}. ${failureText(shortest.failure)}`;
-      return { ...FAILED, text, run: link };
+      return { ...FAILED, text, run: link, scenario: shortest.scenario };
     }
   }
   return null;

@@ -1,43 +1,35 @@
 // The run as it is and the same run by the original rules, side by side on one clock, with the first difference.
-
-import { Pause, Play } from 'lucide-react';
-import { type CSSProperties, useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Event } from '../../../model/event.ts';
 import type { Tick } from '../../../model/ids.ts';
 import type { Cursor } from '../../../model/scenario.ts';
 import type { Setup } from '../../../model/setup.ts';
+import type { Difference } from '../../../wire/protocol.ts';
 import { HIDDEN_FIELDS, hiddenValueText } from '../../../wording/hiddenDifference.ts';
-import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
-import { Slot, Stage } from '../../LazyViews.tsx';
 import { session } from '../../session/pageSession.ts';
-import {
-  bothSides,
-  type Comparison,
-  endComparison,
-  seekTick,
-  showDifference,
-  startComparison,
-  togglePlay,
-  useComparison,
-} from '../../sideRuns/comparison.ts';
-import { selectScenario, selectShownAt } from '../../store/selectors.ts';
-import { type PageStore, StoreContext, usePage } from '../../store/store.ts';
+import { createComparison } from '../../sideRuns/comparison.ts';
+import { selectScenario, withUserCommands } from '../../store/selectors.ts';
+import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import './compare.css';
+import { Clock, Stages } from './Runs.tsx';
 
-const selectAll = (comparison: Comparison) => comparison;
+/** How far beyond the run's end a difference is searched for, in virtual ms. */
+const HORIZON = 60_000;
 
-type FirstDifference = NonNullable<Comparison['difference']>;
+const comparison = createComparison(() => pageStore.getState().speed);
+
+const focus = (button: HTMLElement | null) => button?.focus();
 
 export default function Compare() {
-  const { state, difference, problem } = useComparison(selectAll);
+  const { state, difference, problem } = useStore(comparison.store);
   const { setup } = usePage(selectScenario);
   useEffect(() => {
-    void startComparison();
-    return endComparison;
+    session.pause();
+    const page = pageStore.getState();
+    void comparison.compare(withUserCommands(page), page.headTick + HORIZON, page.headTick);
+    return comparison.clear;
   }, []);
   const found = state === 'found' ? difference : null;
   const rules = rulesOf(setup);
@@ -46,10 +38,10 @@ export default function Compare() {
       title="Compare without bugs"
       className="compare"
       onClose={() => openDialog(null)}
-      foot={found && <Clock difference={found} />}
+      foot={found && <Clock comparison={comparison} playButton={focus} />}
     >
       {found ? (
-        <Runs difference={found} rules={rules} />
+        <Found difference={found} rules={rules} />
       ) : (
         <p role="status">
           {state === 'searching' && 'Looking for the first difference…'}
@@ -68,9 +60,8 @@ function rulesOf({ profile, shards }: Setup): string {
   return profile === 'etcd' ? 'etcd’s rules' : 'the paper’s rules';
 }
 
-function Runs({ difference, rules }: { readonly difference: FirstDifference; readonly rules: string }) {
+function Found({ difference, rules }: { readonly difference: Difference; readonly rules: string }) {
   const { at, runs, cause } = difference;
-  const [one, two] = bothSides();
   return (
     <>
       <p role="status">
@@ -84,18 +75,9 @@ function Runs({ difference, rules }: { readonly difference: FirstDifference; rea
           {rules}. <OpenMoment cursor={{ step: cause.step }} />
         </p>
       )}
-      <div className="compare-runs">
-        <Run title="This run" store={one.store} at={at} text={doneOrNot(runs[0].event, runs[1].event)} />
-        <Run title={`By ${rules}`} store={two.store} at={at} text={doneOrNot(runs[1].event, runs[0].event)} />
-      </div>
+      <Stages comparison={comparison} titles={['This run', `By ${rules}`]} />
     </>
   );
-}
-
-/** What one run does at the difference. */
-function doneOrNot(event: Event | null, other: Event | null): string {
-  if (event) return plain(sentence(event));
-  return other ? 'What happens in the other run doesn’t happen here.' : 'Nothing happens.';
 }
 
 const Instant = ({ tick }: { readonly tick: Tick }) => <b className="number">{secondsText(tick)}&nbsp;s</b>;
@@ -110,61 +92,5 @@ function OpenMoment({ cursor }: { readonly cursor: Cursor }) {
     <button type="button" className="text-button" onClick={open}>
       Open this moment
     </button>
-  );
-}
-
-function Run(props: { readonly title: string; readonly store: PageStore; readonly at: Tick; readonly text: string }) {
-  const { title, store, at, text } = props;
-  return (
-    <section className="compare-run" aria-label={title}>
-      <h3>{title}</h3>
-      <p>
-        At {secondsText(at)}&nbsp;s: {text}
-      </p>
-      {/* Only to look at: what can be done on a stage is done to the page's run. */}
-      <div className="compare-stage" inert>
-        <StoreContext value={store}>
-          <Slot name="The stage" view={Stage} />
-        </StoreContext>
-      </div>
-    </section>
-  );
-}
-
-/** Moves both runs. */
-function Clock({ difference }: { readonly difference: FirstDifference }) {
-  const { isPlaying, end } = useComparison(selectAll);
-  const shownAt = useStore(bothSides()[0].store, selectShownAt);
-  const play = useRef<HTMLButtonElement>(null);
-  useEffect(() => play.current?.focus(), []);
-  const Sign = isPlaying ? Pause : Play;
-  return (
-    <div className="compare-clock">
-      <button
-        ref={play}
-        type="button"
-        className="button icon solid"
-        aria-label={isPlaying ? 'Pause' : 'Play'}
-        onClick={() => void togglePlay()}
-      >
-        <Sign aria-hidden fill="currentColor" />
-      </button>
-      <div className="compare-time" style={{ '--at': difference.at / end } as CSSProperties}>
-        <input
-          type="range"
-          aria-label="Time in both runs, in milliseconds"
-          aria-valuetext={`${secondsText(shownAt)} seconds`}
-          min={0}
-          max={end}
-          value={Math.floor(shownAt)}
-          onChange={(change) => void seekTick(Number(change.target.value))}
-        />
-        <i className="compare-mark" aria-hidden />
-      </div>
-      <span className="number">{secondsText(shownAt)} s</span>
-      <button type="button" className="button" onClick={() => void showDifference(difference)}>
-        First difference
-      </button>
-    </div>
   );
 }

@@ -1,0 +1,45 @@
+// The cluster beside an exercise.
+import { Suspense, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Exercise } from '../../../content/exercises/exercises.ts';
+import { isAboutLogs } from '../../../content/exercises/shows.ts';
+import { Runs } from '../../LazyViews.tsx';
+import { Boundary } from '../../widgets/Boundary.tsx';
+import { comparison, stopWatching, type Watched, watched, watchPaper } from './watch.ts';
+
+const PAPER = 'With the paper’s rule';
+const OWN = 'With your code';
+
+const NOTES: Readonly<Record<Watched['code'], string>> = {
+  paper: 'Run the tests, and these servers use your code.',
+  right: '',
+  wrong: '',
+  unseen: 'The mistake makes no difference in this run. It would in a rarer one.',
+};
+
+export function Cluster({ exercise }: { readonly exercise: Exercise }) {
+  const { code, brokenAt } = useStore(watched);
+  const { runs, problem } = useStore(comparison.store);
+  useEffect(() => {
+    void watchPaper(exercise);
+    return stopWatching;
+  }, [exercise]);
+  // Two runs have room for one picture each.
+  const shown = !isAboutLogs(exercise.rule) ? 'servers' : runs.length > 1 ? 'logs' : 'both';
+  const waiting = code === 'wrong' ? 'Looking for a run in which your code makes a difference…' : '';
+  return (
+    <section className="build-cluster" aria-label="A cluster that uses this rule" data-runs={runs.length}>
+      <Boundary name="The cluster">
+        <Suspense fallback={null}>
+          <Runs
+            comparison={comparison}
+            shown={shown}
+            titles={code === 'paper' ? [PAPER] : [OWN, PAPER]}
+            brokenAt={brokenAt}
+          />
+        </Suspense>
+      </Boundary>
+      <p className="build-note">{runs.length > 0 ? NOTES[code] : problem || waiting}</p>
+    </section>
+  );
+}
