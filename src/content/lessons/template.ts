@@ -25,6 +25,7 @@ question The leader crashes. Is x lost? {
 let old = leader
 crash $old
 await leader
+wait 100
 reveal
 
 # A goal is a task for the student.

@@ -109,7 +109,7 @@ export async function startOver(number = 1): Promise<void> {
   const read = readAgain(scenario);
   if (!read.ok) return;
   setState({ lessonHelp: NO_HELP });
-  await session.load(read.scenario, { preset, keepsUrl: true });
+  await session.load(read.scenario, { preset, isPreview: getState().isPreview, keepsUrl: true });
   await showStop(number);
 }
 

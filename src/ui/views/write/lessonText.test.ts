@@ -54,7 +54,13 @@ describe('a lesson that is being written', () => {
     ['wait 200', 4, 'text'],
   ])('shows for the line with "%s" stop %i', (words, stop, shows) => {
     const line = lineOf(LESSON_TEMPLATE, words);
-    expect(placeAt(LESSON_TEMPLATE, read(LESSON_TEMPLATE).script, line)).toEqual({ stop, shows });
+    expect(placeAt(LESSON_TEMPLATE, read(LESSON_TEMPLATE).script, line)).toMatchObject({ stop, shows });
+  });
+
+  it('picks the choice whose reason is at the cursor', () => {
+    const { script } = read(LESSON_TEMPLATE);
+    const choiceAt = (words: string) => placeAt(LESSON_TEMPLATE, script, lineOf(LESSON_TEMPLATE, words)).choice;
+    expect(['because Four', 'because The next'].map(choiceAt)).toEqual([0, 1]);
   });
 
   it('shows each stop of our own lessons for its first line', () => {

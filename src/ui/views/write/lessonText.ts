@@ -7,6 +7,8 @@ export interface Place {
   readonly stop: number;
   /** What students see only after they've answered, or asked for help. */
   readonly shows: 'text' | 'answer' | 'hints';
+  /** The offset of the choice whose reason the line gives. */
+  readonly choice?: number | null;
 }
 
 export const stopsIn = (script: readonly Statement[]): readonly Statement[] =>
@@ -21,6 +23,10 @@ export function placeAt(text: string, script: readonly Statement[], line: number
   if (!stop) return { stop: stops.length, shows: 'text' };
   const word = /[a-z]+/.exec(lines[line - 1] ?? '')?.[0];
   const isAnswer = stop.action.do === 'question' && (word === 'because' || line > closingLine(stop, lines));
+  if (isAnswer && word === 'because') {
+    const choices = lines.slice(stop.line, line).filter((one) => /^\s*choice\b/.test(one));
+    return { stop: offset + 1, shows: 'answer', choice: Math.max(0, choices.length - 1) };
+  }
   return { stop: offset + 1, shows: isAnswer ? 'answer' : word === 'hint' ? 'hints' : 'text' };
 }
 

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
 import { isCodeAllowed } from '../../session/ownCode.ts';
 import { background, session } from '../../session/pageSession.ts';
-import { NO_HELP, pageStore } from '../../store/store.ts';
+import { pageStore } from '../../store/store.ts';
 import { type Place, placeAt, stopsIn } from './lessonText.ts';
 import { type Problem, problemsOfRun, problemsOfText } from './problems.ts';
 
@@ -57,14 +57,14 @@ export function useTried(text: string): readonly [Tried | null, () => void] {
 export function usePreview(tried: Tried | null, text: string, line: number): void {
   const isCurrent = tried?.text === text;
   const place = useMemo(() => tried?.scenario && placeAt(tried.text, tried.scenario.script, line), [tried, line]);
-  const [stop, shows] = [place?.stop ?? 0, place?.shows ?? 'text'];
+  const { stop = 0, shows = 'text', choice = null } = place ?? {};
   useEffect(() => {
-    if (isCurrent && tried?.scenario && tried.run) void show(tried.scenario, tried.run, { stop, shows });
-  }, [isCurrent, tried, stop, shows]);
+    if (isCurrent && tried?.scenario && tried.run) void show(tried.scenario, tried.run, { stop, shows, choice });
+  }, [isCurrent, tried, stop, shows, choice]);
 }
 
 /** Goes there in one request, so that the stops before it don't flash by. */
-async function show(scenario: Scenario, run: TrialReply, { stop, shows }: Place): Promise<void> {
+async function show(scenario: Scenario, run: TrialReply, { stop, shows, choice = null }: Place): Promise<void> {
   if (!pageStore.getState().isPreview) return;
   const reached = Math.min(stop, run.stops.length);
   const stops = stopsIn(scenario.script).slice(0, reached);
@@ -72,7 +72,7 @@ async function show(scenario: Scenario, run: TrialReply, { stop, shows }: Place)
   const action = stops.at(-1)?.action;
   const hints = shows === 'hints' && action?.do === 'goal' ? action.hints.length : 0;
   const script = [...scenario.script]; // another script, so that no answer from before counts
-  pageStore.setState({ lessonHelp: { ...NO_HELP, stop: reached, hints } });
+  pageStore.setState({ lessonHelp: { stop: reached, choice, hints } });
   await session.load(
     { ...scenario, script, userCommands: run.userCommands.slice(0, solved.length) },
     { isPreview: true, cursor: { step: run.stops[reached - 1]?.step ?? 0 } },

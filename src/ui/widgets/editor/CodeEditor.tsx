@@ -132,7 +132,10 @@ export default function CodeEditor(props: Props) {
     const diagnostics = problems.map(
       (problem): Diagnostic => ({ ...rangeOf(editor.state.doc, problem), severity: 'error', message: problem.message }),
     );
-    editor.dispatch(setDiagnostics(editor.state, diagnostics));
+    // A list of the problems may take some of the field's room, and must not cover the cursor.
+    editor.dispatch(setDiagnostics(editor.state, diagnostics), {
+      scrollIntoView: editor.hasFocus && problems.length > 0,
+    });
   }, [problems]);
 
   useImperativeHandle(
