@@ -15,11 +15,11 @@ test('a lesson is written beside its preview, outlasts a reload, and opens for s
   await expect(page.getByRole('button', { name: 'Copy link for students' })).toBeDisabled();
 
   await rewrite(editor, LESSON_TEMPLATE.replace('This server leads', 'Homework'));
-  await expect(lesson).toContainText('It follows the new leader now.');
+  await expect(lesson).toContainText('It follows the new');
   await page.reload();
   await expect(lesson).toContainText('Homework');
-  await editor.getByText('The next leader has it').click();
-  await expect(lesson).toContainText('The next leader has it');
+  await editor.getByText('has it, too').click();
+  await expect(lesson).toContainText('has it, too');
 
   const { link } = await playground.shared();
   await page.goto('about:blank');
@@ -27,16 +27,16 @@ test('a lesson is written beside its preview, outlasts a reload, and opens for s
   await expect(lesson).toContainText('Homework');
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(lesson.getByRole('button', { name: 'No', exact: true })).toBeEnabled();
-  await expect(page.getByText('The next leader has it')).toHaveCount(0);
+  await expect(page.getByText('has it, too')).toHaveCount(0);
 });
 
 test('a lesson that is shared from Play opens as a lesson', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`#v=1&tab=scenario&t=${encodeURIComponent(LESSON_TEMPLATE)}`);
-  await expect(page.getByText('The next leader has it')).toBeVisible();
+  await expect(page.getByText('has it, too')).toBeVisible();
   const { link } = await playground.shared();
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('This server leads.');
-  await expect(page.getByText('The next leader has it')).toHaveCount(0);
+  await expect(page.getByText('has it, too')).toHaveCount(0);
 });
