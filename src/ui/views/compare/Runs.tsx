@@ -59,6 +59,7 @@ function told({ world, shownAt }: PageState, difference: Difference | null, offs
   if (now > difference.at) return situation(world, now).title;
   const [event, other] = [difference.runs[offset]?.event, difference.runs[1 - offset]?.event];
   if (event) return plain(sentence(event));
+  if (world.ghost.violations.at(-1)?.at === now) return situation(world, now).title;
   return other ? 'What happens in the other run doesn’t happen here.' : 'Nothing happens.';
 }
 
