@@ -253,7 +253,7 @@ test('breaking Raft earns a replay, which a friend can watch and then try', asyn
   await page.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('button', { name: 'Watch the replay' }).click();
   await page.getByRole('button', { name: 'Skip' }).click();
-  await expect(reward).toContainText('n2 is made to time out');
+  await expect(reward).toContainText('Make n2 time out');
   await expect(playground.inRole('leader')).toHaveCount(2);
   await reward.getByRole('button', { name: 'Try it yourself' }).click();
   await expect(forwardOf(page)).toHaveText('Hint');

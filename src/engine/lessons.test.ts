@@ -12,6 +12,7 @@ import { dataOf } from '../model/kv.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { DEFAULT_SETUP } from '../model/setup.ts';
 import { serversOf } from '../model/world.ts';
+import { FIRST } from '../ui/app/firstScenario.ts';
 import { speedOnLoad } from '../ui/session/player.ts';
 import { scriptProblemLine } from '../wording/problemLine.ts';
 import { violationText } from '../wording/violation.ts';
@@ -60,6 +61,7 @@ describe('the path', () => {
     const scenario = read(LESSONS[0]?.text ?? '');
     const [first] = haltsOf(scenario);
     expect(first?.text).toContain('Click the leader to crash it.');
+    expect(first?.world.now).toBe(FIRST.tick);
     const crash = { type: 'crash', nodes: [{ kind: 'leader' }] } as const;
     for (const wait of [...SEEDS.map((i) => i * 7), 9000]) {
       const tick = (first?.world.now ?? 0) + wait;

@@ -16,9 +16,8 @@ latency 10  election 60..190  heartbeat 30  noop off
 
 timeout n1
 await leader n1
-call c1 put x 1
-await value x=1 on servers
-wait 25
+call c1 put x 1 via n1
+@85 expect value x=1 on servers
 
 about leader
 goal Five servers keep the same data: x = 1. Click the leader to crash it. {

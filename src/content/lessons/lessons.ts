@@ -23,7 +23,7 @@ export const PATHS: readonly Path[] = [
   MAIN_PATH,
   {
     title: 'Raft in production',
-    summary: 'Fast reads, and changing servers while they run.',
+    summary: 'Fast reads, and adding and removing servers.',
     ending: 'You’ve seen how a cluster answers reads quickly, and changes its servers without stopping.',
     chapters: [READS, MEMBERS],
   },

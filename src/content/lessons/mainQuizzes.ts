@@ -214,7 +214,7 @@ export const clients: Quiz = (lot) => {
   const [a, b, c] = lot.servers(3) as Five;
   const [old, added] = lot.one('letters', [
     ['a', 'b'],
-    ['o', 'k'],
+    ['u', 'p'],
     ['h', 'i'],
   ] as const);
   const both = `${old}${added}`;

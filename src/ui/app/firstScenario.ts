@@ -1,6 +1,7 @@
 // The lesson that a newcomer sees first. In the built page its data is here, without a parser (scripts/build/firstScenario.ts).
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { parse } from '../../language/parse.ts';
+import type { Tick } from '../../model/ids.ts';
 import type { Scenario } from '../../model/scenario.ts';
 
 function read(text: string): Scenario {
@@ -12,8 +13,14 @@ function read(text: string): Scenario {
 const [lesson] = LESSONS;
 if (!lesson) throw new Error('There are no lessons.');
 
-/** The first lesson: its id, and its scenario. */
-export const FIRST: { readonly id: string; readonly scenario: Scenario } = {
+const scenario = read(lesson.text);
+
+const start = scenario.script.find(({ when }) => when?.kind === 'at')?.when;
+if (start?.kind !== 'at') throw new Error('The first lesson needs a line with `@` right before its first stop.');
+
+/** The first lesson: its id, its scenario, and the time of its first stop. What comes before only sets the scene. */
+export const FIRST: { readonly id: string; readonly scenario: Scenario; readonly tick: Tick } = {
   id: lesson.id,
-  scenario: read(lesson.text),
+  scenario,
+  tick: start.tick,
 };

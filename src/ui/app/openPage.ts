@@ -79,15 +79,10 @@ export async function openHome(area: AreaId): Promise<void> {
   if (area === 'play') await session.load(QUIET_CLUSTER, { autoplay: true });
   else if (area === 'learn') {
     // Somebody who has never been here needn't wait for the other lessons.
-    if (recall(SLOTS.lessons) === null) await openFirstLesson();
+    if (recall(SLOTS.lessons) === null)
+      await session.load(FIRST.scenario, { preset: FIRST.id, cursor: { tick: FIRST.tick } });
     else await (await import('../lessons/openLesson.ts')).resumeLesson();
   }
-}
-
-/** At its first goal: what comes before only sets the scene. */
-async function openFirstLesson(): Promise<void> {
-  await session.load(FIRST.scenario, { preset: FIRST.id });
-  if (pageStore.getState().preset === FIRST.id) await session.jump(['goal'], true);
 }
 
 function showLinkError({ message, text }: LinkError): void {

@@ -29,7 +29,7 @@ it.each([
     }
     await reader.session.jump(['reached'], true);
     const reward = rewardOf(reader.state());
-    expect(reward).toMatchObject({ moves: servers.map((id) => `${id} is made to time out`), broken: { name: rule } });
+    expect(reward).toMatchObject({ moves: servers.map((id) => `Make ${id} time out`), broken: { name: rule } });
     expect(reward?.link.length).toBeLessThan(200);
     expect(isReplay(reader.state())).toBe(false);
 

@@ -2,13 +2,13 @@
 import { encodeLink, linkSource } from '../../links/link.ts';
 import { bySeverity } from '../../model/invariants.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
-import { commandEvent } from '../../wording/commandEvent.ts';
+import { commandSentence } from '../../wording/command.ts';
 import { type Invariant, invariantOf } from '../../wording/invariants.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 
 export interface Reward {
-  /** What was done for the goal, each as a clause. */
+  /** What was done for the goal, each as an order. */
   readonly moves: readonly string[];
   /** The most serious rule that is broken. */
   readonly broken: Invariant;
@@ -33,6 +33,6 @@ export function rewardOf(state: PageState): Reward | null {
     view: { tab: null, speed: null, selection: null },
     fingerprint: null,
   });
-  const moves = userCommands.filter(({ tick }) => tick >= goal.at).map(({ command }) => commandEvent(command));
+  const moves = userCommands.filter(({ tick }) => tick >= goal.at).map(({ command }) => commandSentence(command));
   return { moves, broken, link: `#${link}` };
 }

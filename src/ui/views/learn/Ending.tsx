@@ -55,7 +55,7 @@ function Marks({ scenario }: { readonly scenario: Scenario }) {
     <ol className="marks">
       {marksOf(scenario.script).map(({ stop, text, isRight }) => (
         <li key={stop} className={isRight ? 'right' : ''}>
-          {isRight ? <Check aria-label="Right" /> : <X aria-label="Not right" />} {text}
+          {isRight ? <Check aria-label="Right" /> : <X aria-label="Not right" />} <span>{text}</span>
         </li>
       ))}
     </ol>
