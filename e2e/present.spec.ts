@@ -19,12 +19,11 @@ await n2.role = leader
 wait 100
 `;
 
-/** The size of a server's term, and how large the part of the page is that the servers stand on, in px. */
+/** The height of a server's term, and the area of its shape, in px. The sides of a partition fill any stage that they get. */
 function sizes(page: Page) {
   return page.evaluate(() => {
     const places = [...document.querySelectorAll('.stage .server .term')].map((one) => one.getBoundingClientRect());
-    const [xs, ys] = [places.map(({ x, width }) => x + width / 2), places.map(({ y, height }) => y + height / 2)];
-    const [width, height] = [Math.max(...xs) - Math.min(...xs), Math.max(...ys) - Math.min(...ys)];
+    const { width = 0, height = 0 } = document.querySelector('.stage .server .body')?.getBoundingClientRect() ?? {};
     return { letters: places[0]?.height ?? 0, area: width * height };
   });
 }

@@ -117,7 +117,6 @@ export function useGestures(layout: StageLayout | null, wiring: Wiring | null, u
       const at = place(event);
       if (gesture.kind === 'none') {
         if (Math.hypot(event.clientX - held.client.x, event.clientY - held.client.y) < TREMBLE) return;
-        if (held.target && held.target.kind !== 'node' && held.target.kind !== 'link') return;
         if (held.timer) clearTimeout(held.timer);
         event.currentTarget.setPointerCapture(event.pointerId);
         hover(null);
