@@ -83,5 +83,5 @@ test('the menu says why the leader would refuse a change now', async ({ playgrou
   await playground.pastTick(100);
   await playground.pause();
   await openMenu();
-  await expect(add).toHaveAttribute('aria-disabled', 'false');
+  await expect(add).toBeEnabled();
 });

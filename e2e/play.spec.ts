@@ -1,5 +1,6 @@
 // Play as a newcomer meets it: few controls, tools that are always there, and one thing at a time in the side column.
 import type { Page } from '@playwright/test';
+import { jointConsensus } from '../src/content/presets/jointConsensus.ts';
 import { leaderInMinority } from '../src/content/presets/leaderInMinority.ts';
 import { ELECTED } from './engine.ts';
 import { expect, test } from './fixtures.ts';
@@ -100,7 +101,7 @@ test('the menu has eight scenarios, and the search finds the others', async ({ p
   await expect(page.getByRole('searchbox', { name: 'Search scenarios' })).toBeFocused();
   await page.keyboard.type('joint');
   await page.keyboard.press('Enter');
-  await expect(playground.scenarioButton).toHaveText(/joint/i);
+  await expect(playground.scenarioButton).toHaveText(jointConsensus.title);
 });
 
 test('“why?” has the side column, each panel can be large, and the keyboard finds its way back', async ({
@@ -111,13 +112,12 @@ test('“why?” has the side column, each panel can be large, and the keyboard 
   const events = page.getByRole('listbox', { name: /^Events/ });
   await page.keyboard.press('Tab');
   await events.focus();
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expect(page.getByRole('heading', { name: 'Why did n1 become the leader of term 1?' })).toBeVisible();
   await expect(events).toBeHidden();
   await expect(page.locator('.why-step').nth(2)).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
-  await expect(events.getByRole('option').first()).toBeFocused();
+  await expect(events.getByRole('option').nth(1)).toBeFocused();
 
   const panels = {
     'the cluster': page.getByRole('region', { name: 'The cluster' }),

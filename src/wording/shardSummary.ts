@@ -215,11 +215,6 @@ export function changersOf(world: Pick<World, 'nodes'>): ClerkNode[] {
   return clerksOf(world).filter(({ pending }) => pending !== null && CHANGES.includes(pending.op.type));
 }
 
-/** Whether a clerk will ask for another configuration when it has the answers that it waits for. */
-export function hasChangeQueued(world: Pick<World, 'nodes'>): boolean {
-  return clerksOf(world).some(({ queue }) => queue.some(({ op }) => CHANGES.includes(op.type)));
-}
-
 /** The groups that haven't switched to a configuration yet. */
 export function groupsBehind(world: Seen, { num }: Pick<ShardConfig, 'num'>): GroupId[] {
   return groupIds(world.processes).filter((gid) => {

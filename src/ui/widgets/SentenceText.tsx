@@ -7,15 +7,8 @@ import type { Selection } from '../store/store.ts';
 import { hover, select } from '../store/view.ts';
 import { marksAtNames, type Name } from './marksAtNames.ts';
 
-/**
- * The pieces of a sentence, in a line of text. `skipped`: the Tab key passes its names by, as one of very many sentences
- * that would keep it for ever.
- */
-export const SentenceText = memo(function SentenceText(props: {
-  readonly text: readonly TextSpan[];
-  readonly skipped?: boolean;
-}) {
-  const { text, skipped = false } = props;
+/** The pieces of a sentence, in a line of text. */
+export const SentenceText = memo(function SentenceText({ text }: { readonly text: readonly TextSpan[] }) {
   return marksAtNames(text).map((part, i) => {
     if (typeof part === 'string') return unitsKept(part);
     const key = i; // the spans of a sentence have no identity but their place
@@ -24,9 +17,7 @@ export const SentenceText = memo(function SentenceText(props: {
     return (
       <span key={key} className="mention-and-marks">
         {before}
-        <Mention target={mentioned(name)} skipped={skipped}>
-          {spanText(name)}
-        </Mention>
+        <Mention target={mentioned(name)}>{spanText(name)}</Mention>
         {after}
       </span>
     );
@@ -40,12 +31,10 @@ function mentioned(name: Name): Selection {
 }
 
 /** A name that selects what it names. */
-export function Mention(props: { readonly target: Selection; readonly skipped?: boolean; readonly children: string }) {
-  const { target, skipped = false, children } = props;
-  const Tag = skipped ? 'span' : 'button';
+export function Mention({ target, children }: { readonly target: Selection; readonly children: string }) {
   return (
-    <Tag
-      {...(skipped ? { role: 'button', tabIndex: -1 } : { type: 'button' })}
+    <button
+      type="button"
       className="mention"
       onClick={(click) => {
         click.stopPropagation();
@@ -55,6 +44,6 @@ export function Mention(props: { readonly target: Selection; readonly skipped?: 
       onPointerLeave={() => hover(null)}
     >
       {children}
-    </Tag>
+    </button>
   );
 }

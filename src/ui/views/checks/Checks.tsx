@@ -21,7 +21,7 @@ import { select } from '../../store/view.ts';
 import './checks.css';
 
 const NOT_SURE =
-  'A dash means “not found broken”: not everything can be checked in a recording. The Findings tab also has the decisions of single servers.';
+  'A dash means “not found broken”: not everything can be checked in a recording. The view Findings also has the decisions of single servers.';
 
 /** The invariants. */
 export default function Checks() {

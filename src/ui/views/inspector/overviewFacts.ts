@@ -72,7 +72,7 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   const awaited = action?.do === 'await' ? conditionText(action.condition, director.names) : null;
   const what = awaited === null ? `waits at line ${line}` : `waits until ${awaited}`;
   const end = awaitUntil === NEVER ? '' : `. If not, it ends at ${secondsText(awaitUntil)} s`;
-  return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the Scenario tab`)];
+  return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the view Scenario`)];
 }
 
 function linkFacts(world: World): Fact[] {

@@ -215,7 +215,7 @@ function Controls({ world, rows, clerk, onClerk }: ControlsProps) {
       <button
         type="button"
         className="button small"
-        title="Asks for the latest configuration. You see the answer in the Clients tab"
+        title="Asks for the latest configuration. You see the answer in the view Clients"
         onClick={call({ type: 'query', num: -1 })}
       >
         Query

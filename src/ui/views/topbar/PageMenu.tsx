@@ -44,6 +44,7 @@ export default function PageMenu(props: { readonly className: string; readonly c
         {hasPanels && <Item action={ENLARGE.stage} />}
         {hasPanels && !phone && <Item action={ENLARGE.side} />}
         {!phone && <Item action={PRESENT} />}
+        <MenuSeparator className="menu-line" />
         {area === 'play' && <Item action={SETTINGS} />}
         <Item action={WRITE_LESSON} />
         <Item action={SAVED_WORK} />
