@@ -118,6 +118,7 @@ test('the list of events can be read to its end, by keyboard and by wheel', asyn
   await page.keyboard.press('Escape');
   const first = list.getByText('Its log is empty.');
   await expect(first).toHaveCount(0);
+  await page.keyboard.press('Tab'); // from here on it's the keyboard's turn
   await list.focus();
   await page.keyboard.press('End');
   await expect(page.locator('.event:focus')).toBeInViewport({ ratio: 1 });

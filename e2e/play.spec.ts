@@ -21,7 +21,7 @@ function controls(page: Page): Promise<string[]> {
   );
 }
 
-test('has at most 22 controls, when it’s fresh and when a scenario has run, and says its sentence once', async ({
+test('has at most 22 controls, when it’s fresh and when a scenario has run, says its sentence once, and marks indexes on request', async ({
   playground,
 }) => {
   const { page } = playground;
@@ -45,6 +45,10 @@ test('has at most 22 controls, when it’s fresh and when a scenario has run, an
   await playground.open(`#v=1&p=${leaderInMinority.id}&at=119.511`);
   await expectFew();
   await expect(page.getByText(await page.locator('.caption h2').innerText())).toHaveCount(1);
+  const marks = playground.view('Logs').getByTitle(/matchIndex/);
+  await expect(marks).toHaveCount(0);
+  await playground.node('n1').click();
+  await expect(marks).toHaveCount(4);
 });
 
 test('one press of a tool splits, writes, crashes or heals, and the tools stay as they are', { tag: '@phone' }, async ({

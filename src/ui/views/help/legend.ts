@@ -183,7 +183,8 @@ export const LEGEND: readonly SignGroup[] = [
       { sign: { kind: 'entry', state: 'compacted' }, meaning: 'Hatched: replaced by a snapshot.' },
       {
         sign: { kind: 'belief', of: 'matchIndex' },
-        meaning: 'Dot: as far as the leader knows, the log matches its own up to here (matchIndex).',
+        meaning:
+          'Dot, while a server is selected: as far as the leader knows, the log matches its own up to here (matchIndex).',
       },
       { sign: { kind: 'belief', of: 'nextIndex' }, meaning: 'Arrow: the leader sends this entry next (nextIndex).' },
       { sign: { kind: 'alarm' }, meaning: 'Red: a rule of Raft is broken. Nothing else is red.' },

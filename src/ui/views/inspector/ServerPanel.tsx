@@ -270,18 +270,18 @@ const READ_WAITS: Readonly<Record<ReadWait, (round: number, readIndex: number) =
   apply: (_round, readIndex) => `entry ${readIndex}`,
 };
 
+/** A client that tries again and again can have dozens of entries. They would push "why?" out of sight. */
+function waiterParts(waiters: ServerNode['waiters']): [string, string][] {
+  const listed = waiters.slice(0, 4).map(({ index, clerk }): [string, string] => [`entry ${index}`, clerk]);
+  return waiters.length > listed.length ? [...listed, ['and', `${waiters.length - listed.length} more`]] : listed;
+}
+
 /** Only what's unusual, like a restart or another clock speed. */
 export function processFacts(server: ServerNode, setup: Setup): Fact[] {
   const facts: Fact[] = [];
   const { rate, inbox, incarnation, waiters, raft, disk } = server;
   if (waiters.length > 0) {
-    facts.push(
-      factOf(
-        'waiting',
-        waiters.map((w) => [`entry ${w.index}`, w.clerk]),
-        'Clients that get their answer when the entry is applied',
-      ),
-    );
+    facts.push(factOf('waiting', waiterParts(waiters), 'Clients that get their answer when the entry is applied'));
   }
   if (server.reads) {
     const waits = server.reads.map(

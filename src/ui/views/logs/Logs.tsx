@@ -16,8 +16,8 @@ import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import type { EntryLook } from '../../figures/EntryFigure.tsx';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
-import { selectSelection, selectWorld } from '../../store/selectors.ts';
-import { usePage } from '../../store/store.ts';
+import { selectSelectedNode, selectSelection, selectWorld } from '../../store/selectors.ts';
+import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
@@ -41,12 +41,16 @@ import { LogRow } from './LogRow.tsx';
 import { cellOf, homeOf, type LogsPlace, placeOf, placeTowards } from './places.ts';
 import './logs.css';
 
+/** The leaders' matchIndex and nextIndex are marked while a server is selected. */
+const selectIsMarked = (state: PageState): boolean => selectSelectedNode(state)?.kind === 'server';
+
 /** The log table; empty until a run is loaded. */
 export default function Logs() {
   const world = useThrottled('tab', selectWorld);
   const [ground, size] = useSize<HTMLDivElement>();
   const groups = world && size.width > 0 ? logGroups(world) : [];
   const inFocus = useThrottled('tab', selectGroupInFocus);
+  const isMarked = usePage(selectIsMarked);
   const place = groups.findIndex(({ group }) => group === inFocus);
   useLayoutEffect(() => {
     const table = ground.current?.children[place];
@@ -56,7 +60,14 @@ export default function Logs() {
   return (
     <div className={groups.length > 1 ? 'logs several more-below' : 'logs'} ref={ground}>
       {world && groups.map((group) => <Table key={group.group} {...group} setup={world.setup} room={size.width} />)}
-      {groups.length > 1 && <Legend {...marksOf(groups.flatMap(({ servers }) => servers))} />}
+      {groups.length > 1 && (
+        <Legend
+          {...marksOf(
+            groups.flatMap(({ servers }) => servers),
+            isMarked,
+          )}
+        />
+      )}
     </div>
   );
 }
@@ -67,11 +78,16 @@ const distanceTo = (table: DOMRect, view: DOMRect) =>
 
 const STATES = ['stored', 'committed', 'applied'] as const;
 
+const isLeader = ({ raft }: ServerNode): boolean => raft.role.kind === 'leader';
+
 /** Which marks the legend has to explain. */
-function marksOf(servers: readonly ServerNode[]): { readonly looks: readonly EntryLook[]; readonly led: boolean } {
+function marksOf(
+  servers: readonly ServerNode[],
+  isMarked: boolean,
+): { readonly looks: readonly EntryLook[]; readonly led: boolean } {
   return {
     looks: servers.some(mayLoseWrites) ? ['memory', ...STATES] : STATES,
-    led: servers.some(({ raft }) => raft.role.kind === 'leader'),
+    led: isMarked && servers.some(isLeader),
   };
 }
 
@@ -86,8 +102,8 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const columnWidth = columnWidthOf(most, leastColumn(look, servers) * unit);
   const viewWidth = columnWidth * Math.floor(most / columnWidth);
   const newest = newestIndex(servers);
-  const marks = marksOf(servers);
-  const count = columnCount(newest, viewWidth, columnWidth, marks.led ? 1 : 0);
+  const marks = marksOf(servers, usePage(selectIsMarked));
+  const count = columnCount(newest, viewWidth, columnWidth, servers.some(isLeader) ? 1 : 0);
   const contentWidth = count * columnWidth;
 
   const before = useRef({ viewWidth: 0, contentWidth: 0 });
@@ -215,7 +231,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
             key={server.id}
             server={server}
             setup={setup}
-            beliefs={beliefsOf(server.id, servers)}
+            beliefs={marks.led ? beliefsOf(server.id, servers) : []}
             columns={columns}
             firstSeen={firstSeen}
             columnWidth={columnWidth}
