@@ -82,7 +82,7 @@ test('a snapshot that is left of the columns in view is named @phone', async ({ 
 test('a click on the arrow for “more below” scrolls down', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=leader-in-minority&at=119.511');
-  await playground.node('n1').click();
+  await playground.node('n3').click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await page.setViewportSize({ width: 1280, height: 570 });
   await inspector.getByRole('button', { name: /^Why / }).click();

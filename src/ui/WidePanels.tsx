@@ -27,7 +27,7 @@ export default function WidePanels() {
                 </Pane>
               </Panel>
               <Separator aria-label="Resize the stage and the view below it" />
-              <Panel id="tabs" defaultSize="37%" minSize="2.2rem">
+              <Panel id="tabs" defaultSize="38.5%" minSize="2.2rem">
                 <ViewPane phone={false} foot={large === 'view' && notices} />
               </Panel>
             </Group>
