@@ -1,21 +1,11 @@
 // The timeline of a run of a million steps: how soon any moment is there, and what keeping them all costs.
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
+
 import { rand } from '../src/engine/base/rand.ts';
 import { BUSY } from './cluster.ts';
+import { heapMegabytes } from './heap.ts';
 import { percentile95, type Row, timed } from './row.ts';
 
 const STEPS = 1_000_000;
-
-function collectGarbage(): void {
-  setFlagsFromString('--expose-gc');
-  (runInNewContext('gc') as () => void)();
-}
-
-function heapMegabytes(): number {
-  collectGarbage();
-  return process.memoryUsage().heapUsed / 1e6;
-}
 
 /** The run, made once for all rows, and what the heap grew by. */
 let made: Promise<{ readonly to: (step: number) => void; readonly megabytes: number }> | null = null;

@@ -2,29 +2,10 @@
 import { atOnce } from '../src/recordings/import/importer.ts';
 import { open } from '../src/recordings/import/open.ts';
 import { etcdLine, etcdMessage, labPageOf } from '../src/recordings/import/samples.fixture.ts';
-import { linesOf, TraceWriter } from '../src/recordings/import/trace.fixture.ts';
+import { linesOf } from '../src/recordings/import/trace.fixture.ts';
 import { examine } from '../src/recordings/replay/examine.ts';
 import { type Row, timed } from './row.ts';
-
-const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
-
-/** A leader replicates, commits and applies so many entries. With `termLength`, a new term begins after so many. */
-function trace(entries: number, termLength = entries): TraceWriter {
-  const run = new TraceWriter();
-  let term = 0;
-  for (const index of upTo(entries)) {
-    const prevTerm = term;
-    if ((index - 1) % termLength === 0) run.elect(0, ++term, [1], { index: index - 1, term: prevTerm });
-    const command = `put x ${index}`;
-    const entry = run.entry(term, command);
-    const log = { '@': `1-${entry}` };
-    run.add({ e: 'start', n: 0, index, term, command }).state(0, { log }).save(0);
-    const id = run.append(0, 1, { term, prev: index - 1, prevTerm, log: `${entry}`, commit: index - 1 });
-    run.state(1, { log }).save(1).reply(id, { Term: term, Success: true });
-    run.state(0, { commitIndex: index }).add({ e: 'apply', n: 0, index, command });
-  }
-  return run;
-}
+import { trace, upTo } from './sampleTrace.ts';
 
 function etcd(entries: number): string {
   const lines = upTo(entries).flatMap((last) => {

@@ -1,5 +1,5 @@
-// `npm run bench`: the budgets, measured. Speeds are also given in relation to a calibration loop of the same run, so
-// that the figures of two machines can be compared. `npm run bench -- link seek` runs the rows whose name has a word. The
+// `npm run bench`: the budgets, measured. Times and speeds are judged in relation to a calibration loop of the same run, so
+// that one budget fits all machines. `npm run bench -- link seek` runs the rows whose name has a word. The
 // bundle of this file is also what the threads of single rows run.
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
@@ -19,11 +19,13 @@ const MODULES = {
   opening: () => import('./opening.ts'),
   link: () => import('./link.ts'),
   importers: () => import('./importers.ts'),
+  recording: () => import('./recording.ts'),
+  labs: () => import('./labs.ts'),
   mapreduce: () => import('./mapreduce.ts'),
 };
 
-const HEADINGS = ['what', 'measured', 'budget', 'ratio', '', 'at rest'];
-const WIDTHS = [62, 22, 22, 6, 7, 8];
+const HEADINGS = ['what', 'measured', 'calibrated', 'budget', ''];
+const WIDTHS = [78, 20, 11, 12, 6];
 
 function isRow(value: unknown): value is Row {
   return typeof value === 'object' && value !== null && 'run' in value && 'budget' in value;
@@ -47,7 +49,7 @@ async function alone({ name }: Row): Promise<number> {
 }
 
 function print(cells: readonly string[]): void {
-  const isNumber = [false, true, true, true, false, true];
+  const isNumber = [false, true, true, true, false];
   const padded = cells.map((cell, i) => (isNumber[i] ? cell.padStart(WIDTHS[i] ?? 0) : cell.padEnd(WIDTHS[i] ?? 0)));
   console.log(padded.join('  ').trimEnd());
 }
@@ -59,13 +61,13 @@ async function measure(row: Row): Promise<string[]> {
     return tell(row, await (row.isAlone ? alone(row) : row.run()), speed);
   } catch (error) {
     const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
-    return [row.name, 'not yet', '', '', `  ${why}`];
+    return [row.name, 'failed', '', '', `  ${why}`];
   }
 }
 
 async function main(words: readonly string[]): Promise<void> {
   console.log(`Node ${process.version}, calibration loop ${Math.round(probe()).toLocaleString('en')} steps/s.`);
-  console.log('A ratio below 1 misses its budget; "at rest" is the ratio on an idle machine of the usual speed.\n');
+  console.log('A calibrated figure is what the machine of docs/performance.md would show.\n');
   print(HEADINGS);
   for await (const row of rows()) {
     if (words.length === 0 || words.some((word) => row.name.includes(word))) print(await measure(row));

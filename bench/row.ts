@@ -4,33 +4,36 @@ import { existsSync, readFileSync } from 'node:fs';
 /** Something that is measured. A unit that ends in `/s` is better the more there is of it; of all others less is better. */
 export interface Row {
   readonly name: string;
+  /** A guard against getting worse: about 1.5 times the cost that docs/performance.md lists. */
   readonly budget: number;
   readonly unit: string;
   /** Measured in a thread of its own, as the page's engine runs: the rows before it would have warmed it up for other work. */
   readonly isAlone?: true;
-  /** Measures, in `unit`. Takes a few seconds at most. */
+  /** Measures, in `unit`. */
   run(): number | Promise<number>;
 }
 
-/** What the calibration loop makes on the machine that the budgets were set on, with nothing else running. Steps/s. */
-const PROBE_AT_REST = 2_100_000;
+/** What the calibration loop makes on the machine that the budgets were set on (docs/performance.md). Steps/s. */
+const USUAL_PROBE = 2_100_000;
 
-/**
- * A line as it is printed. `probe` is the speed of the calibration loop just before, in steps/s: the last column is the
- * ratio as it would be if the machine were as fast, and as idle, as the one that the budgets were set on.
- */
+/** What a time or a speed would be on that machine. `probe` is the speed of the calibration loop just before, in steps/s. */
+function calibrated({ unit }: Row, measured: number, probe: number): number {
+  const slowness = USUAL_PROBE / probe;
+  if (unit.endsWith('/s')) return measured * slowness;
+  return unit === 'ms' || unit === 's' ? measured / slowness : measured;
+}
+
+/** A line as it is printed. The calibrated figure is judged, so that a budget holds on a slow machine, too. */
 export function tell(row: Row, measured: number, probe: number): string[] {
-  const more = row.unit.endsWith('/s');
-  const ratio = more ? measured / row.budget : row.budget / measured;
-  const isTime = more || row.unit === 'ms';
-  const slowness = PROBE_AT_REST / probe;
+  const isSpeed = row.unit.endsWith('/s');
+  const figure = calibrated(row, measured, probe);
+  const isWithin = isSpeed ? figure >= row.budget : figure <= row.budget;
   return [
     row.name,
     `${round(measured)} ${row.unit}`,
-    `${more ? '>=' : '<='} ${round(row.budget)} ${row.unit}`,
-    ratio.toFixed(2),
-    ratio >= 1 ? 'ok' : 'MISSED',
-    isTime ? (ratio * slowness).toFixed(2) : '',
+    round(figure),
+    `${isSpeed ? '>=' : '<='} ${round(row.budget)}`,
+    isWithin ? 'ok' : 'MISSED',
   ];
 }
 

@@ -1,0 +1,20 @@
+// How long somebody waits for all lab tests.
+import { runLab } from '../src/cli/labRun.ts';
+import { booksFor } from '../src/content/books/books.ts';
+import { LABS } from '../src/content/labs/labs.ts';
+import { DEFAULT_JOB } from '../src/model/mapreduce.ts';
+import { type Row, timed } from './row.ts';
+
+export const allLabs: Row = {
+  name: 'all lab tests on one seed, one core',
+  budget: 60,
+  unit: 's',
+  isAlone: true,
+  run: async () => {
+    const books = await booksFor({ job: DEFAULT_JOB });
+    const milliseconds = timed(() => {
+      for (const lab of LABS) if (!runLab(lab, 1, books).ok) throw new Error(`the lab test ${lab.id} failed`);
+    });
+    return milliseconds / 1000;
+  },
+};

@@ -1,0 +1,48 @@
+// How long somebody waits for a large recording to be read and judged, and how much memory it takes then.
+import { atOnce } from '../src/recordings/import/importer.ts';
+import { open } from '../src/recordings/import/open.ts';
+import { linesOf } from '../src/recordings/import/trace.fixture.ts';
+import { type Examined, examine } from '../src/recordings/replay/examine.ts';
+import { heapMegabytes } from './heap.ts';
+import { type Row, timed } from './row.ts';
+import { trace } from './sampleTrace.ts';
+
+/** So many entries make a file of 100 MB. */
+const ENTRIES = 120_000;
+const PIECE = 1 << 20;
+
+const largeFile = (): Uint8Array => new TextEncoder().encode(linesOf(trace(ENTRIES).lines));
+
+function openFile(bytes: Uint8Array): Examined {
+  if (bytes.length < 100e6 || bytes.length > 105e6) throw new Error(`the file has ${bytes.length} bytes`);
+  const opening = open('a file');
+  for (let from = 0; from < bytes.length; from += PIECE) opening.push(bytes.subarray(from, from + PIECE));
+  return atOnce(examine(opening));
+}
+
+export const time: Row = {
+  name: 'opening a recording of 100 MB',
+  budget: 60,
+  unit: 's',
+  isAlone: true,
+  run: () => {
+    const bytes = largeFile();
+    return timed(() => openFile(bytes)) / 1000;
+  },
+};
+
+export const memory: Row = {
+  name: 'memory of an open recording of 100 MB',
+  budget: 600,
+  unit: 'MB',
+  isAlone: true,
+  run: () => {
+    const bytes = largeFile();
+    const before = heapMegabytes();
+    const opened = openFile(bytes);
+    const grown = heapMegabytes() - before;
+    // Reading it here also keeps it alive until it has been weighed.
+    if (opened.info.firstWrong) throw new Error('the recording breaks a rule');
+    return grown;
+  },
+};
