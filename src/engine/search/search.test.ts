@@ -165,6 +165,14 @@ describe('a shrunk run', () => {
   const [start] = startsOf({ ...withBug('vote-twice'), servers: 3 }) as [World];
   const fails = failureTest(start, 'I2', null);
 
+  it('goes over the run again when taking one thing out has made a later one superfluous', () => {
+    const down = ({ nodes }: World) => nodes.flatMap(({ id, health }) => (health === 'down' ? [id] : [])).join();
+    const failsAtEnd = (world: World, _before: World, isEnd: boolean) =>
+      isEnd && ['n1,n2,n3', 'n2,n3', 'n2'].includes(down(world));
+    const long = ['n1', 'n2', 'n3'].map((id) => server('crash', id));
+    expect(shrink(start, long, failsAtEnd)).toEqual([server('crash', 'n2')]);
+  });
+
   it('has nothing left that could be taken out', () => {
     const long = [
       server('crash', 'n3'),
