@@ -121,7 +121,7 @@ test('the list of events can be read to its end, by keyboard and by wheel', asyn
   await page.keyboard.press('Tab'); // from here on it's the keyboard's turn
   await list.focus();
   await page.keyboard.press('End');
-  await expect(page.locator('.event:focus')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.event:focus > span')).toBeInViewport({ ratio: 1 });
   await list.hover();
   await expect(async () => {
     await page.mouse.wheel(0, 1000);
