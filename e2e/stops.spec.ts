@@ -36,10 +36,9 @@ function namedIn(sentence: string, lesson: string): Wanted[] {
     ...all(new RegExp(`\\b(${keys}) (?:=|is|is still|is now|was|to|from \\w+ to) (${values})\\b`, 'g')).map(
       ([name, key, value]) => ({ name, pattern: `(?<![a-z])(${key} ?= ?|put ${key} |got )${value}(?!\\w)` }),
     ),
-    ...all(new RegExp(`\\badd(?:s|ed)? (${values}) to (${keys})\\b`, 'g')).map(([name, value, key]) => ({
-      name,
-      pattern: `(${key} ?\\+= ?|append ${key} |${key} ?= ?\\w*)${value}(?!\\w)`,
-    })),
+    ...all(new RegExp(`\\b(?:add|append)(?:s|ed)? (${values})(?: to (${keys})\\b|[,.])`, 'g')).map(
+      ([name, value, key = '\\w+']) => ({ name, pattern: `(${key} ?\\+= ?|append ${key} )${value}(?!\\w)` }),
+    ),
   ];
 }
 
@@ -56,7 +55,7 @@ for (const chapter of CHAPTERS) {
     if (PICTURES) await page.emulateMedia({ colorScheme: process.env.E2E_DARK ? 'dark' : 'light' });
     const faults: string[] = [];
     for (const [place, { id, text, link }] of lessons.entries()) {
-      const sentences = sentencesOf(text);
+      const sentences = sentencesOf(text).map((one) => (isMobile ? one.replace('Click', 'Tap') : one));
       await page.goto(`./#v=1&${link}&stop=1`);
       await expect(page.locator('[aria-current=step]')).toHaveAccessibleName(`Step 1 of ${sentences.length}`);
       await expect(page.locator('.lesson-text')).toHaveText(sentences[0] ?? '', { useInnerText: true });

@@ -31,6 +31,9 @@ wait 10
 
 about n1, n3 | n2, n3
 stop Each got the vote of n3, so each has two of three votes. With one vote per term, only one could have won.
+call c1 put x 1 via n1
+call c2 put x 2 via n2
+wait 20
 
 about n1, c1 | n2, c2
 question Now c1 sends x = 1 to n1, and c2 sends x = 2 to n2. What will happen? {
@@ -41,8 +44,6 @@ question Now c1 sends x = 1 to n1, and c2 sends x = 2 to n2. What will happen? {
     if n1.lastApplied + n2.lastApplied = 2
     because Each leader thinks that it alone decides, and each tells its client that the value is saved.
 }
-call c1 put x 1 via n1
-call c2 put x 2 via n2
 await answered
 expect value x=1 on n1
 expect value x=2 on n2

@@ -113,6 +113,8 @@ await leader of 100.config = 2
 
 about leader of 100
 stop Shard 0 is going to move to group 101. So group 100 stops serving it. That’s an entry in its log, like every change.
+call c1 append k0 b
+wait 3
 
 about c1, leader of 100
 question Right now, a client wants to append b to k0. What will happen? {
@@ -123,7 +125,6 @@ question Right now, a client wants to append b to k0. What will happen? {
     if answer c1 = a
     because Nobody serves the shard while it moves. As soon as group 101 has it, the client gets its answer there.
 }
-call c1 append k0 b
 await answered c1
 reveal
 

@@ -30,7 +30,7 @@ stop The leader’s data hasn’t changed yet. First, other servers must have th
 about messages of n1
 stop So it sends the entry to its followers. The way to n4 and n5 is slow today.
 
-about entry 1 of n1
+about c1, n1
 question When will the leader tell the client that x = 7 is saved? {
   choice At once
     if count of servers with entry 1 = 1
@@ -49,7 +49,7 @@ reveal
 about entry 1 of n1, n2, n3
 stop A majority has stored the leader’s new entry, so the leader commits it. Now it can’t be lost, even if any two servers crash.
 
-about n1
+about entry 1 of n1
 stop The leader has also applied the entry: it has changed its data to x = 7. Then it answers the client.
 await answered
 
@@ -115,6 +115,8 @@ reveal
 
 about leader
 stop There’s a new leader, in a new term. It has x = 1.
+call c1 put x 2
+wait 4
 
 about c1, n1
 question The client doesn’t know that n1 has crashed. It sends x = 2 to n1. What happens? {
@@ -125,7 +127,6 @@ question The client doesn’t know that n1 has crashed. It sends x = 2 to n1. Wh
     if answered
     because A client that gets no answer asks another server. That server may tell it who leads.
 }
-call c1 put x 2
 await answered
 await value x=2 on up
 reveal
@@ -137,6 +138,8 @@ goal Four servers are left. Crash one more: a follower. {
   hint Click any follower.
   solve crash any follower
 }
+call c1 put x 3
+wait 4
 
 about up
 question Three of five are left. Can the client still change x to 3? {
@@ -147,10 +150,11 @@ question Three of five are left. Can the client still change x to 3? {
     if open of c1 = 1
     because Three of five are still a majority, so the service goes on.
 }
-call c1 put x 3
 await answered
 reveal
 crash any follower
+call c1 put x 4
+wait 4
 
 about up
 question Now a third server has crashed. Can the client change x to 4? {
@@ -161,8 +165,7 @@ question Now a third server has crashed. Can the client change x to 4? {
     if open of c1 = 1
     because Two of five aren’t a majority, so the entry can’t be committed. The client has to wait.
 }
-call c1 put x 4
-wait 150
+wait 146
 reveal
 
 about down
@@ -195,6 +198,8 @@ wait 20
 
 about n1, n2 | n3, n4, n5
 stop The network has split. Messages reach only the servers on the same side. n1 still leads, but it has only one follower left.
+call c1 put x 2
+wait 4
 
 about n1, n2, c1
 question The client c1 sends x = 2 to n1. Will that be committed? {
@@ -205,14 +210,15 @@ question The client c1 sends x = 2 to n1. Will that be committed? {
     if open of c1 = 1
     because Only n1 and n2 can store the entry. Without a majority, n1 has to wait, and so does the client.
 }
-call c1 put x 2
-wait 70
+wait 66
 reveal
 await leader n3, n4, n5
 wait 4
 
 about leader | n1
 stop The other side heard no heartbeats, so it has elected a leader of its own. Now there are two leaders, in two terms.
+call c2 put x 3 via leader
+wait 4
 
 about leader, c2
 question The client c2 sends x = 3 to the new leader. Will that be committed? {
@@ -223,7 +229,6 @@ question The client c2 sends x = 3 to the new leader. Will that be committed? {
     if open of c2 = 1
     because This side has three of five servers, which is a majority.
 }
-call c2 put x 3 via leader
 await answered c2
 await value x=3 on n3, n4, n5
 reveal

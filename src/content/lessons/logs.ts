@@ -74,7 +74,7 @@ await committed e on 3
 reveal
 
 about log of servers
-stop The leader’s log always wins. Nothing is lost: b and c were never committed, and nobody was told that they were.
+stop The leader’s log always wins. Nothing is lost: the deleted entries were never committed, and nobody was told that they were.
 let k = leader.commitIndex
 
 about n2, c1

@@ -234,6 +234,7 @@ export const clients: Quiz = (lot) => {
           : ['No', `${b}.lastIndex = 2`, 'By then the entry is only in its memory, and a crash empties that.'],
       ),
       `cut ${a} <> ${b}\nwait ${passed}\nrestart ${b}\nreveal\ndisk ${b} 0\nheal\nwait 120\ncut ${a} > c1`,
+      `call c1 append x ${added} via ${a}\nwait 4`,
       question(
         `c1, ${a}`,
         `The servers have x = ${old}. c1 appends ${added}, but the answer gets lost, so it asks again. What will x be?`,
@@ -244,7 +245,7 @@ export const clients: Quiz = (lot) => {
           'The request arrives twice, with the same number. So the servers carry it out once.',
         ],
       ),
-      `call c1 append x ${added} via ${a}\nwait 210\nreveal\nheal\nawait answered\nwait 30`,
+      'wait 206\nreveal\nheal\nawait answered\nwait 30',
       `partition ${a}${asked === a ? ', c1' : ''} | rest\n${elected(b)}\ncall c2 put x 5 via ${b}\nawait answered`,
       question(
         `${a} | ${b}, ${c}`,

@@ -14,7 +14,7 @@ import { type Selection, usePage } from '../../store/store.ts';
 import { hover, select } from '../../store/view.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
-import { cellAt, copiesText, dataTexts, indexesByImportance, isSplitAbove, roleText } from './boardFacts.ts';
+import { bySides, cellAt, copiesText, dataTexts, indexesByImportance, isSplitAbove, roleText } from './boardFacts.ts';
 import { cellName, type LogGroup, lastIndexOf, logGroups, newestIndex } from './cells.ts';
 import { Legend } from './Legend.tsx';
 import { type BoardColumn, layoutBoard } from './layoutBoard.ts';
@@ -44,10 +44,11 @@ const LOOKS: readonly EntryLook[] = ['memory', 'stored', 'committed', 'applied']
 const rem = (units: number) => `${units / 16}rem`;
 
 function Board({ world, scene, group, size }: Props & { readonly group: LogGroup; readonly size: Size }) {
-  const { servers, name } = group;
+  const { name } = group;
   const about = usePage(selectAbout);
   const pointed = about?.kind === 'entry' ? about : null;
   const isAlone = scene.shown === 'logs';
+  const servers = isAlone ? bySides(world, group.servers) : group.servers;
   const hasTerms = !scene.hides.includes('terms');
   const cellsAt = (index: LogIndex) => servers.flatMap((server) => cellAt(server, index, world.setup) ?? []);
   const data = isAlone ? dataTexts(servers, scene.named) : [];
@@ -63,8 +64,8 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
         letters: Math.max(...cellsAt(index).map(({ text }) => text.length)),
       })),
       newest: newestIndex(servers),
-      hasSnapshot: servers.some(({ raft }) => raft.log.base > 0),
-      dataLetters: Math.max(0, ...data.map(({ length }) => length)),
+      snapshotEnds: servers.map(({ raft }) => raft.log.base).filter((base) => base > 0),
+      dataLetters: Math.max(0, ...data.map(({ length }) => length && Math.max(length, 'x = 1'.length))),
       hasTerms,
       isAlone,
     },
@@ -84,7 +85,7 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
   const copies = isAlone && pointed && copiesText(world, servers, pointed);
   const style = {
     '--columns': [layout.head, ...columns.map(({ width }) => width), layout.spare, layout.data].map(rem).join(' '),
-    '--spare': rem(layout.data > 0 ? 0 : layout.spare),
+    '--lane': `${rem(layout.head)} ${rem(layout.data)}`,
     '--pitch': rem(layout.pitch),
     fontSize: rem(layout.font),
   } as CSSProperties;
@@ -144,7 +145,9 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
                     />
                   ),
                 )}
-              {layout.data > 0 && <td className="board-data">{data[i]}</td>}
+              {layout.data > 0 && (
+                <td className={data[i]?.includes('=') ? 'board-data' : 'board-data none'}>{data[i]}</td>
+              )}
             </tr>
           ))}
         </tbody>

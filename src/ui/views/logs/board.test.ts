@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logOf, server, worldOf } from '../../sampleWorld.fixture.ts';
-import { copiesText, indexesByImportance } from './boardFacts.ts';
+import { bySides, copiesText, indexesByImportance } from './boardFacts.ts';
 import { layoutBoard } from './layoutBoard.ts';
 
 describe('the logs of a lesson', () => {
@@ -15,7 +15,7 @@ describe('the logs of a lesson', () => {
           rows: 5,
           splits: 0,
           newest: 40,
-          hasSnapshot: false,
+          snapshotEnds: [],
           dataLetters: 5,
           isAlone,
           hasTerms,
@@ -38,6 +38,23 @@ describe('the logs of a lesson', () => {
   it('keep what the text names before the newest entries', () => {
     expect(indexesByImportance(servers, [], null)).toEqual([3, 2, 1]);
     expect(indexesByImportance(servers, [{ kind: 'value', key: 'x', value: '1' }], 2)).toEqual([2, 1, 3]);
+  });
+
+  it('tell a shorter snapshot from a longer one', () => {
+    const content = { rows: 3, splits: 0, newest: 13, dataLetters: 0, isAlone: true, hasTerms: false };
+    const indexes = [{ index: 13, letters: 5 }];
+    const { columns } = layoutBoard({ width: 800, height: 600 }, { ...content, indexes, snapshotEnds: [12, 12, 6] });
+    expect(columns.map(({ last }) => last)).toEqual([6, 12, 13]);
+  });
+
+  it('stand together by the sides of a split network, and in order otherwise', () => {
+    const rows = (...cuts: string[]) => {
+      const world = worldOf(servers);
+      const links = Object.fromEntries(cuts.map((way) => [way, { ...world.link, cut: true }]));
+      return bySides({ ...world, links }, servers).map(({ id }) => id);
+    };
+    expect(rows('n1>n2', 'n2>n1', 'n2>n3', 'n3>n2')).toEqual(['n1', 'n3', 'n2']);
+    expect(rows('n1>n2', 'n2>n1')).toEqual(['n1', 'n2', 'n3']);
   });
 
   it('count the copies of one entry, not of another at its index', () => {

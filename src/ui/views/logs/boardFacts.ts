@@ -49,19 +49,19 @@ function namesEntry(name: Named, entry: Entry | undefined): boolean {
   return name.kind === 'value' && op !== undefined && isKvOp(op) && op.key === name.key && op.value === name.value;
 }
 
-/** What each server's data says of the key that the text names, or else of that of the newest entry: `x = 1`; '': nothing. */
+/** What each server's data says of the key that the text names, or else of that of the newest entry: `x = 1`, `no x`; '': nothing. */
 export function dataTexts(servers: readonly ServerNode[], named: readonly Named[]): readonly string[] {
   const newest = indexesByImportance(servers, [], null).flatMap((index) =>
     servers.flatMap((server) => entryAt(server, index)?.op ?? []),
   );
-  const data = servers.map(({ machine, health }) => (health === 'down' ? {} : dataOf(machine)));
+  const data = servers.map(({ machine }) => dataOf(machine));
   const key =
     named.find((name) => name.kind === 'value')?.key ?? newest.find(isKvOp)?.key ?? data.flatMap(Object.keys)[0];
-  return data.map((held) =>
-    key !== undefined && Object.hasOwn(held, key)
-      ? clip(`${wordText(key)} = ${wordText(held[key] ?? '')}`, LETTERS)
-      : '',
-  );
+  return data.map((held, i) => {
+    if (key === undefined || servers[i]?.health === 'down') return '';
+    const text = Object.hasOwn(held, key) ? `${wordText(key)} = ${wordText(held[key] ?? '')}` : `no ${wordText(key)}`;
+    return clip(text, LETTERS);
+  });
 }
 
 /** `leader`, `old leader`, `crashed`; during an election, `for n4`. */
@@ -73,6 +73,17 @@ export function roleText(world: World, server: ServerNode, servers: readonly Ser
   if (chosen?.raft.role.kind === 'candidate' && chosen.raft.currentTerm === raft.currentTerm)
     return `votes ${chosen.id}`;
   return PART_WORDS[partsOf(world, group).get(id) ?? 'voter'] || raft.role.kind;
+}
+
+/** The servers in order, but those of one side of a split network together. */
+export function bySides(world: World, servers: readonly ServerNode[]): readonly ServerNode[] {
+  const rows = new Set<ServerNode>();
+  for (const first of servers) {
+    const side = new Set([first]);
+    for (const one of side) for (const other of servers) if (!isCut(world, one.id, other.id)) side.add(other);
+    for (const one of servers) if (side.has(one)) rows.add(one);
+  }
+  return [...rows];
 }
 
 /** Whether the network is split between this row and those above it. */

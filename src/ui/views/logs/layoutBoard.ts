@@ -11,7 +11,8 @@ export interface BoardContent {
   /** The indexes that could be shown, the most important first, and the letters of their longest op. */
   readonly indexes: readonly { readonly index: LogIndex; readonly letters: number }[];
   readonly newest: LogIndex;
-  readonly hasSnapshot: boolean;
+  /** Where the servers' snapshots end. */
+  readonly snapshotEnds: readonly LogIndex[];
   readonly hasTerms: boolean;
   /** The letters of the longest data beside the logs; 0: there's none. */
   readonly dataLetters: number;
@@ -49,8 +50,8 @@ const ROOMY = { width: 4.4, columns: 3 };
 /** In ems: a letter of an op, and all else in a column: gap, edges and tick. A low entry has its tick and term in the line. */
 const LETTER = 0.6;
 const BESIDE = { tall: 1.6, low: 2.9 };
-const TERM = { tall: 62, low: 22 };
-const FOLD = { entries: 40, snapshot: 78 };
+const TERM = { tall: 62, narrow: 50, low: 22 };
+const FOLD = { entries: 44, snapshot: 78 };
 
 /** The largest letters with which every column fits. With the smallest ones, the least important columns are folded. */
 export function layoutBoard({ width, height }: Size, content: BoardContent): BoardLayout {
@@ -67,7 +68,10 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
   const layout = (font: number, count: number): BoardLayout => {
     const widthOf = (letters: number) =>
       isTall
-        ? Math.max((Math.max(3, letters) * LETTER + BESIDE.tall) * font, hasTerms ? TERM.tall : 0)
+        ? Math.max(
+            (Math.max(3, letters) * LETTER + BESIDE.tall) * font,
+            hasTerms ? TERM[isNarrow ? 'narrow' : 'tall'] : 0,
+          )
         : (Math.max(2, letters) * LETTER + BESIDE.low) * font + (hasTerms ? TERM.low : 0);
     const shown = indexes.slice(0, count).map(({ index, letters }) => ({ index, width: Math.ceil(widthOf(letters)) }));
     const data = dataLetters === 0 ? 0 : Math.ceil((dataLetters * LETTER + 1.5) * font);
@@ -81,24 +85,30 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
   while (count > 1 && leftOver(layout(font, count)) < 0) count--;
 
   const tight = layout(font, count);
+  const hasSnapshots = content.snapshotEnds.length > 0;
   const roomy = Math.floor(ROOMY.width * font);
   const more = Math.max(0, Math.floor(leftOver(tight) / Math.max(ROOMY.columns, tight.columns.length)));
   const columns = tight.columns.map((one) =>
-    one.isFolded ? one : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
+    one.isFolded && !hasSnapshots ? one : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
   );
   const toCome = isAlone && !isNarrow ? (ROOMY.columns - columns.length) * roomy : 0;
-  return { ...tight, columns, spare: Math.max(0, Math.min(toCome, leftOver({ ...tight, columns }))) };
+  // Small letters don't get high boxes.
+  const lower = Math.min(pitch, Math.max(PITCH.tall + 6, Math.round(font * 3.6)));
+  return { ...tight, pitch: lower, columns, spare: Math.max(0, Math.min(toCome, leftOver({ ...tight, columns }))) };
 }
 
-/** These columns in order, and a folded one for each run of indexes that is left out. */
+/** These columns in order, and a folded one for each run of indexes that is left out. It ends where a snapshot does. */
 function withFolds(
   shown: readonly { readonly index: LogIndex; readonly width: number }[],
-  { newest, hasSnapshot }: BoardContent,
+  { newest, snapshotEnds }: BoardContent,
 ): readonly BoardColumn[] {
   const columns: BoardColumn[] = [];
-  const foldThrough = (last: LogIndex) => {
-    const first = (columns.at(-1)?.last ?? 0) + 1;
-    if (first <= last) columns.push({ first, last, isFolded: true, width: hasSnapshot ? FOLD.snapshot : FOLD.entries });
+  const foldThrough = (end: LogIndex) => {
+    for (const last of [...snapshotEnds.filter((one) => one < end).sort((a, b) => a - b), end]) {
+      const first = (columns.at(-1)?.last ?? 0) + 1;
+      const width = first === 1 && snapshotEnds.length > 0 ? FOLD.snapshot : FOLD.entries;
+      if (first <= last) columns.push({ first, last, isFolded: true, width });
+    }
   };
   for (const { index, width } of shown.toSorted((a, b) => a.index - b.index)) {
     foldThrough(index - 1);
