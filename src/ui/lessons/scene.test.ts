@@ -69,11 +69,11 @@ describe('the scenes of a lesson', () => {
     ]);
   });
 
-  it('leave out terms and timers until a text speaks of them, and messages where none does', () => {
-    const lines = ['stop Five servers.', 'stop Each has a timer.', 'stop It sends its term.', 'stop That is all.'];
+  it('leave out terms, timers and clients until a stop speaks of them, and messages where none does', () => {
+    const lines = ['stop Five servers.', 'stop Each has a timer.', 'about c1', 'stop It sends its term.', 'stop Done.'];
     expect(scenesOf(scriptOf(...lines)).map(({ hides }) => hides)).toEqual([
-      ['terms', 'timers', 'messages'],
-      ['terms', 'messages'],
+      ['terms', 'timers', 'clients', 'messages'],
+      ['terms', 'clients', 'messages'],
       [],
       ['messages'],
     ]);

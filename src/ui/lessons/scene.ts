@@ -23,6 +23,7 @@ const STAGE_WORDS = /\b(clients?|messages?|heartbeats?|network|connections?|cut|
 /** Words that introduce something. It's shown from then on. */
 const INTRODUCED_BY: Readonly<Record<Exclude<Hidden, 'messages'>, RegExp>> = {
   terms: /\b(terms?|newer|newest)\b/i,
+  clients: /\b(clients?|clerks?|c\d+|requests?|reads?|writes?|put|get|append)\b/i,
   timers: /\b(timers?|time ?outs?|out of time|time (is up|runs? out)|random time|arcs?|heartbeats?|leases?)\b/i,
 };
 
@@ -39,11 +40,11 @@ export function scenesOf(script: readonly Statement[]): readonly Scene[] {
   let said = '';
   let shown: Shown = 'servers';
   return stops.map((stop, i) => {
-    said += ` ${wholeText(stop)}`;
+    said += ` ${wholeText(stop)}${needsClient(stop) ? ' client' : ''}`;
     const own = needs[i] as Needs;
     // The logs don't leave for a single stop.
     shown = shownAfter(shown, { ...own, logs: own.logs || (shown !== 'servers' && needs[i + 1]?.logs === true) });
-    const hides = (['terms', 'timers'] as const).filter((what) => !INTRODUCED_BY[what].test(said));
+    const hides = (['terms', 'timers', 'clients'] as const).filter((what) => !INTRODUCED_BY[what].test(said));
     const isStill = stop.do === 'stop' && !isOfWays(stop) && !MESSAGE_WORDS.test(stop.text);
     return { shown, named: own.named, hides: isStill ? [...hides, 'messages'] : hides };
   });
@@ -53,6 +54,14 @@ export function scenesOf(script: readonly Statement[]): readonly Scene[] {
 function wholeText(stop: StopAction): string {
   if (stop.do === 'question') return [stop.text, ...stop.choices.flatMap((one) => [one.text, one.because])].join(' ');
   return stop.do === 'goal' ? [stop.text, ...stop.hints].join(' ') : stop.text;
+}
+
+/** It points at a client, or the reader has to use one. */
+function needsClient(stop: StopAction): boolean {
+  if (stop.do === 'goal' && stop.solution.some(({ command }) => command.type === 'call')) return true;
+  const { about } = stop;
+  if (about?.kind === 'nodes') return about.sets.flat().some(hasNoLog);
+  return about !== null && 'from' in about && [...(about.from ?? []), ...(about.to ?? [])].some(hasNoLog);
 }
 
 const isOfWays = ({ about }: StopAction) => about?.kind === 'messages' || about?.kind === 'link';

@@ -55,10 +55,12 @@ export interface RingProps {
   readonly width: number;
   readonly height: number;
   readonly unit: number;
+  /** False until a lesson has spoken of clients. */
+  readonly hasClerks: boolean;
 }
 
 /** The picture of a run. `job`: null where there is none. */
-export function Ring({ world, width, height, unit, job }: RingProps & { readonly job: JobPicture | null }) {
+export function Ring({ world, width, height, unit, hasClerks, job }: RingProps & { readonly job: JobPicture | null }) {
   const { setup, processes, link, links, unplugged, bus } = world;
   const selection = usePage(selectSelection);
   const isSilent = usePage(selectArea) === 'learn';
@@ -68,7 +70,7 @@ export function Ring({ world, width, height, unit, job }: RingProps & { readonly
   const ids = useMemo(() => idsOf(processes), [processes]);
   const near = usePage(selectGroupInFocus);
   const wiring = useMemo(() => ({ setup, link, links, unplugged }), [setup, link, links, unplugged]);
-  const clerks = useStable(isSilent && isLesson ? clerksInLesson(world) : ids.clerks);
+  const clerks = useStable(!hasClerks ? [] : isSilent && isLesson ? clerksInLesson(world) : ids.clerks);
   const split = useStable(useMemo(() => splitOf(wiring, ids.servers, ids.clerks), [wiring, ids]));
   const sides = split?.sides ?? WHOLE;
   const layout = useGlide(

@@ -26,14 +26,14 @@ function stageUnit({ width, height }: Size): number {
 export default function Stage({ hides = [] }: { readonly hides?: readonly Hidden[] }) {
   const world = usePage(selectWorld);
   const [ground, size] = useSize<HTMLElement>();
-  const unit = stageUnit(size);
+  const room = { ...size, unit: stageUnit(size), hasClerks: !hides.includes('clients') };
   return (
     <section className="stage" data-hides={hides.join(' ')} ref={ground} aria-label="The cluster">
       {world === null || size.width === 0 ? null : world.setup.job === null ? (
-        <Ring world={world} {...size} unit={unit} job={null} />
+        <Ring world={world} {...room} job={null} />
       ) : (
         <Suspense fallback={null}>
-          <JobStage world={world} {...size} unit={unit} />
+          <JobStage world={world} {...room} />
         </Suspense>
       )}
     </section>
