@@ -43,6 +43,8 @@ export interface BoardLayout {
 const NARROW_BELOW = 560;
 const PITCH = { least: 20, tall: 52, most: 96 };
 const LARGEST_FONT = 32;
+/** The letters of the data, beside those of an entry (board.css). */
+const DATA_SIZE = 0.8;
 /** The gap at a split (board.css). */
 const SPLIT = 20;
 /** Where there's room, a column is so many ems wide at least, and the servers stay in place until there are more columns than this. */
@@ -74,7 +76,8 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
           )
         : (Math.max(2, letters) * LETTER + BESIDE.low) * font + (hasTerms ? TERM.low : 0);
     const shown = indexes.slice(0, count).map(({ index, letters }) => ({ index, width: Math.ceil(widthOf(letters)) }));
-    const data = dataLetters === 0 ? 0 : Math.ceil((dataLetters * LETTER + 1.5) * font);
+    const data =
+      dataLetters === 0 ? 0 : Math.ceil((dataLetters * LETTER + 1.5) * Math.max(leastFont, DATA_SIZE * font));
     return { font, pitch, isTall, isNarrow, head, data, spare: 0, columns: withFolds(shown, content) };
   };
   const leftOver = ({ columns, data }: BoardLayout) => room - columns.reduce((sum, one) => sum + one.width, data);
