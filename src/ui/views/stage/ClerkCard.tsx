@@ -24,7 +24,7 @@ interface Props {
 }
 
 /** Widths, in stage units: of a letter of the call and of the status, of the tick with its air, and of the card's edge. */
-const LETTER = 8.4;
+const LETTER = 7.8;
 const SMALL_LETTER = 5.9;
 const TICK = 22;
 const EDGE = 5.5;
