@@ -77,17 +77,18 @@ export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], 
         });
 
       // Otherwise, what the pointer passes through wouldn't be found.
-      const sheet = new CSSStyleSheet();
-      sheet.replaceSync('.learn * { pointer-events: auto !important }');
-      document.adoptedStyleSheets = [sheet];
+      if (document.adoptedStyleSheets.length === 0) {
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync('.learn * { pointer-events: auto !important }');
+        document.adoptedStyleSheets = [sheet];
+      }
       // A view is laid out after it has been measured, and may have to be loaded first.
       let wrong: string[] = [];
-      for (let tries = 0; tries === 0 || (wrong.length > 0 && tries < 15); tries++) {
+      for (let tries = 0; wanted.length > 0 && (tries === 0 || (wrong.length > 0 && tries < 15)); tries++) {
         await frame();
         await frame();
         wrong = faults();
       }
-      document.adoptedStyleSheets = [];
       return { said: document.querySelector<HTMLElement>('.lesson-text')?.innerText ?? '', wrong };
     },
     { stop, wanted, least },

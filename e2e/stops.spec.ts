@@ -7,6 +7,9 @@ import { lookAtStop, type Wanted } from './inSight.ts';
 
 const PICTURES = process.env.E2E_PICTURES;
 
+// Sizes are in CSS px, and a phone's four times as many pixels take time to paint.
+test.use({ deviceScaleFactor: 1 });
+
 /** The sentences of a lesson's stops. */
 const sentencesOf = (lesson: string) =>
   [...lesson.matchAll(/^(?:stop|question|goal) (.*?)(?: \{)?$/gm)].map(([, sentence = '']) => sentence);
@@ -45,12 +48,11 @@ function namedIn(sentence: string, lesson: string): Wanted[] {
 for (const chapter of CHAPTERS) {
   test(`the picture shows what each sentence names: ${chapter.id} @phone`, async ({ playground, isMobile }) => {
     const { page } = playground;
+    // Each size gets another run of the chapter's test.
+    const quiz = chapterQuiz(chapter.id, isMobile ? 1 : 2);
     const lessons = [
       ...chapter.lessons.map(({ id, text }) => ({ id, text, link: `p=${id}` })),
-      ...[1, 2].map((seed) => {
-        const text = chapterQuiz(chapter.id, seed);
-        return { id: `test-${seed}`, text, link: `t=${encodeURIComponent(text)}` };
-      }),
+      { id: 'test', text: quiz, link: `t=${encodeURIComponent(quiz)}` },
     ];
     if (PICTURES) await page.emulateMedia({ colorScheme: process.env.E2E_DARK ? 'dark' : 'light' });
     const faults: string[] = [];
