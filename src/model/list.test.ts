@@ -71,3 +71,12 @@ describe('a list', () => {
     expect(() => replaceAt(listOf([1]), 1, 2)).toThrow('no element at offset 1');
   });
 });
+
+it.each([1, 31, 32, 33, 1024])('a list of %i items has nothing just behind its end', (size) => {
+  const list = listOf(Array.from({ length: size }, (_, i) => i));
+  expect([at(list, size - 1), at(list, size), at(take(list, size - 1), size - 1)]).toEqual([
+    size - 1,
+    undefined,
+    undefined,
+  ]);
+});

@@ -141,9 +141,6 @@ export function capital(text: string): string {
   return /^[a-z]\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The text with a small first letter, for use inside a sentence. */
-export const uncapital = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
-
 /** The text with a full stop, unless it already ends with . ! ? or … */
 export function stopped(text: string): string {
   const end = text.trimEnd();

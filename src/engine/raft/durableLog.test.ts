@@ -43,3 +43,14 @@ describe('a finished write', () => {
     expect(raftOf(cluster, 'n1').durableIndex).toBe(durableIndex);
   });
 });
+
+it('a candidate doesn’t count its vote of an earlier term as this term’s', () => {
+  const cluster = manualCluster(1);
+  act(cluster, 'n1', (opened, out) => {
+    Object.assign(opened, { currentTerm: 5, votedFor: 'n1', role: { kind: 'candidate', votes: {}, needed: 1 } });
+    persisted(opened, out, { ...BLANK, currentTerm: 4, votedFor: 'n1' });
+    expect(opened.role.kind).toBe('candidate');
+    persisted(opened, out, { ...BLANK, currentTerm: 5, votedFor: 'n1' });
+    expect(opened.role.kind).toBe('leader');
+  });
+});

@@ -1,7 +1,8 @@
 // What a lesson points at on the stage, and which clients it leaves out.
 import { isGoalOpen } from '../../../model/director.ts';
 import type { NodeId } from '../../../model/ids.ts';
-import type { Focus } from '../../../model/scenario.ts';
+import type { Focus, StopAction } from '../../../model/scenario.ts';
+import { actionsOf, commandsOf, selectorsOf } from '../../../model/scriptParts.ts';
 import { clerksOf, serversOf, type World } from '../../../model/world.ts';
 
 export type About = Focus<readonly NodeId[], number>;
@@ -24,16 +25,44 @@ export function linksOf(about: About | null): string {
   return about?.kind === 'link' ? about.from.flatMap((from) => about.to.map((to) => `${from}>${to}`)).join(' ') : '';
 }
 
+/** What the author has written at a stop. */
+const wordsOf = (action: StopAction): string => [action.text, ...(action.do === 'goal' ? action.hints : [])].join(' ');
+
+const ANY_CLIENT = /\bclient|\bc\d+\b/i;
+
+/** In a lesson that never speaks of a client, the client only sets the scene. */
+function isClientless(script: World['script']): boolean {
+  const stops = actionsOf(script).filter(
+    (action) => action.do === 'stop' || action.do === 'question' || action.do === 'goal',
+  );
+  return stops.length > 0 && !stops.some((stop) => ANY_CLIENT.test(wordsOf(stop)));
+}
+
+function processesIn(about: About | null): readonly NodeId[] {
+  if (about === null) return [];
+  if (about.kind === 'nodes') return about.sets.flat();
+  return 'from' in about ? [about.from, about.to].flatMap((ids) => ids ?? []) : [];
+}
+
+/** The processes that a stop is about, and those that its goal's solution uses. */
+function namedBy({ director }: Pick<World, 'director'>): readonly NodeId[] {
+  const { stop } = director;
+  if (!stop) return [];
+  const selectors = isGoalOpen(director) ? commandsOf(stop.action).flatMap(selectorsOf) : [];
+  return [...processesIn(stop.about), ...selectors.flatMap((one) => (one.kind === 'id' ? [one.id] : []))];
+}
+
 /** The clients that a lesson shows: those that have done something, and those that its stop speaks of or its goal may need. */
-export function clerksInLesson(world: Pick<World, 'nodes' | 'director'>): NodeId[] {
-  const { stop } = world.director;
-  const action = stop?.action;
+export function clerksInLesson(world: Pick<World, 'nodes' | 'director' | 'script'>): NodeId[] {
   const clerks = clerksOf(world);
-  const goal = action?.do === 'goal' && isGoalOpen(world.director) ? [action.hints, action.solution] : [];
-  const said = JSON.stringify([action?.text, stop?.about, goal]);
+  const named = namedBy(world);
+  const said = world.director.stop ? wordsOf(world.director.stop.action) : '';
+  const showsUsed = !isClientless(world.script);
   const shown = clerks.filter(
     ({ id, nextRequestId, load, health }) =>
-      nextRequestId > 1 || load !== null || health !== 'up' || new RegExp(`\\b${id}\\b`).test(said),
+      (showsUsed && (nextRequestId > 1 || load !== null || health !== 'up')) ||
+      named.includes(id) ||
+      new RegExp(`\\b${id}\\b`).test(said),
   );
-  return (shown.length === 0 && /\bclient/i.test(said) ? clerks.slice(0, 1) : shown).map(({ id }) => id);
+  return (shown.length === 0 && ANY_CLIENT.test(said) ? clerks.slice(0, 1) : shown).map(({ id }) => id);
 }

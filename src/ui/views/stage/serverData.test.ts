@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Stop } from '../../../model/director.ts';
 import type { Op } from '../../../model/kv.ts';
 import { listOf } from '../../../model/list.ts';
-import type { Operation } from '../../../model/world.ts';
+import type { Operation, World } from '../../../model/world.ts';
 import { clerk, entry, put, server, worldOf } from '../../sampleWorld.fixture.ts';
+import { read } from '../../session/page.fixture.ts';
 import { clerksInLesson, pointedAt } from './pointing.ts';
 import { dataShown, fitData, selectedKeys, shownKey, wordsOf } from './serverData.ts';
 
@@ -76,12 +77,18 @@ describe('the data of a server', () => {
 
 describe('a lesson', () => {
   const nodes = [server('n1'), server('n2'), server('n3'), clerk('c1'), clerk('c2')];
-  const at = (text: string, all = nodes) =>
-    clerksInLesson({ nodes: all, director: { ...worldOf().director, stop: stopWith(text) } });
+  const at = (text: string, all = nodes, script: World['script'] = []) =>
+    clerksInLesson({ nodes: all, script, director: { ...worldOf().director, stop: stopWith(text) } });
 
   it('shows a client once it has asked for something, or is spoken of', () => {
     expect([at('Three servers.'), at('A client comes.'), at('Here is c2.')]).toEqual([[], ['c1'], ['c2']]);
     expect(at('Three servers.', [clerk('c1'), clerk('c2', { nextRequestId: 2 })])).toEqual(['c2']);
+  });
+
+  it('leaves out a client that only sets the scene, in a lesson that never speaks of one', () => {
+    const used = [clerk('c1', { nextRequestId: 2 })];
+    const withLastStop = (text: string) => at('Five servers.', used, read(`raft 1\nstop ${text}\n`).script);
+    expect([withLastStop('That was all.'), withLastStop('The client is glad.')]).toEqual([[], ['c1']]);
   });
 
   it('points at the servers that it is about, at what sets have in common, and not at all of them', () => {

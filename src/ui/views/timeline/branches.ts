@@ -1,10 +1,8 @@
 // The other branches of a run: which ones to list, where they differ from the one shown, and what they’re called.
-
 import type { StepIndex, Tick } from '../../../model/ids.ts';
 import type { UserCommand } from '../../../model/scenario.ts';
 import type { BranchInfo } from '../../../model/timeline.ts';
 import { commandSentence } from '../../../wording/command.ts';
-import { uncapital } from '../../../wording/richText.ts';
 
 /** A branch that isn’t the one shown. */
 export interface OtherBranch {
@@ -81,11 +79,11 @@ export function otherBranches(all: readonly BranchInfo[], current: number): Othe
   });
 }
 
-/** It's called by what the user did on it: `Crash n4`, `Crash n4, then restart n4`. */
+/** It's called by what the user did on it: `Crash n4`, `Crash n4 → Restart n4`. */
 export function branchText({ did }: Pick<OtherBranch, 'did'>): string {
   const [first, second, ...more] = did.map(({ command }) => commandSentence(command));
   if (first === undefined) return 'original run';
   if (second === undefined) return first;
-  const then = `${first}, then ${uncapital(second)}`;
-  return more.length === 0 ? then : `${then}, and ${more.length} more`;
+  const both = `${first} → ${second}`;
+  return more.length === 0 ? both : `${both}, and ${more.length} more`;
 }

@@ -346,10 +346,10 @@ describe('other futures', () => {
       branch({ id: 2, parent: 1, forkStep: 2, forkTick: 200, headTick: 900, userCommands: [one] }),
     ];
     const names = (current: number) => otherBranches(all, current).map(branchText);
-    expect(names(0)).toEqual(['Crash n1, then crash n1', 'Crash n1']);
+    expect(names(0)).toEqual(['Crash n1 → Crash n1', 'Crash n1']);
     expect(names(1)).toEqual(['original run', 'Crash n1']);
     expect(names(2)).toEqual(['original run', 'Crash n1']);
-    expect(branchText({ did: [one, two, one, two] })).toBe('Crash n1, then crash n1, and 2 more');
+    expect(branchText({ did: [one, two, one, two] })).toBe('Crash n1 → Crash n1, and 2 more');
   });
 
   it('shows one of two that are the same', () => {
