@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { banRule } from '../scripts/tidy/bans.ts';
+import { circleRule } from '../scripts/tidy/circles.ts';
 import { doorRule, engineOrderRule, layerRule, reactRootRule, threadRule, viewRule } from '../scripts/tidy/layers.ts';
 import { proseRule } from '../scripts/tidy/prose.ts';
 import { deadFileRule, hostRule, lengthRule, nameRule, purposeRule } from '../scripts/tidy/shape.ts';
@@ -58,6 +59,18 @@ describe('layers', () => {
       'src/engine/run.ts:2',
       'src/ui/e.ts:1',
       'src/stray/f.ts',
+    ]);
+  });
+});
+
+describe('imports', () => {
+  it('make no circle', () => expect(circleRule(repository)).toEqual([]));
+
+  it('of types can close a circle, too', () => {
+    const files = { 'src/a.ts': "import './b.ts';\nimport './c.ts';", 'src/b.ts': "import './c.ts';", 'src/c.ts': '' };
+    expect(circleRule(small(files))).toEqual([]);
+    expect(circleRule(small({ ...files, 'src/c.ts': "import type { B } from './b.ts';" }))).toEqual([
+      expect.stringContaining('src/b.ts -> src/c.ts -> src/b.ts'),
     ]);
   });
 });

@@ -1,11 +1,10 @@
 // The user's own code in the shell: rules of Raft, and a job's map and reduce. It runs in the page's sandbox, which is loaded for it.
-
 import { createOwnDecisions } from '../engine/raft/ownDecisions.ts';
 import { setOwnDecisions } from '../engine/raft/ownRules.ts';
 import { printable } from '../files/printable.ts';
 import type { JobData } from '../model/mapreduce.ts';
-import { ownRulesIn } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { ownRulesIn } from '../model/scriptParts.ts';
 import { jobCodeText } from '../wording/codeFault.ts';
 import { UsageError } from './program.ts';
 

@@ -1,11 +1,10 @@
 // `npm run -s search`: looks for runs in which something goes wrong, and prints the shortest as scenarios.
-
 import { parseArgs } from 'node:util';
 import { findBugs, type Progress, startsOf } from '../engine/search/findBugs.ts';
 import { judge } from '../engine/world/conditions.ts';
 import { parse } from '../language/parse.ts';
-import { ownRulesIn } from '../model/ownRule.ts';
 import type { Condition } from '../model/scenario.ts';
+import { ownRulesIn } from '../model/scriptParts.ts';
 import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
 import type { World } from '../model/world.ts';
 import { errorText } from '../wording/scenario/errors.ts';

@@ -1,6 +1,6 @@
 // The engine's thread: the entry of the Web Worker. It gives the run a clock and a port. Two things are loaded only when a request
 // needs them: the tools, and the sandbox for rules that the user has written.
-import { ownRulesIn } from '../model/ownRule.ts';
+import { ownRulesIn } from '../model/scriptParts.ts';
 import type { Numbered, Reply, Request } from '../wire/protocol.ts';
 import { ownDecisions, setOwnDecisions } from './raft/ownRules.ts';
 import { createRun, NOT_LOADED, needsTools } from './run.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { presetOf } from '../content/presets/presets.ts';
 import { parse } from '../language/parse.ts';
-import type { Operation } from '../model/world.ts';
+import type { Operation } from '../model/operation.ts';
 import { situation } from '../wording/caption.ts';
 import { createRun } from './run.ts';
 import { withTools } from './tools.ts';

@@ -1,5 +1,4 @@
 // What runs beside the run that is shown: a scenario from beginning to end in one go, and the verdict about a history.
-
 import { DEFAULT_WITHIN } from '../language/bounds.ts';
 import { type Failure, isGoalOpen } from '../model/director.ts';
 import type { Event } from '../model/event.ts';
@@ -8,9 +7,10 @@ import type { StepIndex, Tick } from '../model/ids.ts';
 import { bySeverity } from '../model/invariants.ts';
 import { toArray } from '../model/list.ts';
 import type { JobData } from '../model/mapreduce.ts';
+import { isStoreOperation, type Operation } from '../model/operation.ts';
 import type { Cursor, Scenario, Statement, UserCommand } from '../model/scenario.ts';
 import { actionsOf, conditionsOf } from '../model/scriptParts.ts';
-import { isStoreOperation, type Operation, type World } from '../model/world.ts';
+import type { World } from '../model/world.ts';
 import type { Judgement, TrialReply } from '../wire/protocol.ts';
 import { judgeHistory } from './history/linearizability.ts';
 import { CHECKED, simulate } from './timeline/source.ts';

@@ -1,5 +1,4 @@
 // Random scenarios for property tests: every form that the types of model/ allow and the language can say.
-
 import fc from 'fast-check';
 import { CHANGEABLE, SWITCHES } from '../model/changeable.ts';
 import {
@@ -14,6 +13,7 @@ import {
 } from '../model/command.ts';
 import { CHECKED_INVARIANTS } from '../model/invariants.ts';
 import { JOB_LIMITS, JOB_NAMES, type JobInput, type JobSetup } from '../model/mapreduce.ts';
+import { messageId } from '../model/message.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
 import { groupIds, idsOfKind, processesOf, serverIds } from '../model/processes.ts';
 import {
@@ -33,7 +33,6 @@ import {
 } from '../model/scenario.ts';
 import { BUG_IDS, LIMITS, SETUP_FIELDS, SETUP_OPTIONS, type Setup, type SetupField } from '../model/setup.ts';
 import type { OptionValue, Order, ValueOf } from '../model/setupOption.ts';
-import { messageId } from '../model/world.ts';
 import { BOUNDS, DEFAULT_LOAD, DEFAULT_NEMESIS, DEFAULT_WITHIN } from './bounds.ts';
 import { GROUPS } from './selectors.ts';
 

@@ -1,7 +1,7 @@
 // Which message a command is for: one by its coordinates, `n1>n3@1000`, or the next of a kind, `next AppendEntries leader > n3`.
 import { MESSAGE_KINDS, type NextMessage } from '../model/command.ts';
 import type { MessageId } from '../model/ids.ts';
-import { messageId } from '../model/world.ts';
+import { messageId } from '../model/message.ts';
 import { accept, expectMark, oneOf, peek, type Reader, take, unexpected } from './reader.ts';
 import { knownId, readSelection } from './selectors.ts';
 

@@ -1,10 +1,9 @@
 // How an invariant was broken, with the values that disagree. `node` is the process that broke it.
 import type { Coded } from './coded.ts';
-import type { GroupId, LogIndex, NodeId, Term, Tick } from './ids.ts';
+import type { GroupId, LogIndex, NodeId, ShardId, Term, Tick } from './ids.ts';
 import type { TaskId } from './mapreduce.ts';
 import type { Entry } from './raft.ts';
 import type { Finding } from './recording.ts';
-import type { ShardId } from './shard.ts';
 
 export type Breach =
   | ElectionBreach

@@ -1,11 +1,11 @@
 // Commands: what the user or a line of a scenario can do to the simulated world.
 import type { ChangedByChange, ChangedBySwitch } from './changeable.ts';
-import type { GroupId, MessageId, NodeId, Tick } from './ids.ts';
+import type { GroupId, MessageId, NodeId, ShardId, Tick } from './ids.ts';
 import type { OwnRuleId } from './ownRule.ts';
 import type { RaftMessage } from './raft.ts';
 import type { BugId } from './setup.ts';
 import type { Order } from './setupOption.ts';
-import type { ConfigQuery, ShardId } from './shard.ts';
+import type { ConfigQuery } from './shard.ts';
 
 /** The lists of a configuration, as a scenario names them. Witnesses are voters too. */
 export const MEMBER_LISTS = ['voters', 'learners', 'witnesses'] as const;

@@ -1,24 +1,18 @@
 // Events: everything that can happen, with the values that decided it and its cause.
-
 import type { Violation } from './ghost.ts';
-import type { LogIndex, NodeId, ProcessKind, StepIndex, Term, Tick } from './ids.ts';
+import type { EventRef, LogIndex, NodeId, ProcessKind, StepIndex, Term, Tick } from './ids.ts';
 import type { JobHappening } from './jobEvent.ts';
-import type { OpResult } from './kv.ts';
+import type { OpResult } from './kvState.ts';
 import type { CallHappening } from './labrpc.ts';
 import type { VotingLists } from './members.ts';
+import type { Envelope, LossReason } from './message.ts';
+import type { Operation } from './operation.ts';
 import type { Entry, LogEnd } from './raft.ts';
 import type { ReadWait } from './reads.ts';
 import type { Finding } from './recording.ts';
 import type { RuleId } from './rule.ts';
 import type { ScriptHappening } from './scriptEvent.ts';
 import type { ShardHappening } from './shardEvent.ts';
-import type { Envelope, Operation } from './world.ts';
-
-/** Names one event of a run: the `n`-th (from 0) of a step. */
-export interface EventRef {
-  readonly step: StepIndex;
-  readonly n: number;
-}
 
 /** During joint consensus (§6), the old voters decide too: how many of them agree, how many must, and how many there are. */
 export interface OldVoters {
@@ -50,9 +44,6 @@ export interface Tally {
   readonly needed: number;
   readonly old?: OldVoters;
 }
-
-/** Why a message did not arrive. loss: the unreliable network. down: the receiver has crashed. dropped: by a command. untold: the recording doesn't say. */
-export type LossReason = 'loss' | 'cut' | 'down' | 'dropped' | 'untold';
 
 /** What happened, without time and cause. `rule` names the decision in the Rules record, where one was taken. */
 export type Happening =

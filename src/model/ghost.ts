@@ -1,13 +1,12 @@
 // History variables (ghost state): what the checks remember about the past of a run. The engine itself never reads them.
-
 import type { Breach } from './breach.ts';
 import type { CopyOf } from './copyOf.ts';
-import type { GroupId, LogIndex, NodeId, StepIndex, Term, Tick } from './ids.ts';
+import type { GroupId, LogIndex, NodeId, ShardId, StepIndex, Term, Tick } from './ids.ts';
 import type { AttemptRecord } from './jobEvent.ts';
 import type { MachineState } from './kv.ts';
 import { at, emptyList, type List } from './list.ts';
 import type { Entry } from './raft.ts';
-import type { ShardId, ShardKvState } from './shard.ts';
+import type { ShardKvState } from './shard.ts';
 
 /** The first entry seen committed at an index by a leader, with that leader's term then (the "term of commitment"). */
 export interface Committed {

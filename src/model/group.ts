@@ -5,15 +5,8 @@ import { everyVoter, type Members, type Part, partOf, type VotingLists, votingLi
 import { hasMajority } from './quorum.ts';
 import { isNewer } from './raft.ts';
 import { CLUSTER } from './setup.ts';
-import {
-  CONFIG_KEY,
-  CONTROLLER_GROUP,
-  firstConfig,
-  NEXT_KEY,
-  readConfig,
-  type ShardConfig,
-  type ShardKvState,
-} from './shard.ts';
+import { CONFIG_KEY, CONTROLLER_GROUP, firstConfig, NEXT_KEY, readConfig, type ShardKvState } from './shard.ts';
+import type { ShardConfig } from './shardConfig.ts';
 import { newestMachine, type ServerNode, serversOf, type World } from './world.ts';
 
 /** The running servers that think they lead, in all groups, the one with the highest term first. */

@@ -31,3 +31,12 @@ export type Process =
   | { readonly id: NodeId; readonly kind: 'clerk' | 'coordinator' | 'worker' | 'store'; readonly group: null };
 
 export type ProcessKind = Process['kind'];
+
+/** Names one event of a run: the `n`-th (from 0) of a step. */
+export interface EventRef {
+  readonly step: StepIndex;
+  readonly n: number;
+}
+
+/** A shard's number, from 0. */
+export type ShardId = number;

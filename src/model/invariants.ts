@@ -1,6 +1,5 @@
 // Which rules (invariants) are checked after every step, and how bad it is when they're broken. What they say is in
 // wording/invariants.ts, which the engine doesn't load.
-import type { Violation } from './ghost.ts';
 
 /**
  * The worst first: data is lost or answers are wrong; a term has two leaders, or logs part; votes are wrong, which can lead to two
@@ -61,13 +60,18 @@ export type InvariantId = keyof typeof HARM_OF;
 
 export const CHECKED_INVARIANTS = Object.keys(HARM_OF) as readonly InvariantId[];
 
+/** A violation, as far as its severity needs it. */
+interface OfInvariant {
+  readonly invariant: string;
+}
+
 /** The most serious violations first, those that are equally serious in their order. The page and the shell name the first. */
-export function bySeverity<V extends Pick<Violation, 'invariant'>>(violations: readonly V[]): V[] {
+export function bySeverity<V extends OfInvariant>(violations: readonly V[]): V[] {
   const rank = ({ invariant }: V) => HARMS.indexOf(HARM_OF[invariant as InvariantId] ?? 'bookkeeping');
   return [...violations].sort((a, b) => rank(a) - rank(b));
 }
 
 /** The ids of the broken rules, each once, the most serious first. A rule can be violated many times. */
-export function brokenRules(violations: readonly Pick<Violation, 'invariant'>[]): string[] {
+export function brokenRules(violations: readonly OfInvariant[]): string[] {
   return [...new Set(bySeverity(violations).map(({ invariant }) => invariant))];
 }

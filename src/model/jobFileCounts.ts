@@ -1,8 +1,8 @@
 // What is on the store of a job, counted: which of the files between maps and reduces are there, and which outputs. Made once
 // for a store's files, which stay the same object until something is written.
 import { allFiles, type Files, type StoredFile } from './jobFiles.ts';
-import { storeOf } from './jobNodes.ts';
 import type { World } from './world.ts';
+import { storeOf } from './world.ts';
 
 /** A file that a task is to write: it is not there; it is written under another name for now; it is there, whole. */
 export type FileState = 'missing' | 'temporary' | 'there';

@@ -1,11 +1,10 @@
 // The processes of a MapReduce job, as they stand on the bus. Fields assignable, contents not: a step works on its own copy.
-import type { EventRef } from './event.ts';
-import type { NodeId, Tick } from './ids.ts';
+import type { EventRef, NodeId, Tick } from './ids.ts';
 import type { Files, StoredFile, TextFile } from './jobFiles.ts';
 import type { MachineState } from './kv.ts';
 import type { Assignment, JobMessage, JobState } from './mapreduce.ts';
+import type { NodeBase, Sweep, Timer } from './nodeBase.ts';
 import type { BugId } from './setup.ts';
-import type { Node, NodeBase, Sweep, Timer, World } from './world.ts';
 
 /** The deadline of an attempt, by the coordinator's clock. */
 export interface Watch {
@@ -111,21 +110,3 @@ export interface StoreNode extends NodeBase {
 }
 
 export type JobNode = CoordinatorNode | WorkerNode | StoreNode;
-
-/** The job's coordinator, unless it is replicated or there is no job. */
-export function coordinatorOf(world: Pick<World, 'nodes'>): CoordinatorNode | undefined {
-  return world.nodes.find((n): n is CoordinatorNode => n.kind === 'coordinator');
-}
-
-/** The shared file store, if there is a job. */
-export function storeOf(world: Pick<World, 'nodes'>): StoreNode | undefined {
-  return world.nodes.find((n): n is StoreNode => n.kind === 'store');
-}
-
-export function workersOf(world: Pick<World, 'nodes'>): WorkerNode[] {
-  return world.nodes.filter((n): n is WorkerNode => n.kind === 'worker');
-}
-
-export function isJobNode(node: Node): node is JobNode {
-  return node.kind === 'coordinator' || node.kind === 'worker' || node.kind === 'store';
-}

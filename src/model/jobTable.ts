@@ -1,10 +1,11 @@
 // The state of a job's tasks: the coordinator's table, compared with what its workers really do.
 import { groupMachine, leaderOf } from './group.ts';
 import type { Tick } from './ids.ts';
-import { type CoordinatorNode, coordinatorOf } from './jobNodes.ts';
+import type { CoordinatorNode } from './jobNodes.ts';
 import { type Attempt, type JobState, type Task, type TaskId, type TaskKind, taskName } from './mapreduce.ts';
+import type { Envelope } from './message.ts';
 import { CLUSTER } from './setup.ts';
-import { type Envelope, nodeOf, type World } from './world.ts';
+import { coordinatorOf, nodeOf, type World } from './world.ts';
 
 /** The table of a job that has not begun. */
 export function newTable(maps: number, reduces: number): JobState {

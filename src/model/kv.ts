@@ -1,6 +1,7 @@
 // The replicated key/value machine: what may be asked of it, what it answers, what it keeps.
 import type { NodeId } from './ids.ts';
-import type { JobOp, JobResult } from './jobOps.ts';
+import type { JobOp } from './jobOps.ts';
+import type { KvState } from './kvState.ts';
 import type { JobState } from './mapreduce.ts';
 import type { Configuration } from './members.ts';
 import {
@@ -8,9 +9,7 @@ import {
   type ControlOp,
   configBytes,
   controlBytes,
-  type ShardConfig,
   type ShardControllerState,
-  type ShardId,
   type ShardKvState,
   type ShardOp,
 } from './shard.ts';
@@ -58,46 +57,6 @@ export type ClientOp = KvOp | ControlOp | AdminOp;
 
 /** Everything a log entry can carry. */
 export type Op = ClientOp | NoOp | ConfigOp | ValueOp | UnknownOp | ShardOp | JobOp;
-
-/**
- * What the machine answered. get: ok = key exists; put: `value` is null; append: it is the old value; cas: ok = swapped,
- * `value` = what was there; vput: ok = written, otherwise `value` is one of `Refusal`. query: `config` is what was asked for.
- */
-export interface OpResult {
-  readonly ok: boolean;
-  readonly value: string | null;
-  /** A group of the sharded store that does not serve the key has run nothing. */
-  readonly refusal?: 'wrong-group';
-  readonly config?: ShardConfig;
-  /** Of the replicated coordinator of a job. */
-  readonly job?: JobResult;
-  /** freezeShard: the shard, and what is in it. */
-  readonly shard?: { readonly id: ShardId; readonly kv: KvState };
-}
-
-/**
- * Why a versioned put has not been done (6.5840 of 2025): the key has another version, or does not exist. `maybe` is said by
- * the clerk: this try found another version, but an earlier one, whose answer was lost, may be what has changed it.
- */
-export type Refusal = 'version' | 'nokey' | 'maybe';
-
-/**
- * The last writing request of one clerk that the machine executed, with its answer: a repeat gets the answer, not a second
- * run. Reads change nothing and may run again, so that no session keeps what they read.
- */
-export interface Session {
-  readonly requestId: number;
-  readonly result: OpResult;
-}
-
-/** The key/value machine's whole state; a snapshot carries exactly this. */
-export interface KvState {
-  readonly kind: 'kv';
-  readonly data: Readonly<Record<string, string>>;
-  /** How often a vput has written a key, for keys that one has; other writes leave it alone. */
-  readonly versions?: Readonly<Record<string, number>>;
-  readonly sessions: Readonly<Record<NodeId, Session>>;
-}
 
 /** The state of any replicated machine. */
 export type MachineState = KvState | ShardControllerState | ShardKvState | JobState;
@@ -198,4 +157,10 @@ export function opBytes(op: Op): number {
         (op.expected ? utf8Length(op.expected) : 0)
       );
   }
+}
+
+/** The number of the configuration that a machine has; 0 of one that knows none. */
+export function configNumber(machine: MachineState): number {
+  if (machine.kind === 'shardKv') return machine.config.num;
+  return machine.kind === 'shardController' ? machine.configs.length - 1 : 0;
 }

@@ -1,7 +1,6 @@
 // The network of MIT's labs (their package labrpc), in which every call returns: with an answer, or by failing.
-import type { EventRef, LossReason } from './event.ts';
-import type { NodeId, Tick } from './ids.ts';
-import { type Envelope, linkRule, type Message, type World } from './world.ts';
+import type { EventRef, NodeId, Tick } from './ids.ts';
+import type { LossReason, Message } from './message.ts';
 
 /**
  * A call that has failed in the labs' network. Request or reply has been lost, or the other end is out of reach; `at` is when
@@ -36,14 +35,3 @@ export type CallHappening = { readonly type: 'CallFailed'; readonly node: NodeId
   FailedCall,
   'server' | 'lost' | 'message' | 'reason'
 >;
-
-/**
- * Does a message in flight end where its link is cut now? In the labs' network it does not: there the link is looked at when a
- * message leaves, and what has left arrives.
- */
-export function endsAtCut(
-  world: Parameters<typeof linkRule>[0] & Pick<World, 'setup'>,
-  { from, to, received }: Pick<Envelope, 'from' | 'to' | 'received'>,
-): boolean {
-  return world.setup.network === 'plain' && !received && linkRule(world, from, to).cut;
-}

@@ -1,7 +1,7 @@
 // What a message is: a request or a reply, a heartbeat, one that only leaders send. The network, the servers and the page all ask here.
 import type { MessageKind } from './command.ts';
+import type { Message } from './message.ts';
 import { isRaftMessage } from './raft.ts';
-import type { Message } from './world.ts';
 
 interface Traits {
   /** A request asks for a reply, and the labs count it as an RPC. A notice gets none. */

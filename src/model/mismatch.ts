@@ -2,11 +2,10 @@
 import type { Coded, NoValues } from './coded.ts';
 import type { MemberList } from './command.ts';
 import type { Violation } from './ghost.ts';
-import type { GroupId, LogIndex, NodeId, Term, Tick } from './ids.ts';
+import type { GroupId, LogIndex, NodeId, ShardId, Term, Tick } from './ids.ts';
 import type { KvOp } from './kv.ts';
 import type { MissingInput } from './mapreduce.ts';
 import type { Comparison } from './scenario.ts';
-import type { ShardId } from './shard.ts';
 
 export type Mismatch = ClusterMismatch | ClientMismatch | ShardMismatch | JobMismatch;
 

@@ -1,11 +1,7 @@
 // The decisions of Raft that users can write themselves, in JavaScript: the names of what each gets, in order.
-
 import type { Coded, NoValues } from './coded.ts';
 import type { CodeFault } from './codeFault.ts';
-import type { Command } from './command.ts';
 import type { LogIndex, NodeId } from './ids.ts';
-import type { Scenario } from './scenario.ts';
-import { actionsOf, commandsOf } from './scriptParts.ts';
 
 export const OWN_RULES = {
   electionQuorum: { params: ['servers'] },
@@ -73,16 +69,3 @@ export type Called =
 
 /** Calls the code of a rule with plain values. The same code and values always give the same. */
 export type CallRule = (rule: OwnRuleId, code: string, args: readonly unknown[]) => Called;
-
-/** A command that brings code. */
-export type OwnRuleCommand = Extract<Command, { type: 'rule' }> & { readonly code: string };
-
-const isOwnRule = (command: Command): command is OwnRuleCommand => command.type === 'rule' && command.code !== null;
-
-/** The code in a scenario, wherever it stands. */
-export function ownRulesIn({
-  script,
-  userCommands,
-}: Pick<Scenario, 'script' | 'userCommands'>): readonly OwnRuleCommand[] {
-  return [...actionsOf(script).flatMap(commandsOf), ...userCommands.map(({ command }) => command)].filter(isOwnRule);
-}

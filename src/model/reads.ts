@@ -2,7 +2,6 @@
 import type { LogIndex, NodeId, Tick } from './ids.ts';
 import type { KvOp } from './kv.ts';
 import type { Setup } from './setup.ts';
-import type { ServerNode } from './world.ts';
 
 /** A leader's rounds of heartbeats. When a majority has answered a round, this server still led when the round began. */
 export interface Rounds {
@@ -55,17 +54,4 @@ export function hasFastReads({ readIndex, leaseReads, followerReads }: Setup): b
 /** Leases depend on servers that ignore candidates while they hear from a leader. */
 export function hasCheckQuorum({ checkQuorum, leaseReads }: Setup): boolean {
   return checkQuorum || leaseReads;
-}
-
-/** How long a lease lasts, in percent of the shortest election timeout. So clocks may differ by up to 10%. */
-const LEASE_SHARE = 90;
-
-/** A leader's lease: until it runs out by the leader's own clock, no other server can be elected. null: it has none. */
-export function leaseOf(
-  { raft: { role }, rate }: Pick<ServerNode, 'raft' | 'rate'>,
-  { leaseReads, election }: Setup,
-): { readonly armedAt: Tick; readonly firesAt: Tick } | null {
-  const from = role.kind === 'leader' && leaseReads ? role.rounds?.leaseFrom : null;
-  if (from === null || from === undefined) return null;
-  return { armedAt: from, firesAt: from + Math.floor((election[0] * LEASE_SHARE * 10) / rate) };
 }

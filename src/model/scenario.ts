@@ -1,9 +1,8 @@
 // A scenario: what is built, what happens, what must hold. Lesson, test, link and counter-example are all this.
 import { type Command, MEMBER_LISTS, type MemberList, type Selection, type Selector } from './command.ts';
-import type { GroupId, NodeId, StepIndex, Tick } from './ids.ts';
+import type { GroupId, NodeId, ShardId, StepIndex, Tick } from './ids.ts';
 import type { TaskKind } from './mapreduce.ts';
 import type { Setup } from './setup.ts';
-import type { ShardId } from './shard.ts';
 
 /** When a line runs: at an instant (`@900`; if it has passed, at once), or so long after the line before it (`+200`). */
 export type When = { readonly kind: 'at'; readonly tick: Tick } | { readonly kind: 'after'; readonly ticks: Tick };

@@ -1,6 +1,6 @@
 // Walks a scenario: all its lines, and the commands, conditions and selectors in them.
 import type { Command, Selector } from './command.ts';
-import type { Action, Condition, Statement } from './scenario.ts';
+import type { Action, Condition, Scenario, Statement } from './scenario.ts';
 
 /** What all lines do, those inside blocks included, in the order of the text. */
 export function actionsOf(script: readonly Statement[]): Action[] {
@@ -61,4 +61,17 @@ function outerSelectors(command: Command): readonly Selector[] {
     default:
       return command.nodes ?? [];
   }
+}
+
+/** A command that brings code. */
+export type OwnRuleCommand = Extract<Command, { type: 'rule' }> & { readonly code: string };
+
+const isOwnRule = (command: Command): command is OwnRuleCommand => command.type === 'rule' && command.code !== null;
+
+/** The code in a scenario, wherever it stands. */
+export function ownRulesIn({
+  script,
+  userCommands,
+}: Pick<Scenario, 'script' | 'userCommands'>): readonly OwnRuleCommand[] {
+  return [...actionsOf(script).flatMap(commandsOf), ...userCommands.map(({ command }) => command)].filter(isOwnRule);
 }

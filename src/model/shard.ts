@@ -1,9 +1,7 @@
 // The sharded store (6.824 lab 4): who owns which shard, what may be asked of the shard controller, what a group keeps.
-import type { GroupId, NodeId } from './ids.ts';
-import type { KvState, MachineState, OpResult, Session } from './kv.ts';
-
-/** A shard's number, from 0. */
-export type ShardId = number;
+import type { GroupId, NodeId, ShardId } from './ids.ts';
+import type { KvState, OpResult, Session } from './kvState.ts';
+import type { ShardConfig } from './shardConfig.ts';
 
 /** The group of the shard controller's own servers. */
 export const CONTROLLER_GROUP: GroupId = 0;
@@ -11,16 +9,6 @@ export const CONTROLLER_GROUP: GroupId = 0;
 export const NOBODY: GroupId = 0;
 /** The first group of a sharded store; the others follow. The labs' number. */
 export const FIRST_GROUP: GroupId = 100;
-
-/**
- * A configuration: which group owns each shard. Numbered from 0, in which there are no groups and nobody owns anything.
- * `shards[s]` is the owner of shard s; `groups` names each group's servers.
- */
-export interface ShardConfig {
-  readonly num: number;
-  readonly shards: readonly GroupId[];
-  readonly groups: Readonly<Record<GroupId, readonly NodeId[]>>;
-}
 
 /** What the shard controller may be asked to change. `join` names groups and their servers, `move` pins one shard until the next change. */
 export type ConfigChange =
@@ -154,12 +142,6 @@ export function shardOf(key: string, shards: number): ShardId {
 /** The groups of a configuration, in order. */
 export function gidsOf(config: ShardConfig): GroupId[] {
   return Object.keys(config.groups).map(Number);
-}
-
-/** The number of the configuration that a machine has; 0 of one that knows none. */
-export function configNumber(machine: MachineState): number {
-  if (machine.kind === 'shardKv') return machine.config.num;
-  return machine.kind === 'shardController' ? machine.configs.length - 1 : 0;
 }
 
 /** Is a group done with its configuration: has every shard arrived, and everything that had to leave been deleted? */

@@ -1,7 +1,6 @@
 // The events of the sharded store that aren't part of Raft.
-import type { GroupId, NodeId } from './ids.ts';
+import type { GroupId, NodeId, ShardId } from './ids.ts';
 import type { RuleId } from './rule.ts';
-import type { ShardId } from './shard.ts';
 
 /** Clerks find the owner of a shard, and shards move between groups. */
 export type ShardHappening =

@@ -1,98 +1,24 @@
 // The simulated world as plain data. Each world shares everything with the one before, except what the last step changed.
 import type { LinkRule, Load, MessageCommand, MessageKind, Nemesis } from './command.ts';
 import type { Director } from './director.ts';
-import type { EventRef } from './event.ts';
 import type { Ghost } from './ghost.ts';
-import type { GroupId, LinkId, MessageId, NodeId, Process, StepIndex, Term, Tick } from './ids.ts';
-import type { JobNode, TaskTimers } from './jobNodes.ts';
-import { type ClientOp, isKvOp, type KvOp, type KvState, type MachineState, type OpResult } from './kv.ts';
+import type { EventRef, GroupId, LinkId, NodeId, Process, ShardId, StepIndex, Tick } from './ids.ts';
+import type { CoordinatorNode, JobNode, StoreNode, TaskTimers, WorkerNode } from './jobNodes.ts';
+import type { ClientOp, MachineState } from './kv.ts';
+import type { KvState } from './kvState.ts';
 import type { Labrpc } from './labrpc.ts';
 import type { List } from './list.ts';
-import type { JobMessage, JobPlan, JobTally } from './mapreduce.ts';
+import type { JobPlan, JobTally } from './mapreduce.ts';
+import type { Envelope, Message } from './message.ts';
+import type { NodeBase, Sweep, Timer, Traffic } from './nodeBase.ts';
+import type { Operation } from './operation.ts';
 import type { OwnRules } from './ownRule.ts';
-import type { Persisted, RaftMessage, RaftState } from './raft.ts';
+import type { Persisted, RaftState } from './raft.ts';
 import type { WaitingRead } from './reads.ts';
 import type { Statement } from './scenario.ts';
 import type { BugId, Setup } from './setup.ts';
-import type { ConfigChange, ConfigQuery, ShardConfig, ShardId } from './shard.ts';
-
-/** A clerk's request to a server; or, to the shard controller, that of a leader of the sharded store. */
-export interface ClerkRequest {
-  readonly type: 'ClerkRequest';
-  readonly op: ClientOp;
-}
-/** A server's answer to a clerk: the result or, if it isn't the leader, who it thinks is. */
-export interface ClerkReply {
-  readonly type: 'ClerkReply';
-  readonly requestId: number;
-  readonly result: OpResult | null;
-  readonly leaderId: NodeId | null;
-  /** The shard controller was asked for a change that changes nothing. */
-  readonly isUnchanged?: true;
-}
-/** A shard on its way from its former owner to the new one, with all that belongs to it, for configuration `num`. */
-export interface InstallShard {
-  readonly type: 'InstallShard';
-  readonly num: number;
-  readonly shard: ShardId;
-  /** The group that it goes to. */
-  readonly gid: GroupId;
-  readonly kv: KvState;
-}
-/**
- * installed: the new owner's log has the shard, so that the former one may delete it. waiting: its group has not come to that
- * configuration yet. not-leader: somebody else must be asked (`leaderId`, if it knows).
- */
-export interface InstallShardReply {
-  readonly type: 'InstallShardReply';
-  readonly num: number;
-  readonly shard: ShardId;
-  readonly verdict: 'installed' | 'waiting' | 'not-leader';
-  readonly leaderId: NodeId | null;
-}
-/** A message of a recorded run that isn't one of the paper's, or of which the recording doesn't tell every field. */
-export interface ForeignMessage {
-  readonly type: 'ForeignMessage';
-  /** Its author's name for it. */
-  readonly name: string;
-  readonly call: 'vote' | 'append' | 'snapshot' | 'other';
-  readonly isReply: boolean;
-  /** It carries no entries, or answers one that doesn't. */
-  readonly isHeartbeat: boolean;
-  /** What a reply says; null: a request, or not known. */
-  readonly verdict: boolean | null;
-  readonly term: Term | null;
-  /** What else is known of it, by the paper's names. */
-  readonly fields: Readonly<Record<string, number>>;
-}
-/** Every message in the simulated network, and in a recorded one. */
-export type Message =
-  | RaftMessage
-  | ClerkRequest
-  | ClerkReply
-  | InstallShard
-  | InstallShardReply
-  | JobMessage
-  | ForeignMessage;
-
-/** A message in flight. `n` numbers the messages of one direction at one tick from 1; `copy` is 0 but for duplicates. */
-export interface Envelope {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly sentAt: Tick;
-  readonly n: number;
-  readonly copy: number;
-  readonly deliverAt: Tick;
-  /** With limited bandwidth: when all of it has left its sender, and the next message of this direction can go. */
-  readonly leftAt?: Tick;
-  /** Tie-break among messages due at one tick. */
-  readonly seq: number;
-  readonly message: Message;
-  /** The MessageSent event. */
-  readonly cause: EventRef;
-  /** It had arrived when its receiver was paused, so no link can lose it any more. */
-  readonly received?: true;
-}
+import type { ConfigChange, ConfigQuery } from './shard.ts';
+import type { ShardConfig } from './shardConfig.ts';
 
 /** A command that waits for the next message of a kind from one of these processes to one of those. */
 export interface AwaitedMessage {
@@ -103,23 +29,6 @@ export interface AwaitedMessage {
   /** The command's event. */
   readonly cause: EventRef | null;
 }
-
-/** The name of a message: `n1>n3@1000`, `.2` for the second of that direction and tick, `*1` for a duplicate. */
-export function messageId(e: Pick<Envelope, 'from' | 'to' | 'sentAt' | 'n' | 'copy'>): MessageId {
-  return `${e.from}>${e.to}@${e.sentAt}${e.n > 1 ? `.${e.n}` : ''}${e.copy > 0 ? `*${e.copy}` : ''}`;
-}
-
-/** An armed timer. `cause` is the event that armed it. */
-export interface Timer {
-  readonly armedAt: Tick;
-  readonly firesAt: Tick;
-  readonly cause: EventRef | null;
-  /** What a worker computes stands still while the worker is paused: since then. */
-  readonly stoppedAt?: Tick;
-}
-
-/** A process runs (up), has crashed (down), or stands still with its memory intact (paused). */
-export type Health = 'up' | 'down' | 'paused';
 
 /** A message that waits for a disk write. */
 export interface Held {
@@ -168,18 +77,6 @@ export interface Waiter {
   readonly requestId: number;
 }
 
-/** How many messages a process has sent, how many of them ask for an answer, their canonical bytes; and how many came to it. */
-export interface Traffic {
-  sent: number;
-  sentRequests: number;
-  sentBytes: number;
-  received: number;
-  receivedRequests: number;
-}
-
-/** The traffic of a process before anything has happened. */
-export const NO_TRAFFIC: Traffic = { sent: 0, sentRequests: 0, sentBytes: 0, received: 0, receivedRequests: 0 };
-
 /** Running totals of what the servers have done. */
 export interface Counters {
   readonly elections: number;
@@ -199,22 +96,6 @@ export interface Totals extends Counters {
 export function totalsOf({ nodes, counters }: Pick<World, 'nodes' | 'counters'>): Totals {
   const total = (field: keyof Traffic) => nodes.reduce((sum, node) => sum + node[field], 0);
   return { messages: total('sent'), requests: total('sentRequests'), bytes: total('sentBytes'), ...counters };
-}
-
-/** What all processes have. `rate` is the clock's, in thousandths. `wakeAt`: the earliest instant at which it acts by itself. */
-export interface NodeBase extends Traffic {
-  readonly id: NodeId;
-  health: Health;
-  rate: number;
-  /** Messages that arrived while the process was paused, oldest first. */
-  inbox: readonly Envelope[];
-  wakeAt: Tick;
-}
-
-/** In the search for a group's leader: the servers that haven't been asked lately, and when it's their turn at the latest. */
-export interface Sweep {
-  readonly unasked: readonly NodeId[];
-  readonly dueAt: Tick;
 }
 
 /**
@@ -326,29 +207,6 @@ export interface ClerkNode extends NodeBase {
 
 export type Node = ServerNode | ClerkNode | JobNode;
 
-/** A clerk's call as the client saw it: what the linearizability checker judges. Instants in virtual ms. */
-export interface Operation {
-  readonly clerk: NodeId;
-  readonly op: ClientOp;
-  readonly calledAt: Tick;
-  /** Step of the call; `returnedStep` of the answer. Total order within a tick. */
-  readonly calledStep: StepIndex;
-  readonly returnedAt: Tick | null;
-  readonly returnedStep: StepIndex | null;
-  readonly result: OpResult | null;
-  readonly server: NodeId | null;
-}
-
-/** A call to the key/value store, which the linearizability check looks at. Calls to the shard controller aren't. */
-export interface StoreOperation extends Operation {
-  readonly op: KvOp;
-}
-
-/** Is this a call of the store? */
-export function isStoreOperation(operation: Operation): operation is StoreOperation {
-  return isKvOp(operation.op);
-}
-
 /** The whole simulated system at one step. */
 export interface World {
   readonly setup: Setup;
@@ -441,4 +299,33 @@ export function cutWays(world: Pick<World, 'links' | 'nodes' | 'nodeIndex'>): Li
 /** Whether any message can't get through because of a cut, so that there is something to repair. */
 export function hasCuts(world: Pick<World, 'link' | 'links' | 'unplugged' | 'nodes' | 'nodeIndex'>): boolean {
   return world.unplugged.length > 0 || world.link.cut || cutWays(world).length > 0;
+}
+
+/** The job's coordinator, unless it is replicated or there is no job. */
+export function coordinatorOf(world: Pick<World, 'nodes'>): CoordinatorNode | undefined {
+  return world.nodes.find((n): n is CoordinatorNode => n.kind === 'coordinator');
+}
+
+/** The shared file store, if there is a job. */
+export function storeOf(world: Pick<World, 'nodes'>): StoreNode | undefined {
+  return world.nodes.find((n): n is StoreNode => n.kind === 'store');
+}
+
+export function workersOf(world: Pick<World, 'nodes'>): WorkerNode[] {
+  return world.nodes.filter((n): n is WorkerNode => n.kind === 'worker');
+}
+
+export function isJobNode(node: Node): node is JobNode {
+  return node.kind === 'coordinator' || node.kind === 'worker' || node.kind === 'store';
+}
+
+/**
+ * Does a message in flight end where its link is cut now? In the labs' network it does not: there the link is looked at when a
+ * message leaves, and what has left arrives.
+ */
+export function endsAtCut(
+  world: Parameters<typeof linkRule>[0] & Pick<World, 'setup'>,
+  { from, to, received }: Pick<Envelope, 'from' | 'to' | 'received'>,
+): boolean {
+  return world.setup.network === 'plain' && !received && linkRule(world, from, to).cut;
 }

@@ -1,6 +1,7 @@
 // The frame of the page: the top bar, and the area that is open. Which view stands where, and nothing else.
 import { lazy, Suspense } from 'react';
-import { Learn, Slot, type View } from './LazyViews.tsx';
+import { Learn } from './LazyScreens.tsx';
+import { Slot, type View } from './LazyViews.tsx';
 import { hasRun } from './store/areas.ts';
 import { isEmbedded } from './store/embedded.ts';
 import {

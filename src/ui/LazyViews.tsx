@@ -4,7 +4,6 @@ import { Boundary } from './widgets/Boundary.tsx';
 
 export type View = ComponentType<object>;
 
-export const Learn = lazy(() => import('./views/learn/Learn.tsx'));
 export const Stage = lazy(() => import('./views/stage/Stage.tsx'));
 export const Inspector = lazy(() => import('./views/inspector/Inspector.tsx'));
 export const Events = lazy(() => import('./views/events/Events.tsx'));
@@ -12,9 +11,6 @@ export const Events = lazy(() => import('./views/events/Events.tsx'));
 export const Logs = lazy(() => import('./views/logs/Logs.tsx'));
 
 export const LogBoard = lazy(() => import('./views/logs/LogBoard.tsx'));
-
-/** The stages and the clock of a comparison. */
-export const Runs = lazy(() => import('./views/compare/Runs.tsx'));
 
 export const Figure2 = lazy(() => import('./views/figure2/Figure2.tsx'));
 

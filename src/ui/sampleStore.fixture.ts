@@ -1,7 +1,8 @@
 // For tests of the views: a small sharded store made by hand, in the middle of a hand-over.
 import { memberIds, processesOf } from '../model/processes.ts';
 import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
-import { firstConfig, type Shard, type ShardConfig, type ShardKvState } from '../model/shard.ts';
+import { firstConfig, type Shard, type ShardKvState } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import type { Node, ServerNode, World } from '../model/world.ts';
 import { clerk, server, worldOf } from './sampleWorld.fixture.ts';
 

@@ -1,22 +1,15 @@
 // For tests of the views: small worlds made by hand, so that what is shown is known field by field.
-
 import { EMPTY_GHOST } from '../model/ghost.ts';
 import { NEVER } from '../model/ids.ts';
 import type { KvOp, Op } from '../model/kv.ts';
 import { emptyList, listOf } from '../model/list.ts';
 import { NO_TALLY } from '../model/mapreduce.ts';
+import type { Envelope, Message } from '../model/message.ts';
+import { NO_TRAFFIC } from '../model/nodeBase.ts';
 import { idsOfKind, processesOf, serverIds } from '../model/processes.ts';
 import type { Entry, Log, RaftState } from '../model/raft.ts';
 import { DEFAULT_SETUP, type Setup } from '../model/setup.ts';
-import {
-  type ClerkNode,
-  type Envelope,
-  type Message,
-  NO_TRAFFIC,
-  type Node,
-  type ServerNode,
-  type World,
-} from '../model/world.ts';
+import type { ClerkNode, Node, ServerNode, World } from '../model/world.ts';
 
 /** A put of `value` under `key` by a clerk. */
 export function put(key: string, value: string, requestId = 1, clientId = 'c1'): KvOp {

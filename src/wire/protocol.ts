@@ -1,13 +1,13 @@
 // The messages between the page and the engine's worker thread. The page keeps real time and says where the cursor should be.
 // The thread keeps virtual time and answers with what has changed. One request at a time, and every request gets one reply.
-
 import type { Command } from '../model/command.ts';
 import type { Failure } from '../model/director.ts';
-import type { Event, EventRef } from '../model/event.ts';
+import type { Event } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
-import type { NodeId, StepIndex, Tick } from '../model/ids.ts';
+import type { EventRef, NodeId, StepIndex, Tick } from '../model/ids.ts';
 import type { JobData } from '../model/mapreduce.ts';
 import type { Mismatch } from '../model/mismatch.ts';
+import type { Operation } from '../model/operation.ts';
 import type { Called, OwnRuleId } from '../model/ownRule.ts';
 import type { Corrections, RecordingInfo } from '../model/recording.ts';
 import type { CommandRefusal } from '../model/refusal.ts';
@@ -16,7 +16,6 @@ import type { Condition, Cursor, Scenario, UserCommand } from '../model/scenario
 import type { ScriptProblem } from '../model/scriptProblem.ts';
 import type { Seen } from '../model/sight.ts';
 import type { BranchInfo, Milestone, MilestoneKind, Undone } from '../model/timeline.ts';
-import type { Operation } from '../model/world.ts';
 import type { Delta } from './delta.ts';
 import type { RunSegment, SegmentRequest } from './segment.ts';
 

@@ -2,7 +2,7 @@
 // and asks only for those that are visible.
 import type { Event, EventType } from '../model/event.ts';
 import type { LinkId, NodeId, StepIndex, Term, Tick } from '../model/ids.ts';
-import type { Health } from '../model/world.ts';
+import type { Health } from '../model/nodeBase.ts';
 
 /** The state of a process from this step until the next change. */
 export interface Standing {

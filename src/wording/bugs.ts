@@ -1,6 +1,6 @@
 // The bugs that can be switched on, in words: what the paper says, what happens instead, and which rule breaks first.
-import type { RuleId } from '../model/rule.ts';
 import type { BugId } from '../model/setup.ts';
+import type { BugText } from './bugText.ts';
 import { ELECTION_BUG_TEXTS } from './electionBugs.ts';
 import { FLOW_BUG_TEXTS } from './flowBugs.ts';
 import { JOB_BUG_TEXTS } from './jobBugs.ts';
@@ -8,22 +8,7 @@ import { MEMBER_BUG_TEXTS } from './memberBugs.ts';
 import { READ_BUG_TEXTS } from './readBugs.ts';
 import { REPLICATION_BUG_TEXTS } from './replicationBugs.ts';
 import { SHARD_BUG_TEXTS } from './shardBugs.ts';
-import { inKvRaftDb, type Sighting } from './sightings.ts';
-
-/** A bug in words. */
-export interface BugText {
-  /** What a server with this bug does, in a few words. */
-  readonly title: string;
-  /** What the paper says, in one sentence. */
-  readonly right: string;
-  /** What happens instead, and where it leads. */
-  readonly what: string;
-  readonly rule: RuleId;
-  /** The rule that it breaks first; null if only clients notice. */
-  readonly alarm: string | null;
-  /** Where it has been found in real code; empty if we know of no source. */
-  readonly seen: readonly Sighting[];
-}
+import { inKvRaftDb } from './sightings.ts';
 
 /** In the order of `BUG_IDS`. Here are those about disks, snapshots and clients. */
 export const BUG_TEXTS: Readonly<Record<BugId, BugText>> = {

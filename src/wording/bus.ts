@@ -1,6 +1,6 @@
 // Messages, timers and disks in sentences.
 import type { EventOf } from '../model/event.ts';
-import { type Envelope, messageId } from '../model/world.ts';
+import { type Envelope, messageId } from '../model/message.ts';
 import { RETRIED } from './clerks.ts';
 import { messageText } from './message.ts';
 import { paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';

@@ -1,15 +1,15 @@
 // The situation in words, derived from the world alone. The page shows it above the ring while the scenario has no caption.
-
 import { blockOf, type Director, failuresAsWritten } from '../model/director.ts';
 import { actingLeaders, clusterMembers, isEnough, leadersOf, partsOf } from '../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
 import { brokenRules, bySeverity } from '../model/invariants.ts';
 import { whyNotStand } from '../model/members.ts';
+import type { Envelope } from '../model/message.ts';
 import { isFromLeader } from '../model/messageTraits.ts';
 import { majority } from '../model/quorum.ts';
 import type { Action, Statement } from '../model/scenario.ts';
 import { CLUSTER } from '../model/setup.ts';
-import { clerksOf, type Envelope, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
 import {
   type ClusterSummary,
   committed,

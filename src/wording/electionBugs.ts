@@ -1,5 +1,5 @@
 // The bugs in elections and in keeping or changing the leader, in words.
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 import { IN_STUDENTS_GUIDE } from './sightings.ts';
 
 export const ELECTION_BUG_TEXTS = {

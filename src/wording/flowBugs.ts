@@ -1,5 +1,5 @@
 // The bugs in how a leader sends to a slow or distant follower, in words.
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 
 export const FLOW_BUG_TEXTS = {
   'answers-each-refusal': {

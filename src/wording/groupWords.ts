@@ -1,7 +1,6 @@
 // Words for the groups of a sharded store and what they own.
-
-import type { GroupId } from '../model/ids.ts';
-import { CONTROLLER_GROUP, type ShardId } from '../model/shard.ts';
+import type { GroupId, ShardId } from '../model/ids.ts';
+import { CONTROLLER_GROUP } from '../model/shard.ts';
 import { count, listed, plural } from './richText.ts';
 import type { Idle } from './shardSummary.ts';
 

@@ -1,6 +1,6 @@
 // The bugs of a MapReduce job in words.
 import type { JobBugId } from '../model/mapreduce.ts';
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 import { inKvRaftDb } from './sightings.ts';
 
 export const JOB_BUG_TEXTS: Readonly<Record<JobBugId, BugText>> = {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { named, order, runTo, type Sample, sample } from '../engine/world/sample.fixture.ts';
-import { workersOf } from '../model/jobNodes.ts';
 import { DEFAULT_JOB, type JobSetup } from '../model/mapreduce.ts';
 import type { World } from '../model/world.ts';
+import { workersOf } from '../model/world.ts';
 import { situation } from './caption.ts';
 
 /** A job over some lines: a map takes 100 ms, every message 10 ms, and a silent worker is waited for 400 ms. */

@@ -1,11 +1,10 @@
 // The situation of a MapReduce job in words, derived from the world alone: the most important thing to know.
-
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
-import { coordinatorOf, storeOf, type WorkerNode, workersOf } from '../model/jobNodes.ts';
+import type { WorkerNode } from '../model/jobNodes.ts';
 import { countCompleted, deadlineOf, jobTable, runningAttempts, taskState } from '../model/jobTable.ts';
 import { toArray } from '../model/list.ts';
 import { type JobState, type Task, taskName } from '../model/mapreduce.ts';
-import { nodeOf, type World } from '../model/world.ts';
+import { coordinatorOf, nodeOf, storeOf, type World, workersOf } from '../model/world.ts';
 import { cutFrom, isBlocked, isLeaderless } from './jobSummary.ts';
 import { missingInputText } from './missingInput.ts';
 import { count, listed, plural, sentences } from './richText.ts';

@@ -2,7 +2,8 @@
 import type { CoordinatorNode, StoreNode, WorkerNode } from '../model/jobNodes.ts';
 import { countCompleted, tableOf } from '../model/jobTable.ts';
 import { type TaskId, taskName } from '../model/mapreduce.ts';
-import type { Timer, World } from '../model/world.ts';
+import type { Timer } from '../model/nodeBase.ts';
+import type { World } from '../model/world.ts';
 import { count, sizeText } from './amounts.ts';
 
 /** How a worker is drawn. gone: it has crashed. over: it has exited. */

@@ -1,10 +1,10 @@
 // Whether a MapReduce job can go on: who runs, and who reaches whom.
 import { isEnough, leaderOf, listsOf } from '../model/group.ts';
 import type { NodeId } from '../model/ids.ts';
-import { coordinatorOf, storeOf, type WorkerNode, workersOf } from '../model/jobNodes.ts';
+import type { WorkerNode } from '../model/jobNodes.ts';
 import { jobTable, runningAttempts } from '../model/jobTable.ts';
 import { CLUSTER } from '../model/setup.ts';
-import { isCut, linkRule, serversOf, type World } from '../model/world.ts';
+import { coordinatorOf, isCut, linkRule, serversOf, storeOf, type World, workersOf } from '../model/world.ts';
 import { canElect, reached } from './clusterSummary.ts';
 
 /** The coordinator is replicated and has no leader with a majority: the servers are what matters. */

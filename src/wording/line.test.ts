@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Op } from '../model/kv.ts';
 import { listOf } from '../model/list.ts';
+import type { Health } from '../model/nodeBase.ts';
 import type { RaftState } from '../model/raft.ts';
 import { compareEnds } from '../model/raft.ts';
-import type { Health, ServerNode } from '../model/world.ts';
+import type { ServerNode } from '../model/world.ts';
 import { entryLine, eventLine, messageLine, nodeLine } from './line.ts';
 import { opPhrase, opShort, opText, wordText } from './op.ts';
 import { entry, envelope, kvOp, MESSAGES } from './sampleMessages.fixture.ts';

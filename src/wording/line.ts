@@ -1,12 +1,12 @@
 // Events, messages and servers as terse lines, for transcripts, the console and tests. The format is stable: when, who, what, then
 // the values that decided, separated by single spaces.
-
 import type { Event, EventOf, EventType } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import { at } from '../model/list.ts';
 import { taskName } from '../model/mapreduce.ts';
+import { type Envelope, type Message, messageId } from '../model/message.ts';
 import type { Entry } from '../model/raft.ts';
-import { type Envelope, type Message, messageId, type ServerNode } from '../model/world.ts';
+import type { ServerNode } from '../model/world.ts';
 import { commandSentence } from './command.ts';
 import { findingDetail } from './findings.ts';
 import { fileList, jobMessageLine } from './jobMessage.ts';

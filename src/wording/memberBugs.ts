@@ -1,6 +1,6 @@
 // The bugs in changes of the members, in words.
 import type { MEMBER_BUGS } from '../model/bugGroups.ts';
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 
 export const MEMBER_BUG_TEXTS: Readonly<Record<(typeof MEMBER_BUGS)[number], BugText>> = {
   'early-change': {

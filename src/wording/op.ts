@@ -2,11 +2,13 @@
 import type { ClientCall } from '../model/command.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { JobOp, JobResult } from '../model/jobOps.ts';
-import type { Op, OpResult, Refusal } from '../model/kv.ts';
+import type { Op } from '../model/kv.ts';
+import type { OpResult, Refusal } from '../model/kvState.ts';
 import { taskName } from '../model/mapreduce.ts';
 import { type Configuration, everyone } from '../model/members.ts';
 import type { LogEnd } from '../model/raft.ts';
-import { type ConfigChange, type ConfigQuery, configIn, gidsOf, isShardOp, type ShardConfig } from '../model/shard.ts';
+import { type ConfigChange, type ConfigQuery, configIn, gidsOf, isShardOp } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import { count } from './richText.ts';
 
 /** Words that are clear without quotes: visible characters only. */

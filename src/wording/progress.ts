@@ -1,23 +1,14 @@
 // Signs that a cluster makes no progress although it could. No rule is broken: Raft is safe, and it’s getting nowhere.
-
 import { type GroupHistory, voteOf } from '../model/ghost.ts';
 import { leaderOf, membersInUse } from '../model/group.ts';
 import type { GroupId, LogIndex, NodeId } from '../model/ids.ts';
 import { at, emptyList, last } from '../model/list.ts';
 import { everyVoter, votingLists } from '../model/members.ts';
+import type { Envelope } from '../model/message.ts';
 import { groupIds } from '../model/processes.ts';
 import { committedIndex, majority } from '../model/quorum.ts';
 import { progressOf } from '../model/raft.ts';
-import {
-  clerksOf,
-  type Envelope,
-  isCut,
-  linkRule,
-  nodeOf,
-  type ServerNode,
-  serversOf,
-  type World,
-} from '../model/world.ts';
+import { clerksOf, isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
 import { reached } from './clusterSummary.ts';
 import { listed, plural } from './richText.ts';
 import { ownEntryWait } from './waiting.ts';

@@ -1,5 +1,5 @@
 // The bugs in reads that skip the log, in words.
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 
 export const READ_BUG_TEXTS = {
   'read-too-early': {

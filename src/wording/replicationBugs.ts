@@ -1,5 +1,5 @@
 // The bugs in replicating and committing entries, in words.
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 import { IN_STUDENTS_GUIDE } from './sightings.ts';
 
 export const REPLICATION_BUG_TEXTS = {

@@ -2,8 +2,8 @@
 import type { Event, Happening } from '../model/event.ts';
 import type { KvOp, Op } from '../model/kv.ts';
 import type { CallHappening } from '../model/labrpc.ts';
+import type { Envelope, Message } from '../model/message.ts';
 import type { Entry, Snapshot } from '../model/raft.ts';
-import type { Envelope, Message } from '../model/world.ts';
 
 /** An op of c1's request 7. */
 export function kvOp(type: KvOp['type'], key: string, value = '', expected: string | null = null): KvOp {

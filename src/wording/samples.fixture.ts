@@ -2,9 +2,10 @@
 import type { Event, EventType, Happening } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import type { KvOp } from '../model/kv.ts';
+import type { Message } from '../model/message.ts';
+import type { Operation } from '../model/operation.ts';
 import type { LogEnd } from '../model/raft.ts';
 import type { Finding } from '../model/recording.ts';
-import type { Message, Operation } from '../model/world.ts';
 import { CALL_FAILED, CALLS_FAILED, entry, envelope, eventOf, kvOp, MESSAGES } from './sampleMessages.fixture.ts';
 
 type Of<T extends EventType> = Happening & { readonly type: T };

@@ -1,5 +1,5 @@
 // The bugs in moving shards, in words.
-import type { BugText } from './bugs.ts';
+import type { BugText } from './bugText.ts';
 import { inKvRaftDb } from './sightings.ts';
 
 export const SHARD_BUG_TEXTS = {

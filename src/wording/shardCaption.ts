@@ -1,10 +1,10 @@
 // The situation of a sharded store in words: which group can't work, which shards are moving, who owns what.
-
 import { nextStatement } from '../model/director.ts';
 import { announcedConfig, configsOf, hasRunningMajority } from '../model/group.ts';
-import type { GroupId, NodeId } from '../model/ids.ts';
+import type { GroupId, NodeId, ShardId } from '../model/ids.ts';
 import { groupIds } from '../model/processes.ts';
-import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../model/shard.ts';
+import { CONTROLLER_GROUP, gidsOf, NOBODY } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import { clerksOf, type Reconfiguration, type World } from '../model/world.ts';
 import { runningText, votersOf } from './clusterSummary.ts';
 import { groupName, groupsText, groupsTitle, groupTitle, shardsText, shardsTitle } from './groupWords.ts';

@@ -1,6 +1,5 @@
 // What each group of a sharded store has, and which shards are moving, for captions and pictures. A group counts by its most
 // advanced log, even if its servers have crashed.
-
 import {
   actingLeaders,
   configsOf,
@@ -12,11 +11,12 @@ import {
   leaderOf,
   listsOf,
 } from '../model/group.ts';
-import type { GroupId, NodeId } from '../model/ids.ts';
-import type { KvState } from '../model/kv.ts';
+import type { GroupId, NodeId, ShardId } from '../model/ids.ts';
+import type { KvState } from '../model/kvState.ts';
 import { at } from '../model/list.ts';
 import { groupIds } from '../model/processes.ts';
-import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardConfig, type ShardId, type ShardPhase } from '../model/shard.ts';
+import { CONTROLLER_GROUP, gidsOf, NOBODY, type ShardPhase } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import { type ClerkNode, clerksOf, isCut, type ServerNode, type World } from '../model/world.ts';
 
 /** A shard as a group has it. `deleting`: its new owner has it, and the order to delete it waits in the log. */

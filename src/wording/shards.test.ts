@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { KvState, Op, OpResult } from '../model/kv.ts';
-import type { ShardConfig, ShardOp } from '../model/shard.ts';
+import type { Op } from '../model/kv.ts';
+import type { KvState, OpResult } from '../model/kvState.ts';
+import type { ShardOp } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import { messageText } from './message.ts';
 import { heldText, opCell, opShort } from './op.ts';
 import { entry, eventOf, kvOp } from './sampleMessages.fixture.ts';

@@ -1,7 +1,8 @@
 // Moving shards between groups, in sentences (lab 4B).
 import type { EventOf } from '../model/event.ts';
 import type { LogIndex, NodeId } from '../model/ids.ts';
-import { gidsOf, NOBODY, type ShardConfig, type ShardOp } from '../model/shard.ts';
+import { gidsOf, NOBODY, type ShardOp } from '../model/shard.ts';
+import type { ShardConfig } from '../model/shardConfig.ts';
 import { keysText, shardsText } from './groupWords.ts';
 import { entries, paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';

@@ -3,13 +3,13 @@ import { leadersOf } from '../model/group.ts';
 import type { NodeId, Tick } from '../model/ids.ts';
 import { last, slice } from '../model/list.ts';
 import { everyVoter, votingLists } from '../model/members.ts';
+import type { Envelope } from '../model/message.ts';
 import { countOf, majority } from '../model/quorum.ts';
 import { type Entry, type Persisted, progressOf } from '../model/raft.ts';
 import type { ReadWait } from '../model/reads.ts';
 import {
   type ClerkNode,
   clerksOf,
-  type Envelope,
   isCut,
   linkRule,
   nodeOf,

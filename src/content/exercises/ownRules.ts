@@ -1,8 +1,9 @@
 // Scenarios in which the servers use code that the user has written.
 import { parse } from '../../language/parse.ts';
 import { readAgain } from '../../language/text.ts';
-import { type OwnRules, ownRulesIn } from '../../model/ownRule.ts';
+import type { OwnRules } from '../../model/ownRule.ts';
 import type { Scenario, Statement } from '../../model/scenario.ts';
+import { ownRulesIn } from '../../model/scriptParts.ts';
 
 /** The scenario with the rules at the beginning of its script, as it would be read from its new text. */
 export function withOwnRules(scenario: Scenario, own: OwnRules): Scenario {

@@ -1,7 +1,7 @@
 // Collects the events of one step and links each to its cause.
-import type { Event, EventRef, Happening } from '../../model/event.ts';
-import type { StepIndex, Tick } from '../../model/ids.ts';
-import type { Envelope } from '../../model/world.ts';
+import type { Event, Happening } from '../../model/event.ts';
+import type { EventRef, StepIndex, Tick } from '../../model/ids.ts';
+import type { Envelope } from '../../model/message.ts';
 
 /** The events of the step under way. `cause` is what the next event will be put down to. */
 export interface Recorder {

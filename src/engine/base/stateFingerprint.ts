@@ -2,8 +2,11 @@
 // bookkeeping or field name, so the code around it is free to change. Another list is another FINGERPRINT_VERSION.
 import { dataOf, isKvOp, type Op } from '../../model/kv.ts';
 import { type List, toArray } from '../../model/list.ts';
+import type { Envelope } from '../../model/message.ts';
+import type { Health } from '../../model/nodeBase.ts';
+import type { Operation } from '../../model/operation.ts';
 import type { Entry, RoleKind } from '../../model/raft.ts';
-import type { Envelope, Health, Node, Operation, ServerNode, World } from '../../model/world.ts';
+import type { Node, ServerNode, World } from '../../model/world.ts';
 import { fingerprint } from './fingerprint.ts';
 
 const HEALTH: Readonly<Record<Health, number>> = { up: 0, down: 1, paused: 2 };

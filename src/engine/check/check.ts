@@ -3,9 +3,10 @@
 import type { Event, EventOf } from '../../model/event.ts';
 import { type Ghost, type GroupHistory, makeGhost, type Violation } from '../../model/ghost.ts';
 import type { GroupId, NodeId } from '../../model/ids.ts';
+import type { Envelope } from '../../model/message.ts';
 import { keptOnDisk } from '../../model/onDisk.ts';
 import { type RaftState, snapshotEnd } from '../../model/raft.ts';
-import { type Envelope, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { lastIndex } from '../raft/log.ts';
 import { agreeThrough } from './agreement.ts';
 import { recordAttempts } from './attempts.ts';

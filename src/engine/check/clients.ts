@@ -5,9 +5,11 @@ import { type AckedWrite, type ClientHistory, type Ghost, makeGhost } from '../.
 import { groupMembers } from '../../model/group.ts';
 import type { NodeId } from '../../model/ids.ts';
 import { isKvOp } from '../../model/kv.ts';
+import { leaseOf } from '../../model/lease.ts';
 import { append, at, replaceAt } from '../../model/list.ts';
-import { leaseOf } from '../../model/reads.ts';
-import { type ClerkReply, nodeOf, type Operation, type World } from '../../model/world.ts';
+import type { ClerkReply } from '../../model/message.ts';
+import type { Operation } from '../../model/operation.ts';
+import { nodeOf, type World } from '../../model/world.ts';
 import { holds } from './agreement.ts';
 import { alarm, type Change } from './scene.ts';
 

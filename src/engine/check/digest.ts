@@ -1,6 +1,6 @@
 // A digest of a machine's state that is kept up change by change. It is a sum over the parts of the state, so that a part
 // that changes is taken off and put on again, and the rest is not looked at.
-import type { KvState, Session } from '../../model/kv.ts';
+import type { KvState, Session } from '../../model/kvState.ts';
 import { hashText } from './textHash.ts';
 
 /** Digests are whole numbers of 30 bits, which engines keep unboxed. */

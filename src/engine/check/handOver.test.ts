@@ -6,19 +6,12 @@ import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import { newestConfig } from '../../model/group.ts';
 import type { GroupId } from '../../model/ids.ts';
-import { dataOf, type MachineState } from '../../model/kv.ts';
+import { configNumber, dataOf, type MachineState } from '../../model/kv.ts';
 import { toArray } from '../../model/list.ts';
+import { type Envelope, type InstallShard, messageId } from '../../model/message.ts';
 import type { Condition } from '../../model/scenario.ts';
-import { CONTROLLER_GROUP, configNumber } from '../../model/shard.ts';
-import {
-  type Envelope,
-  type InstallShard,
-  messageId,
-  type Node,
-  newestMachine,
-  type ServerNode,
-  type World,
-} from '../../model/world.ts';
+import { CONTROLLER_GROUP } from '../../model/shard.ts';
+import { type Node, newestMachine, type ServerNode, type World } from '../../model/world.ts';
 import { judge } from '../world/conditions.ts';
 import { createWorld } from '../world/create.ts';
 import { nextAt } from '../world/step.ts';

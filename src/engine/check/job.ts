@@ -6,10 +6,9 @@ import { type Ghost, type JobHistory, makeGhost, type Violation } from '../../mo
 import type { NodeId } from '../../model/ids.ts';
 import type { InvariantId } from '../../model/invariants.ts';
 import { fileNamed } from '../../model/jobFiles.ts';
-import { storeOf } from '../../model/jobNodes.ts';
 import { historyKey } from '../../model/jobTable.ts';
 import { type TaskId, taskName } from '../../model/mapreduce.ts';
-import { nodeOf, type World } from '../../model/world.ts';
+import { nodeOf, storeOf, type World } from '../../model/world.ts';
 import { isLasting, partName } from '../mapreduce/records.ts';
 import { MOST_VIOLATIONS } from './scene.ts';
 

@@ -1,6 +1,7 @@
 // A digest of any machine's state. The shard controller's and a sharded group's are sums over their parts, as the store's is.
 import type { MachineState } from '../../model/kv.ts';
-import type { Shard, ShardConfig, ShardControllerState, ShardKvState } from '../../model/shard.ts';
+import type { Shard, ShardControllerState, ShardKvState } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import { digestOf } from './digest.ts';
 import { hashText } from './textHash.ts';
 

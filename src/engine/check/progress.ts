@@ -1,7 +1,8 @@
 // What a leader believes of its followers: matchIndex is true and only grows, nextIndex lies beyond it.
 import type { NodeId } from '../../model/ids.ts';
+import type { Envelope } from '../../model/message.ts';
 import { type Progress, progressOf } from '../../model/raft.ts';
-import { type Envelope, nodeOf, type ServerNode } from '../../model/world.ts';
+import { nodeOf, type ServerNode } from '../../model/world.ts';
 import { lastIndex } from '../raft/log.ts';
 import { agreesAt } from './agreement.ts';
 import { hasLostDisk } from './election.ts';

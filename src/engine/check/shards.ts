@@ -2,7 +2,7 @@
 // run by two owners. Groups are judged by the furthest state that any of their servers has applied: one that restarts falls
 // behind it and serves nobody until it has caught up.
 import type { StoreHistory } from '../../model/ghost.ts';
-import type { GroupId } from '../../model/ids.ts';
+import type { GroupId, ShardId } from '../../model/ids.ts';
 import { isKvOp, type KvOp } from '../../model/kv.ts';
 import { keptOnDisk } from '../../model/onDisk.ts';
 import type { Snapshot } from '../../model/raft.ts';
@@ -11,7 +11,6 @@ import {
   NEXT_KEY,
   NOBODY,
   readConfig,
-  type ShardId,
   type ShardKvState,
   type ShardPhase,
   shardOf,

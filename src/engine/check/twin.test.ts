@@ -2,7 +2,8 @@
 // broken, the checks have said, and where they are silent it finds nothing.
 import { describe, expect, it } from 'vitest';
 import { CHECKED_INVARIANTS } from '../../model/invariants.ts';
-import type { KvState, MachineState } from '../../model/kv.ts';
+import type { MachineState } from '../../model/kv.ts';
+import type { KvState } from '../../model/kvState.ts';
 import { toArray } from '../../model/list.ts';
 import { sameEntry } from '../../model/sameEntry.ts';
 import type { BugId } from '../../model/setup.ts';

@@ -1,5 +1,6 @@
 // One key of the key/value store, called by one client after another: what every answer must be.
-import type { KvOp, OpResult } from '../../model/kv.ts';
+import type { KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import { createValues, type Value, type Values } from './kvValues.ts';
 import { type Call, type Hints, type Model, OPEN } from './linearize.ts';
 import { versionedModel } from './versionedModel.ts';

@@ -1,6 +1,7 @@
 // For tests and measurements: long histories that are linearizable, because one store answered them.
-import type { KvOp, OpResult } from '../../model/kv.ts';
-import type { StoreOperation } from '../../model/world.ts';
+import type { KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
+import type { StoreOperation } from '../../model/operation.ts';
 import { between, rand } from '../base/rand.ts';
 import { applyKv, EMPTY_KV } from '../machine/kv.ts';
 

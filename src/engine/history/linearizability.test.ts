@@ -1,8 +1,9 @@
 // Linearizability, judged against a slow twin that tries every order.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { KvOp, OpResult } from '../../model/kv.ts';
-import type { StoreOperation } from '../../model/world.ts';
+import type { KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
+import type { StoreOperation } from '../../model/operation.ts';
 import { legalHistory } from './legalHistory.ts';
 import { judgeHistory } from './linearizability.ts';
 

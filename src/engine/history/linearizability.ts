@@ -1,6 +1,6 @@
 // Linearizability (Herlihy and Wing 1990) of what the clients saw: is there one order of all calls, each at a moment between
 // its call and its return, in which a single store would have given the same answers? Decided key by key, which is enough.
-import { isStoreOperation, type Operation, type StoreOperation } from '../../model/world.ts';
+import { isStoreOperation, type Operation, type StoreOperation } from '../../model/operation.ts';
 import { smallestPiece } from './contradiction.ts';
 import { kvModel } from './kvModel.ts';
 import { type Budget, type Call, linearize, OPEN } from './linearize.ts';

@@ -1,6 +1,6 @@
 // The search behind linearizability: Wing and Gong's, with Lowe's memory of where it has been ("Testing for
 // linearizability", 2017). It looks for an order of the calls of one object in which every answer is right.
-import type { StoreOperation } from '../../model/world.ts';
+import type { StoreOperation } from '../../model/operation.ts';
 
 /** Where calls end that have not been answered. Later than every step. */
 export const OPEN = 0x7fffffff;

@@ -1,6 +1,7 @@
 // One key that versioned puts write (6.5840 of 2025): what every answer must be. A put that asks for the version that is there
 // writes, and the version grows by one; any other put does nothing.
-import type { KvOp, OpResult } from '../../model/kv.ts';
+import type { KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import type { Value } from './kvValues.ts';
 import { type Call, type Model, OPEN } from './linearize.ts';
 

@@ -2,7 +2,8 @@
 // A versioned put needs no session: whoever asks twice is told by the version (6.5840 of 2025).
 import type { CopyOf } from '../../model/copyOf.ts';
 import type { NodeId } from '../../model/ids.ts';
-import type { KvOp, KvState, OpResult, Refusal, Session } from '../../model/kv.ts';
+import type { KvOp } from '../../model/kv.ts';
+import type { KvState, OpResult, Refusal, Session } from '../../model/kvState.ts';
 import type { MachineRules } from './machineRules.ts';
 
 /** The machine before its first op. One object, so that all servers start from the very same state. */

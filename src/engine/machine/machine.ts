@@ -1,6 +1,7 @@
 // The replicated machine, whatever its kind: deterministic, and a value.
 import type { GroupId } from '../../model/ids.ts';
-import { isKvOp, kvBytes, type MachineState, type Op, type OpResult } from '../../model/kv.ts';
+import { isKvOp, kvBytes, type MachineState, type Op } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import type { Setup } from '../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import { applyJob, EMPTY_TABLE, tableBytes } from './jobTable.ts';

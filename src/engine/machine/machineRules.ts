@@ -1,13 +1,7 @@
 // What a state machine decides about an op before it runs it: sessions, shards, and a job's table.
 import type { Op } from '../../model/kv.ts';
-import {
-  type AdminOp,
-  type InstallShardOp,
-  isSettled,
-  type Shard,
-  type ShardConfig,
-  type ShardKvState,
-} from '../../model/shard.ts';
+import { type AdminOp, type InstallShardOp, isSettled, type Shard, type ShardKvState } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import { BY_THE_BOOK, type JobRules } from '../mapreduce/rules.ts';
 
 export interface MachineRules {

@@ -1,14 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { OpResult } from '../../model/kv.ts';
-import {
-  type ConfigChange,
-  type ControlOp,
-  gidsOf,
-  NOBODY,
-  type ShardConfig,
-  type ShardControllerState,
-} from '../../model/shard.ts';
+import type { OpResult } from '../../model/kvState.ts';
+import { type ConfigChange, type ControlOp, gidsOf, NOBODY, type ShardControllerState } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import { PAPER } from '../raft/rules.ts';
 import { applyControl, configAt, controllerBytes, emptyController, newestConfig } from './shardController.ts';
 

@@ -1,5 +1,5 @@
 // The shard controller's machine (lab 4A): a history of configurations that only ever grows. A change makes the next one.
-import type { OpResult } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import {
   type ConfigChange,
   type ControlOp,
@@ -7,9 +7,9 @@ import {
   firstConfig,
   gidsOf,
   NOBODY,
-  type ShardConfig,
   type ShardControllerState,
 } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import type { MachineRules } from './machineRules.ts';
 import { dealAnew, rebalance } from './rebalance.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KvState } from '../../model/kv.ts';
+import type { KvState } from '../../model/kvState.ts';
 import type { AdminOp, ShardKvState } from '../../model/shard.ts';
 import { PAPER } from '../raft/rules.ts';
 import { EMPTY_KV } from './kv.ts';

@@ -1,8 +1,9 @@
 // What a group does for a clerk that hands shards over (6.5840 of 2025, lab 5). A clerk can die in the midst of it, or be cut off
 // and come back when another has gone on in its place. So every request names its configuration, and a group remembers of each
 // shard the newest one that it was asked for.
-import type { OpResult } from '../../model/kv.ts';
-import type { AdminOp, Shard, ShardId, ShardKvState } from '../../model/shard.ts';
+import type { ShardId } from '../../model/ids.ts';
+import type { OpResult } from '../../model/kvState.ts';
+import type { AdminOp, Shard, ShardKvState } from '../../model/shard.ts';
 import { EMPTY_KV } from './kv.ts';
 import type { MachineRules } from './machineRules.ts';
 import { forgetful } from './shardKv.ts';

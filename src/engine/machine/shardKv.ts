@@ -1,19 +1,20 @@
 // The machine of one group of the sharded store (lab 4B). All that decides who serves a shard goes through the group's log:
 // the next configuration, a shard that has arrived, one that the new owner has. So all replicas change at the same place,
 // and an op is judged by what holds where it stands in the log, not where it was asked.
-import { isKvOp, type KvOp, type KvState, kvBytes, type OpResult } from '../../model/kv.ts';
+import type { ShardId } from '../../model/ids.ts';
+import { isKvOp, type KvOp, kvBytes } from '../../model/kv.ts';
+import type { KvState, OpResult } from '../../model/kvState.ts';
 import {
   configBytes,
   firstConfig,
   NOBODY,
   type Shard,
-  type ShardConfig,
-  type ShardId,
   type ShardKvState,
   type ShardOp,
   shardOf,
   WRONG_GROUP,
 } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import { applyKv, EMPTY_KV } from './kv.ts';
 import type { MachineRules } from './machineRules.ts';
 

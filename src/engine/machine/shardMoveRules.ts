@@ -1,5 +1,5 @@
 // What a mover or a clerk decides while it takes a shard from one group to another.
-import type { ShardConfig } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 
 export interface ShardMoveRules {
   /** 6.5840 of 2025: does a clerk announce what it is about to change, and end first what another has announced? */

@@ -1,22 +1,17 @@
 // A clerk: one op at a time. It finds the leader, asks again when nobody answers, and never changes a request's id (§8). In a
 // sharded store it finds the group first (lab 4B), and asks for the configuration anew when the group says it is the wrong one.
 import { type GroupId, NEVER, type NodeId } from '../../model/ids.ts';
-import { type ClientOp, isKvOp, type KvOp, type OpResult } from '../../model/kv.ts';
+import { type ClientOp, isKvOp, type KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import { append, at, replaceAt } from '../../model/list.ts';
-import {
-  CONTROLLER_GROUP,
-  type ConfigChange,
-  type ConfigQuery,
-  FIRST_GROUP,
-  isShardOp,
-  NOBODY,
-  type ShardConfig,
-  shardOf,
-} from '../../model/shard.ts';
-import type { ClerkNode, ClerkReply, ClerkRequest, Operation, Pending, Reconfiguration } from '../../model/world.ts';
+import type { ClerkReply, ClerkRequest } from '../../model/message.ts';
+import type { Operation } from '../../model/operation.ts';
+import { CONTROLLER_GROUP, FIRST_GROUP, isShardOp, NOBODY, shardOf } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
+import type { ClerkNode, Pending, Reconfiguration } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
 import { arm, fire, membersOf, type ProcessContext, send, sooner } from './context.ts';
-import { drawCall, scheduleLoad } from './load.ts';
+import { drawCall, type SettledCall, scheduleLoad } from './load.ts';
 import { afterAnswer, beginReconfiguration, requestOf } from './reconfiguration.ts';
 import { configInResult, firstServer, groupFor, groupOf, isForAnybody, ownerOf, serverFor, whoOwns } from './route.ts';
 import { afterAsking, dueServer, successor } from './sweep.ts';
@@ -24,9 +19,6 @@ import { afterAsking, dueServer, successor } from './sweep.ts';
 /** Pause after a refusal before somebody is asked again: a share of the retry time-out, and at most so many ms. */
 const BACK_OFF = 4;
 const LONGEST_BACK_OFF = 100;
-
-/** A call as it is made: nothing is left to be read off. */
-export type SettledCall = Omit<KvOp, 'clientId' | 'requestId'> | ConfigChange | ConfigQuery;
 
 /** The user (or the load) asks for an op: it is called at once, or waits until the one before is answered. */
 export function clerkCalls(node: ClerkNode, ctx: ProcessContext, call: SettledCall, via: NodeId | null): void {

@@ -1,7 +1,8 @@
 // The clock of a process runs at another speed from now on: so do the timers that it has armed already.
 import type { Tick } from '../../model/ids.ts';
+import type { Timer } from '../../model/nodeBase.ts';
 import { withFields } from '../../model/withFields.ts';
-import type { Node, Timer } from '../../model/world.ts';
+import type { Node } from '../../model/world.ts';
 
 /** As much of the task is done as before, though the rest takes longer or shorter. */
 function sameShare(timer: Timer, { armedAt, firesAt }: Timer, now: Tick): Timer {

@@ -1,13 +1,15 @@
 // What a process may look at while it acts, and what it asks for. A process schedules nothing itself; the world
 // settles its wishes afterwards.
-
-import type { EventRef, Happening } from '../../model/event.ts';
-import type { GroupId, NodeId, Process, Tick } from '../../model/ids.ts';
+import type { Happening } from '../../model/event.ts';
+import type { EventRef, GroupId, NodeId, Process, Tick } from '../../model/ids.ts';
 import type { List } from '../../model/list.ts';
 import type { JobPlan, JobTally } from '../../model/mapreduce.ts';
+import type { Message } from '../../model/message.ts';
+import type { Timer } from '../../model/nodeBase.ts';
+import type { Operation } from '../../model/operation.ts';
 import { firstMembers } from '../../model/processes.ts';
 import type { Setup } from '../../model/setup.ts';
-import type { Counters, Message, Operation, Timer } from '../../model/world.ts';
+import type { Counters } from '../../model/world.ts';
 import { between, rand } from '../base/rand.ts';
 import { note, type Recorder } from '../base/recorder.ts';
 

@@ -1,12 +1,11 @@
 // The coordinator of a MapReduce job (the paper's master): keeps the table, gives out tasks, and takes those back that take too
 // long. Asked by workers (pull), or sending tasks to those that have registered (push).
-
 import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import type { CoordinatorNode } from '../../model/jobNodes.ts';
 import type { Given, ResultVerdict } from '../../model/jobOps.ts';
 import { newTable } from '../../model/jobTable.ts';
 import type { Attempt, JobMessage, JobSetup, JobState, MissingInput, TaskId } from '../../model/mapreduce.ts';
-import type { Envelope } from '../../model/world.ts';
+import type { Envelope } from '../../model/message.ts';
 import { note } from '../base/recorder.ts';
 import { jobRulesWith } from '../mapreduce/bugs.ts';
 import { inputName, partName } from '../mapreduce/records.ts';

@@ -1,8 +1,9 @@
 // A generated load: what a clerk calls next, and when.
+import type { KvOp } from '../../model/kv.ts';
 import { at } from '../../model/list.ts';
+import type { ConfigChange, ConfigQuery } from '../../model/shard.ts';
 import type { ClerkNode, World } from '../../model/world.ts';
 import { between, rand } from '../base/rand.ts';
-import type { SettledCall } from './clerk.ts';
 import { arm, draw, type ProcessContext } from './context.ts';
 
 /** Arms the pause before the load's next op. */
@@ -52,3 +53,6 @@ function likelyVersion(operations: World['operations'], key: string): number {
   }
   return 0;
 }
+
+/** A call as it is made: nothing is left to be read off. */
+export type SettledCall = Omit<KvOp, 'clientId' | 'requestId'> | ConfigChange | ConfigQuery;

@@ -1,11 +1,12 @@
 // What the leader of a group of the sharded store does beside Raft (lab 4B): it asks the shard controller for the next
 // configuration, sends shards that must leave to their new owner until that one has them, and takes those that arrive.
 // Whatever it decides goes through its log first. A new leader goes on where the old one was: all it needs is in the machine.
-import type { GroupId, LogIndex, NodeId } from '../../model/ids.ts';
+import type { GroupId, LogIndex, NodeId, ShardId } from '../../model/ids.ts';
 import type { Op } from '../../model/kv.ts';
+import type { ClerkReply, InstallShard, InstallShardReply } from '../../model/message.ts';
 import type { Entry, RaftState } from '../../model/raft.ts';
-import { CONTROLLER_GROUP, isSettled, NOBODY, type ShardId, type ShardKvState } from '../../model/shard.ts';
-import type { ClerkReply, InstallShard, InstallShardReply, Mover, ServerNode } from '../../model/world.ts';
+import { CONTROLLER_GROUP, isSettled, NOBODY, type ShardKvState } from '../../model/shard.ts';
+import type { Mover, ServerNode } from '../../model/world.ts';
 import { latest, note } from '../base/recorder.ts';
 import { entryAt, lastIndex, lastTerm } from '../raft/log.ts';
 import type { RaftOutput } from '../raft/output.ts';

@@ -1,9 +1,10 @@
 // A process receives a message or wakes up, whatever its kind.
 import type { CopyOf } from '../../model/copyOf.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
-import { isJobNode } from '../../model/jobNodes.ts';
+import type { Envelope, Message } from '../../model/message.ts';
 import type { RaftState } from '../../model/raft.ts';
-import type { ClerkNode, Envelope, Message, Node, ServerNode } from '../../model/world.ts';
+import type { ClerkNode, Node, ServerNode } from '../../model/world.ts';
+import { isJobNode } from '../../model/world.ts';
 import { callFailed } from '../raft/replication.ts';
 import { callOfClerkFailed, clerkReceives, clerkWakeAt, clerkWakes } from './clerk.ts';
 import type { ProcessContext } from './context.ts';

@@ -1,8 +1,9 @@
 // Reads that don't go through the log (dissertation §6.4): each waits until the server knows that its answer is new enough.
 import type { NodeId, Tick } from '../../model/ids.ts';
 import type { KvOp } from '../../model/kv.ts';
+import { leaseOf } from '../../model/lease.ts';
 import type { ReadIndexReply } from '../../model/raft.ts';
-import { leaseOf, NO_ROUNDS, type ReadWait, type WaitingRead } from '../../model/reads.ts';
+import { NO_ROUNDS, type ReadWait, type WaitingRead } from '../../model/reads.ts';
 import type { ServerNode } from '../../model/world.ts';
 import { latest, note, record } from '../base/recorder.ts';
 import { applyOp } from '../machine/machine.ts';

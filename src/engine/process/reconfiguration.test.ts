@@ -1,8 +1,10 @@
 // A clerk's reconfiguration by itself: one request after the other, as the answers lead it.
 import { describe, expect, it } from 'vitest';
-import type { ClientOp, OpResult } from '../../model/kv.ts';
+import type { ClientOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
-import type { ConfigChange, ConfigQuery, ShardConfig } from '../../model/shard.ts';
+import type { ConfigChange, ConfigQuery } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import type { Reconfiguration } from '../../model/world.ts';
 import { EMPTY_KV } from '../machine/kv.ts';
 import { afterAnswer, beginReconfiguration, requestOf } from './reconfiguration.ts';

@@ -2,10 +2,10 @@
 // versioned key/value store. Who wants to change it announces the next one there: a put for one version lets one clerk through.
 // Then each shard that moves is frozen, installed and deleted, and the configuration is published. Any clerk can end what another
 // has begun, for all that it needs is what was announced; and groups refuse whoever comes too late (machine/shardFence.ts).
-
 import type { GroupId, NodeId } from '../../model/ids.ts';
 import { isEqual } from '../../model/isEqual.ts';
-import type { ClientOp, KvOp, OpResult } from '../../model/kv.ts';
+import type { ClientOp, KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import type { Setup } from '../../model/setup.ts';
 import {
   CONFIG_KEY,
@@ -16,8 +16,8 @@ import {
   NEXT_KEY,
   NOBODY,
   readConfig,
-  type ShardConfig,
 } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import type { Reconfiguration } from '../../model/world.ts';
 import { EMPTY_KV } from '../machine/kv.ts';
 import { nextConfig } from '../machine/shardController.ts';

@@ -1,9 +1,11 @@
 // Whom a clerk asks: which group, and which of its servers. In a cluster that is not sharded there is one group. In a sharded
 // store the configuration tells, and the shard controller tells the configuration.
 import type { GroupId, NodeId } from '../../model/ids.ts';
-import { type ClientOp, isKvOp, type KvOp, type OpResult } from '../../model/kv.ts';
+import { type ClientOp, isKvOp, type KvOp } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import { CLUSTER } from '../../model/setup.ts';
-import { CONFIG_KEY, CONTROLLER_GROUP, NOBODY, readConfig, type ShardConfig, shardOf } from '../../model/shard.ts';
+import { CONFIG_KEY, CONTROLLER_GROUP, NOBODY, readConfig, shardOf } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import type { ClerkNode } from '../../model/world.ts';
 import { rand } from '../base/rand.ts';
 import { membersOf, type ProcessContext } from './context.ts';

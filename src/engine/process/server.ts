@@ -1,14 +1,15 @@
 // A server: hosts a Raft core and a machine, in the order that makes them safe: persist, then send, then apply, then answer.
-
 import { NEVER, type NodeId } from '../../model/ids.ts';
 import type { Op } from '../../model/kv.ts';
 import { type MemberChange, mayStand, partOf } from '../../model/members.ts';
+import type { ClerkRequest, Envelope } from '../../model/message.ts';
 import { isFromLeader } from '../../model/messageTraits.ts';
+import type { Timer } from '../../model/nodeBase.ts';
 import { type Entry, isRaftMessage, persistedBytes, snapshotEnd } from '../../model/raft.ts';
 import { hasCheckQuorum, hasFastReads } from '../../model/reads.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
 import type { Setup } from '../../model/setup.ts';
-import type { ClerkRequest, Envelope, ServerNode, Timer } from '../../model/world.ts';
+import type { ServerNode } from '../../model/world.ts';
 import { latest, note, record } from '../base/recorder.ts';
 import { readKv } from '../machine/kv.ts';
 import { applyOp, machineBytes } from '../machine/machine.ts';

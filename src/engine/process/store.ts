@@ -11,7 +11,7 @@ import {
 } from '../../model/jobFiles.ts';
 import type { StoreNode, StoreWork } from '../../model/jobNodes.ts';
 import type { JobMessage } from '../../model/mapreduce.ts';
-import type { Envelope } from '../../model/world.ts';
+import type { Envelope } from '../../model/message.ts';
 import { note, record } from '../base/recorder.ts';
 import { fileOf, outputName } from '../mapreduce/records.ts';
 import { arm, draw, type ProcessContext, send } from './context.ts';

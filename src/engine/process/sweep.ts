@@ -2,7 +2,7 @@
 // be wrong for ever: a deposed leader's followers, a learner that is cut off, a removed server. So whoever searches also asks every server
 // once in a while, whatever the others say.
 import type { GroupId, NodeId } from '../../model/ids.ts';
-import type { Sweep } from '../../model/world.ts';
+import type { Sweep } from '../../model/nodeBase.ts';
 import { membersOf, type ProcessContext } from './context.ts';
 
 /** The longest time, in ms, that a sweep allows for elections. */

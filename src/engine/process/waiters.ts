@@ -1,7 +1,6 @@
 // Who waits at a server for an entry to be applied: clerks, and workers of a job. They are told what became of it.
-import type { EventRef } from '../../model/event.ts';
-import type { NodeId } from '../../model/ids.ts';
-import type { OpResult } from '../../model/kv.ts';
+import type { EventRef, NodeId } from '../../model/ids.ts';
+import type { OpResult } from '../../model/kvState.ts';
 import { type Entry, referral } from '../../model/raft.ts';
 import type { ServerNode } from '../../model/world.ts';
 import { latest, record } from '../base/recorder.ts';

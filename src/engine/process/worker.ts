@@ -1,13 +1,12 @@
 // A worker of a MapReduce job: gets a task, reads its input, runs it, writes the output under temporary names, changes those to
 // the lasting ones, reports, and gets the next. Whatever it asks for it asks for again until there is an answer.
-
 import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import type { StoredFile } from '../../model/jobFiles.ts';
 import type { WorkerNode, WorkerRequest } from '../../model/jobNodes.ts';
 import type { Assignment, JobMessage, JobSetup } from '../../model/mapreduce.ts';
+import type { Envelope } from '../../model/message.ts';
 import { COORDINATOR, STORE } from '../../model/processes.ts';
 import { CLUSTER } from '../../model/setup.ts';
-import type { Envelope } from '../../model/world.ts';
 import { between, rand } from '../base/rand.ts';
 import { note } from '../base/recorder.ts';
 import { jobRulesWith } from '../mapreduce/bugs.ts';

@@ -1,32 +1,9 @@
 // How a leader paces what it sends to a follower: one batch at a time, as here, several (window.ts), or as etcd does (tracker.ts).
-import type { LogIndex } from '../../model/ids.ts';
-import type { AppendEntriesReply, Progress, RaftState } from '../../model/raft.ts';
 import { lastIndex } from './log.ts';
 import type { RaftOutput } from './output.ts';
-import { PATIENCE, progressTo, sendBatch, sendEntries } from './peers.ts';
+import { type FlowControl, PATIENCE, progressTo, sendBatch, sendEntries } from './peers.ts';
 import { TRACKER } from './tracker.ts';
 import { WINDOW } from './window.ts';
-
-/** What a leader does for one follower. Each function returns what it knows of the follower then. */
-export interface FlowControl {
-  /** There’s something new to send. */
-  readonly send: (raft: RaftState, out: RaftOutput, progress: Progress) => Progress;
-  /** A heartbeat and nothing else, to hear whether it still follows this leader. */
-  readonly ask: (raft: RaftState, out: RaftOutput, progress: Progress) => void;
-  /** The heartbeat timer ran out. */
-  readonly beat: (raft: RaftState, out: RaftOutput, progress: Progress) => Progress;
-  /** The follower stores everything up to `matchIndex`. null: that’s no news, and nothing follows from it. */
-  readonly accepted: (raft: RaftState, progress: Progress, matchIndex: LogIndex) => Progress | null;
-  /** After that, and after the commit that may follow: sends what has room now. */
-  readonly goOn: (raft: RaftState, out: RaftOutput, progress: Progress, isNews: boolean) => Progress;
-  /** The follower lacks the entry before those that it was sent. null: the leader knows better by now. */
-  readonly refused: (
-    raft: RaftState,
-    out: RaftOutput,
-    progress: Progress,
-    answer: AppendEntriesReply,
-  ) => Progress | null;
-}
 
 /** The next batch leaves when the last one is answered, or again after two heartbeats without an answer. */
 const ONE_BATCH: FlowControl = {

@@ -1,6 +1,6 @@
 // What the Raft core may ask of its host in one turn (etcd's Ready): messages, a write, a timer, a machine restored.
-import type { EventRef, Happening } from '../../model/event.ts';
-import type { NodeId } from '../../model/ids.ts';
+import type { Happening } from '../../model/event.ts';
+import type { EventRef, NodeId } from '../../model/ids.ts';
 import type { RaftMessage, Snapshot } from '../../model/raft.ts';
 import type { Order } from '../../model/setupOption.ts';
 import type { Recorder } from '../base/recorder.ts';

@@ -2,7 +2,7 @@
 import type { CopyOf } from '../../model/copyOf.ts';
 
 import type { LogIndex, NodeId } from '../../model/ids.ts';
-import type { AppendEntries, Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
+import type { AppendEntries, AppendEntriesReply, Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
 import { withFields } from '../../model/withFields.ts';
 import { sendSnapshot } from './chunks.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
@@ -78,4 +78,25 @@ export function withPeers(
   const { answered, transferTo, rounds } = role;
   if (answered === undefined && transferTo === undefined && rounds === undefined) return { kind: 'leader', peers };
   return withFields(role, { peers });
+}
+
+/** What a leader does for one follower. Each function returns what it knows of the follower then. */
+export interface FlowControl {
+  /** There’s something new to send. */
+  readonly send: (raft: RaftState, out: RaftOutput, progress: Progress) => Progress;
+  /** A heartbeat and nothing else, to hear whether it still follows this leader. */
+  readonly ask: (raft: RaftState, out: RaftOutput, progress: Progress) => void;
+  /** The heartbeat timer ran out. */
+  readonly beat: (raft: RaftState, out: RaftOutput, progress: Progress) => Progress;
+  /** The follower stores everything up to `matchIndex`. null: that’s no news, and nothing follows from it. */
+  readonly accepted: (raft: RaftState, progress: Progress, matchIndex: LogIndex) => Progress | null;
+  /** After that, and after the commit that may follow: sends what has room now. */
+  readonly goOn: (raft: RaftState, out: RaftOutput, progress: Progress, isNews: boolean) => Progress;
+  /** The follower lacks the entry before those that it was sent. null: the leader knows better by now. */
+  readonly refused: (
+    raft: RaftState,
+    out: RaftOutput,
+    progress: Progress,
+    answer: AppendEntriesReply,
+  ) => Progress | null;
 }

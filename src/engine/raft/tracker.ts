@@ -1,12 +1,11 @@
 // How etcd’s leader paces what it sends. (Its code calls this the tracker, too.) A heartbeat is a message of its own (heartbeats.ts), so
 // an AppendEntries leaves only when there’s something to say. But that can be just a commit. The states of a follower are those of window.ts.
-
 import type { LogIndex } from '../../model/ids.ts';
 import type { Progress, RaftState } from '../../model/raft.ts';
 import { withFields } from '../../model/withFields.ts';
-import type { FlowControl } from './flowControl.ts';
 import { entriesFrom, lastIndex } from './log.ts';
 import { type RaftOutput, send } from './output.ts';
+import type { FlowControl } from './peers.ts';
 import { PATIENCE, sendEntries } from './peers.ts';
 import { handOver } from './transfer.ts';
 import { bringSnapshot, hasRoom, inProbe, WINDOW } from './window.ts';

@@ -3,14 +3,13 @@
 //   probe      one batch for each answer or heartbeat, until the leader knows where the two logs agree
 //   replicate  new entries leave at once, as long as fewer batches than the window holds are unanswered
 //   snapshot   nothing but heartbeats, until the snapshot is installed
-
 import type { LogIndex } from '../../model/ids.ts';
 import type { AppendEntriesReply, Progress, RaftState } from '../../model/raft.ts';
 import { withFields } from '../../model/withFields.ts';
 import { sendSnapshot, snapshotFlow } from './chunks.ts';
-import type { FlowControl } from './flowControl.ts';
 import { lastIndex } from './log.ts';
 import type { RaftOutput } from './output.ts';
+import type { FlowControl } from './peers.ts';
 import { PATIENCE, sendBatch, sendEntries } from './peers.ts';
 
 /** Sends a follower as much as its state allows. */

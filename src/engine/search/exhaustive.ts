@@ -2,7 +2,8 @@
 // without one, there is none within the bounds. A server's answer depends on its own state alone, so each is computed only once.
 import type { Event } from '../../model/event.ts';
 import type { Ghost } from '../../model/ghost.ts';
-import type { Envelope, ServerNode, World } from '../../model/world.ts';
+import type { Envelope } from '../../model/message.ts';
+import type { ServerNode, World } from '../../model/world.ts';
 import { check } from '../check/check.ts';
 import { type Catalogue, type CatalogueSection, catalogue } from './catalogue.ts';
 import { brokenInvariant } from './failure.ts';

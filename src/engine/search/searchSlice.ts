@@ -1,12 +1,11 @@
 // The search for bugs as the page uses it: in slices, so that the page can show what has been found so far, and stop.
-
 import { parse } from '../../language/parse.ts';
 import { print } from '../../language/print.ts';
 import { printCondition } from '../../language/printCondition.ts';
 import { textOf } from '../../language/text.ts';
 import type { OwnRules } from '../../model/ownRule.ts';
-import { ownRulesIn } from '../../model/ownRule.ts';
 import type { Scenario, UserCommand } from '../../model/scenario.ts';
+import { ownRulesIn } from '../../model/scriptParts.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.ts';
 import { runTrial } from '../trial.ts';

@@ -1,13 +1,13 @@
 // A failed run as a scenario that a person can read: one command for each step, with a caption that says what it leads to.
-
 import { printCondition } from '../../language/printCondition.ts';
 import type { Command, NextMessage } from '../../model/command.ts';
 import type { Event, EventType } from '../../model/event.ts';
 import type { MessageId, NodeId, Tick } from '../../model/ids.ts';
+import { type Envelope, messageId } from '../../model/message.ts';
 import { kindOf } from '../../model/messageTraits.ts';
 import type { OwnRuleId } from '../../model/ownRule.ts';
 import type { Action, Condition, Scenario, Statement, UserCommand } from '../../model/scenario.ts';
-import { type Envelope, messageId, type World } from '../../model/world.ts';
+import type { World } from '../../model/world.ts';
 import { FAULTS_END, foundTitle, STUCK } from '../../wording/foundRun.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
 import { violationText } from '../../wording/violation.ts';

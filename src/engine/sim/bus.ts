@@ -1,10 +1,11 @@
 // The bus: every message between processes, ordered by when it is due. Pure functions over the list of those in flight.
 import type { LinkRule } from '../../model/command.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
-import { kvBytes, type OpResult, opBytes } from '../../model/kv.ts';
+import { kvBytes, opBytes } from '../../model/kv.ts';
+import type { OpResult } from '../../model/kvState.ts';
+import type { Envelope, Message } from '../../model/message.ts';
 import { configBytes } from '../../model/shard.ts';
 import { withFields } from '../../model/withFields.ts';
-import type { Envelope, Message } from '../../model/world.ts';
 import { between, chance, rand } from '../base/rand.ts';
 import { jobMessageBytes } from './jobBytes.ts';
 

@@ -1,9 +1,9 @@
 // A server's disk: a write is durable after its delay, and a crash loses what is not. Pure functions over a Disk.
 import type { Command, DiskHealth } from '../../model/command.ts';
-import type { EventRef } from '../../model/event.ts';
-import type { Tick } from '../../model/ids.ts';
+import type { EventRef, Tick } from '../../model/ids.ts';
+import type { Message } from '../../model/message.ts';
 import type { Persisted } from '../../model/raft.ts';
-import type { Disk, Held, Message, Write } from '../../model/world.ts';
+import type { Disk, Held, Write } from '../../model/world.ts';
 
 /** Steps make their disks here, with the fields in one order. JavaScript engines are slow with objects that are built in different ways. */
 function makeDisk(

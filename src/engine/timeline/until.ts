@@ -1,9 +1,8 @@
 // A breakpoint: the run goes on until a condition comes to hold. Looked at after every step, so that it stops exactly there.
-
 import type { Tick } from '../../model/ids.ts';
-import { storeOf } from '../../model/jobNodes.ts';
 import type { Condition } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
+import { storeOf } from '../../model/world.ts';
 import { judge } from '../world/conditions.ts';
 import type { Judgement } from '../world/judgement.ts';
 import { onward, type Timeline } from './timeline.ts';

@@ -1,5 +1,6 @@
 // Why did this happen? The chain of causes, walked back through steps that are made again for the purpose.
-import type { Event, EventRef } from '../../model/event.ts';
+import type { Event } from '../../model/event.ts';
+import type { EventRef } from '../../model/ids.ts';
 import { lastBefore } from './checkpoints.ts';
 import type { Timeline } from './timeline.ts';
 import { eventsUpTo } from './walk.ts';

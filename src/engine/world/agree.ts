@@ -7,7 +7,8 @@ import { CLUSTER } from '../../model/setup.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { proposeDirectly } from '../process/server.ts';
 import { termAt } from '../raft/log.ts';
-import { type Draft, runProcess } from './draft.ts';
+import type { Draft } from './draft.ts';
+import { runProcess } from './runProcess.ts';
 
 /** An `agree` line. */
 export type Agree = Extract<Action, { do: 'agree' }>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../model/world.ts';
+import type { Operation } from '../../model/operation.ts';
 import { mismatchLine } from '../../wording/problemLine.ts';
 import { findWrongAppend } from './appends.ts';
 

@@ -1,8 +1,7 @@
 // The labs' check of append histories: every acknowledged piece is in the value once, and each clerk's in its own order.
-
 import type { NodeId } from '../../model/ids.ts';
 import type { ClientMismatch } from '../../model/mismatch.ts';
-import type { Operation } from '../../model/world.ts';
+import type { Operation } from '../../model/operation.ts';
 
 /** A piece that was appended to a key: by whom, as which of all calls, and whether the clerk was told that it is in. */
 interface Piece {

@@ -1,12 +1,12 @@
 // Commands that a leader carries out: it hands over, or changes the members of its group.
-
 import type { Command } from '../../model/command.ts';
 import { type MemberChange, whyNotLead } from '../../model/members.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
 import { isCut, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { changeMembersAt, transferTo } from '../process/server.ts';
-import { type Draft, runProcess } from './draft.ts';
+import type { Draft } from './draft.ts';
 import type { Outcome } from './links.ts';
+import { runProcess } from './runProcess.ts';
 import { leaderOf, resolve, resolveAll, type Scene } from './selectors.ts';
 
 export function transfer(draft: Draft, command: Extract<Command, { type: 'transfer' }>, scene: Scene): Outcome {

@@ -2,9 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, EventOf } from '../../model/event.ts';
 import type { NodeId } from '../../model/ids.ts';
+import type { Message } from '../../model/message.ts';
 import { isRequest } from '../../model/messageTraits.ts';
 import type { Setup } from '../../model/setup.ts';
-import type { Message, ServerNode } from '../../model/world.ts';
+import type { ServerNode } from '../../model/world.ts';
 import { nodeOf } from '../../model/world.ts';
 import { call, named, order, runTo, runUntil, type Sample, sample } from './sample.fixture.ts';
 import { leaderOf } from './selectors.ts';

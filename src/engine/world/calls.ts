@@ -4,11 +4,11 @@
 // Three things differ from the labs. A message takes 1 ms, on a reliable network too. Loss and delay are decided for each half of a
 // call when it leaves, not once for the whole call. And if a server is cut off while it works on a call, the call fails at the
 // network's next look, even if the link has healed by then, and a client still accepts an answer that arrives later.
-import type { LossReason } from '../../model/event.ts';
 import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import type { FailedCall, Labrpc } from '../../model/labrpc.ts';
+import type { Envelope, LossReason } from '../../model/message.ts';
 import { isRequest } from '../../model/messageTraits.ts';
-import type { ClerkNode, Envelope, Node, ServerNode } from '../../model/world.ts';
+import type { ClerkNode, Node, ServerNode } from '../../model/world.ts';
 import { clerksOf, linkRule, nodeOf } from '../../model/world.ts';
 import { latest, note } from '../base/recorder.ts';
 import { labrpcLook, labrpcSilence } from '../sim/labrpc.ts';

@@ -1,5 +1,4 @@
 // Decides whether a condition of a scenario holds in a world, and if not, says why.
-
 import type { MemberList, Selection } from '../../model/command.ts';
 import { committedAt } from '../../model/ghost.ts';
 import { membersInUse } from '../../model/group.ts';
@@ -8,11 +7,12 @@ import { bySeverity } from '../../model/invariants.ts';
 import { dataOf, type Op } from '../../model/kv.ts';
 import { at, toArray } from '../../model/list.ts';
 import { everyone } from '../../model/members.ts';
+import type { Operation } from '../../model/operation.ts';
 import { groupIds, memberIds } from '../../model/processes.ts';
 import { knownLeader } from '../../model/raft.ts';
 import type { Condition, ViewField } from '../../model/scenario.ts';
 import { CLUSTER } from '../../model/setup.ts';
-import { clerksOf, nodeOf, type Operation, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { judgeHistory } from '../history/linearizability.ts';
 import { applyOp, initialMachine } from '../machine/machine.ts';
 import { isOutside } from '../process/server.ts';

@@ -1,14 +1,14 @@
 // A scenario's world before anything has happened.
-
 import { EMPTY_GHOST } from '../../model/ghost.ts';
 import { type GroupId, NEVER, type NodeId, type Process } from '../../model/ids.ts';
 import { emptyList } from '../../model/list.ts';
 import { type JobData, NO_JOB_DATA, NO_TALLY } from '../../model/mapreduce.ts';
+import { NO_TRAFFIC } from '../../model/nodeBase.ts';
 import { firstMembers, processesOf } from '../../model/processes.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Setup } from '../../model/setup.ts';
 import { FIRST_GROUP } from '../../model/shard.ts';
-import { type ClerkNode, NO_LINKS, NO_TRAFFIC, type Node, type ServerNode, type World } from '../../model/world.ts';
+import { type ClerkNode, NO_LINKS, type Node, type ServerNode, type World } from '../../model/world.ts';
 import { found } from '../base/assert.ts';
 import { between, rand } from '../base/rand.ts';
 import { initialMachine } from '../machine/machine.ts';

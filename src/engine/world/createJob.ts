@@ -1,13 +1,12 @@
 // The processes of a MapReduce job before anything has happened, and what is settled of the job.
-
 import type { NodeId } from '../../model/ids.ts';
 import { withFiles } from '../../model/jobFiles.ts';
 import type { CoordinatorNode, JobNode, StoreNode, WorkerNode } from '../../model/jobNodes.ts';
 import { newTable } from '../../model/jobTable.ts';
 import type { JobData, JobPlan, JobSetup } from '../../model/mapreduce.ts';
+import { NO_TRAFFIC } from '../../model/nodeBase.ts';
 import { COORDINATOR, idsOfKind, processesOf, STORE } from '../../model/processes.ts';
 import type { Setup } from '../../model/setup.ts';
-import { NO_TRAFFIC } from '../../model/world.ts';
 import { type PlannedJob, planJob } from '../mapreduce/plan.ts';
 import { refusalTimer } from '../process/coordinator.ts';
 import { wakeAtOf } from '../process/process.ts';

@@ -1,17 +1,17 @@
 // A message is due: the link is looked at now, not when it was sent (but in the labs' network), and then the receiver.
-
-import type { LossReason } from '../../model/event.ts';
 import { NEVER } from '../../model/ids.ts';
 import type { FailedCall, Labrpc } from '../../model/labrpc.ts';
+import type { Envelope, LossReason } from '../../model/message.ts';
 import { isRequest } from '../../model/messageTraits.ts';
-import { type Envelope, linkRule, type Node } from '../../model/world.ts';
+import { linkRule, type Node } from '../../model/world.ts';
 import { found } from '../base/assert.ts';
 import { latest, note, recordMessage } from '../base/recorder.ts';
 import { hearOfFailure, receiveMessage } from '../process/process.ts';
 import { isLost } from '../sim/bus.ts';
 import { labrpcLoses } from '../sim/labrpc.ts';
 import { failed, tellLater } from './calls.ts';
-import { type Draft, openProcess, settleProcess } from './draft.ts';
+import { type Draft, openProcess } from './draft.ts';
+import { settleProcess } from './runProcess.ts';
 
 /** Delivers a message that has been taken off the bus. `certain`: by the user's hand, so neither chance nor a cut stops it. */
 export function deliver(draft: Draft, envelope: Envelope, certain: boolean): void {

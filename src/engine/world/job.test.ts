@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../model/event.ts';
 import { allFiles, fileNamed } from '../../model/jobFiles.ts';
-import { coordinatorOf, storeOf, type WorkerNode, workersOf } from '../../model/jobNodes.ts';
+import type { WorkerNode } from '../../model/jobNodes.ts';
 import { DEFAULT_JOB, type JobSetup } from '../../model/mapreduce.ts';
 import { defaultsWith } from '../../model/setup.ts';
-import { newestMachine, type World } from '../../model/world.ts';
+import { coordinatorOf, newestMachine, storeOf, type World, workersOf } from '../../model/world.ts';
 import { worldFingerprint } from '../base/fingerprint.ts';
 import { judge } from './conditions.ts';
 import { named, order, runTo, runUntil, type Sample, sample } from './sample.fixture.ts';

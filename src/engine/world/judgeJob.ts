@@ -1,11 +1,10 @@
 // Whether a MapReduce job is done, and done right.
-
 import { fileNamed, type StoredFile } from '../../model/jobFiles.ts';
-import { storeOf } from '../../model/jobNodes.ts';
 import { countCompleted, jobTable } from '../../model/jobTable.ts';
 import type { JobPlan } from '../../model/mapreduce.ts';
 import type { Condition } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
+import { storeOf } from '../../model/world.ts';
 import { findDifference, sequentialLines } from '../mapreduce/sequential.ts';
 import { outputsOf } from '../process/store.ts';
 import { HOLDS, type Judgement, unmet } from './judgement.ts';

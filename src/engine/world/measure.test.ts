@@ -1,8 +1,8 @@
 // What each process has sent and got, as amounts, against a count of the events themselves.
-
 import { describe, expect, it } from 'vitest';
+import type { Envelope } from '../../model/message.ts';
 import { isRequest } from '../../model/messageTraits.ts';
-import { type Envelope, totalsOf } from '../../model/world.ts';
+import { totalsOf } from '../../model/world.ts';
 import { messageBytes } from '../sim/bus.ts';
 import { measure } from './measure.ts';
 import { call, order, runTo, sample } from './sample.fixture.ts';

@@ -1,15 +1,15 @@
 // Amounts that a scenario names: counted or read off a world.
-
 import type { NodeId } from '../../model/ids.ts';
 import { countCompleted, jobTable } from '../../model/jobTable.ts';
-import { dataOf, type KvState } from '../../model/kv.ts';
+import { configNumber, dataOf } from '../../model/kv.ts';
+import type { KvState } from '../../model/kvState.ts';
 import { toArray } from '../../model/list.ts';
+import { NO_TRAFFIC } from '../../model/nodeBase.ts';
 import { groupIds } from '../../model/processes.ts';
 import { persistedBytes, progressOf } from '../../model/raft.ts';
 import type { Amount, Comparison, Quantity, ServerField } from '../../model/scenario.ts';
-import { CONTROLLER_GROUP, configNumber } from '../../model/shard.ts';
+import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import {
-  NO_TRAFFIC,
   type Node,
   newestMachine,
   nodeOf,

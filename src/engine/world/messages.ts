@@ -1,8 +1,8 @@
 // What a command does to one message: drop, duplicate, deliver or delay it. A message that hasn't been sent yet is awaited.
-
 import type { MessageCommand } from '../../model/command.ts';
+import { type Envelope, messageId } from '../../model/message.ts';
 import { kindOf } from '../../model/messageTraits.ts';
-import { type AwaitedMessage, type Envelope, messageId } from '../../model/world.ts';
+import type { AwaitedMessage } from '../../model/world.ts';
 import { latest, note } from '../base/recorder.ts';
 import { isBefore, nextCopy } from '../sim/bus.ts';
 import { failed } from './calls.ts';

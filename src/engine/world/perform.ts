@@ -1,21 +1,21 @@
 // Carries out commands, of the user or of the scenario. One that makes no sense now is reported as ignored, never thrown.
-
 import { type ClientCall, type Command, type Selection, valueAt } from '../../model/command.ts';
 import { countStops, isGoalOpen, stopScript } from '../../model/director.ts';
 import { NEVER, type NodeId, type Tick } from '../../model/ids.ts';
 import { withoutNames } from '../../model/meant.ts';
 import { whyNotStand } from '../../model/members.ts';
+import type { Timer } from '../../model/nodeBase.ts';
 import { snapshotEnd } from '../../model/raft.ts';
 import { hasCheckQuorum } from '../../model/reads.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
 import { withFields } from '../../model/withFields.ts';
-import { type ClerkNode, type Node, nodeOf, type ServerNode, type Timer, type World } from '../../model/world.ts';
+import { type ClerkNode, type Node, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
-import { clerkCalls, crashClerk, restartClerk, type SettledCall } from '../process/clerk.ts';
+import { clerkCalls, crashClerk, restartClerk } from '../process/clerk.ts';
 import { changeRate } from '../process/clock.ts';
 import { draw, membersOf, type ProcessContext } from '../process/context.ts';
 import { crashJobNode, restartJobNode } from '../process/jobNode.ts';
-import { scheduleLoad } from '../process/load.ts';
+import { type SettledCall, scheduleLoad } from '../process/load.ts';
 import {
   forceElection,
   forceHeartbeat,
@@ -32,10 +32,11 @@ import { again } from '../sim/bus.ts';
 import { changeDisk } from '../sim/disk.ts';
 import { changeMembership, transfer } from './askLeader.ts';
 import { crashCalls, failCallsOfStopped, lookAfterCalls, resumeCalls } from './calls.ts';
-import { beginDraft, closeDraft, type Draft, post, runProcess, type Transition } from './draft.ts';
+import { beginDraft, closeDraft, type Draft, post, type Transition } from './draft.ts';
 import { type Outcome, performOnLinks } from './links.ts';
 import { onMessage, onNextMessages } from './messages.ts';
 import { recover } from './recover.ts';
+import { runProcess } from './runProcess.ts';
 import { resolve, resolveAll, type Scene } from './selectors.ts';
 
 /** Performs a command at an instant (not before `now`, not after the next occurrence). `line` is the scenario's, 0 by hand. */

@@ -12,8 +12,9 @@ import { lastIndex } from '../raft/log.ts';
 import { persistedOf } from '../raft/raft.ts';
 import { recallDisk } from '../sim/disk.ts';
 import { crashCalls } from './calls.ts';
-import { type Draft, runProcess } from './draft.ts';
+import type { Draft } from './draft.ts';
 import type { Outcome } from './links.ts';
+import { runProcess } from './runProcess.ts';
 
 export function recover(draft: Draft, ids: readonly NodeId[]): Outcome {
   const { world } = draft;

@@ -1,23 +1,22 @@
 // What a scenario awaits, expects and counts of the sharded store, judged on a world.
-
 import type { GroupId } from '../../model/ids.ts';
 import { isEqual } from '../../model/isEqual.ts';
 import type { MachineState } from '../../model/kv.ts';
+import { configNumber } from '../../model/kv.ts';
 import { toArray } from '../../model/list.ts';
 import { groupIds } from '../../model/processes.ts';
 import type { Condition, Quantity } from '../../model/scenario.ts';
 import {
   CONFIG_KEY,
   CONTROLLER_GROUP,
-  configNumber,
   firstConfig,
   gidsOf,
   isSettled,
   NEXT_KEY,
   NOBODY,
   readConfig,
-  type ShardConfig,
 } from '../../model/shard.ts';
+import type { ShardConfig } from '../../model/shardConfig.ts';
 import { newestMachine, serversOf, type World } from '../../model/world.ts';
 import { rebalance } from '../machine/rebalance.ts';
 import { lastIndex, termAt } from '../raft/log.ts';

@@ -1,13 +1,15 @@
 // The one way in which anything happens by itself: the earliest occurrence takes place.
 import { NEVER, type Tick } from '../../model/ids.ts';
-import type { Envelope, Node, World } from '../../model/world.ts';
+import type { Envelope } from '../../model/message.ts';
+import type { Node, World } from '../../model/world.ts';
 import { wake } from '../process/process.ts';
 import { failCallsOfStopped, nextFailure } from './calls.ts';
 import { deliver, tellCaller } from './deliver.ts';
 import { attend, direct, watch } from './director.ts';
-import { beginDraft, closeDraft, openProcess, settleProcess, type Transition } from './draft.ts';
+import { beginDraft, closeDraft, openProcess, type Transition } from './draft.ts';
 import { onNextMessages } from './messages.ts';
 import { strike } from './nemesis.ts';
+import { settleProcess } from './runProcess.ts';
 
 /** The place of the process whose own timer or disk is due at this instant; of several the first in order. */
 function firstDue({ nodes }: World, at: Tick): number {

@@ -1,7 +1,7 @@
 // A run as a log with vector clocks for ShiViz, which draws who could have known what: https://bestchai.bitbucket.io/shiviz
 import type { Event } from '../../model/event.ts';
 import type { MessageId, NodeId } from '../../model/ids.ts';
-import { messageId } from '../../model/world.ts';
+import { messageId } from '../../model/message.ts';
 import { messageText } from '../../wording/message.ts';
 import { keyEvent } from './keyEvent.ts';
 import type { Exporter } from './run.ts';

@@ -1,6 +1,6 @@
 // Recorded messages as the page knows them: the paper's own where all of their fields are known, otherwise what is known of them.
+import type { ForeignMessage, Message } from '../../model/message.ts';
 import type { AppendEntries, RequestVote } from '../../model/raft.ts';
-import type { ForeignMessage, Message } from '../../model/world.ts';
 import type { MessageKind, RecordedMessage } from '../import/recording.ts';
 
 export function messageOf(recorded: RecordedMessage): Message {

@@ -1,5 +1,4 @@
 // A recording as a run: each of its steps turns one world into the next, so that the timeline treats it like a simulated one.
-
 import { latest, note, recordMessage } from '../../engine/base/recorder.ts';
 import { lastIndex, lastTerm, termAt } from '../../engine/raft/log.ts';
 import { startRaft } from '../../engine/raft/raft.ts';
@@ -7,13 +6,13 @@ import { PAPER } from '../../engine/raft/rules.ts';
 import type { RunSource } from '../../engine/timeline/source.ts';
 import { createWorld } from '../../engine/world/create.ts';
 import { beginDraft, closeDraft, type Draft, post } from '../../engine/world/draft.ts';
-import type { LossReason } from '../../model/event.ts';
 import { linkId, NEVER, type NodeId } from '../../model/ids.ts';
+import type { Envelope, LossReason } from '../../model/message.ts';
 import { groupOfServers } from '../../model/processes.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
-import { type Envelope, linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
+import { linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';

@@ -1,9 +1,8 @@
 // A step of a recorded run while it is told: the world in the making, and what is remembered of each server.
 import { type Draft, openProcess } from '../../engine/world/draft.ts';
 import type { Command } from '../../model/command.ts';
-import type { EventRef } from '../../model/event.ts';
 import type { Ghost } from '../../model/ghost.ts';
-import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
+import type { EventRef, LogIndex, NodeId, Term } from '../../model/ids.ts';
 import type { Finding } from '../../model/recording.ts';
 import type { ServerNode, World } from '../../model/world.ts';
 

@@ -1,7 +1,7 @@
 // What can be done to a MapReduce job as a whole.
-import { coordinatorOf, storeOf, workersOf } from '../../model/jobNodes.ts';
 import { taskName } from '../../model/mapreduce.ts';
 import type { World } from '../../model/world.ts';
+import { coordinatorOf, storeOf, workersOf } from '../../model/world.ts';
 import { canContinue, isNeeded } from '../../wording/jobSummary.ts';
 import { only, type TargetAction } from './action.ts';
 

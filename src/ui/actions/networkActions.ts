@@ -1,7 +1,8 @@
 // What can be done to a message in flight and to a link.
 import type { Command } from '../../model/command.ts';
 import type { MessageId, NodeId } from '../../model/ids.ts';
-import { type Envelope, linkRule, messageId, type World } from '../../model/world.ts';
+import { type Envelope, messageId } from '../../model/message.ts';
+import { linkRule, type World } from '../../model/world.ts';
 import { percent, range } from '../../wording/amounts.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 

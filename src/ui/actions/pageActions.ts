@@ -1,7 +1,6 @@
 // Actions of the page itself: dialogs, tabs, theme.
-
 import { openArea } from '../app/areas.ts';
-import { loadPreset } from '../app/openPage.ts';
+import { loadPreset } from '../app/loadPreset.ts';
 import { notify } from '../session/notices.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';

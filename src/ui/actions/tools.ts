@@ -2,11 +2,10 @@
 import type { Command } from '../../model/command.ts';
 import { clusterMembers, groupMembers, leaderOf, newestConfig } from '../../model/group.ts';
 import type { GroupId, NodeId } from '../../model/ids.ts';
-import { workersOf } from '../../model/jobNodes.ts';
 import { newValue } from '../../model/newValue.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { gidsOf } from '../../model/shard.ts';
-import { clerksOf, hasCuts, type Node, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { clerksOf, hasCuts, type Node, type ServerNode, serversOf, type World, workersOf } from '../../model/world.ts';
 import { only, restartDown } from './action.ts';
 
 /** The commands to give, in order; or why there are none, to follow "Not available:". */

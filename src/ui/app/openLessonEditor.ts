@@ -3,7 +3,7 @@ import { session } from '../session/pageSession.ts';
 import { takeLessonDraft } from '../store/lessonDraft.ts';
 import { BLANK_SCENARIO, pageStore } from '../store/store.ts';
 import { present } from '../store/view.ts';
-import { leaveRun } from './areas.ts';
+import { leaveRun } from './leaveRun.ts';
 
 /** With `text` in place of the draft, which is kept as a copy. */
 export async function openLessonEditor(text?: string): Promise<void> {

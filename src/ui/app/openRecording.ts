@@ -1,21 +1,10 @@
-// Opens files in the Debug area, chosen there or dropped anywhere on the page: recordings, and programs that contain the user's tests.
+// Opens a recording in the Debug area, and returns to it.
 import type { StepIndex } from '../../model/ids.ts';
 import { session } from '../session/pageSession.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 
 /** The recording that was opened last, and what was shown of it when the user left. The page can't keep a file for the next visit. */
 let last: { readonly file: File; left: PageState | null } | null = null;
-
-export async function openFile(file: File): Promise<void> {
-  const { isWorkFile, loadWorkFile } = await import('./savedWork.ts');
-  if (await isWorkFile(file)) return loadWorkFile(file);
-  const { isScenarioFile, openScenarioFile } = await import('./scenarioFile.ts');
-  if (await isScenarioFile(file)) return openScenarioFile(file);
-  const { isProgram, openProgram } = await import('../sideRuns/ownTests.ts');
-  if (!(await isProgram(file))) return openRecording(file);
-  showStart(true);
-  await openProgram(file);
-}
 
 /** Shows where to open files, also while a recording is open; or that recording again. */
 export function showStart(isStart: boolean): void {
@@ -44,14 +33,3 @@ export async function returnToRecording(step: StepIndex | null = null): Promise<
 
 /** The moment shown of a recording, or the one from which our own Raft has gone on. */
 export const recordedStep = ({ continuedFrom, step }: PageState): StepIndex => continuedFrom?.step ?? step;
-
-/** Opens files that are dropped on the page. Without this, the browser would leave the page and show the file. */
-export function watchDrops(): void {
-  addEventListener('dragover', (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault());
-  addEventListener('drop', (event) => {
-    const [file] = event.dataTransfer?.files ?? [];
-    if (!file) return;
-    event.preventDefault();
-    void openFile(file);
-  });
-}

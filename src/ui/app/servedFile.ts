@@ -1,8 +1,8 @@
 // The recording that `raft-playground open FILE` hands to the page (src/cli/pageServer.ts).
-
 import { notify } from '../session/notices.ts';
 import { pageStore } from '../store/store.ts';
-import { openFile, showStart } from './openRecording.ts';
+import { openFile } from './openFile.ts';
+import { showStart } from './openRecording.ts';
 
 /** `secret`: what the address has after `?file=`. */
 export async function openServedFile(secret: string): Promise<void> {

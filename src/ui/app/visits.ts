@@ -1,43 +1,19 @@
 // The browser's Back and Forward lead from one run or area to the other, and a reload leads to the run that was shown. Every entry
 // of the browser's history has a number; under it, the tab keeps what was last shown there.
-import { encodeLink } from '../../links/link.ts';
 import { notify } from '../session/notices.ts';
-import { session } from '../session/pageSession.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { entryNumber, markEntry, SLOTS, type Slot } from '../store/storage.ts';
+import { entryNumber, markEntry, SLOTS } from '../store/storage.ts';
 import { type PageState, pageStore } from '../store/store.ts';
-import { openUrl, servedFile } from './openPage.ts';
-import { recordedStep, returnToRecording } from './openRecording.ts';
-import { linkOf, openLink } from './permalink.ts';
-import { firstReleaseVisit, readVisit, type Visit, writeVisit } from './savedVisit.ts';
+import { keepVisit } from './keepVisit.ts';
+import { openUrl, servedFile } from './openUrl.ts';
+import { firstReleaseVisit, readVisit, type Visit } from './savedVisit.ts';
+import { showKept, showVisit } from './showKept.ts';
 
 /** The number of the current entry. */
 let entry = 0;
 
 /** Whether the reader has done something since the last entry began. What the page does by itself begins none. */
 let hasActed = false;
-
-/** What is shown, so that the tab can keep it under a key; null: nothing. */
-function visitOf(state: PageState): Visit | null {
-  if (state.world === null || state.fault !== null) return null;
-  const { area, testTab, recording, branches, branch, headStep, headTick, undone } = state;
-  return {
-    area,
-    testTab,
-    isPreview: state.isPreview && area === 'learn',
-    link: recording ? null : encodeLink(linkOf(state)),
-    recordedStep: recording && recordedStep(state),
-    futures: branches.length > 1 && !recording ? { branches, branch, headStep, headTick, undone } : null,
-  };
-}
-
-export const keepVisit = (slot: Slot, state: PageState): void => writeVisit(slot, visitOf(state));
-
-/** Shows what was kept under a key. False: nothing was, or it can't be shown any more. */
-export async function showKept(slot: Slot): Promise<boolean> {
-  const visit = readVisit(slot);
-  return visit !== null && show(visit);
-}
 
 /** Keeps what is shown under the number of the current entry. */
 export function saveVisit(state: PageState = pageStore.getState()): void {
@@ -68,7 +44,7 @@ export async function resumeVisit(): Promise<boolean> {
   if (visit.link !== null || visit.area !== 'debug') {
     coming = visit;
     watchLeaving(); // the reader can act, and leave, before all is done
-    return show(visit).finally(() => {
+    return showVisit(visit).finally(() => {
       coming = null;
     });
   }
@@ -80,15 +56,6 @@ export async function resumeVisit(): Promise<boolean> {
     detail: 'The page doesn’t keep files when it’s reloaded.',
     action: null,
   });
-  return true;
-}
-
-async function show({ area, testTab, isPreview, link, recordedStep: at, futures }: Visit): Promise<boolean> {
-  pageStore.setState({ testTab });
-  if (isPreview) await (await import('./openLessonEditor.ts')).openLessonEditor();
-  else if (link === null && area !== 'debug') pageStore.setState({ area });
-  else if (link === null) await returnToRecording(at);
-  else return (await openLink(session, link, futures)) === null;
   return true;
 }
 

@@ -1,7 +1,7 @@
 // Going to another moment of a run: steps, jumps, searches for a condition, and other branches. Each pauses the run.
-
 import { NEVER, type Tick } from '../../model/ids.ts';
 import type { Condition, Cursor } from '../../model/scenario.ts';
+import type { BugId } from '../../model/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { Figure2Id } from '../../wording/figure2.ts';
@@ -26,7 +26,12 @@ export interface Navigation {
   switchBranch(branch: number, cursor?: Cursor): Promise<void>;
 }
 
-export function createNavigation(store: PageStore, requests: Requests, { play, pause }: Playback): Navigation {
+export function createNavigation(
+  store: PageStore,
+  requests: Requests,
+  { play, pause }: Playback,
+  showBug: (bug: BugId) => Promise<void>,
+): Navigation {
   const { getState, setState } = store;
   const { ask } = requests;
   const notify = (notice: notices.NewNotice | null): void => notices.notify(store, notice);
@@ -114,7 +119,7 @@ export function createNavigation(store: PageStore, requests: Requests, { play, p
       return;
     }
     const bug = condition.kind === 'violation' ? getState().scenario.setup.bugs[0]?.bug : undefined;
-    notify(notices.conditionNotFound(label, search.refusal, bug));
+    notify(notices.conditionNotFound(label, search.refusal, bug && (() => void showBug(bug))));
     if (search.from) await seek(search.from);
   }
 

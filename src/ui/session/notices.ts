@@ -1,7 +1,5 @@
 // Notices: short messages in a corner of the page. And what a session says in them.
-
 import type { StepIndex } from '../../model/ids.ts';
-import type { BugId } from '../../model/setup.ts';
 import { earlyEndText } from '../../wording/scriptProblem.ts';
 import { countText, secondsText } from '../../wording/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
@@ -108,14 +106,12 @@ export const conditionFound = (
   action: { label: 'Find the next time', run: findNext },
 });
 
-/** `reason` is a sentence about the condition. `bug`: the one that was expected to break a rule. */
-export const conditionNotFound = (label: string, reason: string, bug: BugId | undefined): NewNotice => ({
+/** `reason` is a sentence about the condition. `showBug` runs the scenario of the bug that was expected to break a rule. */
+export const conditionNotFound = (label: string, reason: string, showBug: (() => void) | undefined): NewNotice => ({
   tone: 'info',
   title: `Not found: ${label}`,
-  detail: `${reason} ${bug ? 'The bug may need a special situation.' : 'You’re back where you started.'}`,
-  action: bug
-    ? { label: 'Show me one', run: () => void import('../app/showBug.ts').then((it) => it.showBug(bug)) }
-    : null,
+  detail: `${reason} ${showBug ? 'The bug may need a special situation.' : 'You’re back where you started.'}`,
+  action: showBug ? { label: 'Show me one', run: showBug } : null,
 });
 
 /** `reason` is a clause. */

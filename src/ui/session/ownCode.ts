@@ -1,6 +1,6 @@
 // Which code of rules may run: what the user has written here, and what they have read and allowed. A link starts none by itself.
-import { ownRulesIn } from '../../model/ownRule.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { ownRulesIn } from '../../model/scriptParts.ts';
 import { changeSaved, readSaved } from '../store/saved.ts';
 import { textsIn } from '../store/savedFormat.ts';
 import { SLOTS } from '../store/storage.ts';

@@ -1,7 +1,7 @@
 // Questions about a run. They change nothing.
-
 import type { Command } from '../../model/command.ts';
-import type { Event, EventRef } from '../../model/event.ts';
+import type { Event } from '../../model/event.ts';
+import type { EventRef } from '../../model/ids.ts';
 import type { Condition } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';

@@ -1,12 +1,12 @@
 // A session: one run in the engine, controlled by one page. It loads the run, performs commands in it, and restores it
 // if the engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
-
 import type { Command } from '../../model/command.ts';
 import { countStops, isGoalOpen } from '../../model/director.ts';
 import { NEVER } from '../../model/ids.ts';
 import type { JobData } from '../../model/mapreduce.ts';
 import type { Corrections } from '../../model/recording.ts';
 import type { Cursor, Scenario } from '../../model/scenario.ts';
+import type { BugId } from '../../model/setup.ts';
 import { hasLeftFuture } from '../../model/timeline.ts';
 import type { Request } from '../../wire/protocol.ts';
 import { refusalText } from '../../wording/refusal.ts';
@@ -65,7 +65,7 @@ export function createSession({
   const { ask } = requests;
   const notify = (notice: notices.NewNotice | null) => notices.notify(store, notice);
   const playback = createPlayback(store, remote, requests);
-  const navigation = createNavigation(store, requests, playback);
+  const navigation = createNavigation(store, requests, playback, showBug);
   const { play, pause } = playback;
   const { seek, switchBranch } = navigation;
 
@@ -147,6 +147,13 @@ export function createSession({
     const state = getState();
     if (state.recording) return seek({ step: 0 });
     await load(withUserCommands(state), { preset: state.preset, autoplay: true, keepsUrl: true });
+  }
+
+  /** Plays the shortest scenario that shows a bug. */
+  async function showBug(bug: BugId): Promise<void> {
+    const { bugRun } = await import('./bugRun.ts');
+    setState({ area: 'play' });
+    await load(bugRun(bug), { autoplay: true });
   }
 
   // ---- commands
@@ -261,6 +268,7 @@ export function createSession({
     load,
     regrow,
     restart,
+    showBug,
     perform,
     performAndPlay,
     undo,

@@ -1,13 +1,12 @@
 // A search for bugs: runs are tried in threads of their own until something goes wrong, the user stops it, or a minute has passed.
-
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { printCondition } from '../../language/printCondition.ts';
 import { encodeLink } from '../../links/link.ts';
 import type { StepIndex } from '../../model/ids.ts';
-import { ownRulesIn } from '../../model/ownRule.ts';
 import { serverIds } from '../../model/processes.ts';
 import type { Condition, Scenario } from '../../model/scenario.ts';
+import { ownRulesIn } from '../../model/scriptParts.ts';
 import { addSeen, NOTHING_SEEN, type Seen } from '../../model/sight.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
 import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.ts';

@@ -1,9 +1,9 @@
 // Work that may take long, in a worker of its own beside the one that plays: whole scenarios, and verdicts about histories.
 import type { StepIndex, Tick } from '../../model/ids.ts';
 import type { JobData } from '../../model/mapreduce.ts';
+import type { Operation } from '../../model/operation.ts';
 import type { Called, OwnRuleId } from '../../model/ownRule.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import type { Operation } from '../../model/world.ts';
 import type { ExportFormat, Judgement, TrialReply } from '../../wire/protocol.ts';
 import { createRemote, type RemoteReply, whyFailed } from './remote.ts';
 

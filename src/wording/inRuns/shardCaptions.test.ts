@@ -1,5 +1,4 @@
 // What is said of a sharded store holds: the shards that work do answer, and those that don't are told of.
-
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { drawsOf, randomCommand } from '../../engine/randomCommand.fixture.ts';
@@ -7,10 +6,10 @@ import { simulate } from '../../engine/timeline/source.ts';
 import { parse } from '../../language/parse.ts';
 import type { Command } from '../../model/command.ts';
 import { configsOf } from '../../model/group.ts';
-import { NEVER } from '../../model/ids.ts';
+import { NEVER, type ShardId } from '../../model/ids.ts';
 import { last } from '../../model/list.ts';
 import { groupIds } from '../../model/processes.ts';
-import { CONTROLLER_GROUP, NOBODY, type ShardId } from '../../model/shard.ts';
+import { CONTROLLER_GROUP, NOBODY } from '../../model/shard.ts';
 import { clerksOf, type World } from '../../model/world.ts';
 import { situation } from '../caption.ts';
 import { changersOf, heldBack, separated, usableShards, whyIdle } from '../shardSummary.ts';

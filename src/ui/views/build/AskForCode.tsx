@@ -1,6 +1,7 @@
 // A link can bring code. The reader sees it here and decides whether it runs.
 import { useMemo } from 'react';
-import { OWN_RULES, ownRulesIn } from '../../../model/ownRule.ts';
+import { OWN_RULES } from '../../../model/ownRule.ts';
+import { ownRulesIn } from '../../../model/scriptParts.ts';
 import { openLink, scenarioIn } from '../../app/permalink.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { session } from '../../session/pageSession.ts';

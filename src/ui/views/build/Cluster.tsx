@@ -3,7 +3,7 @@ import { Suspense, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Exercise } from '../../../content/exercises/exercises.ts';
 import { isAboutLogs } from '../../../content/exercises/shows.ts';
-import { Runs } from '../../LazyViews.tsx';
+import { Runs } from '../../LazyScreens.tsx';
 import { Boundary } from '../../widgets/Boundary.tsx';
 import { comparison, stopWatching, type Watched, watched, watchPaper } from './watch.ts';
 

@@ -1,10 +1,10 @@
 // The calls as the clients see them, newest first. A click looks into one.
-
 import { memo, useState } from 'react';
 import type { Tick } from '../../../model/ids.ts';
 import { at } from '../../../model/list.ts';
+import type { Operation } from '../../../model/operation.ts';
 import { triesOf } from '../../../model/tries.ts';
-import { type ClerkNode, clerksOf, hasLoad, type Operation, type World } from '../../../model/world.ts';
+import { type ClerkNode, clerksOf, hasLoad, type World } from '../../../model/world.ts';
 import { count, span } from '../../../wording/amounts.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { opText, resultText } from '../../../wording/op.ts';

@@ -2,7 +2,8 @@
 import { ArrowLeft, FileUp } from 'lucide-react';
 import recorder from '../../../../recorder/raft-trace.go?url';
 import example from '../../../recordings/import/testdata/bug-vote-not-saved.ndjson.gz?url';
-import { openFile, openRecording, showStart } from '../../app/openRecording.ts';
+import { openFile } from '../../app/openFile.ts';
+import { openRecording, showStart } from '../../app/openRecording.ts';
 import { useOwnTests } from '../../sideRuns/ownTests.ts';
 import { selectOpening, selectRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

@@ -2,7 +2,7 @@
 import type { Term } from '../../../model/ids.ts';
 import type { TaskId } from '../../../model/mapreduce.ts';
 import type { Part } from '../../../model/members.ts';
-import type { Message } from '../../../model/world.ts';
+import type { Message } from '../../../model/message.ts';
 import type { EntryLook } from '../../figures/EntryFigure.tsx';
 
 const APPEND = {

@@ -14,7 +14,8 @@ import {
 import { createPortal } from 'react-dom';
 import { keyOf } from '../../../model/kv.ts';
 import { at, toArray } from '../../../model/list.ts';
-import { clerksOf, type Operation, type World } from '../../../model/world.ts';
+import type { Operation } from '../../../model/operation.ts';
+import { clerksOf, type World } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { span } from '../../../wording/amounts.ts';
 import { opPhrase, outcomeText } from '../../../wording/op.ts';

@@ -1,11 +1,10 @@
 // Where the calls stand: one lane for each clerk, and a time axis that is stretched until every bar can be read. What came
 // first stands further left, always; how far says little. Pure arithmetic, greedy from left to right: what a later call
 // adds moves nothing that is drawn already.
-
 import { firstWhere } from '../../../model/firstWhere.ts';
 import type { NodeId, StepIndex, Tick } from '../../../model/ids.ts';
 import { keyOf } from '../../../model/kv.ts';
-import type { Operation } from '../../../model/world.ts';
+import type { Operation } from '../../../model/operation.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { type BarText, barText } from './text.ts';
 

@@ -1,8 +1,8 @@
 // Calls and verdicts in words. Pure.
-
 import type { NodeId } from '../../../model/ids.ts';
 import { at, type List, last, toArray } from '../../../model/list.ts';
-import { type Operation, type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import type { Operation } from '../../../model/operation.ts';
+import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { span } from '../../../wording/amounts.ts';
 import { mismatchText } from '../../../wording/mismatch.ts';

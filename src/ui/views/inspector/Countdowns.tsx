@@ -1,8 +1,8 @@
 // The timers and disk writes of a process, as bars that get shorter.
 import type { Tick } from '../../../model/ids.ts';
 import type { CoordinatorNode, JobNode, StoreNode, WorkerNode } from '../../../model/jobNodes.ts';
+import type { leaseOf } from '../../../model/lease.ts';
 import { taskName } from '../../../model/mapreduce.ts';
-import type { leaseOf } from '../../../model/reads.ts';
 import type { ClerkNode, Node, ServerNode } from '../../../model/world.ts';
 import { until } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';

@@ -1,10 +1,11 @@
 // A message: its route and times, and all its fields under their names in the paper.
-import { dataOf, type OpResult } from '../../../model/kv.ts';
-import { endsAtCut } from '../../../model/labrpc.ts';
+import { dataOf } from '../../../model/kv.ts';
+import type { OpResult } from '../../../model/kvState.ts';
 import { type JobMessage, taskName } from '../../../model/mapreduce.ts';
+import { type Envelope, type Message, messageId } from '../../../model/message.ts';
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
 import type { Entry } from '../../../model/raft.ts';
-import { type Envelope, type Message, messageId, nodeOf, type World } from '../../../model/world.ts';
+import { endsAtCut, nodeOf, type World } from '../../../model/world.ts';
 import { bytes, count, span, until } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { messageName } from '../../../wording/message.ts';

@@ -1,11 +1,13 @@
 // A client, and one of its requests.
 import { isKvOp } from '../../../model/kv.ts';
 import { at } from '../../../model/list.ts';
+import type { Operation } from '../../../model/operation.ts';
 import { CLUSTER } from '../../../model/setup.ts';
-import { CONTROLLER_GROUP, NOBODY, type ShardConfig, shardOf } from '../../../model/shard.ts';
+import { CONTROLLER_GROUP, NOBODY, shardOf } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { triesOf } from '../../../model/tries.ts';
 import type { Pending } from '../../../model/world.ts';
-import { type ClerkNode, clerksOf, nodeOf, type Operation, type World } from '../../../model/world.ts';
+import { type ClerkNode, clerksOf, nodeOf, type World } from '../../../model/world.ts';
 import { span } from '../../../wording/amounts.ts';
 import { loadText } from '../../../wording/command.ts';
 import { groupName } from '../../../wording/groupWords.ts';

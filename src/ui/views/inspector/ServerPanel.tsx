@@ -1,6 +1,6 @@
 // A server: every field of Figure 2, its timers, disk and state machine.
-
 import { groupMembers, partsOf } from '../../../model/group.ts';
+import { leaseOf } from '../../../model/lease.ts';
 import { type JobState, taskName } from '../../../model/mapreduce.ts';
 import { indexOnDisk, mayLoseWrites } from '../../../model/onDisk.ts';
 import { memberIds, processesOf } from '../../../model/processes.ts';
@@ -12,7 +12,7 @@ import {
   type RaftState,
   type Snapshot,
 } from '../../../model/raft.ts';
-import { leaseOf, type ReadWait } from '../../../model/reads.ts';
+import type { ReadWait } from '../../../model/reads.ts';
 import type { Missing } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';

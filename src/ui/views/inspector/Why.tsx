@@ -1,10 +1,9 @@
 // Answers "why?": a sentence, then the chain of causes, each with the rule that decided. A click jumps to the cause.
-
 import { ChevronRight } from 'lucide-react';
 import { type CSSProperties, useEffect, useState } from 'react';
 import type { Event, EventOf } from '../../../model/event.ts';
+import type { Message } from '../../../model/message.ts';
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
-import type { Message } from '../../../model/world.ts';
 import { invariantOf } from '../../../wording/invariants.ts';
 import { opPhrase } from '../../../wording/op.ts';
 import { RULES } from '../../../wording/ruleTitles.ts';

@@ -1,11 +1,12 @@
 // Facts about a job and its processes.
-
 import { jobFilesOf } from '../../../model/jobFileCounts.ts';
 import { allFiles } from '../../../model/jobFiles.ts';
-import { type CoordinatorNode, type StoreNode, type WorkerNode, workersOf } from '../../../model/jobNodes.ts';
+import type { CoordinatorNode, StoreNode, WorkerNode } from '../../../model/jobNodes.ts';
 import { countCompleted, jobTable, tableOf, taskState } from '../../../model/jobTable.ts';
 import { type JobState, type KnownWorker, type TaskKind, taskName } from '../../../model/mapreduce.ts';
-import type { NodeBase, World } from '../../../model/world.ts';
+import type { NodeBase } from '../../../model/nodeBase.ts';
+import type { World } from '../../../model/world.ts';
+import { workersOf } from '../../../model/world.ts';
 import { bytes, count, range, sizeText, span } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';

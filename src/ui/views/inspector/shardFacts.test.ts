@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ShardConfig } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { Pending } from '../../../model/world.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
 import { CONFIGS, FORMER, members, NEXT, storeWorld } from '../../sampleStore.fixture.ts';

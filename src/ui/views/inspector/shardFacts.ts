@@ -1,14 +1,9 @@
 // Facts about shards: the configuration and shards of a server's group, and the contents of messages and entries that move shards.
-import { type KvState, kvBytes, type MachineState, type Op } from '../../../model/kv.ts';
+import { kvBytes, type MachineState, type Op } from '../../../model/kv.ts';
+import type { KvState } from '../../../model/kvState.ts';
 import type { JobState } from '../../../model/mapreduce.ts';
-import {
-  CONTROLLER_GROUP,
-  configIn,
-  gidsOf,
-  type ShardConfig,
-  type ShardKvState,
-  type ShardPhase,
-} from '../../../model/shard.ts';
+import { CONTROLLER_GROUP, configIn, gidsOf, type ShardKvState, type ShardPhase } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
 import { configText, opText } from '../../../wording/op.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Happening } from '../../../model/event.ts';
-import type { Message } from '../../../model/world.ts';
+import type { Message } from '../../../model/message.ts';
 import { MESSAGES } from '../../../wording/sampleMessages.fixture.ts';
 import { SAMPLES } from '../../../wording/samples.fixture.ts';
 import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../sampleWorld.fixture.ts';

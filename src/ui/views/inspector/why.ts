@@ -1,7 +1,9 @@
 // Which event "why?" explains, and which of its causes are shown.
-import type { Event, EventRef } from '../../../model/event.ts';
+import type { Event } from '../../../model/event.ts';
+import type { EventRef } from '../../../model/ids.ts';
 import { at } from '../../../model/list.ts';
-import { messageId, type World } from '../../../model/world.ts';
+import { messageId } from '../../../model/message.ts';
+import type { World } from '../../../model/world.ts';
 import { span } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';
 import type { Selection } from '../../store/store.ts';

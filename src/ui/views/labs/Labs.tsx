@@ -5,7 +5,7 @@ import { LABS } from '../../../content/labs/labs.ts';
 import { BUG_IDS, type BugId } from '../../../model/setup.ts';
 import { count } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
-import { showBug } from '../../app/showBug.ts';
+import { session } from '../../session/pageSession.ts';
 import { rateText, suitesOf, tallyText, total } from '../../sideRuns/labResults.ts';
 import { type LabsState, MOST_SEEDS, run, seekLabs, setBug, setSeeds, stop, useLabs } from './runs.ts';
 import { SuiteRows } from './SuiteRows.tsx';
@@ -80,7 +80,7 @@ function Head({ found }: { readonly found: readonly Lab[] }) {
         </select>
       </label>
       {bug === null ? null : (
-        <button type="button" className="button small" onClick={() => void showBug(bug)}>
+        <button type="button" className="button small" onClick={() => void session.showBug(bug)}>
           Show me
         </button>
       )}

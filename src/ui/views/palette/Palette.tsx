@@ -13,7 +13,7 @@ import { type KeyboardEvent as ReactKeyboardEvent, useMemo, useRef, useState } f
 import { runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { opensPalette, takeKeys, textOf } from '../../actions/pendingKeys.ts';
-import { loadPreset } from '../../app/openPage.ts';
+import { loadPreset } from '../../app/loadPreset.ts';
 import { runUntilText } from '../../session/breakpoint.ts';
 import { session } from '../../session/pageSession.ts';
 import { pageStore } from '../../store/store.ts';

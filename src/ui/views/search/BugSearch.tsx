@@ -1,12 +1,11 @@
 // The search for bugs: what to search, how it goes, and a card for each thing that went wrong.
-
 import { useEffect, useRef, useState } from 'react';
 import { parseCondition, type ScenarioError } from '../../../language/parse.ts';
 import { CARRIER_BUGS, MEMBER_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
 import { JOB_BUG_IDS } from '../../../model/mapreduce.ts';
-import { ownRulesIn } from '../../../model/ownRule.ts';
 import { runningSetup } from '../../../model/runningSetup.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { ownRulesIn } from '../../../model/scriptParts.ts';
 import { BUG_IDS, type BugId, DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
 import type { FoundRun } from '../../../wire/protocol.ts';
 import { count } from '../../../wording/amounts.ts';
@@ -14,7 +13,7 @@ import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { foundDetail, foundTitle } from '../../../wording/foundRun.ts';
 import { seenText } from '../../../wording/seen.ts';
 import { countText } from '../../../wording/timeText.ts';
-import { areaOfRun } from '../../app/areas.ts';
+import { areaOfRun } from '../../app/leaveRun.ts';
 import { playText } from '../../app/playText.ts';
 import {
   linkTo,

@@ -5,7 +5,7 @@ import { serverIds } from '../../../model/processes.ts';
 import type { BugId, Setup } from '../../../model/setup.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import type { Sighting } from '../../../wording/sightings.ts';
-import { showBug } from '../../app/showBug.ts';
+import { session } from '../../session/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { SearchList } from '../../widgets/searchList/SearchList.tsx';
 import { offeredBugs } from './offeredBugs.ts';
@@ -63,7 +63,7 @@ function BugDetails(props: { readonly bug: BugId; readonly setup: Setup; readonl
   const isOfJob = JOB_BUG_IDS.some((id) => id === bug);
   const show = () => {
     openDialog(null);
-    void showBug(bug);
+    void session.showBug(bug);
   };
   return (
     <div className="bug-details" ref={box}>

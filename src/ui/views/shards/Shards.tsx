@@ -1,20 +1,12 @@
 // The sharded store: which group has which shard, what is on its way, and how it came to that.
-
 import { type CSSProperties, useState } from 'react';
 import type { ControlCall } from '../../../model/command.ts';
 import { announcedConfig, configsOf, groupMachine, groupMembers, newestConfig } from '../../../model/group.ts';
-import type { GroupId, NodeId } from '../../../model/ids.ts';
-import type { KvState } from '../../../model/kv.ts';
+import type { GroupId, NodeId, ShardId } from '../../../model/ids.ts';
+import type { KvState } from '../../../model/kvState.ts';
 import { toArray } from '../../../model/list.ts';
-import {
-  CONFIG_KEY,
-  CONTROLLER_GROUP,
-  firstConfig,
-  NOBODY,
-  readConfig,
-  type ShardConfig,
-  type ShardId,
-} from '../../../model/shard.ts';
+import { CONFIG_KEY, CONTROLLER_GROUP, firstConfig, NOBODY, readConfig } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
 import { IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';

@@ -1,6 +1,5 @@
 // What the Shards tab shows, computed from a world: who has which shard in which phase, how large it is, what has changed from
 // configuration to configuration.
-
 import type { Violation } from '../../../model/ghost.ts';
 import {
   actingLeaders,
@@ -10,10 +9,11 @@ import {
   groupMembers,
   newestConfig,
 } from '../../../model/group.ts';
-import type { GroupId, NodeId } from '../../../model/ids.ts';
+import type { GroupId, NodeId, ShardId } from '../../../model/ids.ts';
 import { kvBytes } from '../../../model/kv.ts';
 import { groupIds } from '../../../model/processes.ts';
-import { firstConfig, gidsOf, NOBODY, type ShardConfig, type ShardId } from '../../../model/shard.ts';
+import { firstConfig, gidsOf, NOBODY } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { World } from '../../../model/world.ts';
 import { type Holding, holdingsOf, type Idle, whyIdle } from '../../../wording/shardSummary.ts';
 

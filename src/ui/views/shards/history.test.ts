@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listOf } from '../../../model/list.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
-import type { ShardConfig } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { ClerkNode, World } from '../../../model/world.ts';
 import { clerk, entry, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { configDiffs } from './facts.ts';

@@ -1,9 +1,8 @@
 // Where lines, arrows and marks stand, in numbers.
-
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../model/event.ts';
+import type { Envelope } from '../../../model/message.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
-import type { Envelope } from '../../../model/world.ts';
 import type { RunSegment, Standing } from '../../../wire/segment.ts';
 import { vote } from '../../sampleWorld.fixture.ts';
 import { firstSpan, layoutDiagram, roomFor, type View } from './layout.ts';

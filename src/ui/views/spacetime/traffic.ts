@@ -1,8 +1,9 @@
 // What the diagram knows of a run: stretches joined end to end, each message in them as one flight. Pure; instants in ms.
-import type { Event, LossReason } from '../../../model/event.ts';
+import type { Event } from '../../../model/event.ts';
 import { firstWhere } from '../../../model/firstWhere.ts';
 import type { MessageId, NodeId, StepIndex, Tick } from '../../../model/ids.ts';
-import { type Envelope, type Message, messageId } from '../../../model/world.ts';
+import type { LossReason } from '../../../model/message.ts';
+import { type Envelope, type Message, messageId } from '../../../model/message.ts';
 import { BLOCK, type Cuts, type RunSegment, type Standing } from '../../../wire/segment.ts';
 import { TERM_HUES, termHue } from '../../theme/termColor.ts';
 import { type Happening, happeningsOf } from './marks.ts';

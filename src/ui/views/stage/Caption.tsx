@@ -1,5 +1,4 @@
 // What one is looking at: the scenario's own caption, or what the page makes of the situation.
-
 import { TriangleAlert } from 'lucide-react';
 import { type CSSProperties, lazy, memo, type Ref, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
@@ -23,8 +22,7 @@ import { useThrottled } from '../../store/throttle.ts';
 import { openTab } from '../../store/view.ts';
 import { Sentences, showWhole } from '../../widgets/Sentences.tsx';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
-import type { Box } from './layoutGroups.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { Box, StageLayout } from './places.ts';
 import { replacedRules } from './serverFacts.ts';
 import './caption.css';
 

@@ -2,14 +2,16 @@
 import { memo } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
 import { at } from '../../../model/list.ts';
-import type { ClerkNode, Operation, Reconfiguration, Timer, World } from '../../../model/world.ts';
+import type { Timer } from '../../../model/nodeBase.ts';
+import type { Operation } from '../../../model/operation.ts';
+import type { ClerkNode, Reconfiguration, World } from '../../../model/world.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { callWithin, opText, resultText } from '../../../wording/op.ts';
 import { usePage } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { isCrowd } from './Crowd.tsx';
 import { fitting } from './fitting.ts';
-import type { CardPlace } from './layoutStage.ts';
+import type { CardPlace } from './places.ts';
 import { RETRY_INSET, retryLength } from './timers.ts';
 import './clerk.css';
 

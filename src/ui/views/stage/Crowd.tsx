@@ -2,8 +2,8 @@
 // marks of SVG only at the cost of frames. Those that somebody points at or has picked stay marks (see Messages.tsx),
 // and all are again as soon as time stands still.
 import { memo, useLayoutEffect, useRef } from 'react';
-import { endsAtCut } from '../../../model/labrpc.ts';
-import { type Envelope, hasCuts, messageId } from '../../../model/world.ts';
+import { type Envelope, messageId } from '../../../model/message.ts';
+import { endsAtCut, hasCuts } from '../../../model/world.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { type LookNumbers, lookNumbers } from '../../figures/lookNumbers.ts';
 import { resolveColors } from '../../figures/resolveColors.ts';
@@ -12,7 +12,8 @@ import { type PageState, pageStore, type Selection, usePage, usePageStore } from
 import { useMedia } from '../../widgets/useMedia.ts';
 import { type CrowdCanvas, type CrowdPicture, NUMBERS } from './crowdPicture.ts';
 import { CALM, marksOf, paintedShapes } from './effects.ts';
-import { messageScale, type StageLayout } from './layoutStage.ts';
+import { messageScale } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import { paintedTimers } from './timers.ts';
 import { messageNear, placeInto, waysOf } from './ways.ts';
 

@@ -18,7 +18,7 @@ import {
   STILL,
   spreading,
 } from './effects.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import './effects.css';
 
 const NONE: readonly Effect[] = [];

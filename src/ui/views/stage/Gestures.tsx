@@ -4,9 +4,9 @@ import type { Command, Selector } from '../../../model/command.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
 import { closedPath, direction, moved, openPath, type Point, round } from '../../figures/geometry.ts';
-import { centreOf, type StageLayout, serverPlace } from './layoutStage.ts';
+import { centreOf, serverPlace } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import type { Wiring } from './sides.ts';
-import type { Gesture } from './useGestures.ts';
 import './gestures.css';
 
 interface Props {
@@ -133,3 +133,12 @@ export function processAt(layout: StageLayout, { x, y }: Point, grace = 8): Node
 function idSelector(id: NodeId): Selector {
   return { kind: 'id', id };
 }
+
+/** What the hand is doing. Places in stage units. */
+export type Gesture =
+  | { readonly kind: 'none' }
+  /** From a process towards the pointer; `to` is the process it is over. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly at: Point; readonly to: NodeId | null }
+  | { readonly kind: 'lasso'; readonly points: readonly Point[]; readonly inside: readonly NodeId[] }
+  /** A lasso is closed and waits for a yes. */
+  | { readonly kind: 'ask'; readonly side: readonly NodeId[]; readonly points: readonly Point[]; readonly at: Point };

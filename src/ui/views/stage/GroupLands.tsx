@@ -1,6 +1,5 @@
 // The lands of the groups of a sharded store, each in its group's own tint, with the group's shards on a shelf. What they show
 // is said in words by the names upon them (GroupNames.tsx).
-
 import { type CSSProperties, type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import {
   actingLeaders,
@@ -10,8 +9,9 @@ import {
   groupMembers,
   hasRunningMajority,
 } from '../../../model/group.ts';
-import type { GroupId } from '../../../model/ids.ts';
-import { CONTROLLER_GROUP, FIRST_GROUP, NOBODY, type ShardConfig, type ShardId } from '../../../model/shard.ts';
+import type { GroupId, ShardId } from '../../../model/ids.ts';
+import { CONTROLLER_GROUP, FIRST_GROUP, NOBODY } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { serversOf, type World } from '../../../model/world.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { holdingsOf } from '../../../wording/shardSummary.ts';
@@ -19,8 +19,7 @@ import { type Point, round } from '../../figures/geometry.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { GROUP_COLOURS, groupColor, groupLine, groupSoft } from '../../theme/groupColor.ts';
 import { fitting } from './fitting.ts';
-import type { Box, Land } from './layoutGroups.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { Box, Land, StageLayout } from './places.ts';
 import { isApart, sidesOf, type Wiring } from './sides.ts';
 import { sideWords } from './sideWords.ts';
 import './lands.css';

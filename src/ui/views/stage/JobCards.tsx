@@ -5,7 +5,8 @@ import { type FileCell, type FileState, type JobFiles, jobFilesOf } from '../../
 import type { CoordinatorNode, StoreNode, WorkerNode } from '../../../model/jobNodes.ts';
 import { type TaskState, taskState } from '../../../model/jobTable.ts';
 import { type Task, type TaskKind, taskName } from '../../../model/mapreduce.ts';
-import type { Timer, World } from '../../../model/world.ts';
+import type { Timer } from '../../../model/nodeBase.ts';
+import type { World } from '../../../model/world.ts';
 import { percent } from '../../../wording/amounts.ts';
 import {
   briefWord,
@@ -21,7 +22,8 @@ import { round } from '../../figures/geometry.ts';
 import { progress } from '../../figures/motion.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { fitting } from './fitting.ts';
-import { type CardPlace, cardPlace, type StageLayout } from './layoutStage.ts';
+import { cardPlace } from './layoutStage.ts';
+import type { CardPlace, StageLayout } from './places.ts';
 import './job.css';
 
 interface Props {

@@ -1,7 +1,7 @@
 // The stage of a MapReduce job: the ring's picture with the coordinator, the workers and the store.
 import { JobMarks } from './JobCards.tsx';
 import { jobWires, layoutJob } from './layoutJob.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import { type JobPicture, Ring, type RingProps } from './Ring.tsx';
 
 const JOB: JobPicture = { layout: layoutJob, wires: jobWires, Marks: JobMarks, Legend: JobLegend };

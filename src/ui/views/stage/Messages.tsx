@@ -2,8 +2,8 @@
 // those are marks that stand out or have the focus.
 import { memo, useMemo } from 'react';
 import { linkId, type MessageId } from '../../../model/ids.ts';
-import { endsAtCut } from '../../../model/labrpc.ts';
-import { type Envelope, messageId } from '../../../model/world.ts';
+import { type Envelope, messageId } from '../../../model/message.ts';
+import { endsAtCut } from '../../../model/world.ts';
 import { type Point, round, type Size } from '../../figures/geometry.ts';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLabel, messageLook, messageName } from '../../figures/messageLook.ts';
@@ -15,8 +15,8 @@ import { type Selection, usePage } from '../../store/store.ts';
 import { isCrowd, standsOut } from './Crowd.tsx';
 import { namesOn } from './channel.ts';
 import { boxAt, distanceToBox, figureBox, overlap } from './footprint.ts';
-import type { Box } from './layoutGroups.ts';
-import { isRoomy, messageScale, type StageLayout } from './layoutStage.ts';
+import { isRoomy, messageScale } from './layoutStage.ts';
+import type { Box, StageLayout } from './places.ts';
 import type { Wiring } from './sides.ts';
 import { type Placed, placeOn, waysOf } from './ways.ts';
 import './message.css';

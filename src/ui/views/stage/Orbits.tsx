@@ -3,7 +3,7 @@ import type { GroupId } from '../../../model/ids.ts';
 import { clip, wordText } from '../../../wording/op.ts';
 import { round } from '../../figures/geometry.ts';
 import { orbitPath } from './layoutGroups.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 
 interface Props {
   readonly layout: StageLayout;

@@ -2,8 +2,7 @@
 import { memo } from 'react';
 import type { World } from '../../../model/world.ts';
 import { openPath, round } from '../../figures/geometry.ts';
-import type { Column, Wall } from './layoutSides.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { Column, StageLayout, Wall } from './places.ts';
 import { columnWords, type SideWords } from './sideWords.ts';
 
 export function Partition({ layout, world }: { readonly layout: StageLayout; readonly world: World }) {

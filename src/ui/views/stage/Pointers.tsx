@@ -5,8 +5,8 @@ import { round } from '../../figures/geometry.ts';
 import { isHovered } from '../../store/hover.ts';
 import { usePage } from '../../store/store.ts';
 import { boxAt, figureBox, grown } from './footprint.ts';
-import type { Box } from './layoutGroups.ts';
-import { cardPlace, type StageLayout, serverPlace } from './layoutStage.ts';
+import { cardPlace, serverPlace } from './layoutStage.ts';
+import type { Box, StageLayout } from './places.ts';
 
 function boxOf(layout: StageLayout, id: NodeId): Box | null {
   const [server, card] = [serverPlace(layout, id), cardPlace(layout, id)];

@@ -1,13 +1,12 @@
 // The picture: servers, clerks and messages at the instant shown, and the gestures that act on them.
-
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import { leadersOf, membersInUse } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { isEqual } from '../../../model/isEqual.ts';
-import { workersOf } from '../../../model/jobNodes.ts';
+import { messageId } from '../../../model/message.ts';
 import { groupIds, idsOfKind, memberIds } from '../../../model/processes.ts';
 import { CLUSTER } from '../../../model/setup.ts';
-import { clerksOf, isCut, messageId, nodeOf, serversOf, type World } from '../../../model/world.ts';
+import { clerksOf, isCut, nodeOf, serversOf, type World, workersOf } from '../../../model/world.ts';
 import { Paints } from '../../figures/Gradients.tsx';
 import { cubicPath } from '../../figures/geometry.ts';
 import { messageLook } from '../../figures/messageLook.ts';
@@ -22,31 +21,32 @@ import { Effects } from './Effects.tsx';
 import { GestureLines, PartitionQuestion } from './Gestures.tsx';
 import { GroupNames, Lands } from './GroupLands.tsx';
 import type { JobMarks } from './JobCards.tsx';
-import type { JobLegend } from './JobStage.tsx';
 import type { jobWires, layoutJob } from './layoutJob.ts';
-import { cardPlace, layoutStage, type StageLayout, serverPlace } from './layoutStage.ts';
+import { cardPlace, layoutStage, serverPlace } from './layoutStage.ts';
 import { Messages } from './Messages.tsx';
 import { Orbits } from './Orbits.tsx';
 import { Partition } from './Partition.tsx';
 import { Pointers } from './Pointers.tsx';
+import type { Side, StageLayout } from './places.ts';
 import { type About, clerksInLesson, linksOf, pointedAt } from './pointing.ts';
 import { ServerMark } from './ServerMark.tsx';
 import { Names } from './ServerNames.tsx';
 import { selectedKeys, shownKey, wordsOf } from './serverData.ts';
 import { badgeText, oldLeaders, partsIn } from './serverFacts.ts';
-import { isRestOfStore, type Side, splitOf } from './sides.ts';
+import { isRestOfStore, splitOf } from './sides.ts';
 import { targetOf, useGestures } from './useGestures.ts';
 import { useGlide } from './useGlide.ts';
 import { Links, RequestLine, SideArea } from './Wires.tsx';
 import { waysOf } from './ways.ts';
 import './stage.css';
+import type { ReactNode } from 'react';
 
 /** What a job adds to the picture: its parts come with the first job (JobStage.tsx). */
 export interface JobPicture {
   readonly layout: typeof layoutJob;
   readonly wires: typeof jobWires;
   readonly Marks: typeof JobMarks;
-  readonly Legend: typeof JobLegend;
+  readonly Legend: (props: { readonly layout: StageLayout; readonly unit: number }) => ReactNode;
 }
 
 /** A run, and the room for it in CSS px; `unit`: the px of a stage unit. */

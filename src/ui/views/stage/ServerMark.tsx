@@ -1,5 +1,4 @@
 // One server: its data inside, its role as shape, its term as colour and badge. Its name stands above all that flies (ServerNames.tsx).
-
 import { type CSSProperties, memo } from 'react';
 import { everyVoter, type Part } from '../../../model/members.ts';
 import type { Missing } from '../../../model/recording.ts';
@@ -10,7 +9,7 @@ import { Body, LEARNER, Outline, PauseBars, shapeOf, TermBadge, VoteBead } from 
 import { beadAt, gaugePath } from '../../figures/serverShape.ts';
 import { termColor, termInk, termSoft } from '../../theme/termColor.ts';
 import { badgeAt, badgeHeight, outline } from './footprint.ts';
-import type { ServerPlace } from './layoutStage.ts';
+import type { ServerPlace } from './places.ts';
 import { dataShown, fitData, LETTER, type ServerData } from './serverData.ts';
 import { serverName } from './serverFacts.ts';
 import { TimerArc, WriteRing } from './TimerArc.tsx';

@@ -9,7 +9,8 @@ import { usePage } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { baseLine, labelBox } from './footprint.ts';
 import { type Free, labelRoom, labelWords } from './labelRoom.ts';
-import { type ServerPlace, type StageLayout, serverPlace } from './layoutStage.ts';
+import { serverPlace } from './layoutStage.ts';
+import type { ServerPlace, StageLayout } from './places.ts';
 import { remark, roleWord } from './serverFacts.ts';
 
 interface Props {

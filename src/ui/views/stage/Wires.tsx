@@ -1,15 +1,16 @@
 // What lies beneath the servers: the shapes around sets of them, the lines between servers, the clerks' open requests.
-
 import { memo, useMemo } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
 import { cubicDirection, cubicPath, degrees, onCubic, openPath, type Point, round } from '../../figures/geometry.ts';
 import { betweenServers, LANE } from './channel.ts';
 import type { jobWires } from './layoutJob.ts';
-import { MANY, type ServerPlace, type StageLayout } from './layoutStage.ts';
-import { isApart, type Side, sideShape, type Wiring } from './sides.ts';
+import { MANY } from './layoutStage.ts';
+import type { ServerPlace, Side, StageLayout } from './places.ts';
+import { isApart, sideShape, type Wiring } from './sides.ts';
 import { waysOf } from './ways.ts';
 import './wires.css';
+import type { LinkShape } from './places.ts';
 
 interface SideAreaProps {
   readonly layout: StageLayout;
@@ -107,23 +108,6 @@ function CutMark({ at }: { readonly at: Point }) {
 }
 
 // The lines between servers: open, broken, or broken one way.
-
-/** The line of one pair of servers. */
-export interface LinkShape {
-  readonly a: NodeId;
-  readonly b: NodeId;
-  /** one-way: only `path` still works. lossy: open, but some messages are lost. */
-  readonly kind: 'open' | 'lossy' | 'cut' | 'one-way';
-  readonly path: string;
-  /** one-way: the way of the cut direction, beside `path`. */
-  readonly cutPath: string | null;
-  /** Where the × stands; null: none is drawn. */
-  readonly mark: Point | null;
-  /** one-way: where the arrow head of the direction that works stands, and which way it points. */
-  readonly arrow: { readonly at: Point; readonly towards: Point } | null;
-  /** one-way: the direction that is cut. */
-  readonly cutFrom: NodeId | null;
-}
 
 /** The lines to be drawn. None crosses a wall. On a dense stage there are only those that are not as they should be. */
 export function linkShapes(wiring: Wiring, layout: StageLayout, sides: readonly Side[]): readonly LinkShape[] {

@@ -14,16 +14,8 @@ import {
 } from '../../figures/geometry.ts';
 import { boxAt, distanceToBox, grown, labelBox, textBoxes } from './footprint.ts';
 import { jobChannel } from './jobWays.ts';
-import type { Box } from './layoutGroups.ts';
-import {
-  bottomOf,
-  type CardPlace,
-  cardPlace,
-  messageScale,
-  type ServerPlace,
-  type StageLayout,
-  serverPlace,
-} from './layoutStage.ts';
+import { bottomOf, cardPlace, messageScale, serverPlace } from './layoutStage.ts';
+import type { Box, CardPlace, ServerPlace, StageLayout } from './places.ts';
 
 /** How far messages of the two directions of a link keep apart, as a share of a server's radius. */
 export const LANE = 0.17;

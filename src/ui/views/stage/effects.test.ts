@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Happening } from '../../../model/event.ts';
-import type { Operation } from '../../../model/world.ts';
+import type { Operation } from '../../../model/operation.ts';
 import { envelope, vote } from '../../sampleWorld.fixture.ts';
 import { effectsAt, isSameMarks, marksOf } from './effects.ts';
 

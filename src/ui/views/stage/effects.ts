@@ -1,17 +1,18 @@
 // What has just happened, as marks that fade: a function of the instant shown and of the recent events.
 // A mark lasts so many ms of the reader's own time, whatever the speed; paused on a step, it stands at its beginning.
-import type { Event, LossReason } from '../../../model/event.ts';
+import type { Event } from '../../../model/event.ts';
 import type { NodeId, Term } from '../../../model/ids.ts';
 import { isKvOp } from '../../../model/kv.ts';
 import type { TaskKind } from '../../../model/mapreduce.ts';
-import type { Envelope } from '../../../model/world.ts';
+import type { Envelope, LossReason } from '../../../model/message.ts';
 import { type Cubic, clamp, cubicDirection, onCubic, type Point, round } from '../../figures/geometry.ts';
 import { messageLook } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
 import type { PageState } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { PaintedShape } from './crowdPicture.ts';
-import { cardPlace, messageScale, type StageLayout, serverPlace } from './layoutStage.ts';
+import { cardPlace, messageScale, serverPlace } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import { waysOf } from './ways.ts';
 
 /** One fading mark of an event; `age` runs from 0 (now) to 1 (gone). */

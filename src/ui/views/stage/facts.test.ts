@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { PRESETS } from '../../../content/presets/presets.ts';
 import { listOf } from '../../../model/list.ts';
-import type { Operation, Pending, Reconfiguration } from '../../../model/world.ts';
+import type { Operation } from '../../../model/operation.ts';
+import type { Pending, Reconfiguration } from '../../../model/world.ts';
 import { callWithin } from '../../../wording/op.ts';
 import { shapeOf } from '../../figures/ServerFigure.tsx';
 import { clerk, envelope, logOf, put, server } from '../../sampleWorld.fixture.ts';

@@ -2,22 +2,7 @@
 // Arithmetic alone; lengths in stage units, from the server's centre.
 import { clamp, distance, type Point } from '../../figures/geometry.ts';
 import { GAUGE_END } from '../../figures/serverShape.ts';
-import type { Box } from './layoutGroups.ts';
-
-/** Where a server's label stands, seen from the server; none: there is no room for it. */
-export type LabelSide = 'above' | 'below' | 'left' | 'right' | 'none';
-
-/** What decides how much room a server takes. */
-export interface Footprint {
-  readonly radius: number;
-  readonly label: LabelSide;
-  /** There is only room for its name, not for the role's word beside that of its neighbour. */
-  readonly isBrief: boolean;
-  /** One of many: its label is its name, and no room is kept for a badge. */
-  readonly dense: boolean;
-  /** No text of the server is smaller. */
-  readonly fontSize: number;
-}
+import type { Box, Footprint, LabelSide } from './places.ts';
 
 /** How far something reaches to each side. */
 export interface Extent {

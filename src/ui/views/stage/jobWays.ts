@@ -1,7 +1,7 @@
 // The ways of messages between a job's workers and those that they speak to. Arithmetic alone, no DOM; lengths in stage units.
 import type { NodeId } from '../../../model/ids.ts';
 import { along, type Cubic, direction, moved, type Point } from '../../figures/geometry.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 
 /** How far the two directions of a way keep apart, and how far a way ends from what it leads to. */
 const LANE = 4;

@@ -3,7 +3,7 @@
 import { clamp } from '../../figures/geometry.ts';
 import { fitting } from './fitting.ts';
 import { boxAt, distanceToBox, labelBox, outline, overlap, textBoxes } from './footprint.ts';
-import type { ServerPlace, StageLayout } from './layoutStage.ts';
+import type { ServerPlace, StageLayout } from './places.ts';
 
 /** The usual widths of a letter of the name and of the words after it, in font sizes, and the gap between them. */
 const NAME_LETTER = 0.7;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { EMPTY_GHOST } from '../../../model/ghost.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
-import { firstConfig, type ShardConfig, type ShardKvState } from '../../../model/shard.ts';
+import { firstConfig, type ShardKvState } from '../../../model/shard.ts';
+import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { server, worldOf } from '../../sampleWorld.fixture.ts';
 import { isSameLand, landFacts, landName, remarkLine } from './GroupLands.tsx';
 

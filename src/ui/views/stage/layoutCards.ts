@@ -2,7 +2,7 @@
 // Arithmetic alone; lengths in stage units.
 import type { NodeId } from '../../../model/ids.ts';
 import { clamp, type Size } from '../../figures/geometry.ts';
-import type { CardPlace, StageSize } from './layoutStage.ts';
+import type { CardPlace, StageSize } from './places.ts';
 
 const MARGIN = 16;
 /** What the cards of a wide stage leave the words of its height. */

@@ -5,8 +5,9 @@ import { DEFAULT_SETUP, LIMITS, SETUP_OPTIONS } from '../../../model/setup.ts';
 import { distance, onCubic } from '../../figures/geometry.ts';
 import { channel } from './channel.ts';
 import { isNumbered, squaresOn } from './GroupLands.tsx';
-import { type Box, orbitPath } from './layoutGroups.ts';
+import { orbitPath } from './layoutGroups.ts';
 import { layoutStage } from './layoutStage.ts';
+import type { Box } from './places.ts';
 
 function storeOf(
   groups: number,

@@ -2,26 +2,7 @@
 // of its servers below them. Arithmetic alone.
 import type { GroupId } from '../../../model/ids.ts';
 import { clamp, direction, distance, onEllipse, type Point, round } from '../../figures/geometry.ts';
-import type { Group, RingPlace, Room } from './layoutStage.ts';
-
-/** A rectangle, in stage units. */
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** The ground of one group. */
-export interface Land {
-  readonly box: Box;
-  /** The line with its name: its left end and its middle. */
-  readonly name: Point;
-  /** How much room the line has, in stage units. */
-  readonly line: number;
-  /** Where its shards stand, below the name. */
-  readonly shelf: Box;
-  /** A small land beside a large one: its servers stand close together, and bear no names. */
-  readonly bare: boolean;
-}
+import type { Box, Group, Land, RingPlace, Room } from './places.ts';
 
 /** Between two lands, and from a land's edge to what stands on it. */
 const GAP = 10;

@@ -4,7 +4,8 @@ import { distance, onCubic } from '../../figures/geometry.ts';
 import { channel } from './channel.ts';
 import { jobChannel } from './jobWays.ts';
 import { type JobCast, layoutJob } from './layoutJob.ts';
-import { type CardPlace, centreOf, type StageLayout } from './layoutStage.ts';
+import { centreOf } from './layoutStage.ts';
+import type { CardPlace, StageLayout } from './places.ts';
 
 const ids = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 

@@ -5,21 +5,11 @@ import type { NodeId } from '../../../model/ids.ts';
 import { CLUSTER } from '../../../model/setup.ts';
 import { linkRule } from '../../../model/world.ts';
 import { clamp, cubicDirection, cubicPath, onCubic, onEllipse, type Point, type Size } from '../../figures/geometry.ts';
-import { extent, type Footprint } from './footprint.ts';
+import { extent } from './footprint.ts';
 import { jobChannel } from './jobWays.ts';
-import type { Box } from './layoutGroups.ts';
-import {
-  bottomOf,
-  type CardPlace,
-  type RingPlace,
-  rightOf,
-  type ServerPlace,
-  type StageLayout,
-  type StageSize,
-  wordsRoom,
-} from './layoutStage.ts';
+import { bottomOf, rightOf, wordsRoom } from './layoutStage.ts';
+import type { Box, CardPlace, Footprint, LinkShape, RingPlace, ServerPlace, StageLayout, StageSize } from './places.ts';
 import type { Wiring } from './sides.ts';
-import type { LinkShape } from './Wires.tsx';
 
 /** Who takes part, each kind in its order. */
 export interface JobCast {

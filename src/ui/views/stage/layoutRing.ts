@@ -1,19 +1,8 @@
 // Where the servers of a cluster, or of one side of a partition, stand in the room that they have: on the ring that makes them
 // largest while nothing of one covers anything of another. Arithmetic alone; lengths in stage units.
 import { clamp, distance, onEllipse, type Point } from '../../figures/geometry.ts';
-import {
-  boxAt,
-  distanceToBox,
-  type Extent,
-  extent,
-  type Footprint,
-  type LabelSide,
-  labelSide,
-  outline,
-  overlap,
-  textBoxes,
-} from './footprint.ts';
-import type { Room } from './layoutStage.ts';
+import { boxAt, distanceToBox, type Extent, extent, labelSide, outline, overlap, textBoxes } from './footprint.ts';
+import type { Footprint, LabelSide, Room, Seat, SeatedRing } from './places.ts';
 
 /** The radius that servers have if there is room: as a share of the room's height and width, and its bounds. */
 const SHARE = { tall: 0.11, wide: 0.1 };
@@ -29,20 +18,6 @@ const WIDE = [1.45, 2.4, Number.POSITIVE_INFINITY];
 const DENSE = { tall: 3, wide: 2.2 };
 /** So many parts of an ellipse are measured. */
 const PARTS = 720;
-
-/** A server's place on a ring. */
-export interface Seat extends Footprint {
-  readonly centre: Point;
-}
-
-/** An ellipse with its seats, clockwise. */
-export interface SeatedRing {
-  readonly centre: Point;
-  readonly rx: number;
-  readonly ry: number;
-  readonly radius: number;
-  readonly seats: readonly Seat[];
-}
 
 /** What is asked of a ring. */
 export interface RingWish {

@@ -2,26 +2,8 @@
 // Arithmetic alone; lengths in stage units.
 import type { NodeId } from '../../../model/ids.ts';
 import { clamp, direction, distance, onEllipse, type Point } from '../../figures/geometry.ts';
-import type { Box } from './layoutGroups.ts';
-import { layoutDenseRing, layoutRing, type RingWish, type SeatedRing } from './layoutRing.ts';
-import type { Room } from './layoutStage.ts';
-import type { Side } from './sides.ts';
-
-/** The column of one side. Of more than three sides, the smallest share one. */
-export interface Column extends SeatedRing {
-  readonly sides: readonly Side[];
-  /** Who has which of the seats. */
-  readonly ids: readonly NodeId[];
-  /** Where it says how many servers it has. */
-  readonly heading: Box;
-}
-
-/** The line between two columns. */
-export interface Wall {
-  readonly x: number;
-  readonly top: number;
-  readonly bottom: number;
-}
+import { layoutDenseRing, layoutRing, type RingWish } from './layoutRing.ts';
+import type { Box, Column, Room, SeatedRing, Side, Wall } from './places.ts';
 
 const MOST_COLUMNS = 3;
 /** Between two columns, as a share of the room's width, and at least. */

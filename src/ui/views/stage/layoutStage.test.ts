@@ -5,7 +5,8 @@ import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { distance, onCubic, round } from '../../figures/geometry.ts';
 import { channel, namesOn } from './channel.ts';
 import { boxAt, distanceToBox, extent, overlap, textBoxes } from './footprint.ts';
-import { layoutStage, type StageLayout, serverPlace } from './layoutStage.ts';
+import { layoutStage, serverPlace } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import { waysOf } from './ways.ts';
 
 function stageOf(servers: number, clerks: number, width: number, height: number) {

@@ -2,67 +2,24 @@
 // them. Arithmetic alone, no DOM.
 // Lengths in stage units: one unit is one CSS px at the usual root font size of 16 px.
 import type { GroupId, NodeId } from '../../../model/ids.ts';
-import { clamp, onEllipse, type Point, round, type Size } from '../../figures/geometry.ts';
+import { clamp, onEllipse, type Point, round } from '../../figures/geometry.ts';
 import { labelSide } from './footprint.ts';
 import { cardsBelow, cardsBeside, cardsNear } from './layoutCards.ts';
-import { BESIDE, type Box, isUpright, type Land, ringsAround, ringsIn } from './layoutGroups.ts';
-import { layoutDenseRing, layoutRing, type Seat, wishedRadius } from './layoutRing.ts';
-import { type Column, layoutSides, type Wall } from './layoutSides.ts';
-import type { Split } from './sides.ts';
-
-/** A server's place: the centre of its shape, and its label's. */
-export interface ServerPlace extends Seat {
-  readonly id: NodeId;
-  /** The offset of its ring in `rings`. */
-  readonly ring: number;
-}
-
-/** One Raft group: the ellipse that its servers stand on, and where its name begins. */
-export interface RingPlace {
-  readonly group: GroupId;
-  readonly ids: readonly NodeId[];
-  readonly centre: Point;
-  readonly rx: number;
-  readonly ry: number;
-  /** The radius of its servers. */
-  readonly radius: number;
-  /** The group's own ground; null: it has the whole stage, and no name. */
-  readonly land: Land | null;
-}
-
-/** A card: a clerk's, or a process's of a job. */
-export interface CardPlace {
-  readonly id: NodeId;
-  readonly kind: 'clerk' | 'coordinator' | 'worker' | 'store';
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** The whole stage. */
-export interface StageLayout {
-  readonly size: Size;
-  /** Where the caption and the verdicts stand: they keep to it. */
-  readonly words: Box;
-  /** A MapReduce job (jobLayout.ts) and not a ring alone. */
-  readonly isJob: boolean;
-  /** A narrow stage: the caption stands above the ring and the clerks below it. */
-  readonly narrow: boolean;
-  /** Many servers: small shapes, labels without the role's word, no lines between all pairs. */
-  readonly dense: boolean;
-  /** The radius of the largest servers. */
-  readonly radius: number;
-  readonly rings: readonly RingPlace[];
-  readonly servers: readonly ServerPlace[];
-  readonly cards: readonly CardPlace[];
-  /** The sides of a partition, from left to right, and what stands between them. None: the servers stand on their rings. */
-  readonly columns: readonly Column[];
-  readonly walls: readonly Wall[];
-  /** Offsets in `servers` and `cards`, by id. */
-  readonly serverAt: Readonly<Record<NodeId, number>>;
-  readonly cardAt: Readonly<Record<NodeId, number>>;
-}
+import { BESIDE, isUpright, ringsAround, ringsIn } from './layoutGroups.ts';
+import { layoutDenseRing, layoutRing, wishedRadius } from './layoutRing.ts';
+import { layoutSides } from './layoutSides.ts';
+import type {
+  Box,
+  CardPlace,
+  Column,
+  Group,
+  Seat,
+  ServerPlace,
+  Split,
+  StageLayout,
+  StageSize,
+  Wall,
+} from './places.ts';
 
 const NARROW = 620;
 /** A low stage is narrow only when it is narrower than this: words above the ring would leave it no height. */
@@ -91,12 +48,6 @@ const USUAL = 30;
 const LARGE = 1.3;
 /** The least radius with which a narrow stage has room for words beside its messages. */
 const ROOMY = 24;
-
-/** The servers of one Raft group, in order. */
-export interface Group {
-  readonly group: GroupId;
-  readonly ids: readonly NodeId[];
-}
 
 /**
  * The stage of these processes in this much room. Servers stand clockwise from 12 o'clock, in order. `focus`: see `ringsAround`.
@@ -229,14 +180,6 @@ function landsIn(
   return { radius: rings.radius, rings: [...rings.rings, ...asked.rings] };
 }
 
-/** A part of the stage, by its edges. */
-export interface Room {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
-
 /** The place of a server, or undefined for what is none. */
 export function serverPlace(layout: StageLayout, id: NodeId): ServerPlace | undefined {
   const offset = layout.serverAt[id];
@@ -276,11 +219,6 @@ const WORDS_SHARE = 0.4;
 const WORDS_LOWER = 176;
 /** Their lower edge on a narrow stage: room for a verdict and three lines. */
 const WORDS_ABOVE = 90;
-
-/** The stage's size. A silent stage has no words: another part of the page says what happens. */
-export interface StageSize extends Size {
-  readonly isSilent?: boolean;
-}
 
 /** The room of the words; on a wide stage down to an edge that something else may set. */
 export function wordsRoom({ width, isSilent }: StageSize, narrow: boolean, bottom = WORDS_LOWER): Box {

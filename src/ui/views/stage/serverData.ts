@@ -3,8 +3,9 @@ import type { Stop } from '../../../model/director.ts';
 import type { GroupId } from '../../../model/ids.ts';
 import { dataOf, isKvOp, type MachineState, type Op } from '../../../model/kv.ts';
 import { at, type List, slice } from '../../../model/list.ts';
+import { messageId } from '../../../model/message.ts';
 import { CONTROLLER_GROUP, shardOf } from '../../../model/shard.ts';
-import { clerksOf, hasLoad, messageId, nodeOf, type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { clerksOf, hasLoad, nodeOf, type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import { wordText } from '../../../wording/op.ts';
 import type { Selection } from '../../store/store.ts';
 

@@ -7,7 +7,7 @@ import type { ServerNode, World } from '../../../model/world.ts';
 import { asksFirst } from '../../../wording/clusterSummary.ts';
 import { clip } from '../../../wording/op.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
-import type { ServerPlace } from './layoutStage.ts';
+import type { ServerPlace } from './places.ts';
 import { dataText, type ServerData } from './serverData.ts';
 
 /** The servers that think they lead, although a majority is in a later term. */

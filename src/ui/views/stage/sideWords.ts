@@ -4,7 +4,7 @@ import type { GroupId, NodeId } from '../../../model/ids.ts';
 import { everyVoter, votingLists } from '../../../model/members.ts';
 import { countOf, hasMajority } from '../../../model/quorum.ts';
 import { serversOf, type World } from '../../../model/world.ts';
-import type { Side } from './sides.ts';
+import type { Side } from './places.ts';
 
 export interface SideWords {
   /** `2 of 5 running`, and then the same in fewer letters. */

@@ -4,10 +4,7 @@ import type { NodeId } from '../../../model/ids.ts';
 import { linkRule, type World } from '../../../model/world.ts';
 import { closedPath, distance, distanceToLine, onEllipse, openPath, type Point } from '../../figures/geometry.ts';
 import { outline } from './footprint.ts';
-import type { ServerPlace, StageLayout } from './layoutStage.ts';
-
-/** One side of a partition: its servers, in order. */
-export type Side = readonly NodeId[];
+import type { ServerPlace, Side, Split, StageLayout } from './places.ts';
 
 /** The part of a world that says who reaches whom. */
 export type Wiring = Pick<World, 'setup' | 'link' | 'links' | 'unplugged'>;
@@ -38,13 +35,6 @@ export function sidesOf(wiring: Wiring, servers: readonly NodeId[]): readonly Si
     sides.push(servers.filter((id) => side.includes(id)));
   }
   return sides;
-}
-
-/** A partition. */
-export interface Split {
-  readonly sides: readonly Side[];
-  /** For each clerk that reaches only one side, a server of that side. */
-  readonly clerks: Readonly<Record<NodeId, NodeId>>;
 }
 
 /** The partition of these servers; null: there is none. */

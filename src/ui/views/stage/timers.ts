@@ -1,16 +1,18 @@
 // Timers as lines: an arc about a server, and a line along the card of a client that waits. Arithmetic alone, no DOM. SVG draws them
 // (TimerArc.tsx); with a crowd of messages, they're painted on its canvas, so that a browser needn't paint the whole ring again.
 import type { Tick } from '../../../model/ids.ts';
-import { leaseOf } from '../../../model/reads.ts';
+import { leaseOf } from '../../../model/lease.ts';
+import type { Timer } from '../../../model/nodeBase.ts';
 import type { Setup } from '../../../model/setup.ts';
-import type { ClerkNode, ServerNode, Timer, World } from '../../../model/world.ts';
+import type { ClerkNode, ServerNode, World } from '../../../model/world.ts';
 import { round } from '../../figures/geometry.ts';
 import { timerShare } from '../../figures/motion.ts';
 import { shapeOf } from '../../figures/ServerFigure.tsx';
 import { gaugePath } from '../../figures/serverShape.ts';
 import { termColor } from '../../theme/termColor.ts';
 import type { PaintedShape } from './crowdPicture.ts';
-import { type CardPlace, cardPlace, type StageLayout, serverPlace } from './layoutStage.ts';
+import { cardPlace, serverPlace } from './layoutStage.ts';
+import type { CardPlace, StageLayout } from './places.ts';
 
 /** What is left of a timer, as an arc. */
 export interface Arc {

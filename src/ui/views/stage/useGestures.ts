@@ -1,6 +1,5 @@
 // The reader's hands on the stage: pick, drag from process to process, lasso, open a menu. Gestures are state of the
 // page's edge and of nothing else; what they mean is handsCommand.ts, and only a finished one becomes a command.
-
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
 import { inspect } from '../../actions/inspect.ts';
@@ -11,18 +10,9 @@ import { session } from '../../session/pageSession.ts';
 import { pageStore, type Selection } from '../../store/store.ts';
 import { hover } from '../../store/view.ts';
 import { inCrowd, isCrowd } from './Crowd.tsx';
-import { dragProposal, enclosed, partitionCommand, processAt } from './Gestures.tsx';
-import type { StageLayout } from './layoutStage.ts';
+import { dragProposal, enclosed, type Gesture, partitionCommand, processAt } from './Gestures.tsx';
+import type { StageLayout } from './places.ts';
 import type { Wiring } from './sides.ts';
-
-/** What the hand is doing. Places in stage units. */
-export type Gesture =
-  | { readonly kind: 'none' }
-  /** From a process towards the pointer; `to` is the process it is over. */
-  | { readonly kind: 'link'; readonly from: NodeId; readonly at: Point; readonly to: NodeId | null }
-  | { readonly kind: 'lasso'; readonly points: readonly Point[]; readonly inside: readonly NodeId[] }
-  /** A lasso is closed and waits for a yes. */
-  | { readonly kind: 'ask'; readonly side: readonly NodeId[]; readonly points: readonly Point[]; readonly at: Point };
 
 const IDLE: Gesture = { kind: 'none' };
 /** So far a pointer may tremble before a click is a drag, and so long a finger rests before it opens a menu. */

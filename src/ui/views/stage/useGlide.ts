@@ -6,7 +6,8 @@ import { type PageState, usePage, usePageStore } from '../../store/store.ts';
 import { useMedia } from '../../widgets/useMedia.ts';
 import { isNearlyCrowd } from './Crowd.tsx';
 import { CALM, spreading } from './effects.ts';
-import { cardPlace, type StageLayout, serverPlace } from './layoutStage.ts';
+import { cardPlace, serverPlace } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 
 /** How long it takes, in ms of the reader's time, and in how many steps. */
 const LASTS = 450;

@@ -1,7 +1,7 @@
 // Where messages are on their ways: what the marks, the crowd and the hand all ask.
 import type { MessageId, NodeId } from '../../../model/ids.ts';
-import { endsAtCut } from '../../../model/labrpc.ts';
-import { type Envelope, messageId } from '../../../model/world.ts';
+import { type Envelope, messageId } from '../../../model/message.ts';
+import { endsAtCut } from '../../../model/world.ts';
 import {
   type Cubic,
   clamp,
@@ -15,7 +15,7 @@ import {
 import { drawnProgress, strength } from '../../figures/motion.ts';
 import type { MessagePose } from '../../figures/paintMessage.ts';
 import { channel } from './channel.ts';
-import type { StageLayout } from './layoutStage.ts';
+import type { StageLayout } from './places.ts';
 import type { Wiring } from './sides.ts';
 
 /** The length of a tail, in stage units. One that has just been sent has a short one, which shows where it's going. */

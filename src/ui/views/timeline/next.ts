@@ -1,24 +1,15 @@
 // What will happen next, in words, read off the world: the same order of precedence as the engine's step.
-
 import type { Command, MessageCommand, Selection, Selector } from '../../../model/command.ts';
 import { blockOf } from '../../../model/director.ts';
 import { leadersOf } from '../../../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../../../model/ids.ts';
-import { endsAtCut } from '../../../model/labrpc.ts';
 import { taskName } from '../../../model/mapreduce.ts';
 import { withNodes, withoutNames } from '../../../model/meant.ts';
+import { type Envelope, type Message, messageId } from '../../../model/message.ts';
 import { kindOf } from '../../../model/messageTraits.ts';
 import type { Action, UserCommand } from '../../../model/scenario.ts';
 import { selectorsOf } from '../../../model/scriptParts.ts';
-import {
-  type Envelope,
-  linkRule,
-  type Message,
-  messageId,
-  type Node,
-  nodeOf,
-  type World,
-} from '../../../model/world.ts';
+import { endsAtCut, linkRule, type Node, nodeOf, type World } from '../../../model/world.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { messageText } from '../../../wording/message.ts';
 import { countText } from '../../../wording/timeText.ts';

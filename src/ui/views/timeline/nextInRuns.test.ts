@@ -6,7 +6,8 @@ import { CHECKED, simulate } from '../../../engine/timeline/source.ts';
 import { parse } from '../../../language/parse.ts';
 import type { Event } from '../../../model/event.ts';
 import { NEVER } from '../../../model/ids.ts';
-import { messageId, type World } from '../../../model/world.ts';
+import { messageId } from '../../../model/message.ts';
+import type { World } from '../../../model/world.ts';
 import { jobDataFor } from '../../session/jobData.ts';
 import { nextEvent } from './next.ts';
 

@@ -1,6 +1,6 @@
 // All scenarios, by chapter, with a search.
 import { PRESETS } from '../../../content/presets/presets.ts';
-import { loadPreset } from '../../app/openPage.ts';
+import { loadPreset } from '../../app/loadPreset.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { SearchList } from '../../widgets/searchList/SearchList.tsx';

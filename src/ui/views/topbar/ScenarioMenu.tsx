@@ -3,7 +3,8 @@ import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from
 import { Search } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { PRESETS } from '../../../content/presets/presets.ts';
-import { loadPreset, openHome } from '../../app/openPage.ts';
+import { loadPreset } from '../../app/loadPreset.ts';
+import { openHome } from '../../app/openHome.ts';
 import { selectIsPresenting, selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog, openTab } from '../../store/view.ts';

@@ -2,7 +2,8 @@
 import { X } from 'lucide-react';
 import { useRef, useState, useSyncExternalStore } from 'react';
 import { LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
-import { Learn, Slot } from '../../LazyViews.tsx';
+import { Learn } from '../../LazyScreens.tsx';
+import { Slot } from '../../LazyViews.tsx';
 import { resumeLesson } from '../../lessons/openLesson.ts';
 import { readLessonDraft, saveLessonDraft } from '../../store/lessonDraft.ts';
 import { SLOTS, watchSlot } from '../../store/storage.ts';

@@ -1,0 +1,25 @@
+// Opens a preset that the user has chosen.
+import { session } from '../session/pageSession.ts';
+import { pageStore } from '../store/store.ts';
+import { openTab } from '../store/view.ts';
+
+/**
+ * Starts a preset in the Play area and opens the tab that it wants. If the last preset opened a tab, it's closed again. A presentation
+ * goes on with it, and waits at its first caption.
+ */
+export async function loadPreset(id: string): Promise<void> {
+  const [{ presetOf }, { parse }] = await Promise.all([
+    import('../../content/presets/presets.ts'),
+    import('../../language/parse.ts'),
+  ]);
+  const next = presetOf(id);
+  if (!next) return;
+  const { tab, preset, presenting } = pageStore.getState();
+  const last = preset === null ? undefined : presetOf(preset);
+  pageStore.setState({ area: 'play' });
+  openTab(next.tab ?? (tab === last?.tab ? 'logs' : tab));
+  if (presenting !== null) pageStore.setState({ area: 'learn', presenting: 'play' });
+  const begin = presenting === null ? { autoplay: true } : { cursor: { tick: 0 } };
+  const parsed = parse(next.text);
+  if (parsed.ok) await session.load(parsed.scenario, { preset: id, ...begin });
+}
