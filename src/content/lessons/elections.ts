@@ -119,26 +119,32 @@ wait 40
 
 about servers
 stop Five servers have just started. None of them leads. Each waits a random time, and its arc shows how much is left.
+let first = 0
 
 about servers
 question Who will be the first to run out of time? Look at the arcs. {
   choice n1
-    if n1.role = candidate
+    if $first = 1
     because The server with the shortest arc is the first.
   choice n2
-    if n2.role = candidate
+    if $first = 2
     because The server with the shortest arc is the first.
   choice n3
-    if n3.role = candidate
+    if $first = 3
     because The server with the shortest arc is the first.
   choice n4
-    if n4.role = candidate
+    if $first = 4
     because The server with the shortest arc is the first.
   choice n5
-    if n5.role = candidate
+    if $first = 5
     because The server with the shortest arc is the first.
 }
 await elections >= 1
+if n1.role = candidate { let first = 1 }
+if n2.role = candidate { let first = 2 }
+if n3.role = candidate { let first = 3 }
+if n4.role = candidate { let first = 4 }
+if n5.role = candidate { let first = 5 }
 wait 8
 reveal
 
