@@ -79,7 +79,7 @@ test('what does not come to hold is told, and the run is where it was', { tag: '
   await dialog.getByRole('textbox', { name: 'Condition' }).fill('violation');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(notices(playground)).toContainText('“A rule is broken”', { timeout: 45_000 });
-  await expect(notices(playground)).toContainText('no rule was broken');
+  await expect(notices(playground)).toContainText('No rule was broken');
   await playground.atStep(ELECTED.step);
   expect(await playground.drawn()).toEqual(before);
 });

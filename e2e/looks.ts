@@ -16,8 +16,11 @@ export function overlaps(page: Page): Promise<string[]> {
     const add = (element: Element, text: string | null, box: DOMRect) => {
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
       if (element.closest('.unseen, .messages, .effects, .log-cells')) return;
-      for (let outer: Element | null = element; outer; outer = outer.parentElement)
-        if (getComputedStyle(outer).overflow !== 'visible') box = common(box, outer.getBoundingClientRect());
+      for (let outer: Element | null = element; outer; outer = outer.parentElement) {
+        const { display, overflow } = getComputedStyle(outer);
+        if (display === 'none') return; // inside an SVG, `checkVisibility` doesn't notice it
+        if (overflow !== 'visible') box = common(box, outer.getBoundingClientRect());
+      }
       seen.push({ element, text, box });
     };
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
