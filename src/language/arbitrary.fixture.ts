@@ -436,7 +436,14 @@ function questionArbitrary(setup: Setup): fc.Arbitrary<Action> {
       fc.array(record({ text: told, condition: orNull(condition), because: told }), { minLength: 1, maxLength: 3 }),
     )
     .map(([first, others]) => [first, ...others]);
-  return record({ do: fc.constant('question' as const), about: orNull(focusArbitrary(setup)), text: told, choices });
+  const plain = record({ text: told, condition: fc.constant(null), because: told });
+  const marked = fc.tuple(plain, plain).map(([wrong, right]) => [wrong, { ...right, isCorrect: true as const }]);
+  return record({
+    do: fc.constant('question' as const),
+    about: orNull(focusArbitrary(setup)),
+    text: told,
+    choices: fc.oneof(choices, marked),
+  });
 }
 
 /** The statements of a block. Every question is answered in it, before the next stop. */

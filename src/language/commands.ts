@@ -35,7 +35,7 @@ import {
   take,
   takeCode,
 } from './reader.ts';
-import { knownId, knownName, readOptionalSelection, readSelection, readSelector } from './selectors.ts';
+import { knownId, knownName, readNewcomers, readOptionalSelection, readSelection, readSelector } from './selectors.ts';
 import { CONTROL_WORDS, readControlCall } from './shards.ts';
 
 /** How the rest of each command is read once its word has been. */
@@ -265,7 +265,7 @@ function readPartition(reader: Reader): Command {
 
 /** Reads `add n6 as learner`. */
 function readAdd(reader: Reader): Command {
-  const nodes = readSelection(reader);
+  const nodes = readNewcomers(reader);
   const isPlain = !accept(reader, 'as');
   return { type: 'add', nodes, as: isPlain ? 'voter' : oneOf(reader, PARTS, 'one-of') };
 }
@@ -276,7 +276,7 @@ const PARTS = ['voter', 'learner', 'witness'] as const;
 function readReplace(reader: Reader): Command {
   const nodes = readSelection(reader);
   expectWord(reader, 'by');
-  return { type: 'replace', nodes, by: readSelection(reader) };
+  return { type: 'replace', nodes, by: readNewcomers(reader) };
 }
 
 /** Reads `switch prevote on` or `switch priorities n3, n1`. */

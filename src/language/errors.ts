@@ -84,6 +84,7 @@ export interface MissingProcess {
 
 type OfLessons =
   | { code: 'no-question' | 'no-reveal' | 'lone-about' | 'about-twice' | 'no-right-choice' | 'no-reach' | 'no-solve' }
+  | { code: 'correct-twice' | 'correct-and-if' }
   | { code: 'open-question' | 'no-choice-above'; word: string }
   | { code: 'stop-of-server' | 'no-because'; found: string }
   | { code: 'choice-count'; least: number; most: number; count: number }

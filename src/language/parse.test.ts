@@ -296,6 +296,9 @@ describe('errors of the parser', () => {
     ]);
     expect(lines('raft 1\ncrash n99')).toEqual(['2:7 There is no server n99, only n1 to n5. There can be at most 25.']);
     const sharded = 'raft 1\nshards 10\ngroups 3\nnodes 3';
+    expect(lines('raft 1\nadd n6')[0]).toContain('To get it, write "spares 1" in the setup');
+    expect(lines('raft 1\nnodes 3  spares 1\nreplace n1 by n6')[0]).toContain('write "spares 3"');
+    expect(lines('raft 1\nnodes 3\nadd n14')[0]).toContain('There can be at most 13.');
     expect(lines(`${sharded}\ncrash n10`)[0]).toContain('only n1 to n9. To get it, write "nodes 4" in the setup');
     expect(lines(`${sharded}\ncrash n49`)[0]).toContain('There can be at most 48');
     expect(lines('raft 1\nclerks 0\ncall c1 get x')[0]).toContain(

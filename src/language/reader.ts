@@ -11,6 +11,8 @@ import type { FreeText, Wanted, WantedName } from './wanted.ts';
 /** How many there are of everything that has a number: servers n1.., clerks c1.., servers s1.. of the shard controller, groups, shards. */
 export interface Counts {
   readonly servers: number;
+  /** How many of `servers` are spare ones. */
+  readonly spares: number;
   readonly clerks: number;
   readonly controllers: number;
   readonly groups: number;
@@ -28,6 +30,7 @@ export function countsOf({ servers, spares, clerks, controllers, groups, shards,
   const isSharded = shards > 0;
   return {
     servers: isSharded ? servers * groups : servers + spares,
+    spares,
     clerks,
     controllers: isSharded ? controllers : 0,
     groups: isSharded ? groups : 0,

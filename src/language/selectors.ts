@@ -6,7 +6,7 @@ import { LIMITS, SETUP_OPTIONS } from '../model/setup.ts';
 import { readWhole, wholeNumber } from './amounts.ts';
 import { BOUNDS } from './bounds.ts';
 import type { MissingProcess } from './errors.ts';
-import { acceptMark, isNext, peek, problemAt, type Reader, take, unexpected } from './reader.ts';
+import { acceptMark, isNext, Problem, peek, problemAt, type Reader, take, unexpected } from './reader.ts';
 import { readGroup } from './shards.ts';
 import { wordsMeant } from './synonyms.ts';
 import { type Token, tokenAt } from './tokens.ts';
@@ -102,6 +102,21 @@ export function readSelection(reader: Reader, commas: 'optional' | 'demanded' = 
     selection.push(readSelector(reader));
   }
   return selection;
+}
+
+/** Reads the servers that join the cluster. If one is missing, it takes a spare server: `nodes` would make it a member already. */
+export function readNewcomers(reader: Reader): Selection {
+  try {
+    return readSelection(reader);
+  } catch (problem) {
+    const error = problem instanceof Problem ? problem.error : null;
+    const { servers, spares, groups } = reader.counts;
+    if (error?.code !== 'missing-process' || error.letter !== 'n' || groups > 0) throw problem;
+    const needed = spares + Number(error.id.slice(1)) - servers;
+    const [, most] = SETUP_OPTIONS.spares.bounds;
+    const remedy = needed > most ? { most: servers - spares + most } : { setupLine: `spares ${needed}` };
+    throw new Problem({ ...error, remedy });
+  }
 }
 
 /** Reads a selection if one comes next. */

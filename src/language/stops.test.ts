@@ -75,16 +75,27 @@ describe('a question', () => {
     ]);
   });
 
+  it('can have one choice that is marked as correct, in place of conditions', () => {
+    const marked = 'choice One\ncorrect\nbecause Two remain.\nchoice Two correct\nbecause Too few.';
+    const [question] = script(`question How many may crash? {\n${marked}\n}\nreveal`);
+    expect(question).toHaveProperty('choices', [
+      { text: 'One', condition: null, isCorrect: true, because: 'Two remain.' },
+      { text: 'Two correct', condition: null, because: 'Too few.' },
+    ]);
+    expect(asked(`${marked}\ncorrect`)).toContain('2 Only one choice of a question can be "correct".');
+    expect(asked(`${marked}\nif leader`).join()).toContain('2 This question has both "correct" and "if".');
+  });
+
   it('tells its writer what is missing', () => {
     expect(asked('choice n1\nif leader\nbecause Yes.')).toContain('2 A question needs 2 to 6 choices. This one has 1.');
     expect(asked('choice n1\nif leader\nchoice n2\nbecause No.')).toContain('2 Say why "n1" is right or wrong.');
     expect(asked('choice n1\nbecause No.\nchoice n2\nbecause No.')).toContain(
-      '2 No choice can be right. Write below the right one what is true then.',
+      '2 No choice is right. Write "correct" on a line below the right one. Or let the run decide, with "if" and a condition.',
     );
     expect(asked('because No.\nchoice n2\nbecause No.')).toContain('3 Write the "choice" above this "because".');
-    expect(asked('answer n1')).toContain('3 Expected choice, if or because, but found "answer".');
+    expect(asked('answer n1')).toContain('3 Expected choice, correct, if or because, but found "answer".');
     expect(asked(both, 'await leader')).toEqual([
-      '2 This question is never answered. Let the run show what happens, then write "reveal".',
+      '2 This question is never answered. Write "reveal" below it, where students get the answer.',
     ]);
     expect(asked(both, 'stop No answer yet.\nreveal')).toEqual([
       '9 The question above is still open. Write "reveal" before this stop.',

@@ -105,7 +105,7 @@ export function readStop(reader: Reader, about: Focus | null): StopAction {
 export function readQuestion(reader: Reader, about: Focus | null, readLines: ReadLines): StopAction {
   const start = peek(reader);
   const text = readText(reader, 'question-text', '{');
-  const choices: { text: string; condition: Condition | null; because: string }[] = [];
+  const choices: { text: string; condition: Condition | null; isCorrect?: true; because: string }[] = [];
   const latest = (word: string) => {
     const choice = choices.at(-1);
     if (!choice) throw problemAt(reader, peek(reader), { code: 'no-choice-above', word });
@@ -114,6 +114,9 @@ export function readQuestion(reader: Reader, about: Focus | null, readLines: Rea
   readLines('question-block', {
     choice: () => {
       choices.push({ text: readText(reader, 'choice-text'), condition: null, because: '' });
+    },
+    correct: () => {
+      latest('correct').isCorrect = true;
     },
     if: () => {
       latest('if').condition = readCondition(reader);
@@ -127,9 +130,11 @@ export function readQuestion(reader: Reader, about: Focus | null, readLines: Rea
     throw problemAt(reader, start, { code: 'choice-count', least, most, count: choices.length });
   const unexplained = choices.find(({ because }) => because === '');
   if (unexplained) throw problemAt(reader, start, { code: 'no-because', found: unexplained.text });
-  if (choices.every(({ condition }) => condition === null)) {
-    throw problemAt(reader, start, { code: 'no-right-choice' });
-  }
+  const marked = choices.filter(({ isCorrect }) => isCorrect).length;
+  const hasConditions = choices.some(({ condition }) => condition !== null);
+  if (marked === 0 && !hasConditions) throw problemAt(reader, start, { code: 'no-right-choice' });
+  if (marked > 1) throw problemAt(reader, start, { code: 'correct-twice' });
+  if (marked > 0 && hasConditions) throw problemAt(reader, start, { code: 'correct-and-if' });
   return { do: 'question', about, text, choices };
 }
 
@@ -205,9 +210,10 @@ export function printStop(action: StopAction): string[] {
   }
 }
 
-function printChoice({ text, condition, because }: Choice): string[] {
+function printChoice({ text, condition, isCorrect, because }: Choice): string[] {
   return [
     `  choice ${quoteLine(text)}`,
+    ...(isCorrect ? ['    correct'] : []),
     ...(condition ? [`    if ${printCondition(condition)}`] : []),
     `    because ${quoteLine(because)}`,
   ];

@@ -155,10 +155,12 @@ export type Focus<Nodes = Selection, Index = number | string> =
   | { readonly kind: 'link'; readonly from: Nodes; readonly to: Nodes }
   | { readonly kind: 'messages'; readonly from: Nodes | null; readonly to: Nodes | null };
 
-/** One answer to a question. It's right if the condition holds at the `reveal`; without a condition it's always wrong. */
+/** One answer to a question. It's right if it's marked `correct`, or if its condition holds at the `reveal`. */
 export interface Choice {
   readonly text: string;
   readonly condition: Condition | null;
+  /** Then no choice of the question has a condition. */
+  readonly isCorrect?: true;
   /** Why it's right or wrong. */
   readonly because: string;
 }

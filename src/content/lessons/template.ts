@@ -13,7 +13,7 @@ await value x=1 on servers
 about leader
 stop This server leads. All five have x = 1.
 
-# The run decides which choice is right.
+# Mark a choice "correct", or use "if".
 question The leader crashes. Is x lost? {
   choice Yes
     if no leader

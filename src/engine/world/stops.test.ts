@@ -95,6 +95,12 @@ describe('a question', () => {
     expect(world.director.stop?.right).toBe(0);
   });
 
+  it('is answered by the choice that is marked as correct', () => {
+    const choices = 'choice Two; because Too few.; choice One; correct; because Two remain.';
+    const { ok, told } = run(`question How many may crash? { ${choices} }\nreveal\nend\n`);
+    expect([ok, told]).toEqual([true, ['question @0', 'answer One']]);
+  });
+
   it('fails unless exactly one choice is right', () => {
     expect(
       run(`${QUESTION('no violation')}reveal\nend\n`).failures.map(({ problem }) => scriptProblemLine(problem))[0],

@@ -52,13 +52,15 @@ function focusIn(scene: Scene, focus: Focus): Stop['about'] {
   }
 }
 
-/** The run shows the answer to the last question: the choice whose condition holds now. There must be exactly one. */
+/** The run shows the answer to the last question: the choice that is marked, or whose condition holds now. There must be exactly one. */
 export function reveal(draft: Draft, line: number): ScriptProblem | null {
   const { director } = draft.world;
   const { stop } = director;
   if (stop?.action.do !== 'question') return null;
   const { choices } = stop.action;
-  const right = choices.flatMap(({ condition }, i) => (condition && judge(draft.world, condition).holds ? [i] : []));
+  const right = choices.flatMap(({ condition, isCorrect }, i) =>
+    isCorrect || (condition && judge(draft.world, condition).holds) ? [i] : [],
+  );
   const [only] = right;
   if (only === undefined || right.length > 1) return { code: 'reveal', right: right.length };
   note(draft, { type: 'AnswerShown', text: choices[only]?.text ?? '', line });

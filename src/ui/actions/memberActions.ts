@@ -164,7 +164,7 @@ function adding(id: 'add-server' | 'add-learner', label: string): Action {
       if (offer) void session.perform(offer.command);
       else {
         const value = state.scenario.setup.spares + 1;
-        const why = 'Only a spare server can be added. Start a new run that has one, then add it.';
+        const why = `Only a spare server can be added. Press “Start new run” to get one. Once there is a leader, choose “${label}” again.`;
         openSettingsAt({ field: 'spares', value, why });
       }
     },

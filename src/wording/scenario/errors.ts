@@ -37,8 +37,6 @@ function examplesOf(mistake: Mistake): string | null {
       return `let ${mistake.name} = leader`;
     case 'no-because':
       return 'because A majority is enough.';
-    case 'no-right-choice':
-      return 'if leader n3';
     case 'no-reach':
       return 'reach leader n3';
     case 'no-solve':
@@ -150,11 +148,14 @@ const TEXTS: { readonly [C in Mistake['code']]: (mistake: Mistake & { readonly c
     `This text has ${count} words. Use at most ${most}, so that it can be read at a glance.`,
   'open-question': ({ word }) => `The question above is still open. Write "reveal" before this ${word}.`,
   'no-question': () => 'There is no question above this "reveal".',
-  'no-reveal': () => 'This question is never answered. Let the run show what happens, then write "reveal".',
+  'no-reveal': () => 'This question is never answered. Write "reveal" below it, where students get the answer.',
   'no-choice-above': ({ word }) => `Write the "choice" above this "${word}".`,
   'choice-count': ({ least, most, count }) => `A question needs ${least} to ${most} choices. This one has ${count}.`,
   'no-because': ({ found }) => `Say why "${found}" is right or wrong.`,
-  'no-right-choice': () => 'No choice can be right. Write below the right one what is true then.',
+  'no-right-choice': () =>
+    'No choice is right. Write "correct" on a line below the right one. Or let the run decide, with "if" and a condition.',
+  'correct-twice': () => 'Only one choice of a question can be "correct".',
+  'correct-and-if': () => 'This question has both "correct" and "if". Mark the right choice, or let the run decide.',
   'no-reach': () => 'Say what has to be true when the goal is reached.',
   'no-solve': () => 'A goal needs a solution, so that it can be tested.',
   'long-solve': ({ most }) => `A solution can wait at most ${most} ms.`,

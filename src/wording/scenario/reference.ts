@@ -18,7 +18,7 @@ const OF_DIRECTION: { readonly [W in Exclude<(typeof DIRECTIONS)[number], Togeth
   note: 'note A caption',
   stop: 'about leader; stop It sends heartbeats.',
   question:
-    'question Who wins? { choice n1; if leader n1; because It was first; choice n2; if leader n2; because It was first }; reveal',
+    'question How many of three may crash? { choice One; correct; because Two remain; choice Two; because One is too few }; reveal',
   goal: 'goal Crash the leader. { reach no leader; hint Press X.; solve crash leader }',
   wait: 'wait 100..300',
   repeat: 'repeat 3 { crash any up; wait 500 }',
