@@ -183,6 +183,9 @@ function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): 
   const isComplete = next || told.type === 'partition' || ('message' in told && typeof told.message === 'string');
   const named = namedIds(told);
   const unnamed = isComplete ? [] : ids.filter((id) => !named.includes(id));
+  // After a command with two ends, a list in brackets would seem to name only the second.
+  if (unnamed.length > 0 && ('from' in told || told.type === 'replace'))
+    return report(write`${by(line)}: ${commandSentence(told)}. This involves ${nodes(ids)}.`);
   return report(
     unnamed.length === 0
       ? write`${by(line)}: ${commandSentence(told)}.`

@@ -154,9 +154,10 @@ function append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }: Appe
   const last = prevLogIndex + entries.length;
   const several = entries.length === 2 ? `entries ${first} and ${last}` : `entries ${first} to ${last}`;
   const what = plural(entries.length, `entry ${first}`, several);
+  // The entries may be from earlier terms than the message.
   return prevLogIndex === 0
-    ? `${what} (term ${term}, commit index ${leaderCommit})`
-    : `${what} (term ${term}, after entry ${prevLogIndex} from term ${prevLogTerm}, commit index ${leaderCommit})`;
+    ? `${what} (sent in term ${term}, commit index ${leaderCommit})`
+    : `${what} (sent in term ${term}, after entry ${prevLogIndex} from term ${prevLogTerm}, commit index ${leaderCommit})`;
 }
 
 function appendReply(message: AppendEntriesReply): string {

@@ -106,7 +106,7 @@ export const REPLICATION_BUG_TEXTS = {
   'half-commits': {
     title: 'Commits entries that half of the servers have',
     right: 'An entry is committed when more than half of the servers have it.',
-    what: 'Two copies on four servers are enough to commit. The other two can elect a leader without the entry.',
+    what: 'Two copies are enough to commit, with four or five servers. With five, the other three can elect a leader without the entry.',
     rule: 'advanceCommit',
     alarm: 'I12',
     seen: [],

@@ -214,9 +214,9 @@ const TABLE = `
 @500 n3 receive n2>n3@488 AppendEntries term 3 prev 5(t2) [] commit 5
   Delivered n2→n3: a heartbeat (term 3, commit index 5).
 @500 n3 receive n2>n3@488 AppendEntries term 3 prev 5(t2) [6(t3) put x 2, 7(t3) get x] commit 5
-  Delivered n2→n3: entries 6 and 7 (term 3, after entry 5 from term 2, commit index 5).
+  Delivered n2→n3: entries 6 and 7 (sent in term 3, after entry 5 from term 2, commit index 5).
 @500 n3 receive n2>n3@488 AppendEntries term 1 prev 0(t0) [1(t1) no-op] commit 0
-  Delivered n2→n3: entry 1 (term 1, commit index 0).
+  Delivered n2→n3: entry 1 (sent in term 1, commit index 0).
 @500 n3 receive n2>n3@488 AppendEntriesReply term 3 yes match 7
   Delivered n2→n3: a confirmation of everything up to entry 7 (term 3).
 @500 n3 receive n2>n3@488 AppendEntriesReply term 3 no prev 9 conflict 4(t0)
