@@ -66,24 +66,22 @@ function isNextCaptionDue(director: Director, script: readonly Statement[], now:
   return coming[next]?.action.do === 'note' && coming.slice(1, next + 1).every(({ when }) => when === null);
 }
 
-/** The most important thing to know at the instant `at` (virtual ms, not before the world's `now`). */
-export function situation(world: World, at: Tick): Situation {
+/**
+ * The most important thing to know at the instant `at` (virtual ms, not before the world's `now`). Remarks about clients and commits
+ * are left out where they would make the detail longer than `most` sentences.
+ */
+export function situation(world: World, at: Tick, most = Number.POSITIVE_INFINITY): Situation {
   const ofRuleOrJob = broken(world) ?? failed(world) ?? (world.job && jobSituation(world, at));
   if (ofRuleOrJob) return ofRuleOrJob;
   // With shards, clients retry all the time and each group has its own indexes, so the remarks below would be noise.
   if (world.setup.shards > 0) return shardSituation(world);
   const said = clusterSituation(world, at);
-  return {
-    title: said.title,
-    detail: sentences(
-      recoveredText(world),
-      said.detail,
-      ...progressWarnings(world),
-      stuckRequest(world, at),
-      repeatedRequest(world),
-      committedText(world),
-    ),
-  };
+  let detail = sentences(recoveredText(world), said.detail, ...progressWarnings(world));
+  for (const remark of [stuckRequest(world, at), repeatedRequest(world), committedText(world)]) {
+    const longer = sentences(detail, remark);
+    if (longer.split(/[.!?] /).length <= most) detail = longer;
+  }
+  return { title: said.title, detail };
 }
 
 function clusterSituation(world: World, at: Tick): Situation {

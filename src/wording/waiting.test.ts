@@ -25,6 +25,19 @@ function led(disk: readonly [number, number] = [0, 0]): Sample {
 }
 
 describe('a standstill explains itself:', () => {
+  it('in few sentences if asked, by leaving out whole remarks', () => {
+    const run = sample({ servers: 3, latency: [10, 10], election: [5000, 6000] });
+    order(run, { type: 'timeout', nodes: named('n1') });
+    runTo(run, 100);
+    order(run, { type: 'crash', nodes: named('n1', 'n2') });
+    call(run, 'c1', 'put', 'x', '1');
+    runTo(run, 150);
+    expect(seen(run)).toContain('c1 has no answer yet.');
+    expect(situation(run.world, run.world.now, 2).detail).toBe(
+      'It takes 2 to elect a leader or commit an entry. 1 entry committed.',
+    );
+  });
+
   it('the leader’s own disk is slow, and without it there is no majority', () => {
     const run = led();
     order(run, { type: 'crash', nodes: named('n3') });

@@ -8,7 +8,7 @@ import { scriptCaption } from '../../../wording/caption.ts';
 import { spanText, type TextSpan } from '../../../wording/richText.ts';
 import { sentence } from '../../../wording/sentence.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
-import { inspect } from '../../actions/inspect.ts';
+import { explain } from '../../actions/inspect.ts';
 import { selectEvents, selectScenario, selectSelection } from '../../store/selectors.ts';
 import { type PageState, type Selection, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -135,7 +135,7 @@ const EventRow = memo(function EventRow(props: {
 }) {
   const { event, count, selected } = props;
   const { at, step, n } = event;
-  const choose = () => inspect({ kind: 'event', ref: { step, n } });
+  const choose = () => explain({ step, n });
   return (
     <div
       className={`event ${lineStyle(event)}${selected ? ' selected' : ''}`}

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { inspect } from '../../actions/inspect.ts';
 
 /** Fields with short values. Two of them share a line. */
-const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];
+const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'step', 'seed'];
 
 /** `before`: the same facts before the last step. */
 export function FactList({

@@ -19,7 +19,7 @@ export default function Overview() {
     <div className="overview">
       <Section title={overviewTitle(world)}>
         <FactList
-          facts={[...overviewFacts(world, isPlaying), fact('step', countText(world.step)), ...seed]}
+          facts={[fact('step', countText(world.step)), ...seed, ...overviewFacts(world, isPlaying)]}
           before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
         />
       </Section>

@@ -40,6 +40,9 @@ const NO_STATE: Situation = {
   detail: 'It has no terms, roles or logs. What it does have is in the events.',
 };
 
+/** More can't be read while the run plays. */
+const MOST_SENTENCES = 5;
+
 function useHeadline(world: World): Headline {
   const tick = useThrottled('words', selectShownTick);
   const caption = scriptCaption(world);
@@ -50,7 +53,7 @@ function useHeadline(world: World): Headline {
     if (isStateless) return { caption: null, ...NO_STATE };
     if (caption !== null) return { caption, ...headline(caption) };
     if (finding) return { caption, title: `${findingTitle(finding.facts.code)}.`, detail: findingDetail(finding) };
-    const seen = situation(world, tick);
+    const seen = situation(world, tick, MOST_SENTENCES);
     const details = [seen.detail, vainTimeout(world, milestones, tick), scenarioNews(world, milestones, tick)];
     return { caption, ...seen, detail: details.filter(Boolean).join(' ') };
   }, [world, tick, caption, finding, milestones, isStateless]);

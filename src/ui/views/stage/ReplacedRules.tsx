@@ -2,7 +2,9 @@
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { COMPARE } from '../../actions/pageActions.ts';
+import { session } from '../../session/pageSession.ts';
 import { isEmbedded } from '../../store/embedded.ts';
+import { type PageState, usePage } from '../../store/store.ts';
 import type { replacedRules } from './serverFacts.ts';
 
 interface Props {
@@ -11,8 +13,15 @@ interface Props {
   readonly own: readonly string[];
 }
 
-/** A line for the bugs, one for the user's rules, and the way to the run without them. */
+/** In Play, while no rule is broken: a bug may need a rare order of events, which the user can't guess. */
+const selectIsHarmless = ({ area, world }: PageState): boolean =>
+  area === 'play' && world !== null && world.director.handStep !== null && world.ghost.violations.length === 0;
+
+/** A line for the bugs, one for the user's rules, and the ways to the run without them and to one in which a bug does harm. */
 export default function ReplacedRules({ rules, own }: Props) {
+  const isHarmless = usePage(selectIsHarmless);
+  const given = usePage(({ scenario }) => scenario.setup.bugs);
+  const added = rules.findLast(({ bug }) => !given.some((one) => one.bug === bug));
   const lines = rules.map(({ bug, where }) => ({
     text: `Bug${where}: ${BUG_TEXTS[bug].title}`,
     about: `${bug}: ${BUG_TEXTS[bug].what}`,
@@ -29,6 +38,16 @@ export default function ReplacedRules({ rules, own }: Props) {
   return lines.map(({ text, about }, i) => (
     <div key={text} className="replaced-rule">
       <span title={about}>{text}</span>
+      {i === 0 && added && isHarmless && !isEmbedded && (
+        <button
+          type="button"
+          className="text-button"
+          title="Opens the shortest scenario in which the bug does harm"
+          onClick={() => void session.showBug(added.bug)}
+        >
+          How to trigger it
+        </button>
+      )}
       {i === lines.length - 1 && !isEmbedded && (
         <ActionButton action={COMPARE} className="text-button">
           Compare

@@ -46,9 +46,10 @@ describe('marks of what has just happened', () => {
     const arrived = event(1001, 8, { type: 'MessageDelivered', envelope: envelope('n1', 'n2', 1001, VOTE) });
     const operation = { clerk: 'c1' } as Operation;
     const answered = event(1001, 8, { type: 'OperationReturned', operation } as Happening);
-    const state = { events: [old, now, arrived, answered], shownAt: 1002, speed: 1 / 20, step: 8 };
-    expect(marksOf({ ...state, playing: true })).toHaveLength(4);
-    expect(marksOf({ ...state, playing: false }).map((mark) => mark.event)).toEqual([now]);
+    const crashed = event(1001, 8, { type: 'NodeCrashed', node: 'n2' } as Happening);
+    const state = { events: [old, now, arrived, answered, crashed], shownAt: 1002, speed: 1 / 20, step: 8 };
+    expect(marksOf({ ...state, playing: true })).toHaveLength(5);
+    expect(marksOf({ ...state, playing: false }).map((mark) => mark.event)).toEqual([crashed]);
   });
 
   it('are the same marks as long as none comes or goes', () => {

@@ -68,12 +68,12 @@ export function effectsAt(events: readonly Event[], shownAt: number, speed: numb
   return effects;
 }
 
-const ONLY_MOVING: readonly Effect['kind'][] = ['arrived', 'answered', 'commit'];
+const ONLY_MOVING: readonly Effect['kind'][] = ['arrived', 'answered', 'commit', 'elected'];
 
 /**
  * The marks to show. While time stands still, that's what the last step did, without those that would be mistaken if they didn't
  * fade: the ripple of what arrived looks like a message, and the frame of a client with its answer, or the wave of
- * a commit, as if it were selected.
+ * a commit, as if it were selected. The wave of an election would lie across the leader's name.
  */
 export function marksOf(
   state: Pick<PageState, 'events' | 'shownAt' | 'speed' | 'playing' | 'step'>,

@@ -22,13 +22,15 @@ describe('the key that servers show', () => {
 
   it('is none before there is any', () => expect(shownKey(worldOf(), 1, ['x'])).toBeNull());
 
-  it('is the one that a stop names, else the one asked for last', () => {
+  it('is the one that a stop names, else the last one asked for that a server has', () => {
     expect(['Now x is 1.', 'A client asks a server.', 'It sets a to 0.', 'Its constructor'].map(named)).toEqual([
       'x',
-      'z',
+      'y',
       'a',
-      'z',
+      'y',
     ]);
+    expect(named('Nobody has z yet.')).toBe('z');
+    expect(shownKey(worldOf([holding('n1', {})], { operations: asked('z') }), 1, [])).toBe('z');
   });
 
   it('is that of the operation that is selected', () => {

@@ -57,7 +57,8 @@ export function selectedKeys(world: World, selection: Selection | null): string[
 
 /**
  * The key that all servers of a group show; null: it has none yet. That's the first of `named` that it knows, else the one that was
- * asked for or applied last. Under random requests that would change too fast to be read, so there it's the oldest key.
+ * asked for or applied last among those that some server has: `no z` on every server would look like lost data.
+ * Under random requests that would change too fast to be read, so there it's the oldest key.
  */
 export function shownKey(world: World, group: GroupId, named: readonly string[]): string | null {
   const servers = serversOf(world).filter((server) => server.group === group);
@@ -73,7 +74,7 @@ export function shownKey(world: World, group: GroupId, named: readonly string[])
   if (wanted !== undefined) return wanted;
   const isBusy = clerksOf(world).some((clerk) => hasLoad(clerk, world.now));
   const oldest = () => Object.keys(dataOf(machine))[0];
-  return (isBusy ? oldest() : undefined) ?? recent.find(isOurs) ?? oldest() ?? null;
+  return (isBusy ? oldest() : undefined) ?? recent.find(isHeld) ?? oldest() ?? recent.find(isOurs) ?? null;
 }
 
 /** What a server shows. Without a key, `value` is the last value that it has applied, as in the labs and in recordings. */
