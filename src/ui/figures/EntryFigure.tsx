@@ -4,8 +4,8 @@ import type { Term } from '../../model/ids.ts';
 import { termColor, termInk, termSoft } from '../theme/termColor.ts';
 import './entry.css';
 
-/** How far an entry has come on one server. */
-export type EntryState = 'stored' | 'committed' | 'applied';
+/** How far an entry has come on one server. `skipped`: its turn has come, but its request had run already. */
+export type EntryState = 'stored' | 'committed' | 'applied' | 'skipped';
 
 /** What a legend explains. `memory`: not even stored yet. */
 export type EntryLook = EntryState | 'memory';
@@ -41,10 +41,10 @@ export function EntryFigure({ term, state, isInMemory, hasTerm, op, whole, isOfM
           {op}
         </span>
       )}
-      {state === 'applied' && (
+      {(state === 'applied' || state === 'skipped') && (
         <svg className="entry-tick" viewBox="0 0 12 12" aria-hidden="true">
           <circle cx="6" cy="6" r="6" />
-          <path d="M3.2 6.3l2 2.1 3.7-4.5" />
+          <path d={state === 'applied' ? 'M3.2 6.3l2 2.1 3.7-4.5' : 'M3.2 6h5.6'} />
         </svg>
       )}
     </span>

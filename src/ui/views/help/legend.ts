@@ -180,6 +180,10 @@ export const LEGEND: readonly SignGroup[] = [
       },
       { sign: { kind: 'entry', state: 'committed' }, meaning: 'Filled: committed. It can’t be lost any more.' },
       { sign: { kind: 'entry', state: 'applied' }, meaning: 'With a tick: applied to the state machine.' },
+      {
+        sign: { kind: 'entry', state: 'skipped' },
+        meaning: 'With a dash, and struck out: skipped, because the same request had been applied before.',
+      },
       { sign: { kind: 'entry', state: 'compacted' }, meaning: 'Hatched: replaced by a snapshot.' },
       {
         sign: { kind: 'belief', of: 'matchIndex' },

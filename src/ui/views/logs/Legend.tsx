@@ -12,6 +12,8 @@ interface Props {
   readonly snapshots?: string;
 }
 
+const WORDS: Partial<Record<EntryLook, string>> = { memory: 'in memory', skipped: 'repeat, skipped' };
+
 /** One line below a table. The cells say all this in words to a screen reader, so it is for the eye alone. */
 export function Legend({ looks, led, torn, snapshots }: Props) {
   return (
@@ -19,7 +21,7 @@ export function Legend({ looks, led, torn, snapshots }: Props) {
       {snapshots && <b className="log-snapshots">← {snapshots}</b>}
       {looks.map((look) => (
         <span key={look}>
-          <EntrySample look={look} term={0} /> {look === 'memory' ? 'in memory' : look}
+          <EntrySample look={look} term={0} /> {WORDS[look] ?? look}
         </span>
       ))}
       {led && (

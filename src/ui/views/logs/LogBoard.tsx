@@ -1,6 +1,7 @@
 // The logs in a lesson: as large as they fit, with nothing to scroll and no marks that the lesson doesn't speak of.
 import type { CSSProperties, KeyboardEvent } from 'react';
 import type { LogIndex } from '../../../model/ids.ts';
+import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { EntryFigure, type EntryLook } from '../../figures/EntryFigure.tsx';
 import type { Size } from '../../figures/geometry.ts';
@@ -19,6 +20,7 @@ import { cellName, type LogGroup, lastIndexOf, logGroups, newestIndex } from './
 import { Legend } from './Legend.tsx';
 import { type BoardColumn, layoutBoard } from './layoutBoard.ts';
 import { cellOf, placeOf, placeTowards } from './places.ts';
+import { selectKeepsSessions, skippedBy, withSkip } from './skipped.ts';
 import './board.css';
 
 interface Props {
@@ -39,7 +41,7 @@ export default function LogBoard({ world, scene }: Props) {
   );
 }
 
-const LOOKS: readonly EntryLook[] = ['memory', 'stored', 'committed', 'applied'];
+const LOOKS: readonly EntryLook[] = ['memory', 'stored', 'committed', 'applied', 'skipped'];
 
 const rem = (units: number) => `${units / 16}rem`;
 
@@ -50,7 +52,12 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
   const isAlone = scene.shown === 'logs';
   const servers = isAlone ? bySides(world, group.servers) : group.servers;
   const hasTerms = !scene.hides.includes('terms');
-  const cellsAt = (index: LogIndex) => servers.flatMap((server) => cellAt(server, index, world.setup) ?? []);
+  const keepsSessions = usePage(selectKeepsSessions);
+  const markedCell = (server: ServerNode, index: LogIndex) => {
+    const cell = cellAt(server, index, world.setup);
+    return cell && keepsSessions ? withSkip(cell, skippedBy(server)) : cell;
+  };
+  const cellsAt = (index: LogIndex) => servers.flatMap((server) => markedCell(server, index) ?? []);
   const data = isAlone ? dataTexts(servers, scene.named) : [];
   const splits = servers.filter((_, i) => isAlone && isSplitAbove(world, servers, i));
   const unit = pageUnit();
@@ -105,7 +112,7 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
       <table style={style} aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`} onKeyDown={onKeyDown}>
         <thead>
           <tr>
-            <th scope="col">{name?.replace(/^\S+ (?=\d)|^Shard /, '') ?? 'log'}</th>
+            <th scope="col">{name === null ? 'log' : group.group === CONTROLLER_GROUP ? 'controller' : group.group}</th>
             {columns.map(({ first, last }) => (
               <th key={first} scope="col" className="board-index">
                 {first === last ? first : `${first}–${last}`}
@@ -137,7 +144,7 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
                   ) : (
                     <EntryCell
                       key={column.first}
-                      cell={cellAt(server, column.first, world.setup)}
+                      cell={markedCell(server, column.first)}
                       node={server.id}
                       hasTerm={hasTerms}
                       frame={pointed?.index === column.first ? frameOf(holders, i) : ''}

@@ -7,6 +7,7 @@ import type { ServerNode } from '../../../model/world.ts';
 import { opCell, opText, opWithin } from '../../../wording/op.ts';
 import { EntryFigure } from '../../figures/EntryFigure.tsx';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
+import { usePage } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { pageUnit } from '../../widgets/useSize.ts';
 import {
@@ -22,6 +23,7 @@ import {
   rowOf,
   type TableLook,
 } from './cells.ts';
+import { selectKeepsSessions, skippedBy, withSkip } from './skipped.ts';
 
 interface Props {
   readonly server: ServerNode;
@@ -50,6 +52,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const { server, setup, beliefs, columns, columnWidth, look, width, row } = props;
   const { firstSeen, selected, rowSelected, focused } = props;
   const { cells, compacted } = useMemo(() => rowOf(server, columns), [server, columns]);
+  const skipped = usePage(selectKeepsSessions) ? skippedBy(server) : [];
   const { raft, id } = server;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a windowed grid has no <table> to be a row of
@@ -92,7 +95,7 @@ export const LogRow = memo(function LogRow(props: Props) {
         {cells.map((cell) => (
           <EntryCell
             key={cell.index}
-            cell={cell}
+            cell={withSkip(cell, skipped)}
             change={membersChange(server, cell, setup)}
             node={id}
             left={columnLeft(cell.index, columnWidth)}

@@ -39,6 +39,7 @@ import {
 import { Legend } from './Legend.tsx';
 import { LogRow } from './LogRow.tsx';
 import { cellOf, homeOf, type LogsPlace, placeOf, placeTowards } from './places.ts';
+import { selectKeepsSessions, skippedBy } from './skipped.ts';
 import './logs.css';
 
 /** The leaders' matchIndex and nextIndex are marked while a server is selected. */
@@ -65,6 +66,7 @@ export default function Logs() {
           {...marksOf(
             groups.flatMap(({ servers }) => servers),
             isMarked,
+            false,
           )}
         />
       )}
@@ -84,9 +86,12 @@ const isLeader = ({ raft }: ServerNode): boolean => raft.role.kind === 'leader';
 function marksOf(
   servers: readonly ServerNode[],
   isMarked: boolean,
+  keepsSessions: boolean,
 ): { readonly looks: readonly EntryLook[]; readonly led: boolean } {
+  const hasSkipped = keepsSessions && servers.some((server) => skippedBy(server).length > 0);
+  const states: readonly EntryLook[] = hasSkipped ? [...STATES, 'skipped'] : STATES;
   return {
-    looks: servers.some(mayLoseWrites) ? ['memory', ...STATES] : STATES,
+    looks: servers.some(mayLoseWrites) ? ['memory', ...states] : states,
     led: isMarked && servers.some(isLeader),
   };
 }
@@ -102,7 +107,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const columnWidth = columnWidthOf(most, leastColumn(look, servers) * unit);
   const viewWidth = columnWidth * Math.floor(most / columnWidth);
   const newest = newestIndex(servers);
-  const marks = marksOf(servers, usePage(selectIsMarked));
+  const marks = marksOf(servers, usePage(selectIsMarked), usePage(selectKeepsSessions));
   const count = columnCount(newest, viewWidth, columnWidth, servers.some(isLeader) ? 1 : 0);
   const contentWidth = count * columnWidth;
 

@@ -57,8 +57,9 @@ describe('the logs of a lesson', () => {
     expect(rows('n1>n2', 'n2>n1')).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('count the copies of one entry, not of another at its index', () => {
+  it('count the copies of an entry, and name it, if exactly those are framed', () => {
     const copies = (...nodes: string[]) => copiesText(worldOf(servers), servers, { index: 2, nodes });
-    expect([copies('n1'), copies('n3'), copies('n1', 'n3')]).toEqual(['2 of 3', '1 of 3', null]);
+    expect([copies('n1', 'n2'), copies('n3')]).toEqual(['2 of 3 have x = 2', '1 of 3 has x = 2']);
+    expect([copies('n1'), copies('n1', 'n3')]).toEqual([null, null]);
   });
 });

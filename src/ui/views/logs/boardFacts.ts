@@ -92,16 +92,21 @@ export function isSplitAbove(world: World, servers: readonly ServerNode[], row: 
   return row > 0 && above.every((a) => below.every((b) => isCut(world, a.id, b.id)));
 }
 
-/** `3 of 5`: how many servers have the entry that these have at an index; null: they differ, or not every server counts. */
+/**
+ * `3 of 5 have b`: how many servers have the entry that is framed in the logs of `nodes`. Null: the framed entries differ, there are
+ * copies outside the frame, or not every server counts.
+ */
 export function copiesText(
   world: World,
   servers: readonly ServerNode[],
   { index, nodes }: { readonly index: LogIndex; readonly nodes: readonly NodeId[] },
 ): string | null {
-  const [entry, ...others] = servers.flatMap((one) => (nodes.includes(one.id) && entryAt(one, index)) || []);
-  if (!entry || others.some((other) => !sameEntry(other, entry))) return null;
+  const framed = servers.flatMap((one) => (nodes.includes(one.id) && cellAt(one, index, world.setup)) || []);
+  const [first] = framed;
+  if (!first || framed.some(({ entry }) => !sameEntry(entry, first.entry))) return null;
   const counts = (one: ServerNode) => partsOf(world, one.group).get(one.id) === 'voter' && one.raft.log.base < index;
   if (!servers.every(counts)) return null;
-  const copies = servers.flatMap((one) => entryAt(one, index) ?? []).filter((other) => sameEntry(other, entry));
-  return `${copies.length} of ${servers.length}`;
+  const copies = servers.flatMap((one) => entryAt(one, index) ?? []).filter((other) => sameEntry(other, first.entry));
+  if (copies.length > framed.length) return null;
+  return `${copies.length} of ${servers.length} ${copies.length === 1 ? 'has' : 'have'} ${first.text}`;
 }

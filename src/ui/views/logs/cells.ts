@@ -101,10 +101,16 @@ export function newestIndex(servers: readonly ServerNode[]): LogIndex {
   return servers.reduce((last, server) => Math.max(last, lastIndexOf(server)), 0);
 }
 
+const STATE_WORDS: Readonly<Record<EntryState, string>> = {
+  stored: 'not committed',
+  committed: 'committed',
+  applied: 'committed and applied',
+  skipped: 'committed, and skipped as a repeat',
+};
+
 /** What a screen reader says of a cell: `index 4, term 2, put x 1, committed and applied`. */
 export function cellName({ index, entry, state, unsafe, covered }: Cell): string {
-  const come = { stored: 'not committed', committed: 'committed', applied: 'committed and applied' }[state];
-  return `index ${index}, term ${entry.term}, ${opText(entry.op)}, ${come}${unsafe ? ', only in memory' : ''}${covered ? ', also in the snapshot' : ''}`;
+  return `index ${index}, term ${entry.term}, ${opText(entry.op)}, ${STATE_WORDS[state]}${unsafe ? ', only in memory' : ''}${covered ? ', also in the snapshot' : ''}`;
 }
 
 // Which columns of the log table there are and which of them can be seen. Arithmetic alone; lengths in CSS px.

@@ -1,0 +1,62 @@
+// Which applied entries the state machine has skipped, because their request had run already (dissertation §6.3).
+import type { Command } from '../../../model/command.ts';
+import type { LogIndex, NodeId } from '../../../model/ids.ts';
+import { slice } from '../../../model/list.ts';
+import { type Log, type RaftState, snapshotEnd } from '../../../model/raft.ts';
+import type { Statement } from '../../../model/scenario.ts';
+import type { BugId } from '../../../model/setup.ts';
+import type { ServerNode } from '../../../model/world.ts';
+import { selectIsRecording, selectUserCommands } from '../../store/selectors.ts';
+import type { PageState } from '../../store/store.ts';
+import type { Cell } from './cells.ts';
+
+/** With these, a repeated request may run again. */
+const SESSION_BUGS: readonly BugId[] = ['no-dedup', 'only-last-known', 'puts-repeat', 'sessions-not-saved'];
+
+const changesSessions = (command: Command): boolean =>
+  command.type === 'bug' ? SESSION_BUGS.includes(command.bug) : command.type === 'rule' && command.rule === 'applyOnce';
+
+function commandsIn(script: readonly Statement[]): Command[] {
+  return script.flatMap(({ action }) => {
+    if (action.do === 'command') return [action.command];
+    if (action.do === 'choose') return action.options.flatMap(({ body }) => commandsIn(body));
+    return action.do === 'if' || action.do === 'repeat' ? commandsIn(action.body) : [];
+  });
+}
+
+/** Whether sessions work by the paper's rule all through the run. Only then does a log tell what was skipped. */
+export function selectKeepsSessions(state: PageState): boolean {
+  const { world } = state;
+  if (!world || selectIsRecording(state)) return false;
+  const commands = [...commandsIn(world.script), ...selectUserCommands(state).map(({ command }) => command)];
+  return !world.setup.bugs.some(({ bug }) => SESSION_BUGS.includes(bug)) && !commands.some(changesSessions);
+}
+
+const known = new WeakMap<Log, readonly LogIndex[]>();
+
+/** The writes whose client had got as far, or further, earlier in the log or in the snapshot. */
+function repeatsIn(raft: RaftState): readonly LogIndex[] {
+  const { log, snapshot } = raft;
+  const saved = new Map(Object.entries(snapshot?.machine.kind === 'kv' ? snapshot.machine.sessions : {}));
+  const last = new Map<NodeId, number>();
+  const repeats: LogIndex[] = [];
+  for (const { index, op } of slice(log.entries, 0, log.entries.size)) {
+    if (op.type !== 'put' && op.type !== 'append' && op.type !== 'cas') continue;
+    const inSnapshot = index > snapshotEnd(raft) ? saved.get(op.clientId)?.requestId : undefined;
+    if (op.requestId <= Math.max(last.get(op.clientId) ?? 0, inSnapshot ?? 0)) repeats.push(index);
+    else last.set(op.clientId, op.requestId);
+  }
+  return repeats;
+}
+
+/** Nothing of a sharded store: its logs don't tell whether the first try ran, or came to the wrong group. */
+export function skippedBy({ raft, machine }: ServerNode): readonly LogIndex[] {
+  if (machine.kind !== 'kv') return [];
+  const repeats = known.get(raft.log) ?? repeatsIn(raft);
+  known.set(raft.log, repeats);
+  return repeats.filter((index) => index <= raft.lastApplied);
+}
+
+/** The cell, marked if it's one of these. */
+export const withSkip = <C extends Cell>(cell: C, skipped: readonly LogIndex[]): C =>
+  skipped.includes(cell.index) ? { ...cell, state: 'skipped' } : cell;
