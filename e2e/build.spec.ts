@@ -18,11 +18,12 @@ test('an exercise says what is wrong, passes when it’s right, and is remembere
   await expect(paper).toContainText('It needs 3 votes');
   await page.getByRole('button', { name: 'What it breaks' }).click();
   await expect(own.locator('[data-role="leader"]'), 'each half elects one').toHaveCount(2);
+  await expect(own).toContainText('were both leaders in term');
   await rewrite(code, 'return Math.floor(servers / 2) + 1;');
   await run.click();
   await expect(page.getByText('Your code passes 4 cases and 1 lab test.')).toBeVisible();
   await expect(paper).toHaveCount(0);
-  await expect(own).toContainText('n1 and n2 both ask for votes.');
+  await expect(own).toContainText('n1 asks for votes.');
   await page.getByRole('button', { name: 'Next exercise' }).click();
   const next = page.getByRole('textbox', { name: 'The code of adoptTerm' });
   await next.pressSequentially('return server.c');

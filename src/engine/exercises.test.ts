@@ -10,6 +10,7 @@ import { withoutBugs } from '../language/withoutBugs.ts';
 import type { CallRule, OwnRuleId } from '../model/ownRule.ts';
 import { OWN_RULE_IDS } from '../model/ownRule.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { serversOf } from '../model/world.ts';
 import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
 import { failedCallText } from '../wording/codeFault.ts';
 import { ruleFaultLine, scriptProblemLine } from '../wording/problemLine.ts';
@@ -131,6 +132,14 @@ describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
     expect(tried(rule, solution)).toBeNull();
     expect(text.split(' ').length).toBeLessThan(40);
     expect(hints.length).toBeGreaterThan(0);
+  });
+
+  it('has a short run whose first caption says what its first picture shows', () => {
+    const { world } = runTrial(showOf(rule), { until: { tick: 0 } });
+    const facts = serversOf(world).flatMap(({ id, health, raft }) =>
+      health === 'down' ? `${id} is down.` : raft.role.kind === 'candidate' ? `${id} asks for votes.` : [],
+    );
+    expect(world.director.caption?.split(/(?<=\.) /).sort()).toEqual(facts.sort());
   });
 
   it('has a short run that passes with its solution, and that a typical mistake changes', () => {

@@ -1,4 +1,5 @@
 // The short runs in which a learner watches their own code. Each needs the rules that it's chosen for.
+// A run waits at its first moment, so its first caption says only what can be seen there.
 import { parse } from '../../language/parse.ts';
 import type { OwnRuleId } from '../../model/ownRule.ts';
 import type { Scenario } from '../../model/scenario.ts';
@@ -6,9 +7,10 @@ import type { Scenario } from '../../model/scenario.ts';
 /** Four servers, because half of them is then almost a majority. */
 const ELECTIONS = `raft 1
 nodes 4  latency 15  election 400..600
-note n1 and n2 both ask for votes.
+note n1 asks for votes.
 timeout n1
 +10 timeout n2
+note n1 and n2 both ask for votes.
 await leader
 note The winner takes a write.
 call c1 put x 1
@@ -28,9 +30,10 @@ end
 
 const VOTES = `raft 1
 nodes 3  latency 15  election 800..1200
-note n1 and n2 both ask for votes. n3 has only one.
+note n1 asks for votes.
 timeout n1
 +5 timeout n2
+note n1 and n2 both ask for votes. n3 has only one.
 await leader n1
 note n3 is down, and misses a write.
 crash n3
@@ -50,9 +53,10 @@ end
 
 const LOGS = `raft 1
 nodes 5  clients 2  latency 15  election 800..1200
-note n1 is elected, and takes a write.
+note n1 asks for votes.
 timeout n1
 await leader n1
+note n1 is elected, and takes a write.
 call c1 put x 1
 await value x=1 on servers
 note n1 and n2 are cut off. They store x = 2, but they’re no majority.
@@ -74,15 +78,17 @@ end
 
 const OLD_ENTRY = `raft 1
 nodes 3  clients 2  latency 15  election 800..1200  noop off
-note n1 sends x = 1 to the others, and crashes before it has committed it.
+note n1 asks for votes.
 timeout n1
 await leader n1
+note n1 sends x = 1 to the others.
 call c1 put x 1 via n1
 await n2.lastIndex = 1
 crash n1
-note n2 leads now. A majority has x = 1, but the entry is from an old term.
+note n1 has crashed before it could commit x = 1. n2 asks for votes.
 timeout n2
 await leader n2
+note n2 leads now. A majority has x = 1, but the entry is from an old term.
 wait 120
 note n2 commits an entry of its own term, and with it all before.
 call c2 put y 2 via n2
@@ -93,10 +99,11 @@ end
 
 const SNAPSHOT = `raft 1
 nodes 3  latency 15  election 800..1200
-note n3 is down while the others take two writes.
+note n3 is down. n1 asks for votes.
 crash n3
 timeout n1
 await leader n1
+note n3 is down while the others take two writes.
 call c1 put x 1
 call c1 put x 2
 await committed x=2 on 2
@@ -111,9 +118,10 @@ end
 
 const RETRY = `raft 1
 nodes 3  latency 15  election 800..1200
-note The client appends a to x, but the answer gets lost.
+note n1 asks for votes.
 timeout n1
 await leader n1
+note The client appends a to x, but the answer gets lost.
 cut n1 > c1
 call c1 append x a
 await value x=a on servers

@@ -3,16 +3,18 @@ import { Pause, Play } from 'lucide-react';
 import { type CSSProperties, type Ref, Suspense } from 'react';
 import { useStore } from 'zustand';
 import type { Tick } from '../../../model/ids.ts';
-import { serversOf } from '../../../model/world.ts';
+import { serversOf, type World } from '../../../model/world.ts';
 import type { Difference } from '../../../wire/protocol.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
+import { violationText } from '../../../wording/violation.ts';
 import { LogBoard, Slot, Stage } from '../../LazyViews.tsx';
 import type { Scene, Shown } from '../../lessons/scene.ts';
 import type { Comparison } from '../../sideRuns/comparison.ts';
 import { selectShownAt, selectWorld } from '../../store/selectors.ts';
 import { type PageState, type PageStore, pageStore, StoreContext } from '../../store/store.ts';
+import { sentencesOf } from '../../widgets/Sentences.tsx';
 import './compare.css';
 
 interface Props {
@@ -55,12 +57,18 @@ export function Stages({ comparison, titles, shown = 'servers' }: Props) {
 function told({ world, shownAt }: PageState, difference: Difference | null, offset: number): string {
   const now = Math.floor(shownAt);
   if (world === null) return '';
-  if (difference === null || now < difference.at) return scriptCaption(world) ?? situation(world, now).title;
-  if (now > difference.at) return situation(world, now).title;
+  if (difference === null || now < difference.at) return scriptCaption(world) ?? headline(world, now);
+  if (now > difference.at) return headline(world, now);
   const [event, other] = [difference.runs[offset]?.event, difference.runs[1 - offset]?.event];
   if (event) return plain(sentence(event));
-  if (world.ghost.violations.at(-1)?.at === now) return situation(world, now).title;
+  if (world.ghost.violations.at(-1)?.at === now) return headline(world, now);
   return other ? 'What happens in the other run doesn’t happen here.' : 'Nothing happens.';
+}
+
+/** The name of a broken rule means little to a learner, so what has happened comes with it. */
+function headline(world: World, now: Tick): string {
+  const { title, violation } = situation(world, now);
+  return violation ? `${title} ${sentencesOf(violationText(violation))[0] ?? ''}` : title;
 }
 
 interface RunProps {
