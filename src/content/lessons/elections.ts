@@ -210,14 +210,14 @@ wait 8
 about n2 | n3
 stop n2 and n3 ran out of time almost together. Both start an election in term 2, and vote for themselves.
 
-about messages to n4
-question Both ask n4 for its vote. The request from n2 arrives first. Who gets the vote? {
+about messages to n5
+question Both ask n5 for its vote. The request from n2 arrives first. Who gets the vote? {
   choice n2
-    if n4.votedFor = n2
+    if n5.votedFor = n2
     because A server has one vote in each term, and n2 was the first to ask for it.
   choice n3
-    if n4.votedFor = n3
-    because n4 has only one vote in term 2, and n2 was the first to ask.
+    if n5.votedFor = n3
+    because n5 has only one vote in term 2, and n2 was the first to ask.
   choice Both
     because A server has only one vote in each term.
 }

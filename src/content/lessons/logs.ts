@@ -193,11 +193,10 @@ end
 title The puzzle of Figure 8
 latency 15  election 3000..4000  retry 100  noop off
 
-timeout n1
-await leader n1
-start n1 a
+timeout n2
+await leader n2
+start n2 a
 await committed a on 5
-restart n1
 timeout n1
 await leader n1
 cut n1 <> n3, n4, n5
@@ -209,6 +208,9 @@ about entry 2 of n1, n2
 stop This is Figure 8 of the Raft paper. n1 leads term 2. Its new entry b has reached only n2. Next, n1 crashes.
 crash n1
 wait 20
+
+about entry 1 of n1
+stop The entry a is still committed. But servers forget that when they crash: n1 shows it as only stored, even after its restart.
 timeout n5
 await leader n5
 cut n5 <> all
@@ -268,7 +270,7 @@ wait 40
 reveal
 wait 80
 
-about entry 2 of n2, n3, n5
+about entry 2 of n2, n3
 stop n5 has replaced b with c on n2 and n3. Had n1 told a client that b was committed, that would now be a lie.
 
 about log of leader

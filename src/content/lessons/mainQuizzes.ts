@@ -14,7 +14,11 @@ export const elections: Quiz = (lot) => {
     [c, d],
     [d, c],
   ] as const);
-  const winners = lot.one('winners', [[c], [c, d], [c, d, a]]);
+  const [winners, wins] = lot.one<[string[], string]>('winners', [
+    [[c], `${c} will win an election`],
+    [[c, d], `${c} will win an election. Then ${d} will win another one`],
+    [[c, d, a], `${c}, ${d} and ${a} will each win an election, one after another`],
+  ]);
   return {
     setup: `nodes ${count}  latency 15  election 900..1200  noop off`,
     script: [
@@ -42,7 +46,7 @@ export const elections: Quiz = (lot) => {
       `link all latency 15\n${repaired(b)}\nlet before = leader.currentTerm`,
       question(
         list(winners),
-        `${winners.join(', then ')} will start an election and win it. By how much will the term go up?`,
+        `${wins}. By how much will the term go up?`,
         ['By 1', 'By 2', 'By 3'],
         [
           `By ${winners.length}`,
