@@ -250,7 +250,7 @@ test('breaking Raft earns a replay, which a friend can watch and then try', asyn
   const link = String(await reward.getByRole('link', { name: 'Watch it' }).getAttribute('href'));
   await page.goto('about:blank');
   await playground.open(new URL(link).hash);
-  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect(page.getByText(/^Somebody got the task “Break Raft: make two leaders/)).toBeVisible();
   await page.getByRole('button', { name: 'Watch the replay' }).click();
   await page.getByRole('button', { name: 'Skip' }).click();
   await expect(reward).toContainText('Make n2 time out');

@@ -13,7 +13,7 @@ import { captionsOrEvents, LESSON_STOPS, type LessonState, lessonState, placeBef
 import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { goalReachedOwnWay, takeSolution } from './ownWay.ts';
 import { readingOf, showEnding } from './reading.ts';
-import { isReplayAhead } from './replay.ts';
+import { isReplayAhead, replayedTask } from './replay.ts';
 
 const { getState, setState } = pageStore;
 
@@ -49,6 +49,8 @@ export async function goForward(): Promise<void> {
     return showHelp(stop.action.hints.length, stop.step);
   if (isOver) return (await import('./openLesson.ts')).openNext();
   if (getState().playing) return session.jump(LESSON_HALTS, true);
+  // Playback would halt at the goal, where somebody who only watches has nothing to do.
+  if (replayedTask(getState()) !== null) await session.jump(['goal'], true);
   const goal = goalReachedOwnWay(getState());
   if (goal) await takeSolution(session, goal);
   session.play();

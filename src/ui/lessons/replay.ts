@@ -14,3 +14,12 @@ export function isReplayAhead(state: PageState): boolean {
   if (!world || !last || !isReplay(state)) return false;
   return last.tick > world.now || (last.tick === world.now && last.after >= world.after);
 }
+
+/** The task that a replay will carry out, while it waits at the stop before that goal; otherwise null. */
+export function replayedTask(state: PageState): string | null {
+  const stop = state.world?.director.stop;
+  if (stop?.action.do !== 'stop' || !isReplayAhead(state)) return null;
+  const stops = state.scenario.script.filter(({ action }) => ['stop', 'question', 'goal'].includes(action.do));
+  const next = stops[stop.number]?.action;
+  return next?.do === 'goal' && next.reach.some(({ kind }) => kind === 'violation') ? next.text : null;
+}

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Command } from '../../model/command.ts';
 import { openLink } from '../app/permalink.ts';
 import { testSession } from '../session/page.fixture.ts';
-import { isReplay, isReplayAhead } from './replay.ts';
+import { isReplay, isReplayAhead, replayedTask } from './replay.ts';
 import { rewardOf } from './reward.ts';
 
 // Nothing plays here: the run jumps.
@@ -35,7 +35,9 @@ it.each([
 
     expect(await openLink(friend.session, reward?.link ?? '')).toBeNull();
     expect(friend.state()).toMatchObject({ area: 'learn', notices: [], world: { director: { stop: { number: 1 } } } });
+    expect(replayedTask(friend.state())).toMatch(/^Break Raft: /);
     await friend.session.jump(['goal'], true);
+    expect(replayedTask(friend.state())).toBeNull();
     expect(isReplayAhead(friend.state())).toBe(true);
     await friend.session.jump(['reached'], true);
     expect(isReplayAhead(friend.state())).toBe(false);

@@ -13,7 +13,7 @@ import {
   showStop,
 } from '../../lessons/lessonControl.ts';
 import { isLiveGoal } from '../../lessons/oneClick.ts';
-import { isReplayAhead } from '../../lessons/replay.ts';
+import { isReplayAhead, replayedTask } from '../../lessons/replay.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectLastTry, selectPlaying, selectUserCommands } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -23,7 +23,7 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
   const { hints } = usePage(selectHelp);
   const playing = usePage(selectPlaying);
   const { phase, stop, total } = state;
-  const isReplaying = usePage(isReplayAhead) && phase === 'act';
+  const isReplaying = usePage((page) => (phase === 'act' ? isReplayAhead(page) : replayedTask(page) !== null));
   const isWaiting = usePage(selectLastTry) === undefined && isLiveGoal(world.director);
   const isFirst = usePage(({ step, shownAt }) =>
     phase === 'free' ? shownAt === 0 : phase !== 'left' && stop?.number === 1 && (step <= stop.step || isWaiting),

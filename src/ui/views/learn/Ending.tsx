@@ -8,7 +8,8 @@ import { openArea } from '../../app/areas.ts';
 import { goBack, goForward, startOver } from '../../lessons/lessonControl.ts';
 import { openLesson } from '../../lessons/openLesson.ts';
 import { isPassed, type Ending as Kind, marksOf } from '../../lessons/reading.ts';
-import { idsOf, openId, pathOf } from '../../lessons/route.ts';
+import { chapterOfQuiz, idsOf, openId, pathOf } from '../../lessons/route.ts';
+import { AREAS, type AreaId } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { readProgress } from '../../store/progress.ts';
 import { selectScenario } from '../../store/selectors.ts';
@@ -40,6 +41,18 @@ function Score({ id, scenario }: { readonly id: string; readonly scenario: Scena
       <p className="lesson-note">
         {hasPassed ? 'You’ve earned the tick.' : 'The tick needs all answers right.'} Each try has other numbers.
       </p>
+      {!hasPassed && (
+        <ul className="lesson-note ending-again" aria-label="Lessons to read again">
+          <li aria-hidden>Read again:</li>
+          {chapterOfQuiz(id)?.lessons.map((lesson) => (
+            <li key={lesson.id}>
+              <button type="button" className="text-button" onClick={() => void openLesson(lesson.id)}>
+                {lesson.title}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
       <Marks scenario={scenario} />
     </Frame>
   );
@@ -83,12 +96,26 @@ function PathEnd({ path }: { readonly path: Path }) {
           </button>
         )}
       </p>
+      {!isEmbedded && (
+        <p className="lesson-note">
+          Write Raft yourself in <AreaLink id="build" />, or look into a run of your own code in <AreaLink id="debug" />
+          .
+        </p>
+      )}
       <ul className="ending-offers" aria-label="Other paths">
         {PATHS.filter((one) => one !== path).map((one) => (
           <Offer key={one.title} {...one} isFinished={leftOf(one).length === 0} onClick={() => open(one)} />
         ))}
       </ul>
     </Frame>
+  );
+}
+
+function AreaLink({ id }: { readonly id: AreaId }) {
+  return (
+    <button type="button" className="text-button" onClick={() => void openArea(id)}>
+      {AREAS.find((area) => area.id === id)?.label}
+    </button>
   );
 }
 

@@ -10,7 +10,7 @@ import { isBetweenStops, type LessonState, lessonState, type Phase } from '../..
 import { selectHelp } from '../../lessons/lessonControl.ts';
 import { goalReachedOwnWay } from '../../lessons/ownWay.ts';
 import { useReading } from '../../lessons/reading.ts';
-import { isReplayAhead } from '../../lessons/replay.ts';
+import { isReplayAhead, replayedTask } from '../../lessons/replay.ts';
 import { session } from '../../session/pageSession.ts';
 import {
   selectLastTry,
@@ -52,6 +52,7 @@ export function Lesson({ world }: { readonly world: World }) {
   }, [playing]);
   const lastTry = usePage(selectLastTry);
   const isWatching = usePage(isReplayAhead);
+  const task = usePage(replayedTask);
   const { choice: picked, hints } = usePage(selectHelp);
   const isOwnWay = usePage((page) => phase === 'reached' && !playing && goalReachedOwnWay(page) !== null);
   const isLive = phase === 'free' || phase === 'left';
@@ -95,6 +96,7 @@ export function Lesson({ world }: { readonly world: World }) {
         {stop?.action.do === 'question' && phase !== 'left' && !isPast && (
           <Choices stop={stop} choices={stop.action.choices} />
         )}
+        {task && <p className="lesson-note">Somebody got the task “{task}” The replay shows how they did it.</p>}
         {goal && phase === 'act' && <Hints hints={goal.hints.map(forDevice)} />}
         {goal && hasBroken && (
           <Suspense fallback={null}>
