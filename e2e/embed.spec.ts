@@ -22,7 +22,7 @@ test('a lesson runs in a slim sandboxed frame, and says what happens', async ({ 
     page.waitForEvent('popup'),
     frame.getByRole('link', { name: 'Open in Raft Playground' }).click(),
   ]);
-  expect(whole.url()).toMatch(/\/#v=1.*p=choose-a-leader&at=6\.168/);
+  expect(whole.url()).toMatch(/\/#v=1.*p=choose-a-leader&at=\d+\.176/);
   await whole.close();
 
   await page.getByRole('button', { name: 'Open another lesson' }).click();

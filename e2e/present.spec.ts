@@ -43,7 +43,7 @@ for (const [width, height] of [
     const before = await sizes(page);
     await page.keyboard.press('Shift+F');
     await expect.poll(async () => (await sizes(page)).letters).toBeGreaterThan(before.letters * 1.2);
-    expect((await sizes(page)).area).toBeGreaterThan(before.area);
+    await expect.poll(async () => (await sizes(page)).area).toBeGreaterThan(before.area);
     await expect(page.locator('.stage .names')).toContainText('old leader');
     const title = page.locator('.lesson-title');
     expect(await title.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
@@ -163,6 +163,10 @@ test('the panels are as wide as before after a presentation on a larger screen',
   await playground.open('#v=1&p=leader-crash&at=9.202');
   const width = () => page.locator('#right').evaluate((panel) => Math.round(panel.getBoundingClientRect().width));
   const before = await width();
+  // A window in full screen can't be resized, and the new size stands for the full screen here.
+  await page.evaluate(() => {
+    document.documentElement.requestFullscreen = async () => {};
+  });
   await page.keyboard.press('Shift+F');
   await expect(page.locator('#right')).toHaveCount(0);
   await page.setViewportSize({ width: 1920, height: 1080 });
