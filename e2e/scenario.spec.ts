@@ -56,7 +56,7 @@ test('the editor marks an error at its place, completes words, and lets the keyb
 
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('kil');
-  await expect(page.getByRole('option')).toHaveCount(0);
+  await expect(playground.view().getByRole('option')).toHaveCount(0);
   await page.keyboard.type('l');
   await expect(page.getByText('crash leader', { exact: true })).toBeVisible();
   expect(await findings(playground, '[data-view]')).toEqual([]);

@@ -112,7 +112,9 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
       <table style={style} aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`} onKeyDown={onKeyDown}>
         <thead>
           <tr>
-            <th scope="col">{name === null ? 'log' : group.group === CONTROLLER_GROUP ? 'controller' : group.group}</th>
+            <th scope="col">
+              {name === null ? 'log' : group.group === CONTROLLER_GROUP ? 'controller' : `group ${group.group}`}
+            </th>
             {columns.map(({ first, last }) => (
               <th key={first} scope="col" className="board-index">
                 {first === last ? first : `${first}–${last}`}
