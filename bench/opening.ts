@@ -22,10 +22,10 @@ async function openAnew(address: string, page: Page): Promise<number> {
   return page.evaluate(() => performance.getEntriesByName('answers')[0]?.startTime ?? Number.NaN);
 }
 
-/** Makes sure that it does answer: a key leads to the lesson's first stop. */
+/** Makes sure that it does answer: a click crashes the leader. */
 async function answers(page: Page): Promise<void> {
-  await page.keyboard.press('PageDown');
-  await page.locator('.lesson-dots [aria-current=step]').waitFor();
+  await page.locator('[data-node="n1"][data-role="leader"]').click();
+  await page.locator('[data-node="n1"]:not([data-role="leader"])').waitFor();
 }
 
 /** The median of a few openings, each in a browser's profile of its own. */

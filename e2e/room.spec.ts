@@ -124,7 +124,7 @@ test('a text that was unfolded covers nothing after the phone has been turned', 
   playground,
 }) => {
   const { page } = playground;
-  await page.setViewportSize({ width: 844, height: 390 });
+  await page.setViewportSize({ width: 667, height: 320 });
   await playground.open(momentAfter(staleRead.text, 'violation').link);
   await page.getByRole('button', { name: 'More', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Less', exact: true })).toBeVisible();

@@ -131,3 +131,11 @@ export const engineFault = (reason: string, restart: () => void): Fault => ({
     { label: 'Reload the page', run: () => location.reload() },
   ],
 });
+
+/** A bug's scenario has been opened, and doesn't play by itself. */
+export const bugScenarioWaits = (play: () => void): NewNotice => ({
+  tone: 'info',
+  title: 'This scenario triggers the bug',
+  detail: 'The browser’s Back button returns to your run.',
+  action: { label: 'Watch it', run: play },
+});

@@ -154,6 +154,7 @@ export function createSession({
     const { bugRun } = await import('./bugRun.ts');
     setState({ area: 'play' });
     await load(bugRun(bug), { autoplay: true });
+    if (!getState().playing) notify(notices.bugScenarioWaits(play));
   }
 
   // ---- commands

@@ -17,6 +17,8 @@ import { termColor } from '../../theme/termColor.ts';
 import { SentenceText } from '../../widgets/SentenceText.tsx';
 import { answerOf, eventTerm, type Reason, reasons, sameEvent } from './why.ts';
 import './why.css';
+import { serversOf } from '../../../model/world.ts';
+import { whyWithBugs } from '../../../wording/whyWithBugs.ts';
 
 /** While time runs, the shortest time between two questions to the engine, in wall ms. */
 const PATIENCE = 300;
@@ -42,7 +44,9 @@ export function Why({ event, playing }: { readonly event: Event; readonly playin
   const { answer, causes } = answerOf(reasons(chain));
   const shown = whole ? causes : causes.slice(0, FIRST);
   const explained = chain[0] ?? event;
-  const general = sentence(explained).why;
+  const node = 'node' in explained ? explained.node : null;
+  const said = sentence(explained);
+  const general = usePage(({ world }) => whyWithBugs(said, node, world ? serversOf(world) : []));
   return (
     <section className="why-whole">
       <h3>{question(explained)}</h3>

@@ -45,7 +45,7 @@ export default function ReplacedRules({ rules, own }: Props) {
           title="Opens the shortest scenario in which the bug does harm"
           onClick={() => void session.showBug(added.bug)}
         >
-          How to trigger it
+          Watch it go wrong
         </button>
       )}
       {i === lines.length - 1 && !isEmbedded && (
