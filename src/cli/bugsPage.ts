@@ -12,7 +12,7 @@ const NAMED = 3;
 const HEAD = `# Bugs
 
 Each of these bugs replaces one rule of Raft, of the sharded store or of MapReduce. Switch one on with a line such as \`bug vote-twice\`
-in a [scenario](scenario.md), or click **Show me** next to it in the page.
+in a [scenario](scenario.md), or find it under **Add a bug** in the page, where **Show me** runs an example.
 
 The column "found in" says who made the mistake in real code, and each name links to the source. It is empty where we know of no source.
 [KVRaftDB](${KVRAFTDB}) by yetingsky is the Go solution of MIT's 2018 labs that this project started from.

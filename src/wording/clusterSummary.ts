@@ -14,7 +14,6 @@ import { countOf, majority, voteResult } from '../model/quorum.ts';
 import { isNewer } from '../model/raft.ts';
 import { hasCheckQuorum } from '../model/reads.ts';
 import { CLUSTER } from '../model/setup.ts';
-import { withFields } from '../model/withFields.ts';
 import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
 import { count, listed, plural, sentences } from './richText.ts';
 
@@ -232,7 +231,7 @@ export function missingWhile(away: 'paused' | 'down', world: World, candidates: 
     ({ health, raft }) => health === away && !(raft.role.kind === 'leader' && hasCheckQuorum(world.setup)),
   );
   if (missing.length === 0) return [];
-  const nodes = world.nodes.map((node) => (node.health === away ? withFields(node, { health: 'up' }) : node));
+  const nodes = world.nodes.map((node) => (node.health === away ? { ...node, health: 'up' as const } : node));
   const back: World = { ...world, nodes, bus: [...world.bus, ...missing.flatMap(({ inbox }) => inbox)] };
   // Whoever has a newer log won't vote for it, however many come back.
   const isNewEnough = ({ raft: { log } }: ServerNode) =>

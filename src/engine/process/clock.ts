@@ -1,13 +1,12 @@
 // The clock of a process runs at another speed from now on: so do the timers that it has armed already.
 import type { Tick } from '../../model/ids.ts';
 import type { Timer } from '../../model/nodeBase.ts';
-import { withFields } from '../../model/withFields.ts';
 import type { Node } from '../../model/world.ts';
 
 /** As much of the task is done as before, though the rest takes longer or shorter. */
 function sameShare(timer: Timer, { armedAt, firesAt }: Timer, now: Tick): Timer {
   if (firesAt <= now) return timer;
-  return withFields(timer, { armedAt: now - Math.floor(((now - armedAt) * (timer.firesAt - now)) / (firesAt - now)) });
+  return { ...timer, armedAt: now - Math.floor(((now - armedAt) * (timer.firesAt - now)) / (firesAt - now)) };
 }
 
 /** Changes the speed of a process's clock, in thousandths. What is left of its timers, in ms of its own clock, stays the same. */
@@ -15,9 +14,7 @@ export function changeRate(node: Node, rate: number, now: Tick): void {
   const left = (timer: Timer): Timer => {
     const since = timer.stoppedAt ?? now;
     if (timer.firesAt <= since) return timer;
-    return withFields(timer, {
-      firesAt: since + Math.max(1, Math.floor(((timer.firesAt - since) * node.rate) / rate)),
-    });
+    return { ...timer, firesAt: since + Math.max(1, Math.floor(((timer.firesAt - since) * node.rate) / rate)) };
   };
   const changed = (timer: Timer | null) => timer && left(timer);
   const watched = <W extends { readonly timer: Timer }>(watches: readonly W[]) =>
@@ -26,8 +23,8 @@ export function changeRate(node: Node, rate: number, now: Tick): void {
     case 'server':
       node.electionTimer = changed(node.electionTimer);
       node.heartbeatTimer = changed(node.heartbeatTimer);
-      if (node.mover) node.mover = withFields(node.mover, { timer: changed(node.mover.timer) });
-      if (node.taskTimers) node.taskTimers = withFields(node.taskTimers, { watches: watched(node.taskTimers.watches) });
+      if (node.mover) node.mover = { ...node.mover, timer: changed(node.mover.timer) };
+      if (node.taskTimers) node.taskTimers = { ...node.taskTimers, watches: watched(node.taskTimers.watches) };
       break;
     case 'clerk':
       node.retryTimer = changed(node.retryTimer);

@@ -1,9 +1,7 @@
 // The follower's half of replication (§5.3): what AppendEntries does to a log, and the answer.
-
 import type { Happening } from '../../model/event.ts';
 import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
 import type { AppendEntries, AppendEntriesReply, Log, RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { append, lastIndex, termAt, truncateFrom } from './log.ts';
 import { adoptMembers } from './members.ts';
 import { note, type RaftOutput, send } from './output.ts';
@@ -157,9 +155,5 @@ function reply(
     conflictTerm,
     refusals: request.refusals,
   };
-  send(
-    out,
-    request.leaderId,
-    round !== undefined && term === raft.currentTerm ? withFields(answer, { round }) : answer,
-  );
+  send(out, request.leaderId, round !== undefined && term === raft.currentTerm ? { ...answer, round } : answer);
 }

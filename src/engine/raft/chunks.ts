@@ -1,8 +1,6 @@
 // Large snapshots in parts (Figure 13): the follower answers each part, and the leader sends the next. Between two parts, there's room
 // for other messages. A follower keeps the parts in memory: when it restarts, or follows another leader, it begins anew.
-
 import type { Flow, InstallSnapshot, Progress, RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { type RaftOutput, send } from './output.ts';
 
 /**
@@ -15,7 +13,7 @@ export function sendSnapshot(raft: RaftState, out: RaftOutput, progress: Progres
   const { id, nextIndex, matchIndex, refusals, flow } = progress;
   const message = { type: 'InstallSnapshot', term: raft.currentTerm, leaderId: out.self, snapshot, refusals } as const;
   const sent = { id, nextIndex, matchIndex, inFlight: snapshot.lastIncludedIndex, silentBeats: 0, refusals };
-  const now: Progress = flow ? withFields<Progress>(sent, { flow: snapshotFlow(out) }) : sent;
+  const now: Progress = flow ? { ...sent, flow: snapshotFlow(out) } : sent;
   if (!progress.sending && (out.options.chunk === 0 || snapshot.bytes <= out.options.chunk)) {
     send(out, id, message);
     return now;
@@ -24,7 +22,7 @@ export function sendSnapshot(raft: RaftState, out: RaftOutput, progress: Progres
   const rest = snapshot.bytes - offset;
   const bytes = out.options.chunk === 0 ? rest : Math.min(out.options.chunk, rest);
   send(out, id, { ...message, part: { offset, bytes } });
-  return withFields(now, { sending: { snapshot, offset } });
+  return { ...now, sending: { snapshot, offset } };
 }
 
 /** The state of a follower for which a snapshot, or a part of one, leaves now. */
@@ -53,5 +51,5 @@ export function sendNextPart(raft: RaftState, out: RaftOutput, progress: Progres
   if (!sending || received >= sending.snapshot.bytes) return progress;
   const offset = out.rules.nextPart(sending.offset, received);
   if (offset === sending.offset) return progress;
-  return sendSnapshot(raft, out, withFields(progress, { sending: { snapshot: sending.snapshot, offset } }));
+  return sendSnapshot(raft, out, { ...progress, sending: { snapshot: sending.snapshot, offset } });
 }

@@ -1,9 +1,7 @@
 // Heartbeats as messages of their own, as etcd’s leader sends them (tracker.ts). In the paper, a heartbeat is an AppendEntries without
 // entries. It also checks that the logs match.
-
 import type { NodeId } from '../../model/ids.ts';
 import type { Heartbeat, HeartbeatReply, RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { commitTo, followLeader, refuse } from './appendEntries.ts';
 import { lastIndex } from './log.ts';
 import { type RaftOutput, send } from './output.ts';
@@ -43,5 +41,5 @@ export function handleHeartbeatReply(raft: RaftState, out: RaftOutput, from: Nod
     if (answer.afterSnapshot === progress.flow.sentAt) setPeer(raft, snapshotOvertaken(raft, out, progress));
     return;
   }
-  setPeer(raft, sendNews(raft, out, progress.flow ? progress : withFields(progress, { inFlight: 0 }), true));
+  setPeer(raft, sendNews(raft, out, progress.flow ? progress : { ...progress, inFlight: 0 }, true));
 }

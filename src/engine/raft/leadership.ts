@@ -1,8 +1,6 @@
 // How a leader ceases to lead without a crash: it has lost its majority (dissertation §6.2), or it hands over (§3.10).
-
 import type { NodeId } from '../../model/ids.ts';
 import { progressOf, type RaftState, type TimeoutNow } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { startElection } from './election.ts';
 import { giveUpLease } from './lease.ts';
 import { lastIndex } from './log.ts';
@@ -31,7 +29,7 @@ export function checkLeadership(raft: RaftState, out: RaftOutput): void {
 export function startTransfer(raft: RaftState, out: RaftOutput, to: NodeId): void {
   const { role } = raft;
   if (role.kind !== 'leader') return;
-  raft.role = withFields(role, { transferTo: to });
+  raft.role = { ...role, transferTo: to };
   giveUpLease(raft, out);
   out.resetElectionTimer = true;
   const next = progressOf(role, to);

@@ -1,9 +1,7 @@
 // Leases (dissertation §6.4.1): a majority that has just heard from the leader elects nobody else for a while. Until then, the
 // leader answers reads by itself. This needs clocks that run about equally fast.
-
 import type { RaftState } from '../../model/raft.ts';
 import { NO_ROUNDS } from '../../model/reads.ts';
-import { withFields } from '../../model/withFields.ts';
 import type { RaftOutput } from './output.ts';
 import { beginRound } from './readIndex.ts';
 
@@ -19,5 +17,5 @@ export function giveUpLease(raft: RaftState, out: RaftOutput): void {
   if (role.kind !== 'leader' || (!out.options.leaseReads && !role.rounds)) return;
   const rounds = role.rounds ?? NO_ROUNDS;
   const leaseFrom = out.rules.mayLease(true) ? rounds.leaseFrom : null;
-  raft.role = withFields(role, { rounds: withFields(rounds, { leaseFrom, handedOver: true }) });
+  raft.role = { ...role, rounds: { ...rounds, leaseFrom, handedOver: true } };
 }

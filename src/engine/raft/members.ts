@@ -1,7 +1,6 @@
 // Which configuration a server uses: the newest in its log (dissertation §4.1).
 import { everyone, mayLead } from '../../model/members.ts';
 import { progressOf, type RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { latestMembers } from './log.ts';
 import type { RaftOutput } from './output.ts';
 import { confirmRound } from './readIndex.ts';
@@ -32,5 +31,5 @@ function countNewAsHeard(raft: RaftState, out: RaftOutput): void {
   const { role, members } = raft;
   if (role.kind !== 'leader') return;
   const added = everyone(members).filter((id) => id !== out.self && !progressOf(role, id));
-  if (added.length > 0) raft.role = withFields(role, { answered: [...(role.answered ?? []), ...added] });
+  if (added.length > 0) raft.role = { ...role, answered: [...(role.answered ?? []), ...added] };
 }

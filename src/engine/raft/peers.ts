@@ -3,7 +3,6 @@ import type { CopyOf } from '../../model/copyOf.ts';
 
 import type { LogIndex, NodeId } from '../../model/ids.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { sendSnapshot } from './chunks.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
 import { type RaftOutput, send } from './output.ts';
@@ -48,7 +47,7 @@ export function sendEntries(
     refusals,
   };
   const rounds = raft.role.kind === 'leader' ? raft.role.rounds : undefined;
-  send(out, id, rounds === undefined ? request : withFields(request, { round: rounds.round }));
+  send(out, id, rounds === undefined ? request : { ...request, round: rounds.round });
 }
 
 /** The same follower, as far as before, but with other plans for it. */
@@ -59,7 +58,7 @@ export function progressTo(
   silentBeats: number,
 ): Progress {
   const planned = { id, nextIndex, matchIndex, inFlight, silentBeats, refusals };
-  return sending ? withFields<Progress>(planned, { sending }) : planned;
+  return sending ? { ...planned, sending } : planned;
 }
 
 /** The leader has other plans for one follower. */
@@ -77,7 +76,7 @@ export function withPeers(
 ): CopyOf<Leader, 'answered' | 'transferTo' | 'rounds'> {
   const { answered, transferTo, rounds } = role;
   if (answered === undefined && transferTo === undefined && rounds === undefined) return { kind: 'leader', peers };
-  return withFields(role, { peers });
+  return { ...role, peers };
 }
 
 /** What a leader does for one follower. Each function returns what it knows of the follower then. */

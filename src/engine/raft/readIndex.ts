@@ -1,11 +1,9 @@
 // ReadIndex (dissertation §6.4): a leader answers reads without the log, after a round of heartbeats has shown that it still leads.
-
 import type { NodeId } from '../../model/ids.ts';
 import { everyVoter } from '../../model/members.ts';
 import { hasMajority } from '../../model/quorum.ts';
 import type { RaftState } from '../../model/raft.ts';
 import { NO_ROUNDS } from '../../model/reads.ts';
-import { withFields } from '../../model/withFields.ts';
 import { note, type RaftOutput } from './output.ts';
 
 /** Begins the next round. What the leader sends from now on belongs to it. */
@@ -16,7 +14,7 @@ export function beginRound(raft: RaftState, out: RaftOutput): void {
   const round = out.rules.nextRound(rounds.round);
   raft.role = {
     ...role,
-    rounds: withFields(rounds, { round, startedAt: out.recorder.now, answered: [], isConfirmed: false }),
+    rounds: { ...rounds, round, startedAt: out.recorder.now, answered: [], isConfirmed: false },
   };
   confirmRound(raft, out);
 }
@@ -27,7 +25,7 @@ export function countAnswer(raft: RaftState, out: RaftOutput, from: NodeId, roun
   if (role.kind !== 'leader' || !role.rounds || role.rounds.isConfirmed) return;
   const { rounds } = role;
   if (round !== rounds.round || rounds.answered.includes(from)) return;
-  raft.role = withFields(role, { rounds: withFields(rounds, { answered: [...rounds.answered, from] }) });
+  raft.role = { ...role, rounds: { ...rounds, answered: [...rounds.answered, from] } };
   confirmRound(raft, out);
 }
 
@@ -41,6 +39,6 @@ export function confirmRound(raft: RaftState, out: RaftOutput): void {
   const { round, startedAt, handedOver } = rounds;
   const leaseFrom =
     out.options.leaseReads && out.rules.mayLease(handedOver) ? out.rules.leaseFrom(startedAt, out.recorder.now) : null;
-  raft.role = withFields(role, { rounds: withFields(rounds, { isConfirmed: true, leaseFrom }) });
+  raft.role = { ...role, rounds: { ...rounds, isConfirmed: true, leaseFrom } };
   note(out, { type: 'LeadConfirmed', node: out.self, rule: 'confirmLead', round, startedAt, by, leaseFrom });
 }

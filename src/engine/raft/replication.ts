@@ -1,5 +1,4 @@
 // The leader's half of replication (§5.3), and its commit rule (§5.4.2).
-
 import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
 import type { Op } from '../../model/kv.ts';
 import { everyone, everyVoter } from '../../model/members.ts';
@@ -14,7 +13,6 @@ import type {
   RaftState,
 } from '../../model/raft.ts';
 import { progressOf } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { flowControl } from './flowControl.ts';
 import { renewLease } from './lease.ts';
 import { append, lastIndex, makeEntry, termAt } from './log.ts';
@@ -100,7 +98,7 @@ export function askRound(raft: RaftState, out: RaftOutput): void {
 export function callFailed(raft: RaftState, follower: NodeId, lost: AppendCall): void {
   const progress = progressOf(raft.role, follower);
   if (!progress || lost.term !== raft.currentTerm || !isBatch(progress, lost)) return;
-  setPeer(raft, withFields(progress, { silentBeats: PATIENCE - 1 }));
+  setPeer(raft, { ...progress, silentBeats: PATIENCE - 1 });
 }
 
 /** Is a message the batch that a follower has not answered, or the answer to it? */
@@ -153,7 +151,7 @@ export function hearFrom(
 function noteAnswer(raft: RaftState, from: NodeId): void {
   const { role } = raft;
   if (role.kind !== 'leader' || role.answered?.includes(from)) return;
-  raft.role = withFields(role, { answered: [...(role.answered ?? []), from] });
+  raft.role = { ...role, answered: [...(role.answered ?? []), from] };
 }
 
 function ignore(out: RaftOutput, from: NodeId, reason: 'not-waiting' | 'old-term' | 'old-request'): null {

@@ -2,7 +2,6 @@
 // an AppendEntries leaves only when there’s something to say. But that can be just a commit. The states of a follower are those of window.ts.
 import type { LogIndex } from '../../model/ids.ts';
 import type { Progress, RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { entriesFrom, lastIndex } from './log.ts';
 import { type RaftOutput, send } from './output.ts';
 import type { FlowControl } from './peers.ts';
@@ -21,14 +20,11 @@ export function sendNews(raft: RaftState, out: RaftOutput, progress: Progress, h
   if (nextIndex <= raft.log.base) return sendSnapshot(raft, out, progress);
   const entries = isFull ? [] : entriesFrom(raft.log, nextIndex, out.options.batch);
   sendEntries(raft, out, progress, nextIndex, entries);
-  const sent = withFields(progress, { toldCommit: raft.commitIndex });
+  const sent = { ...progress, toldCommit: raft.commitIndex };
   if (entries.length === 0) return sent;
   const last = nextIndex + entries.length - 1;
-  if (flow === undefined) return withFields(sent, { inFlight: last });
-  return withFields(sent, {
-    nextIndex: last + 1,
-    flow: { state: 'replicate', unanswered: [...flow.unanswered, last] },
-  });
+  if (flow === undefined) return { ...sent, inFlight: last };
+  return { ...sent, nextIndex: last + 1, flow: { state: 'replicate', unanswered: [...flow.unanswered, last] } };
 }
 
 /** Only a follower that can be reached gets a snapshot. */
@@ -45,7 +41,7 @@ function sendSnapshot(raft: RaftState, out: RaftOutput, progress: Progress): Pro
  */
 export function snapshotOvertaken(raft: RaftState, out: RaftOutput, progress: Progress): Progress {
   const silentBeats = progress.silentBeats + 1;
-  return silentBeats < PATIENCE ? withFields(progress, { silentBeats }) : sendSnapshot(raft, out, progress);
+  return silentBeats < PATIENCE ? { ...progress, silentBeats } : sendSnapshot(raft, out, progress);
 }
 
 /** A follower hears of commits only as far as it’s known to agree with the leader. */
@@ -70,9 +66,7 @@ export const TRACKER: FlowControl = {
 
   beat(raft, out, progress) {
     TRACKER.ask(raft, out, progress);
-    return progress.flow?.state === 'snapshot'
-      ? progress
-      : withFields(progress, { toldCommit: commitFor(raft, progress) });
+    return progress.flow?.state === 'snapshot' ? progress : { ...progress, toldCommit: commitFor(raft, progress) };
   },
 
   accepted(raft, progress, matchIndex) {

@@ -5,7 +5,6 @@
 //   snapshot   nothing but heartbeats, until the snapshot is installed
 import type { LogIndex } from '../../model/ids.ts';
 import type { AppendEntriesReply, Progress, RaftState } from '../../model/raft.ts';
-import { withFields } from '../../model/withFields.ts';
 import { sendSnapshot, snapshotFlow } from './chunks.ts';
 import { lastIndex } from './log.ts';
 import type { RaftOutput } from './output.ts';
@@ -36,13 +35,13 @@ function sendNext(raft: RaftState, out: RaftOutput, progress: Progress): Progres
   const sent = sendBatch(raft, out, progress);
   if (progress.flow?.state !== 'replicate') return sent;
   const unanswered = [...progress.flow.unanswered, sent.inFlight];
-  return withFields(sent, { nextIndex: sent.inFlight + 1, inFlight: 0, flow: { state: 'replicate', unanswered } });
+  return { ...sent, nextIndex: sent.inFlight + 1, inFlight: 0, flow: { state: 'replicate', unanswered } };
 }
 
 /** Sends the snapshot, or its next part. */
 export function bringSnapshot(raft: RaftState, out: RaftOutput, progress: Progress): Progress {
   const sent = sendSnapshot(raft, out, progress);
-  return withFields(sent, { nextIndex: sent.inFlight + 1, flow: snapshotFlow(out) });
+  return { ...sent, nextIndex: sent.inFlight + 1, flow: snapshotFlow(out) };
 }
 
 /** It claims only what the follower has confirmed, so there's nothing to refuse. */
@@ -60,7 +59,7 @@ function beatWithinWindow(raft: RaftState, out: RaftOutput, progress: Progress):
   if (isSnapshot && progress.silentBeats >= PATIENCE) return bringSnapshot(raft, out, progress);
   sendHeartbeat(raft, out, progress);
   const mayAsk = !isSnapshot && isWaiting(progress) && progress.silentBeats === 0;
-  return mayAsk ? withFields(progress, { silentBeats: 1 }) : progress;
+  return mayAsk ? { ...progress, silentBeats: 1 } : progress;
 }
 
 /** The follower is known to store everything up to `matchIndex`, or (when that isn't news) it has answered a heartbeat. */
@@ -71,17 +70,14 @@ function accepted(raft: RaftState, progress: Progress, matchIndex: LogIndex): Pr
     if (!isNews) return progress;
     const unanswered = flow.unanswered.filter((index) => index > matchIndex);
     const nextIndex = Math.max(progress.nextIndex, matchIndex + 1);
-    return withFields(progress, { nextIndex, matchIndex, silentBeats: 0, flow: { state: 'replicate', unanswered } });
+    return { ...progress, nextIndex, matchIndex, silentBeats: 0, flow: { state: 'replicate', unanswered } };
   }
   const agrees = flow
     ? matchIndex >= Math.min(raft.log.base, progress.inFlight)
     : isNews || matchIndex >= progress.nextIndex - 1;
-  if (!agrees)
-    return flow
-      ? withFields(progress, { silentBeats: progress.silentBeats + 1 })
-      : withFields(progress, { inFlight: 0 });
+  if (!agrees) return flow ? { ...progress, silentBeats: progress.silentBeats + 1 } : { ...progress, inFlight: 0 };
   const anew = inProbe(progress, matchIndex + 1);
-  return withFields(anew, { matchIndex, flow: { state: 'replicate', unanswered: [] } });
+  return { ...anew, matchIndex, flow: { state: 'replicate', unanswered: [] } };
 }
 
 /**
@@ -92,9 +88,9 @@ function goOn(raft: RaftState, out: RaftOutput, progress: Progress, isNews: bool
   const now = sendWithinWindow(raft, out, progress);
   if (now !== progress || now.flow?.state !== 'replicate' || !isWaiting(now)) return now;
   if (isNews || now.silentBeats === 0) return now;
-  if (!out.rules.asksWhenFull()) return withFields(now, { silentBeats: now.silentBeats + 1 });
+  if (!out.rules.asksWhenFull()) return { ...now, silentBeats: now.silentBeats + 1 };
   sendEntries(raft, out, now, now.nextIndex, []);
-  return withFields(now, { silentBeats: 0 });
+  return { ...now, silentBeats: 0 };
 }
 
 /**
@@ -111,7 +107,7 @@ function refusedWithinWindow(
   const { flow, matchIndex } = progress;
   const nextIndex = flow ? matchIndex + 1 : out.rules.backUpNext(raft.log, answer);
   if (flow && !out.rules.probesAfterRefusal()) {
-    return withFields(progress, { nextIndex, flow: { state: 'replicate', unanswered: [] } });
+    return { ...progress, nextIndex, flow: { state: 'replicate', unanswered: [] } };
   }
   const refusals = progress.refusals + 1;
   return { ...inProbe(progress, nextIndex), matchIndex: nextIndex > matchIndex ? matchIndex : 0, refusals };
@@ -120,9 +116,7 @@ function refusedWithinWindow(
 /** The follower in the state `probe`. */
 export function inProbe({ id, matchIndex, refusals, toldCommit }: Progress, nextIndex: LogIndex): Progress {
   const anew = { id, nextIndex, matchIndex, inFlight: 0, silentBeats: 0, refusals };
-  return toldCommit === undefined
-    ? anew
-    : withFields<Progress>(anew, { toldCommit: Math.min(toldCommit, nextIndex - 1) });
+  return toldCommit === undefined ? anew : { ...anew, toldCommit: Math.min(toldCommit, nextIndex - 1) };
 }
 
 export const WINDOW: FlowControl = {

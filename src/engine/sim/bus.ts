@@ -5,7 +5,6 @@ import { kvBytes, opBytes } from '../../model/kv.ts';
 import type { OpResult } from '../../model/kvState.ts';
 import type { Envelope, Message } from '../../model/message.ts';
 import { configBytes } from '../../model/shard.ts';
-import { withFields } from '../../model/withFields.ts';
 import { between, chance, rand } from '../base/rand.ts';
 import { jobMessageBytes } from './jobBytes.ts';
 
@@ -63,7 +62,7 @@ export function again(
   seq: number,
 ): Envelope {
   const envelope: Envelope = { from, to, sentAt, n, copy, deliverAt, seq, message, cause };
-  return leftAt === undefined ? envelope : withFields(envelope, { leftAt });
+  return leftAt === undefined ? envelope : { ...envelope, leftAt };
 }
 
 /** The number of the next copy of a message, given those that are on their way. */

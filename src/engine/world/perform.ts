@@ -8,7 +8,6 @@ import type { Timer } from '../../model/nodeBase.ts';
 import { snapshotEnd } from '../../model/raft.ts';
 import { hasCheckQuorum } from '../../model/reads.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
-import { withFields } from '../../model/withFields.ts';
 import { type ClerkNode, type Node, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { note } from '../base/recorder.ts';
 import { clerkCalls, crashClerk, restartClerk } from '../process/clerk.ts';
@@ -276,7 +275,7 @@ export function changeHealth(
     case 'pause':
       if (node.health !== 'up') return { code: node.health === 'paused' ? 'already-paused' : 'crashed', node: node.id };
       node.health = 'paused';
-      if (node.kind === 'worker' && node.runTimer) node.runTimer = withFields(node.runTimer, { stoppedAt: ctx.now });
+      if (node.kind === 'worker' && node.runTimer) node.runTimer = { ...node.runTimer, stoppedAt: ctx.now };
       note(ctx, { type: 'NodePaused', node: node.id });
       return null;
     case 'resume':
@@ -303,7 +302,7 @@ function resume(draft: Draft, node: Node, ctx: ProcessContext): CommandRefusal |
   node.health = 'up';
   for (const envelope of node.inbox) {
     const waiting = again(envelope, envelope.copy, ctx.now, draft.world.nextSeq);
-    post(draft, withFields(waiting, { received: true }));
+    post(draft, { ...waiting, received: true });
     draft.world.nextSeq += 2;
   }
   node.inbox = [];

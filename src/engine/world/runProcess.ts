@@ -3,7 +3,6 @@ import type { LinkRule } from '../../model/command.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
 import type { Envelope, Message } from '../../model/message.ts';
 import { isRequest } from '../../model/messageTraits.ts';
-import { withFields } from '../../model/withFields.ts';
 import { linkRule, type Node } from '../../model/world.ts';
 import { found } from '../base/assert.ts';
 import { record, recordMessage } from '../base/recorder.ts';
@@ -60,7 +59,7 @@ function postMessage(draft: Draft, sender: Node, { to, message, cause }: Send): 
     message,
     cause: { step: draft.step, n: draft.events.length }, // its MessageSent, noted next
   };
-  const envelope = leftAt > now ? withFields(sent, { leftAt }) : sent;
+  const envelope = leftAt > now ? { ...sent, leftAt } : sent;
   const chain = draft.cause;
   draft.cause = cause;
   world.nextSeq += 2;
