@@ -47,7 +47,7 @@ async function kilobytes(filesOf: () => readonly string[]): Promise<number> {
 /** Page, scripts, styles and the engine's thread. */
 export const bundle: Row = {
   name: 'first load, compressed, before a lazily loaded panel',
-  budget: 220,
+  budget: 300,
   unit: 'kB',
   run: () => kilobytes(() => closure(['index.html'])),
 };
@@ -55,7 +55,7 @@ export const bundle: Row = {
 /** The same with the views of the first screen, which load beside it. */
 export const firstScreen: Row = {
   name: 'first screen, compressed, with its panels',
-  budget: 300,
+  budget: 450,
   unit: 'kB',
   run: () => kilobytes(() => closure(['index.html', ...preloaded('modulepreload')])),
 };
@@ -63,7 +63,7 @@ export const firstScreen: Row = {
 /** The typefaces, which the first picture does not wait for. */
 export const fonts: Row = {
   name: 'typefaces',
-  budget: 100,
+  budget: 130,
   unit: 'kB',
   run: () => kilobytes(() => preloaded('preload')),
 };

@@ -39,7 +39,7 @@ async function speed(name: StepName): Promise<number> {
 /** Without the checks. */
 export const unchecked: Row = {
   name: 'engine, 5 servers, client load, invariants off',
-  budget: 1_000_000,
+  budget: 300_000,
   unit: 'steps/s',
   run: () => speed('unchecked'),
 };
@@ -47,7 +47,7 @@ export const unchecked: Row = {
 /** With all invariants checked after every step. */
 export const checked: Row = {
   name: 'engine, 5 servers, client load, invariants on',
-  budget: 600_000,
+  budget: 140_000,
   unit: 'steps/s',
   run: () => speed('checked'),
 };

@@ -32,7 +32,7 @@ async function seekTimes(from: number, seeks: number): Promise<number> {
 /** What the whole run weighs, any moment of it a seek away. */
 export const memory: Row = {
   name: 'memory of a run of 1,000,000 steps',
-  budget: 200,
+  budget: 52,
   unit: 'MB',
   run: async () => (await longRun()).megabytes,
 };
@@ -40,7 +40,7 @@ export const memory: Row = {
 /** To anywhere. */
 export const seekAnywhere: Row = {
   name: 'seek to any of 1,000,000 steps, 95th percentile',
-  budget: 50,
+  budget: 31,
   unit: 'ms',
   run: () => seekTimes(0, 200),
 };
@@ -48,7 +48,7 @@ export const seekAnywhere: Row = {
 /** Near the end, where scrubbing mostly happens. */
 export const seekNear: Row = {
   name: 'seek within the last 10,000 steps, 95th percentile',
-  budget: 8,
+  budget: 13,
   unit: 'ms',
   run: () => seekTimes(STEPS - 10_000, 200),
 };

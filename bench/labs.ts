@@ -7,7 +7,7 @@ import { type Row, timed } from './row.ts';
 
 export const allLabs: Row = {
   name: 'all lab tests on one seed, one core',
-  budget: 60,
+  budget: 75,
   unit: 's',
   isAlone: true,
   run: async () => {

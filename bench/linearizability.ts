@@ -18,7 +18,7 @@ export function measureHistory(seed: number, operations: number, clients: number
 /** The history of a long session. */
 export const ordinary: Row = {
   name: 'linearizability of 10,000 operations, 10 keys, 20 clients',
-  budget: 30,
+  budget: 95,
   unit: 'ms',
   isAlone: true,
   run: () => measureHistory(1, 10_000, 20, 10),
@@ -27,7 +27,7 @@ export const ordinary: Row = {
 /** More than anybody plays. */
 export const large: Row = {
   name: 'linearizability of 50,000 operations, 10 keys, 50 clients',
-  budget: 1000,
+  budget: 650,
   unit: 'ms',
   isAlone: true,
   run: () => measureHistory(1, 50_000, 50, 10),

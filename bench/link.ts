@@ -19,7 +19,7 @@ expect no violation
 /** The scenario with its cursor and fingerprint; the part of the address from \`#\` on. */
 export const linkLength: Row = {
   name: 'link of a scenario of nine commands',
-  budget: 250,
+  budget: 200,
   unit: 'characters',
   run: async () => {
     const { encodeLink } = await import('../src/links/link.ts');

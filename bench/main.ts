@@ -54,11 +54,14 @@ function print(cells: readonly string[]): void {
   console.log(padded.join('  ').trimEnd());
 }
 
-/** Measures one row, with the probe right before it, for what else a machine does changes by the second. */
+/** The best speed of the calibration loop so far, in steps/s. Single readings vary more than the rows do. */
+let bestProbe = 0;
+
+/** Measures one row. */
 async function measure(row: Row): Promise<string[]> {
   try {
-    const speed = probe();
-    return tell(row, await (row.isAlone ? alone(row) : row.run()), speed);
+    bestProbe = Math.max(bestProbe, probe());
+    return tell(row, await (row.isAlone ? alone(row) : row.run()), bestProbe);
   } catch (error) {
     const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
     return [row.name, 'failed', '', '', `  ${why}`];
@@ -66,7 +69,8 @@ async function measure(row: Row): Promise<string[]> {
 }
 
 async function main(words: readonly string[]): Promise<void> {
-  console.log(`Node ${process.version}, calibration loop ${Math.round(probe()).toLocaleString('en')} steps/s.`);
+  bestProbe = probe();
+  console.log(`Node ${process.version}, calibration loop ${Math.round(bestProbe).toLocaleString('en')} steps/s.`);
   console.log('A calibrated figure is what the machine of docs/performance.md would show.\n');
   print(HEADINGS);
   for await (const row of rows()) {

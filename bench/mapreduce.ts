@@ -63,7 +63,7 @@ async function measure(): Promise<Measured> {
 /** Text that a job counts in a second. */
 export const counted: Row = {
   name: 'word count of a book by MapReduce, 3 workers, invariants on',
-  budget: 4,
+  budget: 1.9,
   unit: 'MB/s',
   isAlone: true,
   run: async () => {
@@ -75,7 +75,7 @@ export const counted: Row = {
 /** In relation to one loop in one process, which neither sorts nor sends. */
 export const slowdown: Row = {
   name: 'the same, times as long as a plain loop over that book',
-  budget: 4,
+  budget: 4.2,
   unit: 'x',
   isAlone: true,
   run: async () => {

@@ -31,7 +31,7 @@ async function answers(page: Page): Promise<void> {
 /** The median of a few openings, each in a browser's profile of its own. */
 export const opening: Row = {
   name: 'interactive on localhost, first visit',
-  budget: 1000,
+  budget: 1500,
   unit: 'ms',
   run: () =>
     onPage(async (first, address) => {

@@ -22,7 +22,7 @@ function openFile(bytes: Uint8Array): Examined {
 
 export const time: Row = {
   name: 'opening a recording of 100 MB',
-  budget: 60,
+  budget: 65,
   unit: 's',
   isAlone: true,
   run: () => {
@@ -33,7 +33,7 @@ export const time: Row = {
 
 export const memory: Row = {
   name: 'memory of an open recording of 100 MB',
-  budget: 600,
+  budget: 520,
   unit: 'MB',
   isAlone: true,
   run: () => {

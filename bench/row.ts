@@ -14,9 +14,9 @@ export interface Row {
 }
 
 /** What the calibration loop makes on the machine that the budgets were set on (docs/performance.md). Steps/s. */
-const USUAL_PROBE = 2_100_000;
+const USUAL_PROBE = 1_100_000;
 
-/** What a time or a speed would be on that machine. `probe` is the speed of the calibration loop just before, in steps/s. */
+/** What a time or a speed would be on that machine. `probe` is the speed of the calibration loop here, in steps/s. */
 function calibrated({ unit }: Row, measured: number, probe: number): number {
   const slowness = USUAL_PROBE / probe;
   if (unit.endsWith('/s')) return measured * slowness;

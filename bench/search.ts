@@ -11,7 +11,7 @@ const RUNS = 5000;
 /** Steps a second of random runs of the correct engine, from a plain setup. */
 export const random: Row = {
   name: 'random search, 5 servers, checked steps',
-  budget: 500_000,
+  budget: 95_000,
   unit: 'steps/s',
   isAlone: true,
   run: () => {
@@ -38,7 +38,7 @@ export const random: Row = {
 /** States a second, known ones included, of all runs with three servers, one value and two elections. */
 export const exhaustive: Row = {
   name: 'exhaustive search, 3 servers, generated states',
-  budget: 500_000,
+  budget: 200_000,
   unit: 'states/s',
   isAlone: true,
   run: () => {

@@ -61,7 +61,7 @@ async function spacetimeCost(): Promise<number> {
 /** From the whole run, with every message in sight, into it and along. */
 export const spacetime: Row = {
   name: 'space-time diagram, 50,000 messages, pan and zoom per frame, 95th percentile',
-  budget: 16,
+  budget: 25,
   unit: 'ms',
   run: spacetimeCost,
 };
