@@ -43,6 +43,12 @@ describe('a state trace of etcd', () => {
     expect(stepsOf([...of('2'), ...of('1')])).toEqual(stepsOf(ETCD_RUN));
   });
 
+  it('has the entries that a follower refuses', () => {
+    const refusal = etcdMessage('MsgAppResp', 2, 1, { index: 3, reject: true });
+    const line = etcdLine(200, 'SendAppendEntriesResponse', 2, 'Follower', [2, 1, 0, 1], refusal);
+    expect(stepsOf([...ETCD_RUN, line]).at(-1)).toBe('200 sent n2>n1 AppendEntriesReply {term:2,success:false}');
+  });
+
   it('may begin at any index', () => {
     const lines = [3e9, 3e9 + 1].map((last, ms) => etcdLine(ms, 'Replicate', 1, 'Leader', [7, 1, 0, last]));
     expect(stepsOf(lines).at(-1)).toBe(
