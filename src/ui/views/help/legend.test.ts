@@ -11,7 +11,7 @@ const DRAWN: { readonly [K in Sign['kind']]: readonly string[] } = {
   cut: [''],
   'one-way': [''],
   wall: [''],
-  entry: ['memory', 'stored', 'committed', 'applied', 'compacted'],
+  entry: ['memory', 'skipped', 'stored', 'committed', 'applied', 'compacted'],
   belief: ['matchIndex', 'nextIndex'],
   tasks: [''],
   attempt: ['won', 'died', 'ignored'],
