@@ -145,7 +145,7 @@ describe('on virtual time', () => {
     });
     expect(replies.map(({ kind }) => kind)).toEqual(['opened', 'ran', 'ran', 'ended']);
     const { trace: bytes, ...last } = runs[2] as TestRun;
-    const broken = 'Entries deleted without a conflict';
+    const broken = 'deleted-without-conflict';
     const text = new TextDecoder().decode(bytes ?? undefined);
     expect(replies.at(-1)).toEqual({ kind: 'ended', run: { ...last, broken }, trace: text });
   });
