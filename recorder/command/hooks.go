@@ -25,10 +25,10 @@ var hooks = map[string]string{
 	// Each message gets its own copy of the service, because Dispatch replaces its table of methods.
 	"Service.dispatch": "copied := *self; self = &copied; p0, p1.svcMeth, self.methods = rafttrace.Dispatch(p0, p1.svcMeth, self.methods); return CALL",
 
-	"Make":          "rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
-	"Raft.Start":    "index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
+	"Make":          "defer rafttrace.NewProcess()(); rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
+	"Raft.Start":    "defer rafttrace.Inside(self)(); index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
 	"Raft.GetState": "term, leads := CALL; rafttrace.GetState(self, term, leads); return term, leads",
-	"Raft.Snapshot": "rafttrace.Snapshot(self, p0, len(p1)); CALL",
+	"Raft.Snapshot": "defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, p0, len(p1)); CALL",
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",

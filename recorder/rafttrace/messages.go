@@ -62,6 +62,7 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 	}
 	handle := method.Func
 	method.Func = reflect.MakeFunc(handle.Type(), func(in []reflect.Value) []reflect.Value {
+		defer Inside(in[0].Interface())()
 		t.write("recv", line{}.number("id", id))
 		out := handle.Call(in)
 		t.tryRecordState(t.owner(in[0].Interface()))

@@ -8,6 +8,7 @@ import "reflect"
 type server struct {
 	n, life      int
 	up           bool
+	process      *process
 	raft         reflect.Value // *Raft, once Make has returned it
 	locks        []lock
 	lastFields   map[string]string // its fields, as last written
@@ -34,6 +35,7 @@ func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 		}
 	}
 	s := &server{n: me, life: life, up: true, lastFields: map[string]string{}}
+	adopt(s)
 	t.servers[name] = s
 	t.owners[persister] = s
 	t.owners[reflect.ValueOf(applyCh).Pointer()] = s
