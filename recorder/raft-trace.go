@@ -30,6 +30,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -46,19 +47,27 @@ func main() {
 	o := readOptions(os.Args[1:])
 	compiler := findToolchain()
 	compiler.check(o)
-	folder, err := ioutil.TempDir("", "raft-trace-")
+	var err error
+	temporaryFolder, err = ioutil.TempDir("", "raft-trace-")
 	must(err)
-	code := record(folder, compiler, o)
-	os.RemoveAll(folder)
+	exit(record(temporaryFolder, compiler, o))
+}
+
+// temporaryFolder holds the overlay and the compiled tests until the program ends.
+var temporaryFolder string
+
+func exit(code int) {
+	os.RemoveAll(temporaryFolder)
 	os.Exit(code)
 }
 
 // record compiles the tests in a temporary folder and runs them. It returns the exit code.
 func record(folder string, compiler toolchain, o options) int {
-	packages := listPackages()
-	overlay := writeOverlay(packages, folder, compiler, o)
+	packages, plain := findLab(compiler, o)
+	recorded := plain.copy()
+	recorded.addRecorder(packages, compiler, o)
 	program := filepath.Join(folder, "raft.test")
-	if !build(program, overlay, o) {
+	if !build(program, recorded, plain, o) {
 		return 2
 	}
 	must(os.MkdirAll(o.outFolder, 0755))
@@ -74,7 +83,7 @@ func record(folder string, compiler toolchain, o options) int {
 // fatalf ends the program with a message that says what to do.
 func fatalf(format string, values ...interface{}) {
 	fmt.Fprintf(os.Stderr, "\nraft-trace: "+format+"\n", values...)
-	os.Exit(2)
+	exit(2)
 }
 
 func must(err error) {
@@ -87,12 +96,13 @@ func must(err error) {
 
 // Compiles the tests with the overlay.
 
-// build writes the test program. If that fails, it prints why and returns false.
-func build(program, overlay string, o options) bool {
+// build writes the test program. If that fails, it prints why and returns false. The overlay plain is without the recorder.
+func build(program string, recorded, plain overlay, o options) bool {
 	fmt.Fprintln(os.Stderr, "raft-trace: compiling your tests ...")
-	args := append([]string{"test", "-c", "-vet=off", "-overlay", overlay, "-o", program}, o.buildFlags...)
+	// Tables for debuggers would take half of the linker's time (-w). Stack traces don't need them.
+	args := append([]string{"test", "-c", "-vet=off", "-ldflags=-w", recorded.save(), "-o", program}, o.buildFlags...)
 	if o.virtual() {
-		args = append(args, "-tags=faketime", "-trimpath")
+		args = append(args, "-tags="+strings.Join(append(userTags(o), "faketime"), ","), "-trimpath")
 	}
 	command := exec.Command("go", append(args, ".")...)
 	command.Env = os.Environ()
@@ -106,8 +116,8 @@ func build(program, overlay string, o options) bool {
 	if err == nil {
 		return true
 	}
-	// Compile again without the overlay, to learn whether the error is in the user's code or in the recorder.
-	args = append([]string{"test", "-c", "-vet=off", "-o", os.DevNull}, o.buildFlags...)
+	// Compile again without the recorder, to learn whether the error is in the user's code or in the recorder.
+	args = append([]string{"test", "-c", "-vet=off", plain.save(), "-o", os.DevNull}, o.buildFlags...)
 	if plainOutput, err := exec.Command("go", append(args, ".")...).CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
 		return false
@@ -115,6 +125,16 @@ func build(program, overlay string, o options) bool {
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
 		"Please report it with the lines above.\n", text)
 	return false
+}
+
+// userTags returns the build tags that the user asks for. Go takes only the last -tags, and reads GOFLAGS first.
+func userTags(o options) (tags []string) {
+	for _, option := range append(strings.Fields(os.Getenv("GOFLAGS")), o.buildFlags...) {
+		if strings.HasPrefix(option, "-tags=") {
+			tags = strings.Fields(strings.Replace(strings.TrimPrefix(option, "-tags="), ",", " ", -1))
+		}
+	}
+	return tags
 }
 
 // ---- command/hooks.go
@@ -137,10 +157,10 @@ var hooks = map[string]string{
 	// Each message gets its own copy of the service, because Dispatch replaces its table of methods.
 	"Service.dispatch": "copied := *self; self = &copied; p0, p1.svcMeth, self.methods = rafttrace.Dispatch(p0, p1.svcMeth, self.methods); return CALL",
 
-	"Make":          "rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
-	"Raft.Start":    "index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
+	"Make":          "defer rafttrace.NewProcess()(); rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
+	"Raft.Start":    "defer rafttrace.Inside(self)(); index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
 	"Raft.GetState": "term, leads := CALL; rafttrace.GetState(self, term, leads); return term, leads",
-	"Raft.Snapshot": "rafttrace.Snapshot(self, p0, len(p1)); CALL",
+	"Raft.Snapshot": "defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, p0, len(p1)); CALL",
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
@@ -189,6 +209,134 @@ func (s *source) addHooks(used map[string]bool) {
 		s.replace(f.Name, "traced"+f.Name.Name)
 		used[name] = true
 	}
+}
+
+// ---- command/layout.go
+
+// Makes a lab compile wherever it has been cloned to. Until 2020 the labs had no go.mod. Their packages import each other as
+// "labrpc", as "../labrpc", or with a prefix that was right in the author's GOPATH.
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// nearestFolder returns this folder or the nearest one above it that fits, or "".
+func nearestFolder(fits func(folder string) bool) string {
+	folder, err := os.Getwd()
+	must(err)
+	for ; !fits(folder); folder = filepath.Dir(folder) {
+		if folder == filepath.Dir(folder) {
+			return ""
+		}
+	}
+	return folder
+}
+
+// labRoot returns the folder that holds the lab's packages, which MIT calls src, or "".
+func labRoot() string {
+	return nearestFolder(func(folder string) bool { return isFolder(filepath.Join(folder, "labrpc")) })
+}
+
+// walkGoFiles visits the Go files in a folder and below it, without those that Go itself ignores.
+func walkGoFiles(root string, visit func(path string)) {
+	filepath.Walk(root+string(filepath.Separator), func(path string, info os.FileInfo, err error) error {
+		if err != nil {
+			return nil
+		}
+		ignored := strings.ContainsAny(info.Name()[:1], "._") || info.Name() == "testdata" || info.Name() == "node_modules"
+		if ignored && info.IsDir() && filepath.Clean(path) != root {
+			return filepath.SkipDir
+		}
+		if !ignored && !info.IsDir() && strings.HasSuffix(path, ".go") {
+			visit(path)
+		}
+		return nil
+	})
+}
+
+func importPath(spec *ast.ImportSpec) string {
+	text, _ := strconv.Unquote(spec.Path.Value)
+	return text
+}
+
+// inventModule returns an overlay with a go.mod for the lab, in which all its packages import each other by that module.
+func inventModule(root string, compiler toolchain) overlay {
+	sources := map[string]*source{}
+	module, prefixes := "lab", []string{""}
+	walkGoFiles(root, func(file string) {
+		text, err := ioutil.ReadFile(file)
+		s := &source{original: text, files: token.NewFileSet()}
+		if err == nil {
+			s.tree, err = parser.ParseFile(s.files, file, text, parser.ImportsOnly)
+		}
+		if err != nil {
+			return // If the tests need this file, Go will say what is wrong with it.
+		}
+		sources[file] = s
+		for _, spec := range s.tree.Imports {
+			if name := importPath(spec); strings.HasSuffix(name, "/labrpc") && name[0] != '.' && path.Dir(name) != module {
+				module = path.Dir(name)
+				prefixes = append(prefixes, module+"/")
+			}
+		}
+	})
+	// folderOf returns where an imported package is, from the root. It returns "" if it's not one of the lab's.
+	folderOf := func(name, file string) string {
+		if strings.HasPrefix(name, ".") {
+			folder, _ := filepath.Rel(root, filepath.Join(filepath.Dir(file), name))
+			return filepath.ToSlash(folder)
+		}
+		for _, prefix := range prefixes {
+			folder := strings.TrimPrefix(name, prefix)
+			if isFolder(filepath.Join(root, folder)) && !isFolder(filepath.Join(compiler.GOROOT, "src", name)) {
+				return folder
+			}
+		}
+		return ""
+	}
+	// Without a go.mod, Go compiles the language of 1.21. Later ones give each iteration of a loop its own variables.
+	language := compiler.minor()
+	if language > 21 {
+		language = 21
+	}
+	files := overlay{filepath.Join(root, "go.mod"): []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", module, language))}
+	for file, s := range sources {
+		for _, spec := range s.tree.Imports {
+			if folder := folderOf(importPath(spec), file); folder != "" && path.Join(module, folder) != importPath(spec) {
+				s.replace(spec.Path, strconv.Quote(path.Join(module, folder)))
+			}
+		}
+		if len(s.edits) > 0 {
+			files.add(file, s.applyEdits())
+		}
+	}
+	return files
+}
+
+// folderHint returns lines that say which folders have tests of a lab, or nothing if this is one.
+func folderHint() string {
+	here, _ := os.Getwd()
+	root := labRoot()
+	for _, pattern := range []string{"*/labrpc", "*/*/labrpc"} {
+		if found, _ := filepath.Glob(pattern); root == "" && len(found) > 0 {
+			root = filepath.Join(here, filepath.Dir(found[0]))
+		}
+	}
+	hint := ""
+	for _, name := range []string{"raft", "raft1", "kvsrv", "kvsrv1", "kvraft", "kvraft1", "kvraft1/rsm", "shardmaster", "shardctrler", "shardkv", "shardkv1"} {
+		folder := filepath.Join(root, name)
+		if folder == here {
+			return ""
+		}
+		if relative, err := filepath.Rel(here, folder); root != "" && err == nil && isFolder(folder) {
+			hint += "\n  cd " + shellQuote(filepath.ToSlash(relative))
+		}
+	}
+	if hint == "" {
+		return "\nGo to the folder with the lab's tests first, such as src/raft, or since 2025 src/raft1."
+	}
+	return "\nGo to the folder with the lab's tests first. Type one of these:" + hint
 }
 
 // ---- command/options.go
@@ -308,47 +456,65 @@ func shellQuote(text string) string {
 
 // ---- command/overlay.go
 
-// Writes the overlay: the files that the compiler reads in place of those on disk.
+// The overlay: the files that the compiler reads in place of those on disk.
+
+// An overlay holds the text of each changed or added file, by its path.
+type overlay map[string][]byte
+
+func (files overlay) add(path string, text []byte) { files[path] = text }
+
+func (files overlay) copy() overlay {
+	copied := overlay{}
+	for path, text := range files {
+		copied[path] = text
+	}
+	return copied
+}
+
+// read returns a file as the compiler will see it.
+func (files overlay) read(path string) []byte {
+	if text, ok := files[path]; ok {
+		return text
+	}
+	text, err := ioutil.ReadFile(path)
+	must(err)
+	return text
+}
+
+// save writes the files into the temporary folder, and returns the option that gives them to Go. Go's cache goes by their
+// texts and by the paths that they stand for, so it doesn't matter that the folder changes.
+func (files overlay) save() string {
+	folder, err := ioutil.TempDir(temporaryFolder, "overlay-")
+	must(err)
+	replace := map[string]string{}
+	for path, text := range files {
+		replace[path] = filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(path))
+		must(ioutil.WriteFile(replace[path], text, 0644))
+	}
+	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
+	must(err)
+	path := filepath.Join(folder, "overlay.json")
+	must(ioutil.WriteFile(path, list, 0644))
+	return "-overlay=" + path
+}
 
 // libraryFiles holds the source of the package rafttrace, by file name. The generated raft-trace.go sets it.
 var libraryFiles map[string]string
 
-// writeOverlay writes the changed copies into a folder. It returns the path of their list, for `go test -overlay`.
-func writeOverlay(packages []goPackage, folder string, compiler toolchain, o options) string {
-	replace := map[string]string{}
-	addFile := func(original string, text []byte) {
-		copied := filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(original))
-		must(ioutil.WriteFile(copied, text, 0644))
-		replace[original] = copied
-	}
-	var lab goPackage
-	for _, p := range packages {
-		if p.Name == "labrpc" {
-			lab = p
-		}
-	}
-	libraryFolder := filepath.Join(lab.Dir, "rafttrace")
+// addRecorder adds the package rafttrace, and copies of the lab's files that call it.
+func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o options) {
 	if len(libraryFiles) == 0 {
 		fatalf("this program was built without its tracing library. Run the generated raft-trace.go instead.")
 	}
+	library := placeOfLibrary(packages)
 	for name, text := range libraryFiles {
-		addFile(filepath.Join(libraryFolder, name), []byte(text))
+		files.add(filepath.Join(library.Dir, name), []byte(text))
 	}
 	used := map[string]bool{}
 	for _, p := range packages {
-		path := lab.ImportPath + "/rafttrace"
-		if strings.HasPrefix(path, "_/") { // GOPATH of 2020: packages import each other by relative paths
-			relative, err := filepath.Rel(p.Dir, libraryFolder)
-			must(err)
-			if path = filepath.ToSlash(relative); !strings.HasPrefix(path, ".") {
-				path = "./" + path
-			}
-		}
 		for _, name := range p.files {
 			original := filepath.Join(p.Dir, name)
-			text, err := ioutil.ReadFile(original)
-			must(err)
-			s, err := parse(original, text)
+			s, err := parse(original, files.read(original))
 			if err != nil {
 				continue // The compiler will report the syntax error.
 			}
@@ -356,28 +522,25 @@ func writeOverlay(packages []goPackage, folder string, compiler toolchain, o opt
 			s.tracePrints()
 			s.traceApplyCh()
 			s.registerRoles()
+			s.keepTimersInProcess()
 			if o.virtual() {
 				s.adaptToVirtualTime()
 			}
 			if len(s.edits) > 0 {
-				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(path))
-				addFile(original, s.applyEdits())
+				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(library.importedBy(p)))
+				// Not every edit calls the library, and Go refuses an import that isn't used.
+				files.add(original, append(s.applyEdits(), "\nvar _ = rafttrace.StopIfKilled\n"...))
 			}
 		}
 	}
 	for _, name := range requiredHooks {
 		if !used[name] {
-			fatalf("found no function %s in this lab. Supported are MIT's Raft labs from 2018 to 2025.", name)
+			fatalf("found no function %s in this lab. Supported are MIT's labs from 2018 to 2026.%s", name, folderHint())
 		}
 	}
 	if o.virtual() {
-		patchRuntime(compiler, addFile)
+		patchRuntime(compiler, files.add)
 	}
-	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
-	must(err)
-	overlay := filepath.Join(folder, "overlay.json")
-	must(ioutil.WriteFile(overlay, list, 0644))
-	return overlay
 }
 
 // ---- command/packages.go
@@ -386,79 +549,141 @@ func writeOverlay(packages []goPackage, folder string, compiler toolchain, o opt
 
 // A goPackage holds the fields of `go list` that the recorder needs.
 type goPackage struct {
-	ImportPath, Name, Dir string
-	Standard              bool
-	ForTest               string
-	GoFiles, TestGoFiles  []string
-	Imports, TestImports  []string
-	Module                *struct{ Main bool }
-	files                 []string
+	ImportPath, Name, Dir              string
+	Standard, DepOnly                  bool // DepOnly: it's not the package in this folder
+	ForTest                            string
+	GoFiles, TestGoFiles, XTestGoFiles []string
+	Imports, TestImports               []string
+	Module                             *struct {
+		Path, Dir string
+		Main      bool
+		Replace   *struct{ Version string }
+	}
+	files []string // all that are compiled into the tests
 }
 
-// listPackages finds the student's packages: the one in this folder, and all that it needs outside of Go's library.
-func listPackages() []goPackage {
-	text, problem := goList()
-	if problem != "" && !hasModule() { // The labs had no go.mod until 2020, and imported "../labrpc" or "labrpc".
+// listedFields names these fields for `go list`, which is much faster if it may leave out the others.
+const listedFields = "ImportPath,Name,Dir,Standard,DepOnly,ForTest,GoFiles,TestGoFiles,XTestGoFiles,Imports,TestImports,Module"
+
+// findLab finds the student's packages: the one in this folder, and all that it needs outside of Go's library. It also returns
+// the overlay that they need to compile. It sets Go's environment variables if the lab needs a GOPATH.
+func findLab(compiler toolchain, o options) ([]goPackage, overlay) {
+	var firstProblem string
+	var packages []goPackage
+	var files overlay
+	works := func(with overlay) bool {
+		var problem string
+		files = with
+		if packages, problem = listPackages(files, o); firstProblem == "" {
+			firstProblem = problem
+		}
+		return problem == ""
+	}
+	withModule := func() bool { return compiler.hasModule() && works(overlay{}) }
+	withInventedModule := func() bool {
+		os.Setenv("GO111MODULE", "on")
+		return labRoot() != "" && works(inventModule(labRoot(), compiler))
+	}
+	withGopath := func() bool { // for packages from a vendor folder or from the user's own GOPATH
 		os.Setenv("GO111MODULE", "off")
-		if text, problem = goList(); problem != "" {
-			here, _ := os.Getwd()
-			os.Setenv("GOPATH", filepath.Dir(filepath.Dir(here)))
-			text, problem = goList()
+		if src := nearestFolder(func(folder string) bool { return filepath.Base(folder) == "src" }); src != "" {
+			os.Setenv("GOPATH", filepath.Dir(src)+string(filepath.ListSeparator)+compiler.GOPATH)
 		}
+		return works(overlay{})
 	}
-	if problem != "" {
-		fatalf("%s\n\nThere is no Go package that can be tested in this folder.%s", problem, folderHint())
+	if !withModule() && !withInventedModule() && !withGopath() {
+		fatalf("%s\n\n%s", firstProblem, adviceFor(firstProblem))
 	}
-	var found []goPackage
-	seen := map[string]bool{}
-	hasLab := false
-	for decoder := json.NewDecoder(bytes.NewReader(text)); decoder.More(); {
-		var p goPackage
-		must(decoder.Decode(&p))
-		// With -test, a package is listed again for each test that needs it.
-		if p.Standard || seen[p.Dir] || p.ForTest != "" || strings.HasSuffix(p.ImportPath, ".test") || p.Module != nil && !p.Module.Main {
-			continue
-		}
-		seen[p.Dir] = true
-		p.files = append(append(p.files, p.GoFiles...), p.TestGoFiles...)
-		found = append(found, p)
-		hasLab = hasLab || p.Name == "labrpc"
-	}
-	if !hasLab {
+	if packageNamed("labrpc", packages) == nil {
 		fatalf("this folder doesn't use labrpc, the network of MIT's labs.%s", folderHint())
 	}
-	return found
+	return packages, files
 }
 
-// goList describes the package in this folder and all that it needs, as JSON. If it can't, it returns what's wrong.
-func goList() (text []byte, problem string) {
-	command := exec.Command("go", "list", "-deps", "-test", "-json", ".")
+// adviceFor says what to do about an error of `go list`.
+func adviceFor(problem string) string {
+	const porcupine = "github.com/anishathalye/porcupine"
+	if !strings.Contains(problem, porcupine) {
+		return "Go can't load the tests in this folder." + folderHint()
+	}
+	return "The lab's tester needs the module porcupine, and Go can't load it. Go to the folder with the lab's go.mod (src), and type:\n" +
+		"  go get " + porcupine + "@v1.0.3\n" +
+		"Without a network, copy https://" + porcupine + " to this computer, and type:\n" +
+		"  go mod edit -replace " + porcupine + "=FOLDER"
+}
+
+// listPackages asks Go for the package in this folder and all that it needs. If Go can't tell, it returns what's wrong.
+func listPackages(files overlay, o options) (found []goPackage, problem string) {
+	args := append([]string{"list", "-deps", "-test", "-json=" + listedFields, files.save()}, o.buildFlags...)
+	command := exec.Command("go", append(args, ".")...)
 	var errors bytes.Buffer
 	command.Stderr = &errors
 	text, err := command.Output()
-	if err != nil {
-		return nil, strings.TrimSpace(errors.String() + "\n" + err.Error())
+	if err != nil && errors.Len() == 0 {
+		return nil, err.Error()
+	} else if err != nil {
+		return nil, strings.TrimSpace(errors.String())
 	}
-	return text, ""
+	seen := map[string]bool{}
+	for decoder := json.NewDecoder(bytes.NewReader(text)); decoder.More(); {
+		var p goPackage
+		must(decoder.Decode(&p))
+		// With -test, a package that imports the tested one is listed as "kvtest [kvraft.test]", and some are listed twice.
+		p.ImportPath = strings.Fields(p.ImportPath)[0]
+		if p.Standard || seen[p.Dir] || strings.HasSuffix(p.ImportPath, ".test") || !p.isOfLab() {
+			continue
+		}
+		seen[p.Dir] = true
+		p.files = append(p.files, p.GoFiles...)
+		if !p.DepOnly {
+			p.files = append(append(p.files, p.TestGoFiles...), p.XTestGoFiles...)
+		}
+		found = append(found, p)
+	}
+	return found, ""
 }
 
-func hasModule() bool {
-	text, err := exec.Command("go", "env", "GOMOD").Output()
-	path := strings.TrimSpace(string(text))
-	return err == nil && path != "" && path != os.DevNull
+// isOfLab tells the lab's and the student's packages from libraries. A course may supply the lab's as a module of its own.
+func (p goPackage) isOfLab() bool {
+	if p.Module == nil {
+		return p.Name == "labrpc" || !strings.Contains("/"+p.ImportPath, "/vendor/")
+	}
+	inOwnFolder := p.Module.Replace != nil && p.Module.Replace.Version == ""
+	return p.Module.Main || p.Name == "labrpc" || inOwnFolder && !strings.Contains(p.Module.Path, "porcupine")
 }
 
-// folderHint returns a line that says where the Raft is, or nothing if it is in this folder.
-func folderHint() string {
-	if _, err := os.Stat("raft.go"); err == nil {
-		return ""
-	}
-	for _, folder := range []string{"src/raft1", "src/raft", "raft1", "raft", "../raft1", "../raft"} {
-		if _, err := os.Stat(filepath.Join(filepath.FromSlash(folder), "raft.go")); err == nil {
-			return "\nYour Raft seems to be in another folder. Type this first: cd " + folder
+func packageNamed(name string, packages []goPackage) *goPackage {
+	for i := range packages {
+		if packages[i].Name == name {
+			return &packages[i]
 		}
 	}
-	return "\nGo to the folder with your raft.go first: cd src/raft, or since 2025 cd src/raft1"
+	return nil
+}
+
+// placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is part of another module.
+func placeOfLibrary(packages []goPackage) goPackage {
+	parent := *packageNamed("labrpc", packages)
+	for _, p := range packages {
+		if parent.Module != nil && !parent.Module.Main && !p.DepOnly {
+			parent = p
+		}
+	}
+	return goPackage{Dir: filepath.Join(parent.Dir, "rafttrace"), ImportPath: parent.ImportPath + "/rafttrace"}
+}
+
+// importedBy returns the path by which another package imports this one.
+func (p goPackage) importedBy(other goPackage) string {
+	if !strings.HasPrefix(p.ImportPath, "_/") {
+		parts := strings.Split("/"+p.ImportPath, "/vendor/")
+		return strings.TrimPrefix(parts[len(parts)-1], "/")
+	}
+	relative, err := filepath.Rel(other.Dir, p.Dir) // Outside of a GOPATH, packages have only relative paths.
+	must(err)
+	if !strings.HasPrefix(relative, ".") {
+		relative = "./" + relative
+	}
+	return filepath.ToSlash(relative)
 }
 
 // chosenTests returns the names of those tests that -run asks for.
@@ -476,11 +701,13 @@ func chosenTests(packages []goPackage, o options) (names []string) {
 }
 
 func testNames(packages []goPackage) (names []string) {
-	here, _ := os.Getwd()
 	for _, p := range packages {
-		for _, file := range p.TestGoFiles {
+		for _, file := range p.files {
+			if !strings.HasSuffix(file, "_test.go") {
+				continue
+			}
 			tree, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, file), nil, 0)
-			if p.Dir != here || err != nil {
+			if err != nil {
 				continue
 			}
 			for _, d := range tree.Decls {
@@ -491,6 +718,20 @@ func testNames(packages []goPackage) (names []string) {
 		}
 	}
 	return names
+}
+
+// ---- command/processes.go
+
+// Edits that keep each goroutine in its server's process. See rafttrace/goroutine.go.
+
+// keepTimersInProcess lets the function of a time.AfterFunc belong to the server that has set the timer.
+func (s *source) keepTimersInProcess() {
+	s.calls(func(name string, call *ast.CallExpr) {
+		if name == "time.AfterFunc" && len(call.Args) == 2 && s.tree.Name.Name != "labrpc" {
+			s.insert(call.Args[1].Pos(), "rafttrace.InSameProcess(")
+			s.insert(call.Args[1].End(), ")")
+		}
+	})
 }
 
 // ---- command/realtime.go
@@ -1074,7 +1315,7 @@ func (s *source) calls(visit func(name string, call *ast.CallExpr)) {
 // The installed Go, and whether it can do what the options ask for.
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()
@@ -1084,6 +1325,9 @@ func findToolchain() (c toolchain) {
 	must(json.Unmarshal(text, &c))
 	return c
 }
+
+// hasModule says whether Go uses a go.mod in this folder.
+func (c toolchain) hasModule() bool { return c.GOMOD != "" && c.GOMOD != os.DevNull }
 
 // minor is the 23 of go1.23.5. A version that is not released yet counts as new.
 func (c toolchain) minor() int {
@@ -1243,6 +1487,106 @@ func startStream()
 func init() { restartRandom = startStream }
 `
 
+	libraryFiles["goroutine.go"] = `// Knows which server a goroutine belongs to.
+
+package rafttrace
+
+import (
+	"sync/atomic"
+	"unsafe"
+)
+
+// Go keeps a profiler label for each goroutine, and a new goroutine inherits that of the one that starts it. The label is a
+// pointer that only the profiler follows. Go promises to keep these two functions: https://go.dev/issue/67401
+
+//go:linkname goroutineLabel runtime/pprof.runtime_getProfLabel
+func goroutineLabel() unsafe.Pointer
+
+//go:linkname setGoroutineLabel runtime/pprof.runtime_setProfLabel
+func setGoroutineLabel(label unsafe.Pointer)
+
+// A process is the goroutines of one life of a server, with its Raft and its service. It's their profiler label.
+type process struct {
+	_      [4]uintptr // To the profiler, this is an empty set of labels.
+	self   *process   // tells our labels from those that a program sets with package pprof
+	server *server    // nil until the server has booted; guarded by recording.mu
+	killed int32      // 1 since the tester has killed it, which it does since 2026
+}
+
+// processOf returns the process that a profiler label stands for, or nil.
+//
+//go:nocheckptr
+func processOf(label unsafe.Pointer) *process {
+	if p := (*process)(label); p != nil && p.self == p {
+		return p
+	}
+	return nil
+}
+
+// currentProcess returns nil in the goroutines of the tester and its clients.
+func currentProcess() *process { return processOf(goroutineLabel()) }
+
+// enter moves the calling goroutine into a process, or out of any if p is nil, until it calls leave.
+func (p *process) enter() (leave func()) {
+	before := goroutineLabel()
+	setGoroutineLabel(unsafe.Pointer(p))
+	return func() { setGoroutineLabel(before) }
+}
+
+func newProcess() *process {
+	p := &process{}
+	p.self = p
+	return p
+}
+
+// isKilled says whether a process must do nothing any more. Before 2026, a crashed server runs on until it notices Kill().
+func (p *process) isKilled() bool { return p != nil && atomic.LoadInt32(&p.killed) == 1 }
+
+// NewProcess is called by the functions that make a server. The outermost of them begins the process.
+func NewProcess() (leave func()) {
+	if currentProcess() != nil {
+		return func() {}
+	}
+	return newProcess().enter()
+}
+
+// adopt says which server the calling goroutine's process is. The caller holds recording.mu.
+func adopt(s *server) {
+	if s.process = currentProcess(); s.process != nil {
+		s.process.server = s
+	}
+}
+
+// Inside moves the calling goroutine into the server that owns something, such as a *Raft, until it calls leave.
+func Inside(owned interface{}) (leave func()) {
+	if t := currentRecording(); t != nil && currentProcess() == nil {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if s := t.owners[owned]; s != nil {
+			return s.process.enter()
+		}
+	}
+	return func() {}
+}
+
+// InSameProcess wraps a function for time.AfterFunc, whose goroutine inherits no label.
+func InSameProcess(f func()) func() {
+	p := currentProcess()
+	return func() {
+		p.enter()
+		StopIfKilled()
+		f()
+	}
+}
+
+// StopIfKilled never returns in a killed process. It doesn't end the goroutine, because that would run deferred calls.
+func StopIfKilled() {
+	if currentProcess().isKilled() {
+		select {}
+	}
+}
+`
+
 	libraryFiles["line.go"] = `// Builds the JSON of one line of the trace.
 
 package rafttrace
@@ -1366,6 +1710,7 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 	}
 	handle := method.Func
 	method.Func = reflect.MakeFunc(handle.Type(), func(in []reflect.Value) []reflect.Value {
+		defer Inside(in[0].Interface())()
 		t.write("recv", line{}.number("id", id))
 		out := handle.Call(in)
 		t.tryRecordState(t.owner(in[0].Interface()))
@@ -1610,6 +1955,7 @@ import "reflect"
 type server struct {
 	n, life      int
 	up           bool
+	process      *process
 	raft         reflect.Value // *Raft, once Make has returned it
 	locks        []lock
 	lastFields   map[string]string // its fields, as last written
@@ -1636,6 +1982,7 @@ func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 		}
 	}
 	s := &server{n: me, life: life, up: true, lastFields: map[string]string{}}
+	adopt(s)
 	t.servers[name] = s
 	t.owners[persister] = s
 	t.owners[reflect.ValueOf(applyCh).Pointer()] = s

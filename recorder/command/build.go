@@ -6,14 +6,16 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"strings"
 )
 
-// build writes the test program. If that fails, it prints why and returns false.
-func build(program, overlay string, o options) bool {
+// build writes the test program. If that fails, it prints why and returns false. The overlay plain is without the recorder.
+func build(program string, recorded, plain overlay, o options) bool {
 	fmt.Fprintln(os.Stderr, "raft-trace: compiling your tests ...")
-	args := append([]string{"test", "-c", "-vet=off", "-overlay", overlay, "-o", program}, o.buildFlags...)
+	// Tables for debuggers would take half of the linker's time (-w). Stack traces don't need them.
+	args := append([]string{"test", "-c", "-vet=off", "-ldflags=-w", recorded.save(), "-o", program}, o.buildFlags...)
 	if o.virtual() {
-		args = append(args, "-tags=faketime", "-trimpath")
+		args = append(args, "-tags="+strings.Join(append(userTags(o), "faketime"), ","), "-trimpath")
 	}
 	command := exec.Command("go", append(args, ".")...)
 	command.Env = os.Environ()
@@ -27,8 +29,8 @@ func build(program, overlay string, o options) bool {
 	if err == nil {
 		return true
 	}
-	// Compile again without the overlay, to learn whether the error is in the user's code or in the recorder.
-	args = append([]string{"test", "-c", "-vet=off", "-o", os.DevNull}, o.buildFlags...)
+	// Compile again without the recorder, to learn whether the error is in the user's code or in the recorder.
+	args = append([]string{"test", "-c", "-vet=off", plain.save(), "-o", os.DevNull}, o.buildFlags...)
 	if plainOutput, err := exec.Command("go", append(args, ".")...).CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
 		return false
@@ -36,4 +38,14 @@ func build(program, overlay string, o options) bool {
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
 		"Please report it with the lines above.\n", text)
 	return false
+}
+
+// userTags returns the build tags that the user asks for. Go takes only the last -tags, and reads GOFLAGS first.
+func userTags(o options) (tags []string) {
+	for _, option := range append(strings.Fields(os.Getenv("GOFLAGS")), o.buildFlags...) {
+		if strings.HasPrefix(option, "-tags=") {
+			tags = strings.Fields(strings.Replace(strings.TrimPrefix(option, "-tags="), ",", " ", -1))
+		}
+	}
+	return tags
 }

@@ -22,19 +22,27 @@ func main() {
 	o := readOptions(os.Args[1:])
 	compiler := findToolchain()
 	compiler.check(o)
-	folder, err := ioutil.TempDir("", "raft-trace-")
+	var err error
+	temporaryFolder, err = ioutil.TempDir("", "raft-trace-")
 	must(err)
-	code := record(folder, compiler, o)
-	os.RemoveAll(folder)
+	exit(record(temporaryFolder, compiler, o))
+}
+
+// temporaryFolder holds the overlay and the compiled tests until the program ends.
+var temporaryFolder string
+
+func exit(code int) {
+	os.RemoveAll(temporaryFolder)
 	os.Exit(code)
 }
 
 // record compiles the tests in a temporary folder and runs them. It returns the exit code.
 func record(folder string, compiler toolchain, o options) int {
-	packages := listPackages()
-	overlay := writeOverlay(packages, folder, compiler, o)
+	packages, plain := findLab(compiler, o)
+	recorded := plain.copy()
+	recorded.addRecorder(packages, compiler, o)
 	program := filepath.Join(folder, "raft.test")
-	if !build(program, overlay, o) {
+	if !build(program, recorded, plain, o) {
 		return 2
 	}
 	must(os.MkdirAll(o.outFolder, 0755))
@@ -50,7 +58,7 @@ func record(folder string, compiler toolchain, o options) int {
 // fatalf ends the program with a message that says what to do.
 func fatalf(format string, values ...interface{}) {
 	fmt.Fprintf(os.Stderr, "\nraft-trace: "+format+"\n", values...)
-	os.Exit(2)
+	exit(2)
 }
 
 func must(err error) {

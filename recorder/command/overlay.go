@@ -1,4 +1,4 @@
-// Writes the overlay: the files that the compiler reads in place of those on disk.
+// The overlay: the files that the compiler reads in place of those on disk.
 
 package main
 
@@ -7,48 +7,65 @@ import (
 	"io/ioutil"
 	"path/filepath"
 	"strconv"
-	"strings"
 )
+
+// An overlay holds the text of each changed or added file, by its path.
+type overlay map[string][]byte
+
+func (files overlay) add(path string, text []byte) { files[path] = text }
+
+func (files overlay) copy() overlay {
+	copied := overlay{}
+	for path, text := range files {
+		copied[path] = text
+	}
+	return copied
+}
+
+// read returns a file as the compiler will see it.
+func (files overlay) read(path string) []byte {
+	if text, ok := files[path]; ok {
+		return text
+	}
+	text, err := ioutil.ReadFile(path)
+	must(err)
+	return text
+}
+
+// save writes the files into the temporary folder, and returns the option that gives them to Go. Go's cache goes by their
+// texts and by the paths that they stand for, so it doesn't matter that the folder changes.
+func (files overlay) save() string {
+	folder, err := ioutil.TempDir(temporaryFolder, "overlay-")
+	must(err)
+	replace := map[string]string{}
+	for path, text := range files {
+		replace[path] = filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(path))
+		must(ioutil.WriteFile(replace[path], text, 0644))
+	}
+	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
+	must(err)
+	path := filepath.Join(folder, "overlay.json")
+	must(ioutil.WriteFile(path, list, 0644))
+	return "-overlay=" + path
+}
 
 // libraryFiles holds the source of the package rafttrace, by file name. The generated raft-trace.go sets it.
 var libraryFiles map[string]string
 
-// writeOverlay writes the changed copies into a folder. It returns the path of their list, for `go test -overlay`.
-func writeOverlay(packages []goPackage, folder string, compiler toolchain, o options) string {
-	replace := map[string]string{}
-	addFile := func(original string, text []byte) {
-		copied := filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(original))
-		must(ioutil.WriteFile(copied, text, 0644))
-		replace[original] = copied
-	}
-	var lab goPackage
-	for _, p := range packages {
-		if p.Name == "labrpc" {
-			lab = p
-		}
-	}
-	libraryFolder := filepath.Join(lab.Dir, "rafttrace")
+// addRecorder adds the package rafttrace, and copies of the lab's files that call it.
+func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o options) {
 	if len(libraryFiles) == 0 {
 		fatalf("this program was built without its tracing library. Run the generated raft-trace.go instead.")
 	}
+	library := placeOfLibrary(packages)
 	for name, text := range libraryFiles {
-		addFile(filepath.Join(libraryFolder, name), []byte(text))
+		files.add(filepath.Join(library.Dir, name), []byte(text))
 	}
 	used := map[string]bool{}
 	for _, p := range packages {
-		path := lab.ImportPath + "/rafttrace"
-		if strings.HasPrefix(path, "_/") { // GOPATH of 2020: packages import each other by relative paths
-			relative, err := filepath.Rel(p.Dir, libraryFolder)
-			must(err)
-			if path = filepath.ToSlash(relative); !strings.HasPrefix(path, ".") {
-				path = "./" + path
-			}
-		}
 		for _, name := range p.files {
 			original := filepath.Join(p.Dir, name)
-			text, err := ioutil.ReadFile(original)
-			must(err)
-			s, err := parse(original, text)
+			s, err := parse(original, files.read(original))
 			if err != nil {
 				continue // The compiler will report the syntax error.
 			}
@@ -56,26 +73,23 @@ func writeOverlay(packages []goPackage, folder string, compiler toolchain, o opt
 			s.tracePrints()
 			s.traceApplyCh()
 			s.registerRoles()
+			s.keepTimersInProcess()
 			if o.virtual() {
 				s.adaptToVirtualTime()
 			}
 			if len(s.edits) > 0 {
-				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(path))
-				addFile(original, s.applyEdits())
+				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(library.importedBy(p)))
+				// Not every edit calls the library, and Go refuses an import that isn't used.
+				files.add(original, append(s.applyEdits(), "\nvar _ = rafttrace.StopIfKilled\n"...))
 			}
 		}
 	}
 	for _, name := range requiredHooks {
 		if !used[name] {
-			fatalf("found no function %s in this lab. Supported are MIT's Raft labs from 2018 to 2025.", name)
+			fatalf("found no function %s in this lab. Supported are MIT's labs from 2018 to 2026.%s", name, folderHint())
 		}
 	}
 	if o.virtual() {
-		patchRuntime(compiler, addFile)
+		patchRuntime(compiler, files.add)
 	}
-	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
-	must(err)
-	overlay := filepath.Join(folder, "overlay.json")
-	must(ioutil.WriteFile(overlay, list, 0644))
-	return overlay
 }

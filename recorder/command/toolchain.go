@@ -4,6 +4,7 @@ package main
 
 import (
 	"encoding/json"
+	"os"
 	"os/exec"
 	"regexp"
 	"strconv"
@@ -11,7 +12,7 @@ import (
 )
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()
@@ -21,6 +22,9 @@ func findToolchain() (c toolchain) {
 	must(json.Unmarshal(text, &c))
 	return c
 }
+
+// hasModule says whether Go uses a go.mod in this folder.
+func (c toolchain) hasModule() bool { return c.GOMOD != "" && c.GOMOD != os.DevNull }
 
 // minor is the 23 of go1.23.5. A version that is not released yet counts as new.
 func (c toolchain) minor() int {
