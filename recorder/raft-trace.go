@@ -26,6 +26,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"hash/fnv"
 	"io/ioutil"
 	"os"
 	"os/exec"
@@ -522,6 +523,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.tracePrints()
 			s.traceApplyCh()
 			s.registerRoles()
+			s.describeFile()
 			s.keepTimersInProcess()
 			if o.virtual() {
 				s.adaptToVirtualTime()
@@ -718,6 +720,69 @@ func testNames(packages []goPackage) (names []string) {
 		}
 	}
 	return names
+}
+
+// ---- command/places.go
+
+// Lets each file describe itself to the library, so that a trace can name its lines.
+
+var (
+	// A place in these packages would tell a student nothing.
+	libraryPackage = regexp.MustCompile(`^(labrpc|labgob|sockrpc|demux|porcupine|linearizability|models)$`)
+	testerPackage  = regexp.MustCompile(`^(tester|kvtest)$`)
+	testerFile     = regexp.MustCompile(`(_test|/config|/test|/raft1/(server|proxy))\.go$`)
+)
+
+func (s *source) path() string { return s.files.File(s.tree.Pos()).Name() }
+
+// isLibrary says whether the file is one that all labs build on.
+func (s *source) isLibrary() bool {
+	return libraryPackage.MatchString(s.tree.Name.Name) || filepath.Base(s.path()) == "persister.go" && s.declares("Persister")
+}
+
+// isTest says whether the file belongs to the tests or their tester.
+func (s *source) isTest() bool {
+	return testerPackage.MatchString(s.tree.Name.Name) || testerFile.MatchString(filepath.ToSlash(s.path()))
+}
+
+func (s *source) declares(name string) bool { return s.tree.Scope.Lookup(name) != nil }
+
+// describeFile adds the file's name, the hashes of its lines and the extents of its functions.
+func (s *source) describeFile() {
+	if s.isLibrary() {
+		return
+	}
+	var hashes, functions strings.Builder
+	for _, text := range bytes.Split(s.original, []byte("\n")) {
+		hash := fnv.New32a()
+		hash.Write(bytes.TrimSpace(text))
+		fmt.Fprintf(&hashes, "%08x", hash.Sum32())
+	}
+	for _, d := range s.tree.Decls {
+		if f, ok := d.(*ast.FuncDecl); ok {
+			fmt.Fprintf(&functions, "{%d, %d, %q}, ", s.files.Position(f.Pos()).Line, s.files.Position(f.End()).Line, s.functionName(f))
+		}
+	}
+	s.addToEnd(fmt.Sprintf("func init() { rafttrace.Describe(&rafttrace.SourceFile{%q, %t, %q, []rafttrace.Function{%s}}) }",
+		nameInLab(s.path()), s.isTest(), hashes.String(), functions.String()))
+}
+
+// functionName is like "Make" or "Raft.AppendEntries".
+func (s *source) functionName(f *ast.FuncDecl) string {
+	if f.Recv == nil || len(f.Recv.List) != 1 {
+		return f.Name.Name
+	}
+	receiver := strings.Split(strings.Trim(s.text(f.Recv.List[0].Type), "(*)"), "[")[0]
+	return receiver + "." + f.Name.Name
+}
+
+// nameInLab is like "raft/raft.go". It never tells where the lab is, because that path often contains the user's name.
+func nameInLab(path string) string {
+	name, err := filepath.Rel(labRoot(), path)
+	if labRoot() == "" || err != nil || strings.HasPrefix(name, "..") {
+		name = filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path))
+	}
+	return filepath.ToSlash(name)
 }
 
 // ---- command/processes.go
@@ -991,8 +1056,7 @@ func (s *source) registerRoles() {
 		}
 	}
 	if len(calls) > 0 {
-		end := s.files.File(s.tree.Pos())
-		s.insert(token.Pos(end.Base()+end.Size()), "\nfunc init() { "+strings.Join(calls, "; ")+" }\n")
+		s.addToEnd("func init() { " + strings.Join(calls, "; ") + " }")
 	}
 }
 
@@ -1251,7 +1315,16 @@ func (a *seedRun) saveAndReport(packages []goPackage, o options) int {
 type edit struct {
 	from, to int // offsets in the file
 	text     string
+	rank     int // orders the edits at one offset
 }
+
+// The edits at one offset are made in this order. Those of one rank keep the order in which they were asked for.
+const (
+	beforeStatement = iota
+	insertion
+	afterStatement
+	replacement
+)
 
 // A source is a file to be changed. Nothing may add or remove a line: the student's line numbers have to stay right.
 type source struct {
@@ -1275,16 +1348,30 @@ func (s *source) text(n ast.Node) string {
 }
 
 func (s *source) insert(at token.Pos, text string) {
-	s.edits = append(s.edits, edit{s.offset(at), s.offset(at), text})
+	s.edits = append(s.edits, edit{s.offset(at), s.offset(at), text, insertion})
+}
+
+// surround puts text before and after a statement, outside of all that is inserted there otherwise.
+func (s *source) surround(before string, n ast.Node, after string) {
+	from, to := s.offset(n.Pos()), s.offset(n.End())
+	s.edits = append(s.edits, edit{from, from, before, beforeStatement}, edit{to, to, after, afterStatement})
+}
+
+// addToEnd adds a declaration after the last line.
+func (s *source) addToEnd(declaration string) {
+	s.edits = append(s.edits, edit{len(s.original), len(s.original), "\n" + declaration + "\n", afterStatement})
 }
 
 func (s *source) replace(n ast.Node, text string) {
-	s.edits = append(s.edits, edit{s.offset(n.Pos()), s.offset(n.End()), text})
+	s.edits = append(s.edits, edit{s.offset(n.Pos()), s.offset(n.End()), text, replacement})
 }
 
 // applyEdits returns the text of the file with all edits made.
 func (s *source) applyEdits() []byte {
-	sort.SliceStable(s.edits, func(i, j int) bool { return s.edits[i].from < s.edits[j].from })
+	sort.SliceStable(s.edits, func(i, j int) bool {
+		a, b := s.edits[i], s.edits[j]
+		return a.from < b.from || a.from == b.from && a.rank < b.rank
+	})
 	var b bytes.Buffer
 	at := 0
 	for _, e := range s.edits {
@@ -1688,7 +1775,7 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	id := t.calls
 	text := t.appendValue(nil, reflect.ValueOf(args), 0)
 	t.writeLocked("call", line{}.number("id", id).number("from", e.from.n).number("to", e.to).
-		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)))
+		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)).at(t.here()))
 	t.mu.Unlock()
 	ok := send(method + "#" + strconv.Itoa(id))
 	t.write("back", line{}.number("id", id).boolean("ok", ok))
@@ -1830,6 +1917,162 @@ func (n noteWriter) Write(b []byte) (int, error) {
 }
 `
 
+	libraryFiles["places.go"] = `// Names places in the source: a file, a line and its function. A trace has no text of the source.
+
+package rafttrace
+
+import (
+	"runtime"
+	"sort"
+	"strings"
+)
+
+// A SourceFile describes a file of the student or of the tests. The command writes it, because WebAssembly can't read files.
+type SourceFile struct {
+	Name      string // relative to the lab's src folder
+	IsTest    bool
+	Hashes    string // eight hexadecimal digits for each line
+	Functions []Function
+}
+
+// A Function is declared from its first line to its last. The functions that it contains count as part of it.
+type Function struct {
+	First, Last int
+	Name        string
+}
+
+// sourceFiles holds the files by the path that the runtime knows. It doesn't change after the program has started.
+var sourceFiles = map[string]*SourceFile{}
+
+// Describe is called by each file while the program starts.
+func Describe(file *SourceFile) {
+	_, path, _, _ := runtime.Caller(1)
+	sourceFiles[path] = file
+}
+
+// isStudentsFile is false for the tests, the lab's libraries and Go's own. The path is as the runtime prints it.
+func isStudentsFile(path string) bool {
+	file := sourceFiles[path]
+	return file != nil && !file.IsTest
+}
+
+// A place is a line, together with the place that called its function.
+type place struct {
+	file       *SourceFile
+	line, from int
+}
+
+// A trail holds the innermost calls of a goroutine. It's cheap to take, and becomes a place only if the trace needs it.
+type trail [12]uintptr
+
+// places holds the ids of the places that a trace has described. 0 stands for an unknown place.
+type places struct {
+	ids     map[place]int
+	byTrail map[trail]int
+}
+
+// at adds the id of a place, if it's known.
+func (l line) at(id int) line {
+	if id == 0 {
+		return l
+	}
+	return l.number("at", id)
+}
+
+// here returns the place at which the calling goroutine has left the student's code or the tests. Like all functions that return
+// a place, it may write lines to the trace, so the recording must be locked.
+func (t *recording) here() int {
+	var calls trail
+	runtime.Callers(2, calls[:])
+	return t.placeOf(calls)
+}
+
+// placeOf returns the innermost place of a trail. Its callers come with it, because the line in a setter says little.
+func (t *recording) placeOf(calls trail) int {
+	id, known := t.places.byTrail[calls]
+	if known {
+		return id
+	}
+	frames := framesOf(calls)
+	for i := len(frames) - 1; i >= 0; i-- {
+		id = t.describePlace(place{sourceFiles[frames[i].File], frames[i].Line, id})
+	}
+	if t.places.byTrail == nil {
+		t.places.byTrail = map[trail]int{}
+	}
+	t.places.byTrail[calls] = id
+	return id
+}
+
+// maxCallers is how many callers a place has at most.
+const maxCallers = 3
+
+// framesOf returns the innermost frame in a known file, and the student's functions that led straight to it.
+func framesOf(calls trail) (found []runtime.Frame) {
+	length := 0
+	for length < len(calls) && calls[length] != 0 {
+		length++
+	}
+	frames := runtime.CallersFrames(calls[:length])
+	for more := length > 0; more && len(found) <= maxCallers; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		if len(found) == 0 {
+			if sourceFiles[f.File] != nil {
+				found = append(found, f)
+			}
+			continue
+		}
+		last := found[len(found)-1]
+		if !isStudentsFile(f.File) || strings.Contains(last.Function, ".traced") { // The caller of tracedStart is our hook.
+			break
+		}
+		if f.File != last.File || f.Line != last.Line {
+			found = append(found, f)
+		}
+	}
+	return found
+}
+
+// placeAt returns the place of a frame of a stack, or 0 if it isn't in the student's code or the tests.
+func (t *recording) placeAt(path string, line int) int {
+	if file := sourceFiles[path]; file != nil {
+		return t.describePlace(place{file: file, line: line})
+	}
+	return 0
+}
+
+func (t *recording) describePlace(p place) int {
+	if id, known := t.places.ids[p]; known {
+		return id
+	}
+	if t.places.ids == nil {
+		t.places.ids = map[place]int{}
+	}
+	id := len(t.places.ids) + 1
+	t.places.ids[p] = id
+	l := line(` + "`" + `{"e":"place"` + "`" + `).number("id", id).json("file", string(appendQuoted(nil, p.file.Name))).number("line", p.line).
+		json("func", string(appendQuoted(nil, p.file.functionAt(p.line))))
+	if p.line >= 1 && 8*p.line <= len(p.file.Hashes) {
+		l = l.text("hash", p.file.Hashes[8*p.line-8:8*p.line])
+	}
+	if p.from != 0 {
+		l = l.number("from", p.from)
+	}
+	t.writeRaw(string(l) + "}\n")
+	return id
+}
+
+// functionAt returns "" for a line outside of all functions.
+func (f *SourceFile) functionAt(line int) string {
+	i := sort.Search(len(f.Functions), func(i int) bool { return f.Functions[i].Last >= line })
+	if i < len(f.Functions) && f.Functions[i].First <= line {
+		return f.Functions[i].Name
+	}
+	return ""
+}
+`
+
 	libraryFiles["recording.go"] = `// Package rafttrace writes the traces. The command compiles it into the lab's tests, and its hooks call the exported functions.
 // docs/trace.md describes the format.
 package rafttrace
@@ -1857,6 +2100,7 @@ type recording struct {
 	began            time.Time
 	size             int
 	closed           bool
+	places           places
 	calls            int                             // how many RPCs have been recorded
 	callsAfterCrash  int                             // how many RPCs servers have sent after their crash
 	ends             map[interface{}]*end            // by name, and by the *ClientEnd itself

@@ -73,6 +73,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.tracePrints()
 			s.traceApplyCh()
 			s.registerRoles()
+			s.describeFile()
 			s.keepTimersInProcess()
 			if o.virtual() {
 				s.adaptToVirtualTime()

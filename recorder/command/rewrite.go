@@ -89,8 +89,7 @@ func (s *source) registerRoles() {
 		}
 	}
 	if len(calls) > 0 {
-		end := s.files.File(s.tree.Pos())
-		s.insert(token.Pos(end.Base()+end.Size()), "\nfunc init() { "+strings.Join(calls, "; ")+" }\n")
+		s.addToEnd("func init() { " + strings.Join(calls, "; ") + " }")
 	}
 }
 

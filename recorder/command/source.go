@@ -13,7 +13,16 @@ import (
 type edit struct {
 	from, to int // offsets in the file
 	text     string
+	rank     int // orders the edits at one offset
 }
+
+// The edits at one offset are made in this order. Those of one rank keep the order in which they were asked for.
+const (
+	beforeStatement = iota
+	insertion
+	afterStatement
+	replacement
+)
 
 // A source is a file to be changed. Nothing may add or remove a line: the student's line numbers have to stay right.
 type source struct {
@@ -37,16 +46,30 @@ func (s *source) text(n ast.Node) string {
 }
 
 func (s *source) insert(at token.Pos, text string) {
-	s.edits = append(s.edits, edit{s.offset(at), s.offset(at), text})
+	s.edits = append(s.edits, edit{s.offset(at), s.offset(at), text, insertion})
+}
+
+// surround puts text before and after a statement, outside of all that is inserted there otherwise.
+func (s *source) surround(before string, n ast.Node, after string) {
+	from, to := s.offset(n.Pos()), s.offset(n.End())
+	s.edits = append(s.edits, edit{from, from, before, beforeStatement}, edit{to, to, after, afterStatement})
+}
+
+// addToEnd adds a declaration after the last line.
+func (s *source) addToEnd(declaration string) {
+	s.edits = append(s.edits, edit{len(s.original), len(s.original), "\n" + declaration + "\n", afterStatement})
 }
 
 func (s *source) replace(n ast.Node, text string) {
-	s.edits = append(s.edits, edit{s.offset(n.Pos()), s.offset(n.End()), text})
+	s.edits = append(s.edits, edit{s.offset(n.Pos()), s.offset(n.End()), text, replacement})
 }
 
 // applyEdits returns the text of the file with all edits made.
 func (s *source) applyEdits() []byte {
-	sort.SliceStable(s.edits, func(i, j int) bool { return s.edits[i].from < s.edits[j].from })
+	sort.SliceStable(s.edits, func(i, j int) bool {
+		a, b := s.edits[i], s.edits[j]
+		return a.from < b.from || a.from == b.from && a.rank < b.rank
+	})
 	var b bytes.Buffer
 	at := 0
 	for _, e := range s.edits {

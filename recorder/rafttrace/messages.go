@@ -40,7 +40,7 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	id := t.calls
 	text := t.appendValue(nil, reflect.ValueOf(args), 0)
 	t.writeLocked("call", line{}.number("id", id).number("from", e.from.n).number("to", e.to).
-		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)))
+		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)).at(t.here()))
 	t.mu.Unlock()
 	ok := send(method + "#" + strconv.Itoa(id))
 	t.write("back", line{}.number("id", id).boolean("ok", ok))

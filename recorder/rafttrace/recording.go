@@ -25,6 +25,7 @@ type recording struct {
 	began            time.Time
 	size             int
 	closed           bool
+	places           places
 	calls            int                             // how many RPCs have been recorded
 	callsAfterCrash  int                             // how many RPCs servers have sent after their crash
 	ends             map[interface{}]*end            // by name, and by the *ClientEnd itself
