@@ -65,7 +65,11 @@ func exit(code int) {
 // record compiles the tests in a temporary folder and runs them. It returns the exit code.
 func record(folder string, compiler toolchain, o options) int {
 	packages, plain := findLab(compiler, o)
+	packages, programs := plain.addPrograms(packages, o)
 	recorded := plain.copy()
+	if len(programs) > 0 {
+		recorded.replaceProcesses(packages, programs)
+	}
 	recorded.addRecorder(packages, compiler, o)
 	program := filepath.Join(folder, "raft.test")
 	if !build(program, recorded, plain, o) {
@@ -121,6 +125,10 @@ func build(program string, recorded, plain overlay, o options) bool {
 	args = append([]string{"test", "-c", "-vet=off", plain.save(), "-o", os.DevNull}, o.buildFlags...)
 	if plainOutput, err := exec.Command("go", append(args, ".")...).CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
+		return false
+	}
+	if strings.Contains(string(text), "rafttrace_standin.go") {
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", text, unknownTester)
 		return false
 	}
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
@@ -525,6 +533,9 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()
+			if p.killable {
+				s.stopLoopsWhenKilled()
+			}
 			if o.virtual() {
 				s.adaptToVirtualTime()
 			}
@@ -561,7 +572,8 @@ type goPackage struct {
 		Main      bool
 		Replace   *struct{ Version string }
 	}
-	files []string // all that are compiled into the tests
+	files    []string // all that are compiled into the tests
+	killable bool     // its code runs in servers that the tester kills without a call of Kill()
 }
 
 // listedFields names these fields for `go list`, which is much faster if it may leave out the others.
@@ -663,13 +675,21 @@ func packageNamed(name string, packages []goPackage) *goPackage {
 	return nil
 }
 
+// testedPackage returns the package in this folder.
+func testedPackage(packages []goPackage) (tested goPackage) {
+	for _, p := range packages {
+		if !p.DepOnly {
+			tested = p
+		}
+	}
+	return tested
+}
+
 // placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is part of another module.
 func placeOfLibrary(packages []goPackage) goPackage {
 	parent := *packageNamed("labrpc", packages)
-	for _, p := range packages {
-		if parent.Module != nil && !parent.Module.Main && !p.DepOnly {
-			parent = p
-		}
+	if parent.Module != nil && !parent.Module.Main {
+		parent = testedPackage(packages)
 	}
 	return goPackage{Dir: filepath.Join(parent.Dir, "rafttrace"), ImportPath: parent.ImportPath + "/rafttrace"}
 }
@@ -796,6 +816,25 @@ func (s *source) keepTimersInProcess() {
 			s.insert(call.Args[1].Pos(), "rafttrace.InSameProcess(")
 			s.insert(call.Args[1].End(), ")")
 		}
+	})
+}
+
+// stopLoopsWhenKilled stops the loops of a killed server, which can't notice that itself. Loops that count or go over a
+// collection are left alone: they end anyway, and may hold a lock that all servers share, such as a logger's.
+func (s *source) stopLoopsWhenKilled() {
+	const stop = " rafttrace.StopIfKilled(); "
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ForStmt:
+			if n.Cond == nil || n.Post == nil {
+				s.insert(n.Body.Lbrace+1, stop)
+			}
+		case *ast.RangeStmt:
+			if over := s.text(n.X); strings.HasSuffix(over, ".C") || strings.HasPrefix(over, "time.Tick(") {
+				s.insert(n.Body.Lbrace+1, stop)
+			}
+		}
+		return true
 	})
 }
 
@@ -1397,6 +1436,314 @@ func (s *source) calls(visit func(name string, call *ast.CallExpr)) {
 	})
 }
 
+// ---- command/standins.go
+
+// Our own versions of the functions with which the tester of 2026 starts processes and talks to them. See tester.go.
+
+// A standIn is a file that is added to a package of the tester. Its functions take the place of those with the same names.
+// Words in capitals are filled in from the lab.
+type standIn struct {
+	fields map[string]string // a field to add to each of these structs
+	text   string
+}
+
+var daemonStandIn = standIn{map[string]string{"DaemonClnt": "recorded recordedDaemon"}, `package PACKAGE
+
+import (
+	"fmt"
+	"sync"
+
+	labrpc LABRPC
+	rafttrace RAFTTRACE
+	sockrpc SOCKRPC
+)
+
+type recordedDaemon struct {
+	*rafttrace.Daemon
+	start     func() *rafttrace.Daemon
+	services  *labrpc.Server
+	persister *Persister
+}
+
+var connectAnnotations sync.Once
+
+// The server gets the ends of the tester's own network, so its messages need no forwarding.
+func runDaemon(net *labrpc.Network, program string, options []string, tester string, gid GID, me int, endNames []string) (*DaemonClnt, error) {
+	connectAnnotations.Do(func() { ANNOTATIONS = sockrpc.NewRPCClnt("", "") })
+	client := &DaemonClnt{}
+	d := &client.recorded
+	d.services = labrpc.MakeServer()
+	d.start = func() *rafttrace.Daemon {
+		return rafttrace.StartDaemon(program, options, func(factory interface{}) {
+			var ends []*labrpc.ClientEnd
+			for _, name := range endNames {
+				ends = append(ends, net.LookupEnd(name))
+			}
+			toTester := newTesterClnt(sockrpc.NewRPCClnt(endNames[me], tester))
+			for _, service := range factory.(FstartServer)(toTester, ends, gid, me, d.persister) {
+				d.services.AddService(labrpc.MakeService(service))
+			}
+		})
+	}
+	return client, nil
+}
+
+func InitDaemon(_ []string, factory FstartServer) error {
+	rafttrace.InitDaemon(factory)
+	return nil
+}
+
+func (c *DaemonClnt) init(saved *Persister) {
+	c.recorded.persister = saved.Checkpoint()
+	c.recorded.Daemon = c.recorded.start()
+}
+
+func (c *DaemonClnt) waitInit() {}
+
+func (c *DaemonClnt) forward(method string, request []byte) ([]byte, bool) {
+	return c.recorded.Serve(func() ([]byte, bool) { return c.recorded.services.Dispatch("", method, "", request) })
+}
+
+func (c *DaemonClnt) Call(method string, request, reply interface{}) bool {
+	encoded, ok := c.forward(method, labrpc.Marshall(request))
+	if ok {
+		labrpc.Unmarshall(encoded, reply)
+	}
+	return ok
+}
+
+// The tester calls this just before it kills the server. What the server saves later is lost, so it must not answer any more.
+func (c *DaemonClnt) checkpointPersister() *Persister {
+	c.kill()
+	return c.recorded.persister.Checkpoint()
+}
+
+func (c *DaemonClnt) kill() { c.recorded.Kill() }
+
+func (c *DaemonClnt) stateSize() (int, int) {
+	return c.recorded.persister.RaftStateSize(), c.recorded.persister.SnapshotSize()
+}
+
+func (c *DaemonClnt) memSize() uint64 {
+	fmt.Fprintln(rafttrace.Stdout, "raft-trace: the server's memory is NOT checked, because it has no process of its own here.")
+	return 0
+}
+`}
+
+// Without the sockets of the daemons, only the tester's own is left. A client without an address calls the newest one.
+var socketStandIn = standIn{map[string]string{"RPCSrv": "recorded *recordedServer", "RPCClnt": "recordedAddress string"}, `package PACKAGE
+
+import (
+	"sync"
+
+	labrpc LABRPC
+	rafttrace RAFTTRACE
+)
+
+type recordedServer struct {
+	address  string
+	services *labrpc.Server
+}
+
+var recordedServers sync.Map
+
+func NewRPCSrv(address string) *RPCSrv {
+	s := &recordedServer{address, labrpc.MakeServer()}
+	recordedServers.Store(address, s)
+	recordedServers.Store("", s)
+	return &RPCSrv{recorded: s}
+}
+
+func (s *RPCSrv) AddService(service interface{}) { s.recorded.services.AddService(labrpc.MakeService(service)) }
+
+func (s *RPCSrv) Close() { recordedServers.Delete(s.recorded.address) }
+
+func NewRPCClnt(_, address string) *RPCClnt { return &RPCClnt{recordedAddress: address} }
+
+func (c *RPCClnt) Close() {}
+
+func (c *RPCClnt) RPC(method string, request []byte) ([]byte, bool) {
+	return rafttrace.InTester(func() ([]byte, bool) {
+		s, ok := recordedServers.Load(c.recordedAddress)
+		if !ok {
+			return nil, false
+		}
+		return s.(*recordedServer).services.Dispatch("", method, "", request)
+	})
+}
+`}
+
+// ---- command/tester.go
+
+// Since 2026 the tester starts each server as a program, such as main/raft1d.go, and talks to it over sockets. A trace needs one
+// clock and one order of events. So the programs are compiled into the tests, and run as goroutines (rafttrace/daemon.go).
+
+const unknownTester = "This lab's tester starts each server as a process, as MIT's does since 2026, but it differs from the one that the\n" +
+	"recorder knows. If you have changed the folders tester1 or labrpc, try the original ones. If not, please report this."
+
+// sources returns the files of a package that have no syntax error, by path.
+func (files overlay) sources(p goPackage) map[string]*source {
+	sources := map[string]*source{}
+	for _, name := range p.files {
+		path := filepath.Join(p.Dir, name)
+		if s, err := parse(path, files.read(path)); err == nil {
+			sources[path] = s
+		}
+	}
+	return sources
+}
+
+// functions returns a file's functions by names like "Make" and "Raft.Start".
+func (s *source) functions() map[string]*ast.FuncDecl {
+	functions := map[string]*ast.FuncDecl{}
+	for _, d := range s.tree.Decls {
+		if f, ok := d.(*ast.FuncDecl); ok && f.Recv != nil && len(f.Recv.List) == 1 {
+			functions[strings.TrimPrefix(s.text(f.Recv.List[0].Type), "*")+"."+f.Name.Name] = f
+		} else if ok {
+			functions[f.Name.Name] = f
+		}
+	}
+	return functions
+}
+
+// findPackage returns the first package with a file that contains one of some texts, or nil.
+func (files overlay) findPackage(packages []goPackage, texts ...string) *goPackage {
+	for i, p := range packages {
+		for _, name := range p.files {
+			for _, text := range texts {
+				if bytes.Contains(files.read(filepath.Join(p.Dir, name)), []byte(text)) {
+					return &packages[i]
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// daemonTester returns the package of the tester if it starts processes, or else nil.
+func (files overlay) daemonTester(packages []goPackage) *goPackage {
+	return files.findPackage(packages, "\nfunc InitDaemon(", "\nfunc runDaemon(", "\ntype DaemonClnt ")
+}
+
+// addPrograms adds the programs that the tests name to the tests. Only those, because other labs may not compile yet.
+// It returns the packages, now also with those that the programs need, and the new name of each program's main function.
+func (files overlay) addPrograms(packages []goPackage, o options) ([]goPackage, map[string]string) {
+	tester := files.daemonTester(packages)
+	if tester == nil {
+		return packages, nil
+	}
+	tested := testedPackage(packages)
+	mains := map[string]string{}
+	walkGoFiles(filepath.Dir(tester.Dir), func(path string) {
+		program := strings.TrimSuffix(filepath.Base(path), ".go")
+		if program == "main" {
+			program = filepath.Base(filepath.Dir(path))
+		}
+		if text, _ := ioutil.ReadFile(path); !bytes.Contains(text, []byte(".InitDaemon(")) || files.findPackage(packages, strconv.Quote(program)) == nil {
+			return
+		}
+		s, err := parse(path, files.read(path))
+		if err != nil {
+			fatalf("%v\n\nYour code doesn't compile yet. Correct the error above first.", err)
+		}
+		if main := s.functions()["main"]; main != nil && mains[program] == "" {
+			mains[program] = "recordedMain" + strconv.Itoa(len(mains))
+			s.replace(s.tree.Name, tested.Name+"_test")
+			s.replace(main.Name, mains[program])
+			files.add(filepath.Join(tested.Dir, "rafttrace_"+program+"_main_test.go"), s.applyEdits())
+		}
+	})
+	if len(mains) == 0 {
+		fatalf("these tests start each server as a program such as main/raft1d.go, and the lab has none that they name.\n"+
+			"Copy the folder main from the course's original into %s.%s", filepath.Dir(tester.Dir), folderHint())
+	}
+	packages, problem := listPackages(files, o)
+	if problem != "" {
+		fatalf("%s\n\n%s", problem, adviceFor(problem))
+	}
+	return packages, mains
+}
+
+// replaceProcesses makes the tester run the programs of addPrograms as goroutines.
+func (files overlay) replaceProcesses(packages []goPackage, mains map[string]string) {
+	tester, sockets := files.daemonTester(packages), packageNamed("sockrpc", packages)
+	if sockets == nil {
+		fatalf("found no package sockrpc.\n%s", unknownTester)
+	}
+	gid, annotations := "Tgid", "_"
+	for _, s := range files.sources(*tester) {
+		if f := s.functions()["runDaemon"]; f != nil {
+			for _, parameter := range f.Type.Params.List {
+				if name, ok := parameter.Type.(*ast.Ident); ok && name.IsExported() {
+					gid = name.Name
+				}
+			}
+		}
+		if bytes.Contains(s.original, []byte("\nvar rpcc ")) { // the connection that tester.Annotate uses
+			annotations = "rpcc"
+		}
+	}
+	library := strconv.Quote(placeOfLibrary(packages).ImportPath)
+	words := strings.NewReplacer("GID", gid, "ANNOTATIONS", annotations, "RAFTTRACE", library,
+		"LABRPC", strconv.Quote(packageNamed("labrpc", packages).ImportPath), "SOCKRPC", strconv.Quote(sockets.ImportPath))
+	files.addStandIn(daemonStandIn, *tester, words)
+	files.addStandIn(socketStandIn, *sockets, words)
+
+	var lines []string
+	for program, main := range mains {
+		lines = append(lines, fmt.Sprintf("func init() { rafttrace.Programs[%q] = %s }\n", program, main))
+	}
+	sort.Strings(lines) // The same text each time, for Go's cache.
+	tested := testedPackage(packages)
+	files.add(filepath.Join(tested.Dir, "rafttrace_programs_test.go"),
+		[]byte("package "+tested.Name+"_test\n\nimport rafttrace "+library+"\n\n"+strings.Join(lines, "")))
+
+	hooks["ClientEnd.Call"] = "rafttrace.StopIfKilled(); defer rafttrace.StopIfKilled(); " + hooks["ClientEnd.Call"]
+	for i, p := range packages {
+		ofTester := strings.HasPrefix(p.Dir+string(filepath.Separator), tester.Dir+string(filepath.Separator))
+		if ofTester {
+			packages[i].Imports = nil // It no longer uses the network or starts programs, so -wasm needn't warn of that.
+		}
+		packages[i].killable = !ofTester && p.Name != "labrpc" && p.Name != "labgob"
+	}
+}
+
+// addStandIn adds a stand-in to a package. The old functions get the name _, which keeps the imports of their files in use.
+func (files overlay) addStandIn(standIn standIn, p goPackage, words *strings.Replacer) {
+	path := filepath.Join(p.Dir, "rafttrace_standin.go")
+	text := []byte(strings.Replace(words.Replace(standIn.text), "PACKAGE", p.Name, 1))
+	ours, err := parse(path, text)
+	must(err)
+	missing := ours.functions()
+	for file, s := range files.sources(p) {
+		for name, old := range s.functions() {
+			if f := missing[name]; f != nil && f.Type.Params.NumFields() == old.Type.Params.NumFields() {
+				s.replace(old.Name, "_")
+				delete(missing, name)
+			}
+		}
+		ast.Inspect(s.tree, func(n ast.Node) bool {
+			if t, ok := n.(*ast.TypeSpec); ok && standIn.fields[t.Name.Name] != "" {
+				if fields, ok := t.Type.(*ast.StructType); ok {
+					s.insert(fields.Fields.Opening+1, standIn.fields[t.Name.Name]+"; ")
+				}
+			}
+			return true
+		})
+		if len(s.edits) > 0 {
+			files.add(file, s.applyEdits())
+		}
+	}
+	var names []string
+	for name := range missing {
+		names = append(names, name)
+	}
+	if sort.Strings(names); len(names) > 0 {
+		fatalf("in %s, these functions are missing or have other parameters: %s\n%s", p.Dir, strings.Join(names, ", "), unknownTester)
+	}
+	files.add(path, text)
+}
+
 // ---- command/toolchain.go
 
 // The installed Go, and whether it can do what the options ask for.
@@ -1488,6 +1835,133 @@ func writeWasm(program string, packages []goPackage, compiler toolchain, o optio
 
 func init() {
 	libraryFiles = map[string]string{}
+
+	libraryFiles["daemon.go"] = `// Stands in for the operating system's processes, in which the tester runs each server since 2026. See command/tester.go.
+
+package rafttrace
+
+import (
+	"flag"
+	"fmt"
+	"runtime"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Programs holds the main function of each program that the tester can start, by its name, such as "raft1d".
+var Programs = map[string]func(){}
+
+// A Daemon is a running program. The tester can call it and kill it.
+type Daemon struct {
+	process *process
+	begin   func(factory interface{})
+	ready   chan struct{}
+	killed  chan struct{}
+}
+
+// starting holds the *Daemon of each *process until its program has called InitDaemon.
+var starting sync.Map
+
+// StartDaemon runs a program, and waits until it has made its server. The program hands a factory to InitDaemon, and begin
+// has to call it.
+func StartDaemon(program string, options []string, begin func(factory interface{})) *Daemon {
+	main := Programs[program]
+	if main == nil {
+		panic("raft-trace: the tester starts the program " + program + ", but the lab has no main/" + program + ".go that calls InitDaemon")
+	}
+	time.Sleep(time.Millisecond) // Servers that take random numbers from the clock must not get the same ones.
+	setFlags(options)
+	d := &Daemon{process: newProcess(), begin: begin, ready: make(chan struct{}), killed: make(chan struct{})}
+	starting.Store(d.process, d)
+	go func() {
+		d.process.enter()
+		main()
+		panic("raft-trace: the program " + program + " has ended without calling InitDaemon")
+	}()
+	<-d.ready
+	return d
+}
+
+// InitDaemon is called by a program's main function, and doesn't return.
+func InitDaemon(factory interface{}) {
+	found, _ := starting.LoadAndDelete(currentProcess())
+	d := found.(*Daemon)
+	d.begin(factory)
+	close(d.ready)
+	runtime.Goexit()
+}
+
+// Serve handles a request inside the daemon. It fails as soon as the daemon is killed.
+func (d *Daemon) Serve(handle func() ([]byte, bool)) ([]byte, bool) {
+	if d.process.isKilled() {
+		return nil, false
+	}
+	var reply []byte
+	done := make(chan bool, 1)
+	go func() {
+		d.process.enter()
+		var ok bool
+		reply, ok = handle()
+		done <- ok
+	}()
+	select {
+	case ok := <-done:
+		return reply, ok && !d.process.isKilled()
+	case <-d.killed:
+		return nil, false
+	}
+}
+
+// Kill stops each of the daemon's goroutines at its next StopIfKilled.
+func (d *Daemon) Kill() {
+	if atomic.CompareAndSwapInt32(&d.process.killed, 0, 1) {
+		close(d.killed)
+	}
+}
+
+// InTester handles a daemon's request to the tester. Meanwhile the goroutine can't be stopped, as it may hold the tester's locks.
+func InTester(handle func() ([]byte, bool)) ([]byte, bool) {
+	StopIfKilled()
+	defer StopIfKilled()
+	defer (*process)(nil).enter()()
+	return handle()
+}
+
+// daemonFlags holds the names of the flags that daemons have been given.
+var daemonFlags = struct {
+	sync.Mutex
+	names map[string]bool
+}{names: map[string]bool{}}
+
+// setFlags gives options such as --max-raft-state=1000 to the next daemon. All daemons share the flags' variables, so a flag
+// is written only if it changes: the servers of another group may be reading it.
+func setFlags(options []string) {
+	daemonFlags.Lock()
+	defer daemonFlags.Unlock()
+	given := map[string]string{}
+	for _, option := range options {
+		parts := append(strings.SplitN(strings.TrimLeft(option, "-"), "=", 2), "true")
+		given[parts[0]], daemonFlags.names[parts[0]] = parts[1], true
+	}
+	for name := range daemonFlags.names {
+		f := flag.Lookup(name)
+		if f == nil {
+			panic(fmt.Sprintf("raft-trace: the tester gives a server the options %q, but there is no flag -%s", options, name))
+		}
+		value, ok := given[name]
+		if !ok {
+			value = f.DefValue
+		}
+		if f.Value.String() != value {
+			if err := f.Value.Set(value); err != nil {
+				panic(fmt.Sprintf("raft-trace: the tester gives a server the option -%s=%s: %v", name, value, err))
+			}
+		}
+	}
+}
+`
 
 	libraryFiles["entries.go"] = `// Writes each log entry once, and refers to it by an id afterwards.
 

@@ -35,6 +35,10 @@ func build(program string, recorded, plain overlay, o options) bool {
 		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
 		return false
 	}
+	if strings.Contains(string(text), "rafttrace_standin.go") {
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", text, unknownTester)
+		return false
+	}
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
 		"Please report it with the lines above.\n", text)
 	return false

@@ -39,7 +39,11 @@ func exit(code int) {
 // record compiles the tests in a temporary folder and runs them. It returns the exit code.
 func record(folder string, compiler toolchain, o options) int {
 	packages, plain := findLab(compiler, o)
+	packages, programs := plain.addPrograms(packages, o)
 	recorded := plain.copy()
+	if len(programs) > 0 {
+		recorded.replaceProcesses(packages, programs)
+	}
 	recorded.addRecorder(packages, compiler, o)
 	program := filepath.Join(folder, "raft.test")
 	if !build(program, recorded, plain, o) {

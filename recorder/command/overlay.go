@@ -75,6 +75,9 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()
+			if p.killable {
+				s.stopLoopsWhenKilled()
+			}
 			if o.virtual() {
 				s.adaptToVirtualTime()
 			}

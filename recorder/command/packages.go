@@ -27,7 +27,8 @@ type goPackage struct {
 		Main      bool
 		Replace   *struct{ Version string }
 	}
-	files []string // all that are compiled into the tests
+	files    []string // all that are compiled into the tests
+	killable bool     // its code runs in servers that the tester kills without a call of Kill()
 }
 
 // listedFields names these fields for `go list`, which is much faster if it may leave out the others.
@@ -129,13 +130,21 @@ func packageNamed(name string, packages []goPackage) *goPackage {
 	return nil
 }
 
+// testedPackage returns the package in this folder.
+func testedPackage(packages []goPackage) (tested goPackage) {
+	for _, p := range packages {
+		if !p.DepOnly {
+			tested = p
+		}
+	}
+	return tested
+}
+
 // placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is part of another module.
 func placeOfLibrary(packages []goPackage) goPackage {
 	parent := *packageNamed("labrpc", packages)
-	for _, p := range packages {
-		if parent.Module != nil && !parent.Module.Main && !p.DepOnly {
-			parent = p
-		}
+	if parent.Module != nil && !parent.Module.Main {
+		parent = testedPackage(packages)
 	}
 	return goPackage{Dir: filepath.Join(parent.Dir, "rafttrace"), ImportPath: parent.ImportPath + "/rafttrace"}
 }
