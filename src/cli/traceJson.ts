@@ -29,11 +29,11 @@ export function runJson(info: RecordingInfo): RunJson {
 }
 
 function findingJson(finding: Finding): FindingJson {
-  const { kind, invariant, index, facts, nodes, step, at, times, later } = finding;
+  const { kind, invariant, index, facts, nodes, code, step, at, times, later } = finding;
   const [title, detail] = [findingTitle(facts.code), findingDetail(finding)];
   // Released reports have an older name for this rule.
   const rule = finding.rule === 'isStale' ? 'ignoreStaleReply' : finding.rule;
-  return { kind, rule, invariant, index, title, detail, nodes, step, at, times, later: later.map(findingJson) };
+  return { kind, rule, invariant, index, title, detail, nodes, code, step, at, times, later: later.map(findingJson) };
 }
 
 function remarkJson(remark: Remark): RemarkJson {

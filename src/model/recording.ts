@@ -1,6 +1,7 @@
 // What the page is told about a run that was recorded elsewhere: where it comes from, how its fields were understood, and
 // what is wrong with it. The run itself is an ordinary world.
 
+import type { CodePlace, CodePointer } from './codePlace.ts';
 import type { EncodingProblem } from './encoding.ts';
 import type { FindingFacts } from './findingFacts.ts';
 import type { LogIndex, NodeId, StepIndex, Tick } from './ids.ts';
@@ -32,6 +33,11 @@ export function missingState(untold: readonly Missing[]): PersistentPart[] {
 export interface LabVerdict {
   readonly passed: boolean;
   readonly said: readonly string[];
+  /** The test's own message, and the line that printed it. Older recorders don't tell them. */
+  readonly message?: string;
+  readonly place?: CodePlace;
+  /** The recorder has ended the test at its deadline. */
+  readonly isHang?: true;
 }
 
 /**
@@ -70,6 +76,8 @@ export interface Finding {
   readonly facts: FindingFacts;
   readonly nodes: readonly NodeId[];
   readonly index: LogIndex | null;
+  /** The line of the program that did it, then earlier ones that led to it. Empty if the recording names no lines. */
+  readonly code: readonly CodePointer[];
   /** Where it first happened. */
   readonly step: StepIndex;
   readonly at: Tick;

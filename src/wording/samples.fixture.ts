@@ -50,6 +50,7 @@ const FINDING: Finding = {
   step: 40,
   at: 500,
   times: 1,
+  code: [],
   later: [],
 };
 

@@ -1,10 +1,20 @@
 // Holds a server's own fields against what it sends. A message says of its sender's term, vote, commit index and log what the right
 // field must say, too, so that a wrong one is found out, whatever it is called.
 import { argsOf, type Chosen, ENTRY, methodKinds, SERVER, type Tally } from './fields.ts';
-import { candidates, type Shape } from './names.ts';
+import { candidates } from './names.ts';
 import type { MessageKind } from './recording.ts';
 import type { TraceLine } from './traceLine.ts';
-import { boolAt, type EntryRun, entriesAt, type Fields, intAt, intsAt, type Shapes, valueAt } from './values.ts';
+import {
+  boolAt,
+  type EntryRun,
+  entriesAt,
+  type Fields,
+  intAt,
+  intsAt,
+  type Shape,
+  type Shapes,
+  valueAt,
+} from './values.ts';
 
 /**
  * How the places in a log are numbered. entry: each entry has its index in `field`. base: the first one's is that of `field` (null: 0)
@@ -47,6 +57,7 @@ export function* weigh(
   entries: readonly unknown[],
   shapes: Shapes,
   chosenIn: (name: string) => Chosen,
+  meOf: (n: number) => number,
 ): Generator<number, Weighed> {
   const tallies = new Map<string, Tally>();
   const roles = new Map<string, { leader: number; candidate: number }>();
@@ -86,7 +97,7 @@ export function* weigh(
       counts[role]++;
       roles.set(key, counts);
     }
-    if (kind === 'RequestVote') for (const field of votes) tally(`votedFor=${field}`, intAt(own, field) === from);
+    if (kind === 'RequestVote') for (const field of votes) tally(`votedFor=${field}`, intAt(own, field) === meOf(from));
     if (kind !== 'AppendEntries') return;
     const commit = intAt(args, chosen.leaderCommit);
     if (commit !== undefined) {
@@ -95,7 +106,7 @@ export function* weigh(
     const prev = intAt(args, chosen.prevLogIndex);
     if (prev === undefined) return;
     for (const field of nexts) {
-      const next = intsAt(own, field)?.get(to);
+      const next = intsAt(own, field)?.get(meOf(to));
       if (next !== undefined) tally(`nextIndex=${field}`, next === prev + 1);
     }
     const [sent] = entriesAt(args, chosen.entries) ?? [];

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { candidates, messageKind, type Struct, type ValueType } from './names.ts';
+import { candidates, messageKind, type Struct } from './names.ts';
+import type { ValueType } from './values.ts';
 
 /** The field that is taken for a meaning in a struct with these fields. */
 function taken(struct: Struct, meaning: string, fields: Record<string, ValueType>): string | undefined {

@@ -1,12 +1,7 @@
 // Everybody names the fields of Figure 2 a little differently. These rules say what a name can stand for, by the words in it.
 // Whether it really does is for the messages to confirm (fields.ts).
 import type { MessageKind } from './recording.ts';
-
-/** What a value looks like. list: log entries. ints: one whole number for each server. */
-export type ValueType = 'int' | 'bool' | 'text' | 'list' | 'ints' | 'null' | 'other';
-
-/** The fields of a struct as they were seen, with the types of their values. A field inside a field is `outer.inner`. */
-export type Shape = ReadonlyMap<string, ReadonlySet<ValueType>>;
+import type { Shape, ValueType } from './values.ts';
 
 /** A name that can stand for something: the words it has and those it must not have. Names are compared in lower case, without `_`. */
 interface NameRule {

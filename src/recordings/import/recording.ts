@@ -1,8 +1,10 @@
 // What every importer makes of its file: the steps of a run, in the words of Figure 2. What the file doesn't tell is absent.
-import type { LogIndex, NodeId, StepIndex, Term, Tick } from '../../model/ids.ts';
+import type { CodePlace, PlacesByField, Stacks } from '../../model/codePlace.ts';
+import type { GroupId, LogIndex, NodeId, Process, StepIndex, Term, Tick } from '../../model/ids.ts';
 import type { VotingLists } from '../../model/members.ts';
 import type { Entry, RaftMessage, RoleKind } from '../../model/raft.ts';
 import type { FieldMeaning, LabVerdict, Missing, RecordingFormat, Remark } from '../../model/recording.ts';
+import type { Fields } from './values.ts';
 
 /** The paper's name of a message. PreVote is the dissertation's (§9.6). Other: an RPC that is none of Raft's. */
 export type MessageKind = RaftMessage['type'] | 'PreVote' | 'PreVoteReply' | 'Other';
@@ -50,6 +52,34 @@ export interface RecordedMessage {
   answer: RecordedMessage | null;
   /** The sender has given up waiting for the answer. */
   gaveUp: boolean;
+  /** Nobody waits for a reply to it. If there is one, it may not be known as its answer. */
+  readonly isOneWay: boolean;
+  /** The line that sent it, or at which the handler returned. */
+  readonly place: CodePlace | undefined;
+  /** Of a reply, the lines that set its fields. Raft's fields have the paper's names. */
+  readonly places: PlacesByField | undefined;
+  /** It's no message of Raft, but of a client or service: the author's fields, and the operation that it belongs to. */
+  readonly service: { readonly is: Fields; readonly operation: RecordedOperation | null } | undefined;
+}
+
+/** What a client asked, and what came of it. `is`: the fields of the lines `op` and `done` (docs/trace.md). */
+export interface RecordedOperation {
+  readonly client: NodeId;
+  readonly is: Fields;
+  readonly beganStep: StepIndex;
+  /** null: it never returned. */
+  end: { readonly step: StepIndex; readonly result: 'ok' | 'fail' | 'unknown'; readonly is: Fields } | null;
+}
+
+/** Servers that share a log. */
+export interface RecordedGroup {
+  readonly id: GroupId;
+  /** In the order of their own numbers. */
+  readonly servers: readonly NodeId[];
+  /** How many it has. Some may never have started. */
+  readonly size: number;
+  readonly serves: 'kv' | 'controller' | 'shards' | null;
+  readonly hasRaft: boolean;
 }
 
 /** A server's log has changed: it now begins after `base`, what it had up to `keep` has stayed, and `added` follow. */
@@ -94,7 +124,25 @@ export type RecordedAction =
     }
   | { readonly kind: 'sent' | 'arrived'; readonly message: RecordedMessage }
   /** `isSeen`: the recorder has just looked at the server. Otherwise it follows from a message, and its log may be out of date. */
-  | { readonly kind: 'state'; readonly node: NodeId; readonly is: RecordedChange; readonly isSeen: boolean }
+  | {
+      readonly kind: 'state';
+      readonly node: NodeId;
+      readonly is: RecordedChange;
+      readonly isSeen: boolean;
+      /** The lines that set the fields in `is`. */
+      readonly places?: PlacesByField | undefined;
+    }
+  /** A client begins an operation, or has its result. */
+  | { readonly kind: 'began' | 'ended'; readonly operation: RecordedOperation }
+  /** The service has finished with everything up to `index`. `set` and `gone`: the leaves of its struct that have changed. */
+  | {
+      readonly kind: 'service';
+      readonly node: NodeId;
+      readonly index: LogIndex;
+      readonly set: Fields;
+      readonly gone: readonly string[];
+      readonly places: PlacesByField | undefined;
+    }
   /** The server gave its state to the disk. */
   | { readonly kind: 'saved'; readonly node: NodeId; readonly bytes: number }
   | { readonly kind: 'applied'; readonly node: NodeId; readonly index: LogIndex; readonly value: string }
@@ -114,7 +162,12 @@ export type RecordedAction =
   /** A line that the program or its tester printed. */
   | { readonly kind: 'printed'; readonly node: NodeId | null; readonly topic: string; readonly text: string };
 
-export type RecordedStep = RecordedAction & { readonly at: Tick };
+/** The line of the program that did it. */
+export interface Placed {
+  readonly place?: CodePlace | undefined;
+}
+
+export type RecordedStep = RecordedAction & Placed & { readonly at: Tick };
 
 /** A whole recording. Step k of the run is `steps[k - 1]`. */
 export interface Recording {
@@ -122,7 +175,11 @@ export interface Recording {
   readonly title: string;
   /** In the order of the author's numbers. */
   readonly servers: readonly NodeId[];
+  /** Absent: the servers are one group, and there are no clients. */
+  readonly processes?: readonly Process[];
+  readonly groups?: readonly RecordedGroup[];
   readonly steps: readonly RecordedStep[];
+  readonly stacks?: readonly Stacks[];
   readonly verdict: LabVerdict | null;
   readonly fields: readonly FieldMeaning[];
   readonly untold: readonly Missing[];

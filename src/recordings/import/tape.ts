@@ -1,12 +1,19 @@
 // Puts the steps of a recording one behind the other and gives each its instant.
 import type { NodeId, StepIndex, Tick } from '../../model/ids.ts';
-import type { MessageKind, RecordedAction, RecordedFields, RecordedMessage, RecordedStep } from './recording.ts';
+import type {
+  MessageKind,
+  Placed,
+  RecordedAction,
+  RecordedFields,
+  RecordedMessage,
+  RecordedStep,
+} from './recording.ts';
 
 /** A recording being written. */
 export interface Tape {
   readonly steps: RecordedStep[];
   /** Adds a step at a recorded time in µs. Returns its number. */
-  readonly add: (us: number, step: RecordedAction) => StepIndex;
+  readonly add: (us: number, step: RecordedAction & Placed) => StepIndex;
   /** Adds a message that leaves. */
   readonly send: (us: number, message: Outgoing) => RecordedMessage;
   /** Adds the arrival of a message. */
@@ -16,7 +23,7 @@ export interface Tape {
 }
 
 /** What is known of a message when it leaves. */
-export interface Outgoing {
+export interface Outgoing extends Partial<Pick<RecordedMessage, 'isOneWay' | 'place' | 'places' | 'service'>> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
@@ -47,7 +54,10 @@ export function createTape(): Tape {
   return {
     steps,
     add: (us, step) => add(us, step),
-    send(us, { from, to, kind, name, told, answers = null, isUntold = false }) {
+    send(
+      us,
+      { from, to, kind, name, told, answers = null, isUntold = false, isOneWay = false, place, places, service },
+    ) {
       const at = Math.max(now, Math.floor(us / 1000));
       const way = `${from}>${to}`;
       const last = sent.get(way);
@@ -68,6 +78,10 @@ export function createTape(): Tape {
         isUntold,
         answer: null,
         gaveUp: false,
+        isOneWay,
+        place,
+        places,
+        service,
       };
       if (answers) answers.answer = message;
       add(us, { kind: 'sent', message });

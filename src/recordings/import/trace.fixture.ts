@@ -24,7 +24,7 @@ export function openBytes(bytes: Uint8Array, corrections: Corrections = {}, name
 
 /** Writes a trace line by line, with the time going on by 1 ms a line. Servers have the fields of Figure 2 unless told otherwise. */
 export class TraceWriter {
-  readonly lines: TraceObject[] = [{ t: 0, e: 'trace', version: 1, test: 'TestSmall', go: 'go1.25' }];
+  readonly lines: TraceObject[] = [{ t: 0, e: 'trace', version: 2, test: 'TestSmall', go: 'go1.25' }];
   private t = 0;
   private id = 0;
   private entries = 1;

@@ -1,27 +1,32 @@
 // Tells the lines of a trace (docs/trace.md) as steps: the messages of a Raft and the fields of its servers, under whatever names their
 // author gave them.
-import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
+import type { PlacesByField } from '../../model/codePlace.ts';
+import type { LogIndex, NodeId, StepIndex, Term } from '../../model/ids.ts';
 import type { Op } from '../../model/kv.ts';
 import { opBytes } from '../../model/kv.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Remark } from '../../model/recording.ts';
+import { type Cast, serverId } from './cast.ts';
 import { firstIn, type Weighed } from './evidence.ts';
 import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD, withoutFirst } from './heldLog.ts';
 import { addLine, noLines } from './importer.ts';
+import { createUnanswered } from './oneWay.ts';
+import { type Places, placesByMeaning } from './places.ts';
 import type { MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
 import { createRoles } from './roles.ts';
+import { createServiceTeller } from './serviceLines.ts';
 import type { Tape } from './tape.ts';
 import type { CallId, TraceLine } from './traceLine.ts';
 import { boolAt, entriesAt, type Fields, intAt, intsAt, isFields, textOfValue, valueAt } from './values.ts';
 
-/** A server's name in the lab is a number. */
-export const serverId = (n: number): NodeId => `n${n}`;
 const numberOf = (id: NodeId) => Number(id.slice(1));
 
 /** What is known of a server while the lines are gone through. */
 interface Server {
   fields: Fields;
+  /** The lines that set them. */
+  places: PlacesByField | undefined;
   log: HeldLog;
   told: RecordedChange;
   /** Its commit index by the messages, for servers whose own can't be read. */
@@ -32,22 +37,33 @@ interface Server {
 
 const newServer = (): Server => ({
   fields: Object.create(null) as Fields,
+  places: undefined,
   log: NOTHING_HELD,
   told: {},
   committed: undefined,
   term: undefined,
 });
 
+/** What is known of a run when all its lines have been read. */
+export interface Understood {
+  readonly entries: readonly unknown[];
+  readonly cast: Cast;
+  readonly places: Places;
+  readonly kinds: ReadonlyMap<string, MessageKind>;
+  readonly chosen: (name: string) => Chosen;
+  readonly weighed: Weighed;
+}
+
+/** What the lines say besides the steps. */
+interface Told {
+  readonly remarks: Remark[];
+  readonly hasGaps: boolean;
+  readonly stacks: { readonly line: TraceLine & { e: 'stacks' }; readonly step: StepIndex }[];
+}
+
 /** Tells the lines as steps, in the words of Figure 2. Lines are let go of as they are told. */
-export function* tell(
-  lines: TraceLine[],
-  entries: readonly unknown[],
-  members: readonly number[],
-  kinds: ReadonlyMap<string, MessageKind>,
-  chosen: (name: string) => Chosen,
-  weighed: Weighed,
-  tape: Tape,
-): Generator<number, { readonly remarks: Remark[]; readonly hasGaps: boolean }> {
+export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): Generator<number, Told> {
+  const { entries, cast, places, kinds, chosen, weighed } = understood;
   const own = chosen(SERVER);
   let hasGaps = false;
   const entryOf = createEntries(entries, chosen(ENTRY), () => {
@@ -55,6 +71,11 @@ export function* tell(
   });
   const servers = new Map<number, Server>();
   const calls = new Map<CallId, RecordedMessage>();
+  const tellService = createServiceTeller(cast, places, tape, calls);
+  const stacks: Told['stacks'] = [];
+  const unanswered = createUnanswered();
+  // Version 1 had no other way to write a one-way message than `call`.
+  const isAllOneWay = lines.some(({ e }) => e === 'answer') && !lines.some(({ e }) => e === 'reply');
   // A role belongs to a term. If only the messages tell the term, they have to tell the role, too.
   const roles = createRoles((own.currentTerm && own.role) || null, weighed.roles);
   const lives = new Map<number, number>();
@@ -91,14 +112,14 @@ export function* tell(
     const is: RecordedChange = {};
     const term = own.currentTerm ? intAt(fields, own.currentTerm) : server.term;
     if (term !== undefined && term !== told.currentTerm) is.currentTerm = term;
-    const vote = own.votedFor ? voteOf(valueAt(fields, own.votedFor), members) : undefined;
+    const vote = own.votedFor ? voteOf(valueAt(fields, own.votedFor), n, cast) : undefined;
     if (vote !== undefined && vote !== told.votedFor) is.votedFor = vote;
     const role = roles.by(n, fields, term);
     if (role !== undefined && role !== told.role) is.role = role;
     const commit = own.commitIndex ? intAt(fields, own.commitIndex) : server.committed;
     if (commit !== undefined && commit !== told.commitIndex) is.commitIndex = commit;
     for (const meaning of ['nextIndex', 'matchIndex'] as const) {
-      const now = perServer(intsAt(fields, own[meaning]));
+      const now = perServer(intsAt(fields, own[meaning]), n, cast);
       if (now && JSON.stringify(now) !== JSON.stringify(told[meaning])) is[meaning] = now;
     }
     Object.assign(told, is);
@@ -112,8 +133,10 @@ export function* tell(
   }
 
   function look(us: number, n: number, isSeen: boolean): void {
-    const is = news(n, serverOf(n));
-    if (is) tape.add(us, { kind: 'state', node: serverId(n), is, isSeen });
+    const server = serverOf(n);
+    const is = news(n, server);
+    const set = is && isSeen && placesByMeaning(Object.keys(is), own, server.places);
+    if (is) tape.add(us, { kind: 'state', node: serverId(n), is, isSeen, ...(set && { places: set }) });
   }
 
   /** A server without a field for its term sends a message. A PreVote is about a term that hasn't begun. */
@@ -124,7 +147,7 @@ export function* tell(
     look(us, n, false);
   }
 
-  function call({ t, line, id, from, to, m, args }: TraceLine & { e: 'call' }): void {
+  function call({ t, line, id, from, to, m, args, at, isOneWay }: TraceLine & { e: 'call' }): void {
     const fields = chosen(argsOf(m));
     const isTrial = boolAt(args, fields.preVote) === true;
     const kind = isTrial ? 'PreVote' : (kinds.get(m) ?? 'Other');
@@ -135,31 +158,65 @@ export function* tell(
     if (kind === 'AppendEntries') serverOf(from).committed = told.leaderCommit;
     sendsTerm(t, from, kind, told);
     if (isNews || !own.commitIndex) look(t, from, false);
-    calls.set(id, tape.send(t, { from: serverId(from), to: serverId(to), kind, name: m, told }));
+    const ends = { from: serverId(from), to: serverId(to), isOneWay: isOneWay || isAllOneWay };
+    calls.set(id, tape.send(t, { ...ends, kind, name: m, told, place: places.of(at) }));
   }
 
-  function reply({ t, line, id, is }: TraceLine & { e: 'reply' }): void {
+  function state({ t, n, is, at }: TraceLine & { e: 'state' }): void {
+    const server = serverOf(n);
+    Object.assign(server.fields, is);
+    server.places = places.byField(at);
+    look(t, n, true);
+  }
+
+  function reply({ t, line, id, is, at }: TraceLine & { e: 'reply' }): void {
     const request = calls.get(id);
     if (!request || request.arrivedAt === null) hasGaps = true;
     if (!request) return addLine(orphans, line);
-    const { from, to, name } = request;
-    if (request.kind === 'AppendEntries') roles.followed(numberOf(to), request.told.term);
-    const kind = replyKind(request.kind);
-    const told = replyFields(is, chosen(replyOf(name)), request);
-    sendsTerm(t, numberOf(to), kind, told);
-    const { leaderCommit } = request.told;
-    if (!own.commitIndex && leaderCommit !== undefined && told.matchIndex !== undefined) {
-      const server = serverOf(numberOf(to));
-      server.committed = Math.max(server.committed ?? 0, Math.min(leaderCommit, told.matchIndex));
-      look(t, numberOf(to), false);
+    const { from, to, name, kind, service } = request;
+    const set = places.byField(at);
+    const ends = { from: to, to: from, name: `${name} reply`, answers: request, place: set?.return };
+    if (service) tape.send(t, { ...ends, kind, told: {}, places: set, service: { ...service, is } });
+    else tape.send(t, { ...ends, ...replied(t, numberOf(to), name, kind, request.told, is, set) });
+  }
+
+  function answer({ t, id, from, to, m, args, at, answers, request: method = m }: TraceLine & { e: 'answer' }): void {
+    const ends = { from: serverId(from), to: serverId(to) };
+    const named = calls.get(answers ?? '');
+    const kind = named?.kind ?? kinds.get(method) ?? 'Other';
+    const request = unanswered.take(ends, kind, named);
+    const told = replied(t, from, method, kind, request?.told ?? {}, args, undefined);
+    calls.set(id, tape.send(t, { ...ends, ...told, name: m, answers: request, isOneWay: true, place: places.of(at) }));
+  }
+
+  /** Server `n` answers a request of this name and kind with the fields `is`, which were set at `set`. */
+  function replied(
+    us: number,
+    n: number,
+    method: string,
+    askedKind: MessageKind,
+    asked: RecordedFields,
+    is: Fields,
+    set: PlacesByField | undefined,
+  ): Pick<RecordedMessage, 'kind' | 'told' | 'places'> {
+    if (askedKind === 'AppendEntries') roles.followed(n, asked.term);
+    const kind = replyKind(askedKind);
+    const fields = chosen(replyOf(method));
+    const told = replyFields(is, fields, asked);
+    sendsTerm(us, n, kind, told);
+    if (!own.commitIndex && asked.leaderCommit !== undefined && told.matchIndex !== undefined) {
+      const server = serverOf(n);
+      server.committed = Math.max(server.committed ?? 0, Math.min(asked.leaderCommit, told.matchIndex));
+      look(us, n, false);
     }
-    tape.send(t, { from: to, to: from, kind, name: `${name} reply`, told, answers: request });
+    return { kind, told, places: placesByMeaning(Object.keys(told), fields, set) };
   }
 
   for (const [i, line] of lines.entries()) {
     if (i % 4096 === 4095) yield i / lines.length;
     lines[i] = LET_GO;
     const { t } = line;
+    const place = places.of(line.at);
     switch (line.e) {
       case 'boot': {
         // Some programs count lives from 0, or don't count them.
@@ -193,8 +250,22 @@ export function* tell(
         tape.add(t, { kind: 'link', from: serverId(line.from), to: serverId(line.to), up: line.up });
         break;
       case 'state':
-        Object.assign(serverOf(line.n).fields, line.is);
-        look(t, line.n, true);
+        state(line);
+        break;
+      case 'op':
+      case 'done':
+      case 'service':
+      case 'request':
+        tellService(line);
+        break;
+      case 'stacks':
+        stacks.push({ line, step: tape.steps.length });
+        break;
+      case 'clientLink':
+        tape.add(t, { kind: 'link', from: cast.clientId(line.client) as NodeId, to: serverId(line.to), up: line.up });
+        break;
+      case 'answer':
+        answer(line);
         break;
       case 'call':
         call(line);
@@ -203,6 +274,7 @@ export function* tell(
         const request = calls.get(line.id);
         if (request && request.arrivedAt === null) tape.arrive(t, request);
         else hasGaps = true;
+        if (request?.isOneWay) unanswered.add(request);
         if (!request) addLine(orphans, line.line);
         break;
       }
@@ -219,14 +291,14 @@ export function* tell(
         break;
       }
       case 'save':
-        tape.add(t, { kind: 'saved', node: serverId(line.n), bytes: (line.size ?? 0) + (line.snapshot ?? 0) });
+        tape.add(t, { kind: 'saved', node: serverId(line.n), bytes: (line.size ?? 0) + (line.snapshot ?? 0), place });
         break;
       case 'says':
         tape.add(t, { kind: 'asked', node: serverId(line.n), term: line.term, leads: line.leader });
         break;
       case 'start': {
         const { index, term, command } = line;
-        tape.add(t, { kind: 'proposed', node: serverId(line.n), index, term, value: textOfValue(command) });
+        tape.add(t, { kind: 'proposed', node: serverId(line.n), index, term, value: textOfValue(command), place });
         break;
       }
       case 'apply':
@@ -235,13 +307,14 @@ export function* tell(
           node: serverId(line.n),
           index: line.index,
           value: textOfValue(line.command),
+          place,
         });
         break;
       case 'snapshot':
         tape.add(t, { kind: 'compacted', node: serverId(line.n), index: line.index, bytes: line.size ?? 0 });
         break;
       case 'restore':
-        tape.add(t, { kind: 'restored', node: serverId(line.n), index: line.index });
+        tape.add(t, { kind: 'restored', node: serverId(line.n), index: line.index, place });
         break;
       case 'note':
         tape.add(t, { kind: 'printed', node: line.n === null ? null : serverId(line.n), topic: '', text: line.text });
@@ -253,21 +326,31 @@ export function* tell(
     { code: 'other-calls', ...foreign },
     { code: 'no-call', ...orphans },
   ] as const;
-  return { remarks: remarks.filter(({ count }) => count > 0), hasGaps };
+  return { remarks: remarks.filter(({ count }) => count > 0), hasGaps, stacks };
 }
 
 /** Stands where a line was that has been told, so that the file isn't in memory twice. */
 const LET_GO: TraceLine = { t: 0, line: 0, e: 'net', is: {} };
 
 /** Most programs write -1 for "nobody", or 0 if they count from 1; a pointer is null. */
-function voteOf(value: unknown, members: readonly number[]): NodeId | null | undefined {
+function voteOf(value: unknown, n: number, cast: Cast): NodeId | null | undefined {
   if (value === null) return null;
   if (!Number.isInteger(value)) return undefined;
-  return members.includes(value as number) ? serverId(value as number) : null;
+  return cast.peerOf(n, value as number);
 }
 
-function perServer(numbers: ReadonlyMap<number, LogIndex> | undefined): Record<NodeId, LogIndex> | undefined {
-  return numbers && Object.fromEntries([...numbers].map(([n, index]) => [serverId(n), index]));
+function perServer(
+  numbers: ReadonlyMap<number, LogIndex> | undefined,
+  n: number,
+  cast: Cast,
+): Record<NodeId, LogIndex> | undefined {
+  if (!numbers) return undefined;
+  const known: Record<NodeId, LogIndex> = {};
+  for (const [me, index] of numbers) {
+    const peer = cast.peerOf(n, me);
+    if (peer !== null) known[peer] = index;
+  }
+  return known;
 }
 
 /** Makes the entries of the logs. One that is in several logs at the same index is one object. */
@@ -330,7 +413,7 @@ function requestFields(
   });
 }
 
-function replyFields(is: Fields, fields: Chosen, { told: asked }: RecordedMessage): RecordedFields {
+function replyFields(is: Fields, fields: Chosen, asked: RecordedFields): RecordedFields {
   const success = boolAt(is, fields.success);
   const { prevLogIndex, entries } = asked;
   const isWhole = success === true && prevLogIndex !== undefined && entries !== undefined;

@@ -1,19 +1,25 @@
 // Importer of the recorder's own format (docs/trace.md): collects the lines of one run, and finds out what their fields mean.
 import type { LabVerdict, Missing, Remark } from '../../model/recording.ts';
 import { RECORDING_LIMITS } from '../../model/recordingLimits.ts';
+import { castOf, serverId } from './cast.ts';
 import { type Weighed, weigh } from './evidence.ts';
 import { argsOf, type Chosen, chosenIn, ENTRY, methodKinds, replyOf, SERVER, understand } from './fields.ts';
 import { type Importer, pastLimit, portion, type Reading, UnreadableFile } from './importer.ts';
 import { addServer, countOf, createClock, numberServers, serverNameOf, timeOf } from './loose.ts';
-import type { ValueType } from './names.ts';
+import { messageKind } from './names.ts';
+import { requestNameOf } from './oneWay.ts';
+import { createPlaces, goroutinesOf } from './places.ts';
 import { createStructs } from './structs.ts';
 import { createTape } from './tape.ts';
-import { serverId, tell } from './trace.ts';
+import { tell } from './trace.ts';
 import { type CallId, checkLine, isLineKind, replaceServers, type TraceLine } from './traceLine.ts';
-import { type Fields, isFields, notice } from './values.ts';
+import { type Fields, isFields, notice, type ValueType } from './values.ts';
 
 /** The newest version of the format that this importer knows. */
-const VERSION = 1;
+const VERSION = 2;
+
+/** The kinds of lines that came with version 2. An older file may use these names for something else. */
+const NEWER_KINDS = /^(op|done|send|service|stacks|place)$/;
 
 /** Clocks of several threads differ a little. A step back of more µs than this means that the lines aren't in order. */
 const MOST_SKEW = 50_000;
@@ -22,7 +28,7 @@ const kindOf = ({ e }: Fields): string => (typeof e === 'string' ? e.toLowerCase
 
 export function isTraceEvent(object: Fields): boolean {
   const kind = kindOf(object);
-  return kind !== '' && ('t' in object || isLineKind(kind) || /^(trace|entry|verdict|full|end)$/.test(kind));
+  return kind !== '' && ('t' in object || isLineKind(kind) || /^(trace|entry|place|verdict|full|end)$/.test(kind));
 }
 
 export function createTraceImporter(): Importer {
@@ -31,6 +37,7 @@ export function createTraceImporter(): Importer {
   const structs = createStructs((entry) => see(ENTRY, entry));
   const methods = new Map<CallId, string>();
   const names = new Set<string>();
+  const places = createPlaces();
   /** When each server was started for the first time. */
   const born = new Map<string, number>();
   const remarks: Remark[] = [];
@@ -48,11 +55,25 @@ export function createTraceImporter(): Importer {
     notice(shape, value);
   }
 
-  function readTimed(kind: TraceLine['e'], event: Fields, number: number): Reading {
+  /** The fields in a line that may be Figure 2's. A service's values stay as they are. */
+  function raftStructOf(line: TraceLine<string>): Fields | null {
+    if (line.e === 'call' || line.e === 'answer') return line.args;
+    return line.e === 'state' || (line.e === 'reply' && methods.has(line.id)) ? line.is : null;
+  }
+
+  /** The name of the request that a one-way reply answers. It may be more than the reply's name without its ending. */
+  function requestOf({ m, answers }: TraceLine<string> & { e: 'answer' }): string {
+    const stem = requestNameOf(m) ?? m;
+    const isLike = ([, kind]: [string, string]) => kind === messageKind(stem, []);
+    const named = methods.get(answers ?? '') ?? (shapes.has(argsOf(stem)) ? stem : undefined);
+    return named ?? [...methodKinds(shapes)].find(isLike)?.[0] ?? stem;
+  }
+
+  function readTimed(kind: string, event: Fields, number: number): Reading {
     const us = event.t === undefined || event.t === null ? (now ?? 0) : timeOf(event.t, 1);
     const line = us === undefined ? null : checkLine(kind, event, clock(us), number);
     if (us === undefined || !line) return 'damaged';
-    const struct = line.e === 'call' ? line.args : line.e === 'state' || line.e === 'reply' ? line.is : null;
+    const struct = raftStructOf(line);
     if (struct && !structs.tidy(struct, number)) return 'damaged';
     if (us < (now ?? 0) - MOST_SKEW && !isOutOfOrder) {
       isOutOfOrder = true;
@@ -63,10 +84,10 @@ export function createTraceImporter(): Importer {
       addServer(names, name, number);
       return name;
     });
-    named.push(line);
+    named.push(line.e === 'answer' ? { ...line, request: requestOf(line) } : line);
     if (line.e === 'boot') {
-      size = Math.max(size, countOf(event.of) ?? 0);
-      if (size > RECORDING_LIMITS.servers) throw pastLimit('servers', number);
+      if (line.group === null) size = Math.max(size, line.of ?? 0);
+      if ((line.of ?? 0) > RECORDING_LIMITS.servers) throw pastLimit('servers', number);
       if (!born.has(line.n)) born.set(line.n, us);
     }
     if (line.e === 'state') see(SERVER, line.is);
@@ -74,14 +95,22 @@ export function createTraceImporter(): Importer {
       methods.set(line.id, line.m);
       see(argsOf(line.m), line.args);
     }
-    if (line.e === 'reply') see(replyOf(methods.get(line.id) ?? ''), line.is);
+    if (line.e === 'reply' && struct) see(replyOf(methods.get(line.id) ?? ''), struct);
+    if (line.e === 'answer') see(replyOf(requestOf(line)), line.args);
     return 'read';
   }
 
   function read(event: Fields, line: number): Reading {
     const kind = kindOf(event);
-    if (isLineKind(kind)) return readTimed(kind, event, line);
+    const reading = isLineKind(kind) ? readTimed(kind, event, line) : readUntimed(kind, event, line);
+    const isForeign = reading === 'damaged' && NEWER_KINDS.test(kind) && (countOf(header.version) ?? 1) < 2;
+    return isForeign ? 'ignored' : reading;
+  }
+
+  function readUntimed(kind: string, event: Fields, line: number): Reading {
     switch (kind) {
+      case 'place':
+        return places.describe(event) ? 'read' : 'damaged';
       case 'trace': {
         header = event;
         const version = countOf(event.version) ?? VERSION;
@@ -95,7 +124,14 @@ export function createTraceImporter(): Importer {
       }
       case 'verdict': {
         const said = [event.said].flat().filter((text) => typeof text === 'string');
-        verdict = { passed: typeof event.verdict === 'string' && /^(pass|ok)/i.test(event.verdict), said };
+        const place = places.of(event.at);
+        verdict = {
+          passed: typeof event.verdict === 'string' && /^(pass|ok)/i.test(event.verdict),
+          said,
+          ...(typeof event.message === 'string' && { message: event.message }),
+          ...(place && { place }),
+          ...(event.hang === true && { isHang: true }),
+        };
         return 'read';
       }
       case 'full':
@@ -126,8 +162,9 @@ export function createTraceImporter(): Importer {
       if (renamed.length > 0) remarks.push({ code: 'renamed', names: renamed });
       if (seemsInMs(lines)) remarks.push({ code: 'time-unit', us: lines.at(-1)?.t ?? 0 });
       const { entries } = structs;
+      const cast = castOf(lines, all);
       const byMeaning = chosenIn(understand(shapes, corrections));
-      const weighed = yield* portion(weigh(lines, entries, shapes, byMeaning), 0, 0.5);
+      const weighed = yield* portion(weigh(lines, entries, shapes, byMeaning, cast.meOf), 0, 0.5);
       const fields = understand(shapes, corrections, weighed.tallies);
       const chosen = chosenIn(fields);
       const untold = untoldBy(chosen, weighed, lines);
@@ -137,12 +174,25 @@ export function createTraceImporter(): Importer {
       const hasMore = size > 0 && all.length > size && !lines.some(({ e }) => e === 'members');
       if (lacksMembers || hasMore) untold.push('members');
       const tape = createTape();
-      const told = yield* portion(tell(lines, entries, all, methodKinds(shapes), chosen, weighed, tape), 0.5, 1);
+      const read = { entries, cast, places, kinds: methodKinds(shapes), chosen, weighed };
+      const told = yield* portion(tell(lines, read, tape), 0.5, 1);
+      const ownerOf = (server?: string, client?: string) => {
+        const n = byName.get(server ?? '');
+        return n === undefined ? cast.clientId(client ?? '') : serverId(n);
+      };
       return {
         format: 'trace',
         title: typeof header.test === 'string' ? header.test : '',
         servers: all.map(serverId),
+        processes: cast.processes,
+        groups: cast.groups,
         steps: tape.steps,
+        stacks: told.stacks.map(({ line: { t, why, goroutines }, step }) => ({
+          why: why === 'deadline' ? why : 'failure',
+          step,
+          at: Math.floor(t / 1000),
+          goroutines: goroutinesOf(goroutines, places, ownerOf),
+        })),
         verdict,
         fields,
         untold,

@@ -1,10 +1,26 @@
 // One line of the recorder's format (docs/trace.md), checked. The author's structs are read in traceFile.ts.
 import { countOf, numberOf, serverNameOf, truthOf } from './loose.ts';
+import { requestNameOf } from './oneWay.ts';
 import { type Fields, isFields } from './values.ts';
 
 /** `Server`: a name while the file is read, and a number afterwards. Times are in µs since the test began. */
-export type TraceLine<Server = number> = { readonly t: number; readonly line: number } & (
-  | { readonly e: 'boot'; readonly n: Server; readonly life: number | null; readonly lost: boolean | null }
+export type TraceLine<Server = number> = {
+  readonly t: number;
+  readonly line: number;
+  /** The id of a place in the source, or one for each field. */
+  readonly at?: unknown;
+} & (
+  | {
+      readonly e: 'boot';
+      readonly n: Server;
+      readonly life: number | null;
+      readonly lost: boolean | null;
+      readonly of: number | null;
+      readonly group: number | null;
+      readonly me: number | null;
+      readonly serves: string | null;
+      readonly raft: boolean | null;
+    }
   | { readonly e: 'crash'; readonly n: Server }
   | { readonly e: 'net'; readonly is: Fields }
   | { readonly e: 'link'; readonly from: Server; readonly to: Server; readonly up: boolean }
@@ -16,14 +32,30 @@ export type TraceLine<Server = number> = { readonly t: number; readonly line: nu
       readonly outgoing: readonly Server[] | null;
     }
   | { readonly e: 'recover' }
+  /** A request between two servers. */
+  | (Message & { readonly e: 'call'; readonly from: Server; readonly to: Server })
+  /** The reply to one, as a message of its own. `request`: the name of that request, once it's known. */
+  | (Message & { readonly e: 'answer'; readonly from: Server; readonly to: Server; readonly request?: string })
+  /** A message of a client or service. Each end is a server or a client. */
+  | (Message & {
+      readonly e: 'request';
+      readonly from: Server | null;
+      readonly client: string | null;
+      readonly to: Server | null;
+      readonly toClient: string | null;
+      readonly op: CallId | null;
+    })
+  | { readonly e: 'op'; readonly id: CallId; readonly client: string; readonly is: Fields }
+  | { readonly e: 'done'; readonly id: CallId; readonly result: string; readonly is: Fields }
   | {
-      readonly e: 'call';
-      readonly id: CallId;
-      readonly from: Server;
-      readonly to: Server;
-      readonly m: string;
-      readonly args: Fields;
+      readonly e: 'service';
+      readonly n: Server;
+      readonly index: number;
+      readonly set: Fields;
+      readonly gone: readonly string[] | null;
     }
+  | { readonly e: 'stacks'; readonly why: string | null; readonly goroutines: readonly unknown[] }
+  | { readonly e: 'clientLink'; readonly client: string; readonly to: Server; readonly up: boolean }
   | { readonly e: 'recv'; readonly id: CallId }
   | { readonly e: 'reply'; readonly id: CallId; readonly is: Fields }
   | { readonly e: 'back'; readonly id: CallId; readonly ok: boolean }
@@ -44,6 +76,14 @@ export type TraceLine<Server = number> = { readonly t: number; readonly line: nu
 
 export type CallId = number | string;
 
+interface Message {
+  readonly id: CallId;
+  readonly m: string;
+  readonly args: Fields;
+  readonly isOneWay: boolean;
+  readonly answers: CallId | null;
+}
+
 /** Reads the value of a field. Undefined: it's missing, or of the wrong kind. */
 type Read = (value: unknown) => unknown;
 
@@ -56,22 +96,55 @@ const int: Read = (value) => (Number.isSafeInteger(numberOf(value)) ? numberOf(v
 const text: Read = (value) => (typeof value === 'string' ? value : undefined);
 const id: Read = (value) => countOf(value) ?? (typeof value === 'number' ? value : text(value));
 const struct: Read = (value) => (isFields(value) ? value : undefined);
+const list: Read = (value) => (Array.isArray(value) ? value : undefined);
+const texts: Read = (value) =>
+  Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
 const any: Read = (value) => value;
 const optional =
   (read: Read): Read =>
   (value) =>
     value === undefined || value === null ? null : read(value);
+/** For fields that version 1 didn't check. */
+const lenient =
+  (read: Read): Read =>
+  (value) =>
+    read(value) ?? null;
+
+const MESSAGE = { id, m: text, args: struct, answers: lenient(id) };
 
 /** The fields of each kind of line. */
 const FIELDS: Readonly<Record<TraceLine['e'], Readonly<Record<string, Read>>>> = {
-  boot: { n: server, life: optional(int), lost: optional(truthOf) },
+  boot: {
+    n: server,
+    life: optional(int),
+    lost: optional(truthOf),
+    of: lenient(countOf),
+    group: lenient(countOf),
+    me: lenient(countOf),
+    serves: lenient(text),
+    raft: lenient(truthOf),
+  },
   crash: { n: server },
   net: {},
   link: { from: server, to: server, up: truthOf },
   state: { n: server, is: struct },
   members: { n: server, voters: servers, outgoing: optional(servers) },
   recover: {},
-  call: { id, from: server, to: server, m: text, args: struct },
+  call: { ...MESSAGE, from: server, to: server },
+  answer: { ...MESSAGE, from: server, to: server },
+  request: {
+    ...MESSAGE,
+    from: optional(server),
+    client: optional(server),
+    to: optional(server),
+    toClient: optional(server),
+    op: optional(id),
+  },
+  op: { id, client: server, is: struct },
+  done: { id, result: text },
+  service: { n: server, index: int, set: struct, gone: optional(texts) },
+  stacks: { why: optional(text), goroutines: list },
+  clientLink: { client: server, to: server, up: truthOf },
   recv: { id },
   reply: { id, is: struct },
   back: { id, ok: truthOf },
@@ -84,17 +157,34 @@ const FIELDS: Readonly<Record<TraceLine['e'], Readonly<Record<string, Read>>>> =
   note: { n: optional(server), text },
 };
 
-export const isLineKind = (kind: string): kind is TraceLine['e'] => Object.hasOwn(FIELDS, kind);
+/** Kinds that a file doesn't name. They follow from the fields of a line. */
+const DERIVED = ['answer', 'request', 'clientLink'];
+
+/** Whether a file may have lines of this kind that `checkLine` reads. */
+export const isLineKind = (kind: string): boolean =>
+  kind === 'send' || (Object.hasOwn(FIELDS, kind) && !DERIVED.includes(kind));
+
+function kindOf(named: string, event: Fields): TraceLine['e'] {
+  const isOfClient = event.client !== undefined && event.from === undefined;
+  if (named === 'link') return isOfClient ? 'clientLink' : named;
+  if (named !== 'call' && named !== 'send') return named as TraceLine['e'];
+  if (isOfClient || event.toClient !== undefined || event.service === true) return 'request';
+  const isReply = (named === 'send' && id(event.answers) !== undefined) || requestNameOf(String(event.m)) !== null;
+  return isReply ? 'answer' : 'call';
+}
 
 /** The line, or null if something in it is missing or of the wrong kind. */
-export function checkLine(e: TraceLine['e'], event: Fields, t: number, line: number): TraceLine<string> | null {
+export function checkLine(named: string, event: Fields, t: number, line: number): TraceLine<string> | null {
+  const e = kindOf(named, event);
   if (e === 'net') return { t, line, e, is: event };
-  const checked: Record<string, unknown> = { t, line, e };
+  const checked: Record<string, unknown> = { t, line, e, at: event.at };
   const fields = FIELDS[e];
   for (const name in fields) {
     checked[name] = fields[name]?.(event[name]);
     if (checked[name] === undefined) return null;
   }
+  if ('m' in fields) checked.isOneWay = named === 'send' || e === 'answer';
+  if (e === 'done') checked.is = event;
   return checked as TraceLine<string>;
 }
 

@@ -1,5 +1,10 @@
 // Values of the author's structs as the recorder writes them: how they are looked up, and what they look like.
-import type { Shape, ValueType } from './names.ts';
+
+/** What a value looks like. list: log entries. ints: one whole number for each server. */
+export type ValueType = 'int' | 'bool' | 'text' | 'list' | 'ints' | 'null' | 'other';
+
+/** The fields of a struct as they were seen, with the types of their values. A field inside a field is `outer.inner`. */
+export type Shape = ReadonlyMap<string, ReadonlySet<ValueType>>;
 
 /** A struct: its fields by the author's names. Lists of log entries are `{"@": "1-3,7"}`, the numbers of their entries. */
 export type Fields = Readonly<Record<string, unknown>>;

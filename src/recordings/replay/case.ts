@@ -1,4 +1,5 @@
 // What the checks of a recording look at, and how they say what they find.
+import type { CodePointer } from '../../model/codePlace.ts';
 import type { NodeId, StepIndex } from '../../model/ids.ts';
 import type { VotingLists } from '../../model/members.ts';
 import type { Finding, RecordingRule } from '../../model/recording.ts';
@@ -11,14 +12,21 @@ export interface Moment {
   readonly told: RecordedStep;
   readonly before: World;
   readonly after: World;
+  /** The check gets no later step. */
+  readonly isLast: boolean;
 }
 
-/** A finding without its place. */
-export type Claim = Pick<Finding, 'facts' | 'nodes'> & Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>>;
+/** A finding without its moment. `code`: by default, the line that made the step. A line that isn't known is null. */
+export type Claim = Pick<Finding, 'facts' | 'nodes'> &
+  Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>> & { readonly code?: readonly (CodePointer | null)[] };
 
-/** What all checks share. */
+/** What the checks of one group share. */
 export interface Case {
   readonly recording: Recording;
+  /** Those of the group. */
+  readonly servers: readonly NodeId[];
+  /** The line that last set a field of Figure 2 in a server, before the step under judgement. */
+  readonly lastSet: (node: NodeId, field: string) => CodePointer | null;
   /** Whether a field of the servers was understood, and messages confirm it. */
   readonly trusts: (meaning: string) => boolean;
   /**

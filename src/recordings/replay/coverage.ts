@@ -28,7 +28,10 @@ const OBSTACLES: Readonly<Record<RecordingRule, readonly Lack[]>> = {
 };
 
 /** `applied`: the rules that the checks have applied to at least one case. */
-export function coverageOf({ recording, trusts, fits }: Case, applied: ReadonlySet<RecordingRule>): Coverage {
+export function coverageOf(
+  { recording, trusts, fits }: Pick<Case, 'recording' | 'trusts' | 'fits'>,
+  applied: ReadonlySet<RecordingRule>,
+): Coverage {
   const { untold, steps, remarks, format } = recording;
   const has = (...kinds: string[]) => steps.some(({ kind }) => kinds.includes(kind));
   const isNumbered = areLogsNumbered(fits, has('compacted', 'restored'));

@@ -13,6 +13,7 @@ interface Said {
 
 export function electionChecks({
   recording,
+  servers,
   trusts,
   broken,
   brokenByState,
@@ -21,7 +22,7 @@ export function electionChecks({
   checked,
   lacksMajority,
 }: Case): Check {
-  const { servers, untold, steps } = recording;
+  const { untold, steps } = recording;
   const hasSaves = steps.some(({ kind }) => kind === 'saved');
   const hasAppends = steps.some((step) => step.kind === 'sent' && step.message.kind === 'AppendEntries');
   const knowsMembers = recording.format === 'trace' && !untold.includes('members');

@@ -1,12 +1,14 @@
 // Finds what is wrong in a recording. A recording may be incomplete, so only what holds whatever is missing counts as a broken rule.
 // The recorded program's decisions are compared with our own rules.
 import type { Finding, RecordingRule } from '../../model/recording.ts';
-import type { Recording } from '../import/recording.ts';
-import type { Case } from './case.ts';
+import type { RecordedGroup, Recording } from '../import/recording.ts';
+import type { Case, Check } from './case.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
 import { electionChecks } from './electionChecks.ts';
+import { concerns, groupsIn } from './groups.ts';
 import { logChecks } from './logChecks.ts';
 import { createMajorities } from './majorities.ts';
+import { createAssignments, pointerOf } from './pointers.ts';
 import { recordedRun } from './recordedRun.ts';
 import { serviceChecks } from './serviceChecks.ts';
 
@@ -40,17 +42,18 @@ export function* judge(recording: Recording): Generator<number, Judged> {
   const say =
     (kind: Finding['kind']): Case['broken'] =>
     ({ step, told }, { rule = null, invariant = null, index = null, ...claim }, isSure = () => true) => {
+      const code = (claim.code ?? [pointerOf({ step, told })]).filter((pointer) => pointer !== null);
       seen.push({
-        finding: { kind, rule, invariant, index, ...claim, step, at: told.at, times: 1, later: [] },
+        finding: { kind, rule, invariant, index, ...claim, code, step, at: told.at, times: 1, later: [] },
         isSure,
       });
     };
   const [broken, hint] = [say('rule'), say('hint')];
   const applied = new Set<RecordingRule>();
-  const majorities = createMajorities(recording.servers);
-  const shared: Case = {
+  const { follow, lastSet } = createAssignments();
+  const shared: Shared = {
     checked: (rule) => void applied.add(rule),
-    lacksMajority: majorities.lacks,
+    lastSet,
     recording,
     trusts: (meaning) => isTrusted(recording, meaning),
     broken,
@@ -72,20 +75,41 @@ export function* judge(recording: Recording): Generator<number, Judged> {
     },
     fits: { yes: 0, no: 0 },
   };
-  const newChecks = () => [electionChecks(shared), logChecks(shared), serviceChecks(shared)];
-  let checks = newChecks();
+  const checks = groupsIn(recording)
+    .filter(({ hasRaft }) => hasRaft)
+    .map((group) => raftChecks(shared, group));
   const source = recordedRun(recording);
   let before = source.start;
   for (const [i, told] of recording.steps.entries()) {
     if (i % PORTION === PORTION - 1) yield i / recording.steps.length;
     const { world: after } = source.step(before);
-    majorities.follow(told);
-    if (told.kind === 'recovered') checks = newChecks();
-    for (const check of checks) check({ step: i + 1, told, before, after });
+    const moment = { step: i + 1, told, before, after, isLast: i + 1 === recording.steps.length };
+    for (const check of checks) check(moment);
+    follow(moment);
     before = after;
   }
   const findings = firstOfEach(seen.filter(({ isSure }) => isSure()).map(({ finding }) => finding));
   return { findings, ...coverageOf(shared, applied) };
+}
+
+/** What the checks of all groups share. */
+type Shared = Omit<Case, 'servers' | 'lacksMajority'>;
+
+/** Raft's checks of one group, as one that is given the steps of all groups. */
+function raftChecks(shared: Shared, { servers, size }: RecordedGroup): Check {
+  const members = new Set(servers);
+  const neverStarted = Array.from({ length: size - servers.length }, (_, i) => `?${i}`);
+  const majorities = createMajorities([...servers, ...neverStarted]);
+  const own: Case = { ...shared, servers, lacksMajority: majorities.lacks };
+  const lastStep = shared.recording.steps.findLastIndex((step) => concerns(step, members)) + 1;
+  const newChecks = () => [electionChecks(own), logChecks(own), serviceChecks(own)];
+  let checks = newChecks();
+  return (moment) => {
+    if (!concerns(moment.told, members)) return;
+    majorities.follow(moment.told);
+    if (moment.told.kind === 'recovered') checks = newChecks();
+    for (const check of checks) check(moment.step === lastStep ? { ...moment, isLast: true } : moment);
+  };
 }
 
 const isHabit = ({ cases, lacking }: Habit) => lacking >= OFTEN && lacking > 0.6 * cases;

@@ -3,7 +3,6 @@ import { entryAt, lastIndex, termAt } from '../../engine/raft/log.ts';
 import { PAPER } from '../../engine/raft/rules.ts';
 import type { LogIndex, NodeId, Term, Tick } from '../../model/ids.ts';
 import type { Entry, Log, RaftState } from '../../model/raft.ts';
-import { serversOf } from '../../model/world.ts';
 import type { RecordedAction, RecordedMessage } from '../import/recording.ts';
 import { type Case, type Check, type Claim, type Moment, serverIn } from './case.ts';
 import { appendEntries } from './messages.ts';
@@ -38,6 +37,7 @@ interface Applied {
 
 export function logChecks({
   recording,
+  servers,
   trusts,
   broken,
   brokenByState,
@@ -233,13 +233,15 @@ export function logChecks({
       brokenByState(moment, claim, isCommitNumbered);
     }
     const copies = confirmed.get(`${id}@${currentTerm}`);
-    const holders = serversOf(moment.after).filter(
-      (server) =>
-        server.id === id ||
-        termAt(server.raft.log, index) === term ||
-        server.raft.log.base >= index ||
-        (copies?.get(server.id) ?? 0) >= index,
-    );
+    const holders = servers
+      .map((one) => serverIn(moment.after, one))
+      .filter(
+        (server) =>
+          server.id === id ||
+          termAt(server.raft.log, index) === term ||
+          server.raft.log.base >= index ||
+          (copies?.get(server.id) ?? 0) >= index,
+      );
     if (recording.format !== 'trace' || recording.untold.includes('members') || !isCommitNumbered()) return;
     const short = lacksMajority(moment, id, (voter) => holders.some((server) => server.id === voter));
     if (!short || holders.length > 1) checked('commit-majority');

@@ -8,12 +8,12 @@ import { createWorld } from '../../engine/world/create.ts';
 import { beginDraft, closeDraft, type Draft, post } from '../../engine/world/draft.ts';
 import { linkId, NEVER, type NodeId } from '../../model/ids.ts';
 import type { Envelope, LossReason } from '../../model/message.ts';
-import { groupOfServers } from '../../model/processes.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
-import { CLUSTER, DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
+import { DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
+import { processesIn } from './groups.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
 import { causeFor, NOTHING, openServer, type RecordedWorld, remember, type Scene, type Tells } from './scene.ts';
@@ -78,11 +78,14 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
 }
 
 /** The world before the first step: all servers are blank, and no timer is known. */
-function startOf({ title, servers }: Recording): World {
-  const processes = groupOfServers(CLUSTER, servers);
+function startOf(recording: Recording): World {
+  const { title, servers } = recording;
+  const processes = processesIn(recording);
   const setup: Setup = { ...DEFAULT_SETUP, servers: servers.length, clerks: 0, processes, isRecorded: true };
   const world = createWorld({ version: 1, title, setup, script: [], userCommands: [] });
-  const nodes = world.nodes.map((node) => ({ ...node, electionTimer: null, wakeAt: NEVER }));
+  const nodes = world.nodes.map((node) =>
+    node.kind === 'server' ? { ...node, electionTimer: null, wakeAt: NEVER } : node,
+  );
   const memory = Object.fromEntries(servers.map((id) => [id, NOTHING]));
   return { ...world, nodes, memory, cuts: null } as RecordedWorld;
 }
@@ -166,6 +169,9 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'printed':
       note(draft, { type: 'LinePrinted', node: told.node, topic: told.topic, text: told.text });
       return;
+    case 'began':
+    case 'ended':
+    case 'service':
     case 'asked':
     case 'members':
     case 'recovered':
@@ -206,7 +212,7 @@ function sent(scene: Scene, recorded: RecordedMessage): void {
   const proposed = entries[0] && causeFor(own.proposed, entries[0].index, entries.at(-1)?.index);
   const unasked = recorded.kind.endsWith('Reply') ? null : (proposed ?? own.role);
   draft.cause = answers?.arrivedStep ? { step: answers.arrivedStep, n: 0 } : unasked;
-  if (answers) noteDecision(scene, sender, recorded, answers);
+  if (answers && !recorded.service) noteDecision(scene, sender, recorded, answers);
   const envelope: Envelope = {
     from,
     to,
@@ -291,6 +297,7 @@ function arrived(scene: Scene, recorded: RecordedMessage): void {
   draft.cause = envelope.cause;
   recordMessage(draft, 'MessageDelivered', envelope);
   draft.cause = latest(draft);
+  if (recorded.service) return;
   const term = told.term ?? recorded.answers?.told.term ?? 0;
   remember(scene, to, { heard: { event: latest(draft), from, term } });
   if (kind === 'AppendEntries' || kind === 'InstallSnapshot') {

@@ -110,7 +110,8 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
 
   /** A request has arrived that is never answered, though its server runs on. */
   function isStuck(message: RecordedMessage, at: Tick): boolean {
-    return !hasGaps && hasAnswers && message.answers === null && message.answer === null && endsAt - at > PATIENCE;
+    const isAwaited = !message.isOneWay && message.answers === null;
+    return !hasGaps && hasAnswers && isAwaited && message.answer === null && endsAt - at > PATIENCE;
   }
 
   /** Requests without an answer, by server. A crash excuses them. */
@@ -158,7 +159,7 @@ export function serviceChecks({ recording, broken, hint, checked }: Case): Check
         break;
       }
     }
-    if (step !== steps.length) return;
+    if (!moment.isLast) return;
     for (const [id, requests] of waiting) {
       for (const { moment: since, message } of requests) {
         hint(since, {

@@ -214,7 +214,7 @@ function noteCommit(scene: Scene, { id: node, raft, machine, incarnation }: Serv
       counted.length >= majority(voters)
         ? counted.toSorted()
         : serversOf(draft.world)
-            .filter(has)
+            .filter((server) => members.voters.includes(server.id) && has(server))
             .map(({ id }) => id);
     const held = { holders, needed: majority(voters), term };
     note(draft, { type: 'CommitAdvanced', rule: 'advanceCommit', ...both, ...held });

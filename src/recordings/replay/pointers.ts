@@ -1,0 +1,65 @@
+// The lines of a recorded program that did something, for findings to point to.
+import type { CodeDeed, CodePlace, CodePointer } from '../../model/codePlace.ts';
+import type { NodeId, StepIndex } from '../../model/ids.ts';
+import type { RecordedMessage, RecordedStep } from '../import/recording.ts';
+
+interface Told {
+  readonly step: StepIndex;
+  readonly told: RecordedStep;
+}
+
+const pointer = (
+  place: CodePlace | undefined,
+  did: CodeDeed,
+  field: string | null,
+  node: NodeId,
+  step: StepIndex,
+): CodePointer | null => (place ? { place, did, field, node, step } : null);
+
+/** The line that sent a message. Of a reply, the one that set `field`, if that is known, or else the one that returned. */
+export function pointerOfMessage(message: RecordedMessage, field?: string): CodePointer | null {
+  const { from, sentStep, place, places, answers, kind } = message;
+  const did = answers || kind.endsWith('Reply') ? 'replied' : 'sent';
+  const set = field === undefined ? null : pointer(places?.[field], did, field, from, sentStep);
+  return set ?? pointer(place, did, null, from, sentStep);
+}
+
+/** The line that made a step. Of a change of state, the one that set `field`, or else the first that has changed. */
+export function pointerOf({ step, told }: Told, field?: string): CodePointer | null {
+  switch (told.kind) {
+    case 'sent':
+      return pointerOfMessage(told.message, field);
+    case 'state':
+    case 'service': {
+      const name = field ?? Object.keys(told.places ?? {})[0] ?? '';
+      return pointer(told.places?.[name], 'set', name, told.node, step);
+    }
+    case 'restored':
+      return pointer(told.place, 'applied', null, told.node, step);
+    case 'applied':
+    case 'saved':
+    case 'proposed':
+      return pointer(told.place, told.kind, null, told.node, step);
+    default:
+      return null;
+  }
+}
+
+export interface Assignments {
+  /** Call it with every step, after the checks. */
+  readonly follow: (moment: Told) => void;
+  /** The line that last set a field of Figure 2 in a server, before the step under judgement. */
+  readonly lastSet: (node: NodeId, field: string) => CodePointer | null;
+}
+
+export function createAssignments(): Assignments {
+  const last = new Map<string, CodePointer | null>();
+  return {
+    follow(moment) {
+      const { told } = moment;
+      if (told.kind !== 'state' || !told.places) return;
+      for (const field in told.is) last.set(`${told.node} ${field}`, pointerOf(moment, field));
+    },
+    lastSet: (node, field) => last.get(`${node} ${field}`) ?? null,
+  };
+}
