@@ -26,6 +26,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"hash/fnv"
 	"io/ioutil"
 	"os"
@@ -94,6 +95,122 @@ func fatalf(format string, values ...interface{}) {
 func must(err error) {
 	if err != nil {
 		fatalf("%v", err)
+	}
+}
+
+// ---- command/applych.go
+
+// Edits the places where the tester or a service takes a message from applyCh.
+
+// A receive is a place where a message is taken from a channel that may be applyCh. The library knows if it really is.
+type receive struct {
+	message, channel ast.Expr
+	after            token.Pos   // where the message has just been taken
+	condition        ast.Expr    // in place of after: the condition of `if m := <-applyCh; …`
+	before           []token.Pos // where the code is about to wait for a message
+	handling         ast.Node    // the statements that deal with it
+}
+
+// receives finds these places in some code.
+func (v *survey) receives(code ast.Node) (found []receive) {
+	add := func(message, channel ast.Expr, after token.Pos, before []token.Pos, handling []ast.Stmt) {
+		name, ok := message.(*ast.Ident)
+		if !ok || name.Name == "_" {
+			return
+		}
+		if _, indexed := channel.(*ast.IndexExpr); !indexed && v.applyChans[lastName(channel)] || strings.HasSuffix(strings.ToLower(lastName(channel)), "applych") {
+			found = append(found, receive{message, channel, after, nil, before, &ast.BlockStmt{List: handling}})
+		}
+	}
+	// addAssignment takes m := <-applyCh, and ignores other statements.
+	addAssignment := func(n ast.Stmt, after, before token.Pos, handling []ast.Stmt) {
+		if a, ok := n.(*ast.AssignStmt); ok && len(a.Rhs) == 1 {
+			if u, ok := a.Rhs[0].(*ast.UnaryExpr); ok && u.Op == token.ARROW {
+				add(a.Lhs[0], u.X, after, []token.Pos{before}, handling)
+			}
+		}
+	}
+	addStatements := func(list []ast.Stmt) {
+		for i, whole := range list {
+			statement := whole
+			if labeled, ok := whole.(*ast.LabeledStmt); ok {
+				statement = labeled.Stmt
+			}
+			switch n := statement.(type) {
+			case *ast.AssignStmt:
+				addAssignment(n, n.End(), n.Pos(), list[i+1:])
+			case *ast.IfStmt: // if m, ok := <-applyCh; ok { … }
+				earlier := len(found)
+				if addAssignment(n.Init, token.NoPos, whole.Pos(), list[i:]); len(found) > earlier {
+					found[earlier].condition = n.Cond
+				}
+			case *ast.SelectStmt:
+				for _, c := range n.Body.List {
+					c := c.(*ast.CommClause)
+					addAssignment(c.Comm, c.Colon+1, whole.Pos(), append(c.Body[:len(c.Body):len(c.Body)], list[i+1:]...))
+				}
+			case *ast.RangeStmt:
+				if n.Value == nil {
+					add(n.Key, n.X, n.Body.Lbrace+1, append(continuesOf(n.Body, whole), whole.Pos(), n.Body.Rbrace), n.Body.List)
+				}
+			}
+		}
+	}
+	ast.Inspect(code, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.BlockStmt:
+			addStatements(n.List)
+		case *ast.CaseClause:
+			addStatements(n.Body)
+		case *ast.CommClause:
+			addStatements(n.Body)
+		}
+		return true
+	})
+	return found
+}
+
+// continuesOf finds the statements in a loop's body that continue that loop. The loop is given with its label, if it has one.
+func continuesOf(body *ast.BlockStmt, loop ast.Stmt) (found []token.Pos) {
+	labeled, _ := loop.(*ast.LabeledStmt)
+	innerEnd := token.NoPos // the end of the inner loop that is being visited
+	ast.Inspect(body, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ForStmt, *ast.RangeStmt:
+			if n.End() > innerEnd {
+				innerEnd = n.End()
+			}
+		case *ast.BranchStmt:
+			ours := n.Label == nil && n.Pos() >= innerEnd || n.Label != nil && labeled != nil && n.Label.Name == labeled.Label.Name
+			if n.Tok == token.CONTINUE && ours {
+				found = append(found, n.Pos())
+			}
+		}
+		return true
+	})
+	return found
+}
+
+// appliesAtOnce is false if the code only hands the message to another goroutine. Then nobody knows when it has been applied.
+func (v *survey) appliesAtOnce(r receive) bool { return v.usedBy(r.handling)["Command"] }
+
+// traceApplyCh records each message that is taken from applyCh, and tells the library when the service has finished with it.
+func (s *source) traceApplyCh(v *survey) {
+	for _, r := range v.receives(s.tree) {
+		channel := s.text(r.channel)
+		asksFirst := v.usedBy(r.handling)["CondInstallSnapshot"]
+		apply := fmt.Sprintf("rafttrace.Apply(%s, %s, %t)", channel, s.text(r.message), asksFirst)
+		if r.condition != nil {
+			s.insert(r.condition.Pos(), "func() bool { "+apply+"; return true }() && (")
+			s.insert(r.condition.End(), ")")
+		} else {
+			s.insert(r.after, "; "+apply+"; ")
+		}
+		if v.appliesAtOnce(r) {
+			for _, at := range r.before {
+				s.insert(at, "; rafttrace.Idle("+channel+"); ")
+			}
+		}
 	}
 }
 
@@ -169,11 +286,11 @@ var hooks = map[string]string{
 	"Make":          "defer rafttrace.NewProcess()(); rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
 	"Raft.Start":    "defer rafttrace.Inside(self)(); index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
 	"Raft.GetState": "term, leads := CALL; rafttrace.GetState(self, term, leads); return term, leads",
-	"Raft.Snapshot": "defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, p0, len(p1)); CALL",
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveRaftState":        "rafttrace.Save(self, p0, nil); CALL",
+	"Persister.ReadSnapshot":         "snapshot := CALL; rafttrace.ReadSnapshot(self, snapshot); return snapshot",
 }
 
 // requiredHooks lists the functions that every supported lab has. Without one of them, a trace would be empty.
@@ -181,7 +298,7 @@ var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch"
 
 // addHooks renames each function F that has a hook to tracedF, and adds a new F with the hook as its body.
 // It marks the hooks that it has added in used.
-func (s *source) addHooks(used map[string]bool) {
+func (s *source) addHooks(v *survey, used map[string]bool) {
 	for _, d := range s.tree.Decls {
 		f, ok := d.(*ast.FuncDecl)
 		if !ok || f.Body == nil {
@@ -194,7 +311,10 @@ func (s *source) addHooks(used map[string]bool) {
 			self, call = "(self "+receiver+") ", "self."+call
 		}
 		body, ok := hooks[name]
-		if !ok || name == "Make" && f.Type.Params.NumFields() != 4 {
+		if !ok {
+			body = s.serviceHook(v, name, f)
+		}
+		if body == "" || name == "Make" && f.Type.Params.NumFields() != 4 {
 			continue
 		}
 		var parameters, names, results []string
@@ -519,7 +639,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 	for name, text := range libraryFiles {
 		files.add(filepath.Join(library.Dir, name), []byte(text))
 	}
-	used := map[string]bool{}
+	used, surveys := map[string]bool{}, surveyPackages(packages, files)
 	for _, p := range packages {
 		for _, name := range p.files {
 			original := filepath.Join(p.Dir, name)
@@ -527,9 +647,10 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			if err != nil {
 				continue // The compiler will report the syntax error.
 			}
-			s.addHooks(used)
+			s.addHooks(surveys[p.Dir], used)
 			s.tracePrints()
-			s.traceApplyCh()
+			s.traceApplyCh(surveys[p.Dir])
+			s.registerServiceNames(surveys[p.Dir])
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()
@@ -1014,7 +1135,7 @@ func relativePath(path string) string {
 
 // ---- command/rewrite.go
 
-// Edits inside functions: printing, reading applyCh, and loops on virtual time.
+// Edits inside functions: printing, and loops on virtual time.
 
 // tracePrints copies what the program prints into the trace.
 func (s *source) tracePrints() {
@@ -1036,43 +1157,6 @@ func (s *source) tracePrints() {
 				s.replace(call.Args[0], "rafttrace.WithNotes("+to+")")
 			}
 		}
-	})
-}
-
-// traceApplyCh records each message that the tester or the student's service takes from applyCh.
-func (s *source) traceApplyCh() {
-	isApplyCh := func(x ast.Expr) bool { return strings.HasSuffix(strings.ToLower(s.text(x)), "applych") }
-	usable := func(x ast.Expr) bool {
-		name, ok := x.(*ast.Ident)
-		return ok && name.Name != "_"
-	}
-	// received returns the two sides of m := <-applyCh.
-	received := func(n ast.Node) (message, channel ast.Expr) {
-		if a, ok := n.(*ast.AssignStmt); ok && len(a.Rhs) == 1 && usable(a.Lhs[0]) {
-			if u, ok := a.Rhs[0].(*ast.UnaryExpr); ok && u.Op == token.ARROW && isApplyCh(u.X) {
-				return a.Lhs[0], u.X
-			}
-		}
-		return nil, nil
-	}
-	inSelect := map[ast.Node]bool{}
-	ast.Inspect(s.tree, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.RangeStmt:
-			if n.Key != nil && usable(n.Key) && isApplyCh(n.X) {
-				s.insert(n.Body.Lbrace+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(n.X), s.text(n.Key)))
-			}
-		case *ast.CommClause:
-			inSelect[n.Comm] = true
-			if message, channel := received(n.Comm); message != nil {
-				s.insert(n.Colon+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(channel), s.text(message)))
-			}
-		case *ast.AssignStmt:
-			if message, channel := received(n); message != nil && !inSelect[n] {
-				s.insert(n.End(), fmt.Sprintf("; rafttrace.Apply(%s, %s)", s.text(channel), s.text(message)))
-			}
-		}
-		return true
 	})
 }
 
@@ -1347,6 +1431,155 @@ func (a *seedRun) saveAndReport(packages []goPackage, o options) int {
 	return code
 }
 
+// ---- command/services.go
+
+// Hooks for the labs after Raft: the functions that start a service, the clerks, and the names of the services' constants.
+
+var (
+	startsService   = regexp.MustCompile(`^(StartServer|StartKVServer|StartServerShardGrp)$`)
+	clerkMethod     = regexp.MustCompile(`^\w*(Clerk|Client)\.(Get|Put|Append|PutAppend|Join|Leave|Move|Query)$`)
+	controllerCall  = regexp.MustCompile(`^ShardCtrler\.(InitConfig|InitController|ChangeConfigTo|Query)$`)
+	compactsLog     = regexp.MustCompile(`^Raft\.([A-Z]\w*)?(Snap[sS]hot|Compact|Trim|Truncate|Discard)`)
+	controllerName  = regexp.MustCompile(`ctrl|master|controller`)
+	stateFieldName  = regexp.MustCompile(`(?i)stat|stage|phase`)
+	firstOfSequence = regexp.MustCompile(`^(iota( [+-] \d)?|-?\d)$`)
+)
+
+// serviceHook returns the hook of a function that is known by the pattern of its name and by its types, or "".
+func (s *source) serviceHook(v *survey, name string, f *ast.FuncDecl) string {
+	parameters, results := typesOf(f.Type.Params), typesOf(f.Type.Results)
+	byPointer := f.Recv != nil && strings.HasPrefix(s.text(f.Recv.List[0].Type), "*")
+	switch {
+	case startsService.MatchString(name) && len(results) == 1:
+		return s.startHook(v, parameters)
+	case clerkMethod.MatchString(name) && byPointer && !strings.HasPrefix(name, "Test"),
+		controllerCall.MatchString(name) && byPointer && len(parameters) < 2: // With two, it's the RPC handler of the older labs.
+		return operationHook(f.Name.Name, len(parameters), len(results))
+	case name == "Raft.CondInstallSnapshot" && strings.Join(results, " ") == "bool":
+		return "defer rafttrace.Inside(self)(); taken := CALL; rafttrace.CondInstalled(self, taken); return taken"
+	case compactsLog.MatchString(name) && (name == "Raft.Snapshot" || v.outside[f.Name.Name] && v.functions["Snapshot"] == nil):
+		// Until 2020, students chose the name and the parameters of this method.
+		index, data := parameterOf(parameters, "int"), parameterOf(parameters, "[]byte")
+		if index == "nil" || data == "nil" || len(parameters) != 2 {
+			return ""
+		}
+		hook := fmt.Sprintf("defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, %s, %s); ", index, data)
+		if len(results) > 0 {
+			hook += "return "
+		}
+		return hook + "CALL"
+	}
+	return ""
+}
+
+// typesOf returns the type of each parameter or result.
+func typesOf(fields *ast.FieldList) (list []string) {
+	if fields == nil {
+		return nil
+	}
+	for _, field := range fields.List {
+		for i := 0; i == 0 || i < len(field.Names); i++ {
+			list = append(list, types.ExprString(field.Type))
+		}
+	}
+	return list
+}
+
+// parameterOf returns a hook's name for the first parameter whose type ends in a suffix, or "nil".
+func parameterOf(parameters []string, suffix string) string {
+	for i, p := range parameters {
+		if p == suffix || strings.HasSuffix(p, "."+suffix) {
+			return "p" + strconv.Itoa(i)
+		}
+	}
+	return "nil"
+}
+
+// startHook returns the hook of a function that starts a server with its service. Each edition orders the parameters differently.
+func (s *source) startHook(v *survey, parameters []string) string {
+	name, serves := s.tree.Name.Name, "kv"
+	if controllerName.MatchString(name) {
+		serves = "controller"
+	} else if strings.Contains(name, "shard") {
+		serves = "shards"
+	}
+	hasRaft := !strings.Contains(name, "kvsrv")
+	peers, me, gid := parameterOf(parameters, "ClientEnd"), parameterOf(parameters, "int"), parameterOf(parameters, "Tgid")
+	if hasRaft && (peers == "nil" || me == "nil") {
+		return ""
+	}
+	if me == "nil" {
+		me = "0"
+	}
+	if gid == "nil" {
+		if gid = "0"; serves == "shards" && len(parameters) > 4 && parameters[4] == "int" {
+			gid = "p4"
+		}
+	}
+	return fmt.Sprintf("defer rafttrace.NewProcess()(); started := rafttrace.Serve(rafttrace.Setup{Serves: %q, Group: int(%s), Me: %s, Peers: %s, "+
+		"Persister: %s, HasRaft: %t, HasRSM: %t, Applied: %q}); service := CALL; started(service); return service",
+		serves, gid, me, peers, parameterOf(parameters, "Persister"), hasRaft, v.functions["DoOp"] != nil, v.appliedFields(hasRaft))
+}
+
+func operationHook(method string, parameters, results int) string {
+	list := func(prefix string, n int) string {
+		names := make([]string, n)
+		for i := range names {
+			names[i] = prefix + strconv.Itoa(i)
+		}
+		return strings.Join(names, ", ")
+	}
+	begin := fmt.Sprintf("done := rafttrace.Operation(self, %q, %s); ", method, list("p", parameters))
+	if results == 0 {
+		return begin + "CALL; done()"
+	}
+	return begin + strings.Replace("R := CALL; done(R); return R", "R", list("r", results), -1)
+}
+
+// registerServiceNames tells the library the function that gives a key's shard, and the names of constants such as Pulling.
+func (s *source) registerServiceNames(v *survey) {
+	var calls []string
+	for _, d := range s.tree.Decls {
+		if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil && strings.EqualFold(f.Name.Name, "key2shard") &&
+			strings.Join(typesOf(f.Type.Params), " ") == "string" && f.Type.Results.NumFields() == 1 {
+			calls = append(calls, "rafttrace.ShardOf = func(key string) int { return int("+f.Name.Name+"(key)) }")
+		}
+		if group, ok := d.(*ast.GenDecl); ok && group.Tok == token.CONST && v.functions["Make"] == nil {
+			calls = append(calls, v.constantCalls(group)...)
+		}
+	}
+	if len(calls) > 0 {
+		s.addToEnd("func init() { " + strings.Join(calls, "; ") + " }")
+	}
+}
+
+// constantCalls registers a group of constants if it numbers the cases of something. Constants without a type of their own are
+// registered for the fields in which the package keeps them.
+func (v *survey) constantCalls(group *ast.GenDecl) (calls []string) {
+	var names, fields []string
+	for _, spec := range group.Specs {
+		spec := spec.(*ast.ValueSpec)
+		if len(spec.Names) != 1 || len(spec.Values) > 0 && !firstOfSequence.MatchString(types.ExprString(spec.Values[0])) {
+			return nil
+		}
+		if name := spec.Names[0].Name; name != "_" {
+			names = append(names, name)
+			for _, field := range v.comparedTo[name] {
+				if stateFieldName.MatchString(field) {
+					fields = append(fields, field)
+				}
+			}
+		}
+	}
+	if len(names) < 2 {
+		return nil
+	}
+	for _, name := range names {
+		calls = append(calls, fmt.Sprintf("rafttrace.Constant(%s, %q, %q)", name, name, strings.Join(fields, " ")))
+	}
+	return calls
+}
+
 // ---- command/source.go
 
 // Edits a Go file as text, at positions from its syntax tree.
@@ -1572,6 +1805,153 @@ func (c *RPCClnt) RPC(method string, request []byte) ([]byte, bool) {
 	})
 }
 `}
+
+// ---- command/survey.go
+
+// Learns from the syntax of a whole package what the hooks for services need to know.
+
+// A survey describes one package. It goes by names alone, so two methods or fields with one name count as one.
+type survey struct {
+	functions  map[string][]*ast.FuncDecl
+	applyChans map[string]bool     // the fields and variables that are declared as channels of ApplyMsg
+	comparedTo map[string][]string // for each constant, the fields that it's assigned to or compared with
+	outside    map[string]bool     // the names after a dot in the packages that aren't Raft
+}
+
+// surveyPackages returns the survey of each package, by its folder.
+func surveyPackages(packages []goPackage, files overlay) map[string]*survey {
+	surveys, outside := map[string]*survey{}, map[string]bool{}
+	for _, p := range packages {
+		v := &survey{map[string][]*ast.FuncDecl{}, map[string]bool{}, map[string][]string{}, outside}
+		surveys[p.Dir] = v
+		var trees []*ast.File
+		for _, name := range p.files {
+			if tree, err := parser.ParseFile(token.NewFileSet(), name, files.read(filepath.Join(p.Dir, name)), 0); err == nil {
+				trees = append(trees, tree)
+				ast.Inspect(tree, v.visit)
+			}
+		}
+		for _, tree := range trees {
+			if v.functions["Make"] == nil {
+				addSelectors(tree, outside)
+			}
+		}
+	}
+	return surveys
+}
+
+func (v *survey) visit(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.FuncDecl:
+		v.functions[n.Name.Name] = append(v.functions[n.Name.Name], n)
+	case *ast.Field:
+		for _, name := range n.Names {
+			v.declare(name, n.Type)
+		}
+	case *ast.ValueSpec:
+		for i, name := range n.Names {
+			if v.declare(name, n.Type); i < len(n.Values) {
+				v.declare(name, n.Values[i])
+			}
+		}
+	case *ast.AssignStmt:
+		for i := 0; i < len(n.Lhs) && i < len(n.Rhs); i++ {
+			v.declare(n.Lhs[i], n.Rhs[i])
+			v.compare(n.Lhs[i], n.Rhs[i])
+		}
+	case *ast.KeyValueExpr:
+		v.compare(n.Key, n.Value)
+	case *ast.BinaryExpr:
+		v.compare(n.X, n.Y)
+	}
+	return true
+}
+
+// declare notes a name whose type or value is a channel of ApplyMsg.
+func (v *survey) declare(name, typeOrValue ast.Expr) {
+	if call, ok := typeOrValue.(*ast.CallExpr); ok && lastName(call.Fun) == "make" && len(call.Args) > 0 {
+		typeOrValue = call.Args[0]
+	}
+	if channel, ok := typeOrValue.(*ast.ChanType); ok && strings.HasSuffix(types.ExprString(channel.Value), "ApplyMsg") {
+		v.applyChans[lastName(name)] = true
+	}
+}
+
+func (v *survey) compare(field, constant ast.Expr) {
+	if name, ok := constant.(*ast.Ident); ok {
+		v.comparedTo[name.Name] = append(v.comparedTo[name.Name], lastName(field))
+	}
+}
+
+// lastName returns c for c, a.b.c and a.c[i], and "" for other expressions.
+func lastName(x ast.Expr) string {
+	switch x := x.(type) {
+	case *ast.Ident:
+		return x.Name
+	case *ast.SelectorExpr:
+		return x.Sel.Name
+	case *ast.IndexExpr:
+		return lastName(x.X)
+	}
+	return ""
+}
+
+func addSelectors(code ast.Node, names map[string]bool) {
+	ast.Inspect(code, func(n ast.Node) bool {
+		if selector, ok := n.(*ast.SelectorExpr); ok {
+			names[selector.Sel.Name] = true
+		}
+		return true
+	})
+}
+
+// usedBy returns the names of the fields and methods that some code uses, also in the functions of the package that it calls.
+// What it starts with `go` is left out.
+func (v *survey) usedBy(code ...ast.Node) map[string]bool {
+	names, followed := map[string]bool{}, map[string]bool{}
+	var visit func(n ast.Node) bool
+	visit = func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.GoStmt:
+			return false
+		case *ast.SelectorExpr:
+			names[n.Sel.Name] = true
+		case *ast.CallExpr:
+			if name := lastName(n.Fun); !followed[name] {
+				followed[name] = true
+				for _, f := range v.functions[name] {
+					ast.Inspect(f, visit)
+				}
+			}
+		}
+		return true
+	}
+	for _, n := range code {
+		ast.Inspect(n, visit)
+	}
+	return names
+}
+
+// appliedFields lists what a service uses while it applies entries and snapshots, with spaces between the names.
+func (v *survey) appliedFields(hasRaft bool) string {
+	var code []ast.Node
+	for name, functions := range v.functions {
+		for _, f := range functions {
+			if name == "DoOp" || name == "Restore" || !hasRaft && (name == "Put" || name == "Append") {
+				code = append(code, f)
+			}
+			for _, r := range v.receives(f) {
+				code = append(code, r.handling)
+			}
+		}
+	}
+	var names []string
+	for name := range v.usedBy(code...) {
+		names = append(names, name)
+	}
+	sort.Strings(names)
+	return strings.Join(names, " ")
+}
 
 // ---- command/tester.go
 
@@ -1836,6 +2216,430 @@ func writeWasm(program string, packages []goPackage, compiler toolchain, o optio
 func init() {
 	libraryFiles = map[string]string{}
 
+	libraryFiles["apply.go"] = `// Records what a service takes from applyCh. Until 2020, students designed their own messages for snapshots.
+
+package rafttrace
+
+import (
+	"hash/fnv"
+	"reflect"
+	"regexp"
+	"runtime"
+	"strings"
+)
+
+// unknownIndex stands for the index of a snapshot that nothing tells.
+const unknownIndex = -1
+
+// An offer is a snapshot that a service has received, but for which no line is written yet.
+type offer struct{ index int }
+
+func ownerOfChannel(applyCh interface{}) (*recording, *server) {
+	t, channel := currentRecording(), reflect.ValueOf(applyCh)
+	if t == nil || channel.Kind() != reflect.Chan {
+		return nil, nil
+	}
+	return t, t.owner(channel.Pointer())
+}
+
+// Apply is called with what a service has taken from applyCh. asksFirst says that it takes a snapshot only if
+// CondInstallSnapshot agrees.
+func Apply(applyCh, message interface{}, asksFirst bool) {
+	t, s := ownerOfChannel(applyCh)
+	m := reflect.Indirect(reflect.ValueOf(message))
+	if s == nil || m.Kind() != reflect.Struct {
+		return
+	}
+	t.tryRecordState(s)
+	t.recordService(s)
+	s.service.update(func() { s.service.idle = false })
+	index, hasIndex := numberIn(m, commandIndexName)
+	valid := m.FieldByName("CommandValid")
+	isCommand := hasIndex && (valid.Kind() != reflect.Bool || valid.Bool()) && !m.IsZero() // A closed channel gives zero.
+	if at, isSnapshot := t.snapshotIn(s, m, isCommand); isSnapshot {
+		if asksFirst || at == unknownIndex {
+			t.mu.Lock()
+			s.offered = &offer{at}
+			t.mu.Unlock()
+			s.service.reach(unknownIndex, true)
+		} else {
+			t.restore(s, at)
+		}
+	} else if isCommand {
+		t.apply(s, index, m.FieldByName("Command"))
+	}
+}
+
+func (t *recording) apply(s *server, index int, command reflect.Value) {
+	s.service.reach(index, false)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if o := s.offered; o != nil && index != s.applied+1 && (o.index == unknownIndex || o.index == index-1) {
+		t.writeLocked("restore", line{}.number("n", s.n).number("index", index-1)) // Only now do we know.
+	}
+	s.offered, s.applied = nil, index
+	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))))
+}
+
+func (t *recording) restore(s *server, index int) {
+	s.service.reach(index, true)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	s.offered, s.applied = nil, index
+	t.writeLocked("restore", line{}.number("n", s.n).number("index", index))
+}
+
+// CondInstalled is called when Raft has told its service whether to take a snapshot.
+func CondInstalled(raft interface{}, taken bool) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	s := t.owner(raft)
+	if s == nil {
+		return
+	}
+	t.tryRecordState(s)
+	t.mu.Lock()
+	o := s.offered
+	s.offered = nil
+	t.mu.Unlock()
+	if taken && o != nil && o.index != unknownIndex {
+		t.restore(s, o.index)
+	}
+}
+
+var (
+	commandIndexName  = regexp.MustCompile(` + "`" + `^(Command)?Index$` + "`" + `)
+	snapshotIndexName = regexp.MustCompile(` + "`" + `(?i)(snap|includ).*(index|idx)` + "`" + `)
+)
+
+// numberIn returns the first field of a struct that is a number and has a matching name.
+func numberIn(m reflect.Value, name *regexp.Regexp) (int, bool) {
+	for i := 0; m.Kind() == reflect.Struct && i < m.NumField(); i++ {
+		if isInt(m.Field(i)) && name.MatchString(m.Type().Field(i).Name) {
+			return int(m.Field(i).Int()), true
+		}
+	}
+	return 0, false
+}
+
+// bytesIn returns the bytes that a value is, or that one of its fields holds.
+func bytesIn(v reflect.Value) []byte {
+	isBytes := func(v reflect.Value) bool {
+		return v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8
+	}
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		if isBytes(v.Field(i)) && v.Field(i).Len() > 0 {
+			return v.Field(i).Bytes()
+		}
+	}
+	if isBytes(v) {
+		return v.Bytes()
+	}
+	return nil
+}
+
+// snapshotIn says whether a message is a snapshot, and what its last index is. isCommand says that it could be a command.
+func (t *recording) snapshotIn(s *server, m reflect.Value, isCommand bool) (index int, is bool) {
+	command := m.FieldByName("Command")
+	for command.Kind() == reflect.Interface || command.Kind() == reflect.Ptr {
+		command = command.Elem()
+	}
+	saysSnapshot := func(name string) bool { return strings.Contains(strings.ToLower(name), "snapshot") }
+	for i := 0; i < m.NumField(); i++ {
+		is = is || m.Field(i).Kind() == reflect.Bool && m.Field(i).Bool() && saysSnapshot(m.Type().Field(i).Name)
+	}
+	data := bytesIn(m)
+	if data == nil {
+		data = bytesIn(command)
+	}
+	known := t.knownSnapshot(s, data)
+	if !is && !m.FieldByName("SnapshotValid").IsValid() {
+		is = known != nil || !isCommand && (data != nil || command.IsValid() && saysSnapshot(command.Type().Name()+command.String()))
+	}
+	if !is {
+		return 0, false
+	}
+	for _, holder := range []reflect.Value{m, command} {
+		if index, ok := numberIn(holder, snapshotIndexName); ok && (index > 0 || data == nil) {
+			return index, true
+		}
+	}
+	if known != nil && known.first == known.last {
+		return known.first, true
+	}
+	if index, _ := numberIn(m, commandIndexName); index > 0 {
+		return index, true
+	}
+	return unknownIndex, true
+}
+
+// A snapshotKey stands for the bytes of a group's snapshot.
+type snapshotKey struct {
+	group int
+	hash  uint64
+}
+
+// snapshotIndexes are the first and the last index at which a service has made the same snapshot.
+type snapshotIndexes struct{ first, last int }
+
+func keyOf(s *server, snapshot []byte) snapshotKey {
+	h := fnv.New64a()
+	h.Write(snapshot)
+	return snapshotKey{s.group, h.Sum64()}
+}
+
+func (t *recording) knownSnapshot(s *server, snapshot []byte) *snapshotIndexes {
+	if len(snapshot) == 0 {
+		return nil
+	}
+	key := keyOf(s, snapshot)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if known, ok := t.snapshots[key]; ok {
+		return &known
+	}
+	return nil
+}
+
+// Snapshot is called when a service gives its server a snapshot.
+func Snapshot(raft interface{}, index int, snapshot []byte) {
+	t := currentRecording()
+	if t == nil {
+		return
+	}
+	if s := t.owner(raft); s != nil {
+		key := keyOf(s, snapshot)
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		known, ok := t.snapshots[key]
+		if !ok || index < known.first {
+			known.first = index
+		}
+		if index > known.last {
+			known.last = index
+		}
+		t.snapshots[key] = known
+		t.writeLocked("snapshot", line{}.number("n", s.n).number("index", index).number("size", len(snapshot)))
+	}
+}
+
+var inRaftPackage = regexp.MustCompile(` + "`" + `(^|/)raft\d?\.[^/]*$` + "`" + `)
+
+// ReadSnapshot is called when a persister is asked for its snapshot. A service that does so when it starts continues from there.
+func ReadSnapshot(persister interface{}, snapshot []byte) {
+	t := currentRecording()
+	if t == nil || len(snapshot) == 0 {
+		return
+	}
+	s := t.owner(persister)
+	if s == nil || s.service == nil || s.process != currentProcess() {
+		return
+	}
+	callers := make([]uintptr, 1)
+	runtime.Callers(3, callers) // past Callers, this function and the hook
+	if caller, _ := runtime.CallersFrames(callers).Next(); inRaftPackage.MatchString(caller.Function) {
+		return
+	}
+	if known, v := t.knownSnapshot(s, snapshot), s.service; known != nil {
+		v.update(func() {
+			if v.index == 0 && v.written < 0 {
+				v.index, v.restored, v.due = known.first, true, true
+			}
+		})
+	}
+}
+`
+
+	libraryFiles["clients.go"] = `// Records the operations of a service's clients.
+
+package rafttrace
+
+import (
+	"reflect"
+	"sort"
+	"strconv"
+	"strings"
+)
+
+// An operation is one call of a clerk's method by the test.
+type operation struct {
+	t          *recording
+	id, client int
+	manages    bool // whether it's a controller's work on the configuration, since 2025
+}
+
+// ShardOf is the lab's own function for the shard of a key. It's nil in labs without shards.
+var ShardOf func(key string) int
+
+// Operation is called when a method of a clerk begins. The method calls done with its results.
+func Operation(clerk interface{}, method string, arguments ...interface{}) (done func(results ...interface{})) {
+	t := currentRecording()
+	var outer *operation
+	if p := currentProcess(); p != nil {
+		// This clerk works for a server or for another operation. Only a controller's own Get and Put count: they tell the configurations.
+		if outer = p.operation; outer == nil || outer.t != t || !outer.manages || method == "Query" {
+			t = nil
+		}
+	}
+	if t == nil {
+		return func(...interface{}) {}
+	}
+	shard := line{}
+	if len(arguments) > 0 && ShardOf != nil && t.sharded && outer == nil {
+		if key, ok := arguments[0].(string); ok {
+			shard = shard.number("shard", ShardOf(key))
+		}
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	is := t.describeOperation(method, arguments)
+	if is == nil {
+		return func(...interface{}) {}
+	}
+	client, known := t.clients[clerk]
+	if outer != nil {
+		client = outer.client
+	} else if !known {
+		client = len(t.clients)
+		t.clients[clerk] = client
+	}
+	t.operations++
+	p := newProcess()
+	p.operation = &operation{t, t.operations, client, strings.HasPrefix(method, "Init") || method == "ChangeConfigTo"}
+	l := line{}.number("id", t.operations).number("client", client).object("is", append(is, shard...))
+	if outer != nil {
+		l = l.number("within", outer.id)
+	}
+	t.writeLocked("op", l.at(t.here()))
+	leave := p.enter()
+	return func(results ...interface{}) {
+		leave()
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.writeLocked("done", append(line{}.number("id", p.operation.id), t.describeResults(method, results)...))
+	}
+}
+
+// describeOperation returns nil for a method that only has the name of one of the lab's.
+func (t *recording) describeOperation(method string, arguments []interface{}) line {
+	var kinds []string
+	var v []reflect.Value
+	for i, argument := range arguments {
+		v = append(v, reflect.ValueOf(argument))
+		kinds = append(kinds, v[i].Kind().String())
+	}
+	is := func(kind string) line { return line{}.text("type", kind) }
+	write := func(kind string) line { return is(kind).whole("key", v[0].String()).whole("value", v[1].String()) }
+	switch method + "(" + strings.Join(kinds, ", ") + ")" {
+	case "Get(string)":
+		return is("get").whole("key", v[0].String())
+	case "Put(string, string)", "Append(string, string)":
+		return write(strings.ToLower(method))
+	case "PutAppend(string, string, string)":
+		return write(strings.ToLower(v[2].String()))
+	case "Put(string, string, uint64)":
+		return write("vput").number("version", int(v[2].Uint()))
+	case "Join(map)":
+		return is("join").object("groups", t.describeGroups(v[0]))
+	case "Leave(slice)":
+		return is("leave").json("gids", numbersOf(v[0]))
+	case "Move(int, int)":
+		return is("move").number("shard", int(v[0].Int())).number("gid", int(v[1].Int()))
+	case "Query(int)":
+		return is("query").number("num", int(v[0].Int()))
+	case "Query()":
+		return is("query").number("num", -1)
+	case "InitConfig(ptr)":
+		return append(is("init"), t.describeConfig(v[0])...)
+	case "ChangeConfigTo(ptr)":
+		return append(is("change"), t.describeConfig(v[0])...)
+	case "InitController()":
+		return is("recover")
+	}
+	return nil
+}
+
+func (t *recording) describeResults(method string, results []interface{}) line {
+	var value, rest line
+	problem := "OK"
+	for _, result := range results {
+		switch v := reflect.ValueOf(result); v.Kind() {
+		case reflect.String:
+			if v.Type().Name() == "Err" {
+				problem = v.String()
+			} else {
+				value = value.whole("value", v.String())
+			}
+		case reflect.Uint64:
+			value = value.number("version", int(v.Uint()))
+		case reflect.Struct, reflect.Ptr:
+			rest = t.describeConfig(v)
+		}
+	}
+	outcome := "unknown"
+	switch {
+	case problem == "OK":
+		return append(append(line{}.text("result", "ok"), value...), rest...)
+	case method == "Get" && problem == "ErrNoKey":
+		outcome = "ok"
+	case method == "Get" || problem == "ErrVersion" || problem == "ErrNoKey":
+		outcome = "fail"
+	}
+	return line{}.text("result", outcome).text("error", problem)
+}
+
+// describeConfig returns the field "config", or nothing if the value is no configuration.
+func (t *recording) describeConfig(config reflect.Value) line {
+	if config = reflect.Indirect(config); config.Kind() != reflect.Struct {
+		return nil
+	}
+	num, shards := config.FieldByName("Num"), config.FieldByName("Shards")
+	if !isInt(num) || shards.Kind() != reflect.Array && shards.Kind() != reflect.Slice {
+		return nil
+	}
+	return line{}.object("config", line{}.number("num", int(num.Int())).json("shards", numbersOf(shards)).
+		object("groups", t.describeGroups(config.FieldByName("Groups"))))
+}
+
+// describeGroups gives the numbers of each group's servers, for a map from gids to servers' names.
+func (t *recording) describeGroups(groups reflect.Value) (described line) {
+	if groups.Kind() != reflect.Map || !isInt(reflect.Zero(groups.Type().Key())) {
+		return nil
+	}
+	gids := groups.MapKeys()
+	sort.Slice(gids, func(i, j int) bool { return gids[i].Int() < gids[j].Int() })
+	for _, gid := range gids {
+		names, _ := groups.MapIndex(gid).Interface().([]string)
+		var servers []int
+		for _, name := range names {
+			if n, known := t.numbers[name]; known {
+				servers = append(servers, n)
+			}
+		}
+		described = described.json(strconv.FormatInt(gid.Int(), 10), numbersOf(reflect.ValueOf(servers)))
+	}
+	return described
+}
+
+func isInt(v reflect.Value) bool { return v.Kind() >= reflect.Int && v.Kind() <= reflect.Int64 }
+
+// numbersOf returns a list of numbers as JSON.
+func numbersOf(list reflect.Value) string {
+	var numbers []string
+	for i := 0; i < list.Len() && isInt(list.Index(i)); i++ {
+		numbers = append(numbers, strconv.FormatInt(list.Index(i).Int(), 10))
+	}
+	return "[" + strings.Join(numbers, ",") + "]"
+}
+
+// whole adds a text without shortening it.
+func (l line) whole(key, s string) line { return appendQuoted(l.key(key), s) }
+
+func (l line) object(key string, fields line) line { return appendObject(l.key(key), fields) }
+`
+
 	libraryFiles["daemon.go"] = `// Stands in for the operating system's processes, in which the tester runs each server since 2026. See command/tester.go.
 
 package rafttrace
@@ -2068,10 +2872,11 @@ func setGoroutineLabel(label unsafe.Pointer)
 
 // A process is the goroutines of one life of a server, with its Raft and its service. It's their profiler label.
 type process struct {
-	_      [4]uintptr // To the profiler, this is an empty set of labels.
-	self   *process   // tells our labels from those that a program sets with package pprof
-	server *server    // nil until the server has booted; guarded by recording.mu
-	killed int32      // 1 since the tester has killed it, which it does since 2026
+	_         [4]uintptr // To the profiler, this is an empty set of labels.
+	self      *process   // tells our labels from those that a program sets with package pprof
+	server    *server    // nil until the server has booted; guarded by recording.mu
+	operation *operation // set if these are no server's goroutines, but those of a client's operation
+	killed    int32      // 1 since the tester has killed it, which it does since 2026
 }
 
 // processOf returns the process that a profiler label stands for, or nil.
@@ -2084,7 +2889,7 @@ func processOf(label unsafe.Pointer) *process {
 	return nil
 }
 
-// currentProcess returns nil in the goroutines of the tester and its clients.
+// currentProcess returns nil in the goroutines of the tester, except during a client's operation.
 func currentProcess() *process { return processOf(goroutineLabel()) }
 
 // enter moves the calling goroutine into a process, or out of any if p is nil, until it calls leave.
@@ -2148,6 +2953,295 @@ func StopIfKilled() {
 }
 `
 
+	libraryFiles["leaves.go"] = `// Flattens a service's struct to leaves, and finds those that have changed since the last look.
+
+package rafttrace
+
+import (
+	"reflect"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"unsafe"
+)
+
+// A node remembers one part of the struct as it was at the last look. Comparing with it allocates next to nothing, which matters
+// because a look follows every entry, and virtual time has no garbage collector.
+type node struct {
+	pointer  string // its JSON Pointer
+	look     int    // the last look that found it
+	isLeaf   bool
+	value    scalar
+	children map[scalar]*node
+	key, at  reflect.Value // for a map: room for one key and its value
+}
+
+// A scalar is the value of a leaf, or the name of a child.
+type scalar struct {
+	number int64
+	text   string
+}
+
+// A flattener follows one struct through a life of its server.
+type flattener struct {
+	root      node
+	looks     int
+	size      int               // how many nodes the last look found
+	changes   map[string]string // the new JSON of each leaf, or "" if it's gone. The caller empties it.
+	only      map[string]bool   // the fields of the struct itself that may be read; nil for all
+	locks     bool              // whether to take the locks of each struct before reading it
+	blocked   bool              // whether the last look found a lock taken
+	longTexts bool              // whether texts stay whole
+	path      []uintptr         // the pointers that lead to the current node
+	shapes    map[reflect.Type]*shape
+}
+
+// A shape lists the fields of a struct type that hold state, and those that are locks.
+type shape struct {
+	fields, locks []int
+	names         []string
+}
+
+// maxLeafDepth ends linked lists and the like.
+const maxLeafDepth = 12
+
+// update looks at the struct that a pointer points to. It returns false if a lock hid some of it.
+func (f *flattener) update(service reflect.Value) bool {
+	f.looks++
+	f.size, f.blocked = 0, false
+	f.visit(&f.root, service, "", 0)
+	return !f.blocked
+}
+
+// visit compares a value with its node. field is the name of the innermost field that it is in.
+func (f *flattener) visit(n *node, v reflect.Value, field string, depth int) {
+	f.size++
+	n.look = f.looks
+	if depth > maxLeafDepth {
+		return
+	}
+	switch kind := v.Kind(); {
+	case kind == reflect.Ptr && !v.IsNil() && !f.leadsHere(v.Pointer(), v.Type()):
+		f.path = append(f.path, v.Pointer())
+		f.visit(n, v.Elem(), field, depth+1)
+		f.path = f.path[:len(f.path)-1]
+	case kind == reflect.Interface && !v.IsNil() && holdsState(v.Elem().Type()):
+		f.visit(n, addressable(v.Elem()), field, depth+1)
+	case kind == reflect.Struct:
+		f.visitStruct(n, v, field, depth)
+	case kind == reflect.Map:
+		f.visitMap(n, v, field, depth)
+	case (kind == reflect.Slice || kind == reflect.Array) && v.Type().Elem().Kind() != reflect.Uint8:
+		for i := 0; i < v.Len(); i++ {
+			f.visit(n.child(scalar{number: int64(i)}, reflect.Int), v.Index(i), field, depth+1)
+		}
+		f.prune(n, v.Len())
+	default:
+		if value, ok := scalarOf(v); !ok {
+			f.prune(n, 0)
+		} else if !n.isLeaf || n.value != value {
+			f.setLeaf(n, value, f.leafJSON(v, value, field))
+		}
+	}
+}
+
+// leadsHere says whether following a pointer would go round in a circle.
+func (f *flattener) leadsHere(address uintptr, pointer reflect.Type) bool {
+	for _, earlier := range f.path {
+		if earlier == address && pointer.Elem().Kind() == reflect.Struct {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *flattener) visitStruct(n *node, v reflect.Value, field string, depth int) {
+	switch {
+	case v.NumField() == 0: // a member of a set
+		if !n.isLeaf {
+			f.setLeaf(n, scalar{}, "true")
+		}
+		return
+	case v.Type() == syncMapType:
+		found := 0
+		v.Addr().Interface().(*sync.Map).Range(func(key, value interface{}) bool {
+			found++
+			k := reflect.ValueOf(key)
+			f.visit(n.child(nameOf(k), k.Kind()), reflect.ValueOf(&value).Elem(), field, depth+1)
+			return true
+		})
+		f.prune(n, found)
+		return
+	case v.Type().PkgPath() == "sync/atomic":
+		if load := v.Addr().MethodByName("Load"); load.IsValid() {
+			f.visit(n, addressable(load.Call(nil)[0]), field, depth+1)
+		}
+		return
+	}
+	shape := f.shapeOf(v.Type())
+	for i := 0; f.locks && i < len(shape.locks); i++ {
+		if l := lockIn(v.Field(shape.locks[i])); l == nil {
+			continue
+		} else if l.TryLock() {
+			defer l.Unlock()
+		} else {
+			f.blocked = true
+			return
+		}
+	}
+	found := 0
+	for i, name := range shape.names {
+		if n != &f.root || f.only == nil || f.only[name] {
+			found++
+			f.visit(n.child(scalar{text: name}, reflect.String), exported(v.Field(shape.fields[i])), name, depth+1)
+		}
+	}
+	f.prune(n, found)
+}
+
+func (f *flattener) visitMap(n *node, v reflect.Value, field string, depth int) {
+	if !n.key.IsValid() || n.key.Type() != v.Type().Key() || n.at.Type() != v.Type().Elem() {
+		n.key, n.at = reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+	}
+	if v.Len() > 0 {
+		for each := v.MapRange(); each.Next(); {
+			n.key.SetIterKey(each)
+			n.at.SetIterValue(each)
+			f.visit(n.child(nameOf(n.key), n.key.Kind()), n.at, field, depth+1)
+		}
+	}
+	f.prune(n, v.Len())
+}
+
+var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
+
+func (n *node) child(name scalar, kind reflect.Kind) *node {
+	child := n.children[name]
+	if child == nil {
+		if n.children == nil {
+			n.children = map[scalar]*node{}
+		}
+		child = &node{pointer: n.pointer + "/" + pointerEscapes.Replace(name.plain(kind))}
+		n.children[name] = child
+	}
+	return child
+}
+
+func (f *flattener) setLeaf(n *node, value scalar, json string) {
+	f.prune(n, 0)
+	n.isLeaf, n.value = true, value
+	f.changes[n.pointer] = json
+}
+
+// prune forgets what a node was, except for the children that this look has found.
+func (f *flattener) prune(n *node, found int) {
+	if n.isLeaf {
+		n.isLeaf = false
+		f.changes[n.pointer] = ""
+	}
+	if len(n.children) == found {
+		return
+	}
+	for name, child := range n.children {
+		if child.look != f.looks {
+			f.prune(child, 0)
+			delete(n.children, name)
+		}
+	}
+}
+
+// scalarOf returns false for what is no leaf. Of bytes it takes the number, because gob encodes equal maps in different ways.
+func scalarOf(v reflect.Value) (scalar, bool) {
+	switch kind := v.Kind(); {
+	case isInt(v):
+		return scalar{number: loadInt(v)}, true
+	case kind == reflect.Uint32 && v.CanAddr():
+		return scalar{number: int64(atomic.LoadUint32((*uint32)(unsafe.Pointer(v.UnsafeAddr()))))}, true
+	case kind == reflect.Uint64 && v.CanAddr():
+		return scalar{number: int64(atomic.LoadUint64((*uint64)(unsafe.Pointer(v.UnsafeAddr()))))}, true
+	case kind >= reflect.Uint && kind <= reflect.Uintptr:
+		return scalar{number: int64(v.Uint())}, true
+	case kind == reflect.String:
+		return scalar{text: v.String()}, true
+	case kind == reflect.Bool:
+		return scalar{text: strconv.FormatBool(v.Bool())}, true
+	case kind == reflect.Float32 || kind == reflect.Float64:
+		return scalar{text: strconv.FormatFloat(v.Float(), 'g', -1, 64)}, true
+	case kind == reflect.Slice:
+		return scalar{number: int64(v.Len())}, v.Len() > 0
+	case kind == reflect.Array:
+		return nameOf(v), true
+	}
+	return scalar{}, false
+}
+
+// nameOf turns a map's key into the name of a child. The parts of a struct or an array are joined by commas.
+func nameOf(key reflect.Value) scalar {
+	var parts []string
+	add := func(part reflect.Value) { parts = append(parts, nameOf(part).plain(part.Kind())) }
+	switch key.Kind() {
+	case reflect.Interface:
+		add(key.Elem())
+	case reflect.Struct:
+		for i := 0; i < key.NumField(); i++ {
+			add(key.Field(i))
+		}
+	case reflect.Array:
+		for i := 0; i < key.Len(); i++ {
+			add(key.Index(i))
+		}
+	default:
+		name, _ := scalarOf(key)
+		return name
+	}
+	return scalar{text: strings.Join(parts, ",")}
+}
+
+func (s scalar) plain(kind reflect.Kind) string {
+	switch {
+	case kind >= reflect.Int && kind <= reflect.Int64:
+		return strconv.FormatInt(s.number, 10)
+	case kind >= reflect.Uint && kind <= reflect.Uintptr:
+		return strconv.FormatUint(uint64(s.number), 10)
+	}
+	return s.text
+}
+
+func (f *flattener) leafJSON(v reflect.Value, value scalar, field string) string {
+	text := value.plain(v.Kind())
+	switch kind := v.Kind(); {
+	case kind == reflect.Bool:
+		return text
+	case kind == reflect.Slice:
+		return ` + "`" + `{"bytes":` + "`" + ` + strconv.FormatInt(value.number, 10) + "}"
+	case kind >= reflect.Int && kind <= reflect.Uintptr:
+		if name := constantName(v.Type(), field, value.number); name != "" {
+			text = name
+		} else if value.number <= 1<<53 && value.number >= -1<<53 && (value.number >= 0 || isInt(v)) { // JavaScript rounds the others.
+			return text
+		}
+	case f.longTexts:
+		return string(appendQuoted(nil, text))
+	}
+	return string(appendString(nil, text))
+}
+
+// exported lets reflection copy and call an unexported field.
+func exported(field reflect.Value) reflect.Value {
+	if field.CanInterface() {
+		return field
+	}
+	return reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem()
+}
+
+func addressable(v reflect.Value) reflect.Value {
+	copied := reflect.New(v.Type()).Elem()
+	copied.Set(v)
+	return copied
+}
+`
+
 	libraryFiles["line.go"] = `// Builds the JSON of one line of the trace.
 
 package rafttrace
@@ -2207,7 +3301,7 @@ func appendQuoted(b []byte, s string) []byte {
 }
 `
 
-	libraryFiles["messages.go"] = `// Records RPCs between servers.
+	libraryFiles["messages.go"] = `// Records RPCs: Raft's own, and those of clerks and services.
 
 package rafttrace
 
@@ -2228,56 +3322,100 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	if t == nil {
 		return send(method)
 	}
+	r := t.beginCall(clientEnd, method, args)
+	if r == nil {
+		return send(method)
+	}
+	ok := send(method + "#" + strconv.Itoa(r.id))
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.endRPC(r, ok)
+	return ok
+}
+
+// beginCall returns nil for a call that isn't recorded.
+func (t *recording) beginCall(clientEnd interface{}, method string, args interface{}) *rpc {
 	t.mu.Lock()
 	e := t.ends[clientEnd]
-	if e == nil || e.from == nil { // a client of a service
+	if e == nil {
 		t.mu.Unlock()
-		return send(method)
+		return nil
 	}
-	if !e.from.up {
+	from, op := e.from, (*operation)(nil)
+	if p := currentProcess(); p != nil && from == nil {
+		from, op = t.serverOf(p), p.operation
+	}
+	isRafts := e.from != nil && (from.service == nil || strings.HasPrefix(method, "Raft."))
+	late := from != nil && !from.up
+	if late && isRafts {
 		t.callsAfterCrash++
-		t.mu.Unlock()
-		return send(method)
 	}
+	to, known := t.numbers[e.name]
+	// The tester closes a crashed server's ends, except for those that a shard group has made itself.
+	skipped := !known || from == nil && (op == nil || op.t != t) || late && (isRafts || !e.up)
 	t.mu.Unlock()
-	t.tryRecordState(e.from)
+	if skipped {
+		return nil
+	}
+	if from != nil && !late {
+		t.tryRecordState(from)
+		t.recordService(from)
+	}
+
 	t.mu.Lock()
-	if _, known := t.links[[2]int{e.from.n, e.to}]; !known {
-		t.link(e, false)
+	defer t.mu.Unlock()
+	l := line{}
+	if from != nil {
+		t.link(e)
+		l = l.number("from", from.n)
+	} else {
+		t.clientLink(op.client, to, e.up)
+		l = l.number("client", op.client).number("op", op.id)
 	}
-	t.calls++
-	id := t.calls
-	text := t.appendValue(nil, reflect.ValueOf(args), 0)
-	t.writeLocked("call", line{}.number("id", id).number("from", e.from.n).number("to", e.to).
-		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)).at(t.here()))
-	t.mu.Unlock()
-	ok := send(method + "#" + strconv.Itoa(id))
-	t.write("back", line{}.number("id", id).boolean("ok", ok))
-	return ok
+	l = l.number("to", to).text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(t.appendValue(nil, reflect.ValueOf(args), 0)))
+	if !isRafts {
+		l = l.boolean("service", true)
+	}
+	if late {
+		l = l.boolean("late", true)
+	}
+	return t.beginRPC(l.at(t.here()), to, !isRafts)
 }
 
 // Dispatch removes the id from a message that has arrived, and wraps the method that handles it.
 func Dispatch(name, fullName string, methods map[string]reflect.Method) (string, string, map[string]reflect.Method) {
-	hash := strings.LastIndex(name, "#")
-	t := currentRecording()
-	if hash < 0 || t == nil {
-		return name, fullName, methods
+	id := 0
+	if hash := strings.LastIndex(name, "#"); hash >= 0 {
+		id, _ = strconv.Atoi(name[hash+1:])
+		name, fullName = name[:hash], fullName[:strings.LastIndex(fullName, "#")]
 	}
-	id, _ := strconv.Atoi(name[hash+1:])
-	name, fullName = name[:hash], fullName[:strings.LastIndex(fullName, "#")]
+	t := currentRecording()
 	method, ok := methods[name]
-	if !ok {
-		return name, fullName, methods // labrpc reports the unknown method.
+	if t == nil || !ok { // labrpc reports an unknown method.
+		return name, fullName, methods
 	}
 	handle := method.Func
 	method.Func = reflect.MakeFunc(handle.Type(), func(in []reflect.Value) []reflect.Value {
-		defer Inside(in[0].Interface())()
-		t.write("recv", line{}.number("id", id))
-		out := handle.Call(in)
-		t.tryRecordState(t.owner(in[0].Interface()))
 		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.writeLocked("reply", line{}.number("id", id).json("is", string(t.appendValue(nil, in[2], 0))))
+		r, s := t.inFlight[id], t.owners[in[0].Interface()]
+		if r != nil {
+			t.writeRPC(r, "recv", nil)
+		}
+		t.mu.Unlock()
+		if s != nil { // The goroutine may have inherited the caller's process.
+			defer s.process.enter()()
+		}
+		out := handle.Call(in)
+		if s = t.owner(in[0].Interface()); s != nil {
+			t.tryRecordState(s)
+			t.handled(s)
+		}
+		if r != nil {
+			t.mu.Lock()
+			defer t.mu.Unlock()
+			r.reply = string(t.appendValue(nil, in[2], 0))
+			t.writeRPC(r, "reply", line{}.json("is", r.reply))
+		}
 		return out
 	})
 	return name, fullName, map[string]reflect.Method{name: method}
@@ -2291,8 +3429,8 @@ package rafttrace
 // An end is a labrpc.ClientEnd. It leads to one server, and belongs to one life of a server or to a client.
 type end struct {
 	name interface{} // of the server that it leads to
-	from *server     // nil for a client
-	to   int
+	from *server     // nil unless it's one of a server's peers
+	up   bool
 }
 
 // End is called for each new end of the network.
@@ -2322,22 +3460,32 @@ func Enable(name interface{}, up bool) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		if e := t.ends[name]; e != nil {
-			t.link(e, up)
+			e.up = up
+			t.link(e)
 		}
 	}
 }
 
-// link writes a link that has changed. Ends of clients and of earlier lives don't count.
-func (t *recording) link(e *end, up bool) {
-	if e.from == nil || !e.from.up || e.from.n == e.to {
+// link writes a link between peers that has changed. Ends of earlier lives don't count.
+func (t *recording) link(e *end) {
+	to := t.numbers[e.name]
+	if e.from == nil || !e.from.up || e.from.n == to {
 		return
 	}
-	key := [2]int{e.from.n, e.to}
-	if was, known := t.links[key]; known && was == up {
+	key := [2]int{e.from.n, to}
+	if was, known := t.links[key]; known && was == e.up {
 		return
 	}
-	t.links[key] = up
-	t.writeLocked("link", line{}.number("from", e.from.n).number("to", e.to).boolean("up", up))
+	t.links[key] = e.up
+	t.writeLocked("link", line{}.number("from", e.from.n).number("to", to).boolean("up", e.up))
+}
+
+// clientLink writes a client's link if it has changed. Only a call tells whose end it is.
+func (t *recording) clientLink(client, to int, up bool) {
+	if key := [2]int{client, to}; t.cutOff[key] == up {
+		t.cutOff[key] = !up
+		t.writeLocked("link", line{}.number("client", client).number("to", to).boolean("up", up))
+	}
 }
 
 // Setting notes that the tester has changed the whole network.
@@ -2554,6 +3702,7 @@ package rafttrace
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"reflect"
 	"runtime"
@@ -2571,15 +3720,26 @@ const maxTraceBytes = 64 << 20
 type recording struct {
 	mu               sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
 	file             *os.File
+	test             string
+	sharded          bool // whether the test is one of the controller or of the sharded store
 	began            time.Time
 	size             int
 	closed           bool
 	places           places
-	calls            int                             // how many RPCs have been recorded
-	callsAfterCrash  int                             // how many RPCs servers have sent after their crash
-	ends             map[interface{}]*end            // by name, and by the *ClientEnd itself
-	servers          map[interface{}]*server         // the newest life of each server, by the name that the network knows
-	owners           map[interface{}]*server         // the server of each applyCh (by address), persister and *Raft
+	calls            int                     // how many RPCs have been recorded
+	callsAfterCrash  int                     // how many RPCs servers have sent after their crash
+	ends             map[interface{}]*end    // by name, and by the *ClientEnd itself
+	servers          map[interface{}]*server // the newest life of each server, by the name that the network knows
+	owners           map[interface{}]*server // the server of each applyCh (by address), persister, *Raft and service
+	numbers          map[interface{}]int     // each server's number in the trace, by its name
+	processes        map[*process]bool       // those of this test's servers
+	clients          map[interface{}]int     // the number of each clerk
+	operations       int                     // how many operations clients have begun
+	inFlight         map[int]*rpc            // by id
+	serviceCalls     map[int][]*rpc          // those of them that go to each server's service
+	series           map[string]*series      // by the fields of their line "call"
+	snapshots        map[snapshotKey]snapshotIndexes
+	cutOff           map[[2]int]bool                 // whether the link from a client to a server is down, as last written
 	links            map[[2]int]bool                 // whether the link from one server to another is up, as last written
 	entryIDs         map[string]int                  // the id of each log entry, by its JSON
 	entryIDsByMemory map[reflect.Type]map[string]int // the same ids by the entry's bytes in memory, which saves encoding it again
@@ -2598,7 +3758,7 @@ func currentRecording() *recording {
 // Open starts the trace of a test. It's called when the test makes its network.
 func Open() {
 	restartRandom()
-	test := "unnamed"
+	test, sharded := "unnamed", false
 	callers := make([]uintptr, 64)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers)])
 	for more := true; more; {
@@ -2606,19 +3766,23 @@ func Open() {
 		f, more = frames.Next()
 		for _, name := range strings.Split(f.Function, ".") { // 6.5840/raft1.TestBackup3B.func1
 			if strings.HasPrefix(name, "Test") {
-				test = name
+				test, sharded = name, strings.HasPrefix(path.Base(f.Function), "shard")
 			}
 		}
 	}
 	t := &recording{began: time.Now(), ends: map[interface{}]*end{}, servers: map[interface{}]*server{}, owners: map[interface{}]*server{},
 		links: map[[2]int]bool{}, entryIDs: map[string]int{}, entryIDsByMemory: map[reflect.Type]map[string]int{}}
+	t.test, t.sharded = test, sharded
+	t.numbers, t.processes, t.clients, t.cutOff = map[interface{}]int{}, map[*process]bool{}, map[interface{}]int{}, map[[2]int]bool{}
+	t.inFlight, t.serviceCalls, t.series = map[int]*rpc{}, map[int][]*rpc{}, map[string]*series{}
+	t.snapshots = map[snapshotKey]snapshotIndexes{}
 	var err error
 	if t.file, err = os.Create(filepath.Join(os.Getenv("RAFT_TRACE_FOLDER"), test+".ndjson")); err != nil {
 		fmt.Fprintln(os.Stderr, "raft-trace:", err)
 		t.closed = true
 	}
 	current.Store(t)
-	head := line{}.number("version", 1).text("test", test).text("go", runtime.Version())
+	head := line{}.number("version", 2).text("test", test).text("go", runtime.Version())
 	if virtual {
 		head = head.json("seed", seed)
 	}
@@ -2663,15 +3827,132 @@ func (t *recording) writeRaw(line string) {
 }
 `
 
+	libraryFiles["repeats.go"] = `// Writes the lines of an RPC, and leaves out most of a service's RPCs that only repeat. A clerk or a shard group that asks again
+// and again without a pause would fill the trace before the test ends.
+
+package rafttrace
+
+import "time"
+
+const (
+	keptRepeats    = 5                      // so many equal RPCs in a row are all written
+	repeatInterval = 500 * time.Millisecond // and then one in this time
+)
+
+// An rpc is a call that hasn't returned yet.
+type rpc struct {
+	id, to   int
+	reply    string
+	series   *series // nil for Raft's own
+	withheld []event // its lines, as long as it may turn out to be a repeat
+	started  bool    // whether its receiver has started a command meanwhile
+}
+
+type event struct {
+	name string
+	line line
+}
+
+// A series is the calls with the same caller, receiver, method and arguments.
+type series struct {
+	reply     string // the last one, or "" if none came back
+	equal     int    // how many calls in a row have got it
+	leftOut   int    // since the last call that was written
+	writtenAt time.Time
+}
+
+// beginRPC takes the fields of the line "call". Like the other functions here, it needs the recording to be locked.
+func (t *recording) beginRPC(call line, to int, ofService bool) *rpc {
+	t.calls++
+	r := &rpc{id: t.calls, to: to}
+	t.inFlight[r.id] = r
+	if ofService {
+		if r.series = t.series[string(call)]; r.series == nil {
+			r.series = &series{}
+			t.series[string(call)] = r.series
+		}
+		t.serviceCalls[to] = append(t.serviceCalls[to], r)
+	}
+	r.withheld = []event{{"call", call}}
+	if s := r.series; s == nil || s.equal < keptRepeats || time.Since(s.writtenAt) >= repeatInterval {
+		t.release(r)
+	}
+	return r
+}
+
+func (t *recording) writeRPC(r *rpc, name string, l line) {
+	if r.withheld == nil {
+		t.writeLocked(name, append(line{}.number("id", r.id), l...))
+	} else {
+		r.withheld = append(r.withheld, event{name, l})
+	}
+}
+
+// release writes what has been withheld of an RPC. Its lines get the present time, because times never go back.
+func (t *recording) release(r *rpc) {
+	events := r.withheld
+	r.withheld = nil
+	if s := r.series; s != nil && events != nil {
+		if s.leftOut > 0 {
+			events[0].line = events[0].line.number("repeats", s.leftOut)
+		}
+		s.leftOut, s.writtenAt = 0, time.Now()
+	}
+	for _, e := range events {
+		t.writeRPC(r, e.name, e.line)
+	}
+}
+
+// releaseCallsTo is called when a server starts a command, which any of the calls to it may have caused.
+func (t *recording) releaseCallsTo(n int) {
+	for _, r := range t.serviceCalls[n] {
+		r.started = true
+		t.release(r)
+	}
+}
+
+func (t *recording) endRPC(r *rpc, ok bool) {
+	delete(t.inFlight, r.id)
+	if s := r.series; s != nil {
+		calls := t.serviceCalls[r.to]
+		for i := range calls {
+			if calls[i] == r {
+				t.serviceCalls[r.to] = append(calls[:i], calls[i+1:]...)
+				break
+			}
+		}
+		reply := ""
+		if ok {
+			reply = r.reply
+		}
+		if reply != s.reply || r.started {
+			s.reply, s.equal = reply, 0
+			t.release(r)
+		}
+		if s.equal++; r.withheld != nil {
+			s.leftOut++
+		}
+	}
+	t.writeRPC(r, "back", line{}.boolean("ok", ok))
+}
+`
+
 	libraryFiles["server.go"] = `// Records when a server starts and crashes.
 
 package rafttrace
 
-import "reflect"
+import (
+	"reflect"
+	"strings"
+)
 
 // A server is one life of a server: from its start to its crash.
 type server struct {
-	n, life      int
+	n, life      int // n is its number in the whole run
+	group        int
+	service      *service // nil under Raft's own tests
+	applied      int      // the index that its service has been given last
+	offered      *offer
 	up           bool
 	process      *process
 	raft         reflect.Value // *Raft, once Make has returned it
@@ -2680,7 +3961,55 @@ type server struct {
 	lastGetState string            // the answer of GetState, as last written
 }
 
-// Boot is called where a server is made. It learns what belongs to this life of the server.
+// A Setup tells how a server is started.
+type Setup struct {
+	Serves          string // "kv", "controller", "shards", or "" for a Raft alone
+	Group, Me       int
+	Peers           interface{} // the ends to the servers of its group. 2024's single server has none.
+	Persister       interface{}
+	HasRaft, HasRSM bool
+	Applied         string // the names that the service uses while it applies entries, with spaces between them
+}
+
+// Serve is called where a server with a service is made. That function calls started with its result.
+func Serve(setup Setup) (started func(result interface{})) {
+	t := currentRecording()
+	if t == nil {
+		return func(interface{}) {}
+	}
+	disk, ok := setup.Persister.(interface{ ReadSnapshot() []byte })
+	hasSnapshot := ok && setup.HasRaft && len(disk.ReadSnapshot()) > 0
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.serverOf(currentProcess()) != nil { // One of these functions has called another.
+		return func(interface{}) {}
+	}
+	if t.sharded && setup.Serves == "kv" { // Since 2025, the sharded lab keeps its configuration in a key/value server.
+		setup.Serves = "controller"
+	}
+	s := t.boot(setup)
+	s.service = newService(setup, hasSnapshot)
+	return func(result interface{}) {
+		pointer := reflect.ValueOf(result)
+		if pointer.Kind() == reflect.Slice && pointer.Len() > 0 { // Since 2025: the service, and then its Raft.
+			pointer = pointer.Index(0).Elem()
+		}
+		if pointer.Kind() == reflect.Ptr && pointer.Elem().Kind() == reflect.Struct {
+			t.mu.Lock()
+			t.owners[pointer.Interface()] = s
+			t.mu.Unlock()
+			s.service.watch(pointer)
+			t.recordService(s)
+		}
+		if strings.HasPrefix(t.test, "TestMem") {
+			t.write("note", line{}.whole("text", "raft-trace: this test measures memory, so its clients aren't recorded"))
+			Close()
+			current.Store((*recording)(nil))
+		}
+	}
+}
+
+// Boot is called where a Raft is made. It learns what belongs to this life of the server.
 func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 	t := currentRecording()
 	if t == nil {
@@ -2688,28 +4017,67 @@ func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	ends := reflect.ValueOf(peers)
-	name := t.ends[ends.Index(me).Interface()].name
-	life := 1
-	for other, s := range t.servers {
-		if other == name {
-			s.up = false
-			life = s.life + 1
-		} else if s.n == me {
-			return // This is a second Raft group. A trace contains one.
-		}
+	s := t.serverOf(currentProcess())
+	if s == nil {
+		s = t.boot(Setup{Me: me, Peers: peers, HasRaft: true})
 	}
-	s := &server{n: me, life: life, up: true, lastFields: map[string]string{}}
-	adopt(s)
-	t.servers[name] = s
 	t.owners[persister] = s
 	t.owners[reflect.ValueOf(applyCh).Pointer()] = s
-	t.writeLocked("boot", line{}.number("n", me).number("life", life).number("of", ends.Len()))
-	for i := 0; i < ends.Len(); i++ {
-		e := t.ends[ends.Index(i).Interface()]
-		e.from, e.to = s, i
-		delete(t.links, [2]int{me, i}) // Its new ends are closed until the tester opens them.
+}
+
+// boot begins a life of a server in the calling goroutine's process. The recording must be locked.
+func (t *recording) boot(setup Setup) *server {
+	ends := []*end{{name: 0}}
+	if peers := reflect.ValueOf(setup.Peers); peers.IsValid() && peers.Len() > 0 {
+		ends = nil
+		for i := 0; i < peers.Len(); i++ {
+			ends = append(ends, t.ends[peers.Index(i).Interface()])
+		}
 	}
+	for _, e := range ends {
+		if _, known := t.numbers[e.name]; !known {
+			t.numbers[e.name] = len(t.numbers)
+		}
+	}
+	name := ends[setup.Me].name
+	s := &server{n: t.numbers[name], life: 1, group: setup.Group, up: true, lastFields: map[string]string{}}
+	if earlier := t.servers[name]; earlier != nil {
+		earlier.up = false
+		s.life = earlier.life + 1
+	}
+	adopt(s)
+	t.processes[s.process] = true
+	t.servers[name] = s
+	if setup.Persister != nil {
+		t.owners[setup.Persister] = s
+	}
+	l := line{}.number("n", s.n).number("life", s.life).number("of", len(ends))
+	if t.sharded {
+		l = l.number("group", s.group).number("me", setup.Me)
+	}
+	if setup.Serves != "" {
+		l = l.text("serves", setup.Serves)
+	}
+	if !setup.HasRaft {
+		l = l.boolean("raft", false)
+	}
+	t.writeLocked("boot", l)
+	for _, e := range ends {
+		e.from = s
+		delete(t.links, [2]int{s.n, t.numbers[e.name]})
+		if e.up { // Most testers open a server's new ends later.
+			t.link(e)
+		}
+	}
+	return s
+}
+
+// serverOf returns the server that runs in a process, or nil. Goroutines of an earlier test have none. The recording must be locked.
+func (t *recording) serverOf(p *process) *server {
+	if p != nil && t.processes[p] {
+		return p.server
+	}
+	return nil
 }
 
 // Booted is called when Make returns the server.
@@ -2781,30 +4149,6 @@ func Save(persister interface{}, state, snapshot []byte) {
 	t.write("save", l)
 }
 
-// Apply is called with what a service has taken from applyCh.
-func Apply(applyCh, message interface{}) {
-	t := currentRecording()
-	if t == nil {
-		return
-	}
-	s := t.owner(reflect.ValueOf(applyCh).Pointer())
-	m := reflect.Indirect(reflect.ValueOf(message))
-	if s == nil || m.Kind() != reflect.Struct {
-		return
-	}
-	t.tryRecordState(s)
-	is := func(field string) bool { f := m.FieldByName(field); return f.Kind() == reflect.Bool && f.Bool() }
-	number := func(field string) int { return int(m.FieldByName(field).Int()) }
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if is("SnapshotValid") {
-		t.writeLocked("restore", line{}.number("n", s.n).number("index", number("SnapshotIndex")))
-	} else if is("CommandValid") {
-		command := t.appendValue(nil, m.FieldByName("Command"), 0)
-		t.writeLocked("apply", line{}.number("n", s.n).number("index", number("CommandIndex")).json("command", string(command)))
-	}
-}
-
 // Start is called when a server has been given a command.
 func Start(raft, command interface{}, index, term int, leads bool) {
 	t := currentRecording()
@@ -2815,6 +4159,7 @@ func Start(raft, command interface{}, index, term int, leads bool) {
 		t.tryRecordState(s)
 		t.mu.Lock()
 		defer t.mu.Unlock()
+		t.releaseCallsTo(s.n)
 		text := t.appendValue(nil, reflect.ValueOf(command), 0)
 		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)))
 	}
@@ -2835,16 +4180,270 @@ func GetState(raft interface{}, term int, leads bool) {
 		}
 	}
 }
+`
 
-// Snapshot is called when a service gives its server a snapshot.
-func Snapshot(raft interface{}, index, size int) {
-	t := currentRecording()
-	if t == nil {
+	libraryFiles["servicestate.go"] = `// Records a service's own state, each time that it has finished with an entry or a snapshot.
+
+package rafttrace
+
+import (
+	"reflect"
+	"sort"
+	"strings"
+	"sync"
+	"time"
+)
+
+// A service is the key/value store or controller of one life of a server.
+type service struct {
+	// mu guards the other fields. The goroutine that applies takes it before and after each message, so whoever holds it while
+	// that goroutine is idle sees all that it has written.
+	mu       sync.Mutex
+	setup    Setup
+	pointer  reflect.Value // to its struct. Invalid until it has started, and if it can't be read safely.
+	leaves   flattener
+	idle     bool // whether it waits for the next message
+	due      bool // whether the state after index is still to be written
+	index    int
+	restored bool // whether index is that of a snapshot
+	written  int  // the index of the last line, or -1
+	lookedAt time.Time
+}
+
+// largeState is the number of nodes above which a state isn't looked at after every entry.
+const largeState = 2000
+
+func newService(setup Setup, hasSnapshot bool) *service {
+	// A service that has a snapshot is at no known index until it has read it.
+	v := &service{setup: setup, idle: !setup.HasRaft, due: !hasSnapshot, written: -1}
+	v.leaves = flattener{changes: map[string]string{}, shapes: map[reflect.Type]*shape{}, longTexts: setup.Serves == "controller"}
+	if !virtual {
+		// Other goroutines run meanwhile. What the service uses while it applies is safe to read under its locks; the rest may not be.
+		v.leaves.locks, v.leaves.only = true, map[string]bool{}
+		for _, name := range strings.Fields(setup.Applied) {
+			v.leaves.only[name] = true
+		}
+	}
+	return v
+}
+
+// watch begins to follow the service's struct. In real time, that needs a mutex, or an rsm that alone calls the service.
+func (v *service) watch(pointer reflect.Value) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if virtual || v.setup.HasRSM || len(v.leaves.shapeOf(pointer.Type().Elem()).locks) > 0 {
+		v.pointer = pointer
+	}
+}
+
+// update changes what is known about a service's progress. A server may have no service.
+func (v *service) update(change func()) {
+	if v != nil {
+		v.mu.Lock()
+		defer v.mu.Unlock()
+		change()
+	}
+}
+
+// reach notes that the service is getting to an index. A negative index is unknown.
+func (v *service) reach(index int, restored bool) {
+	v.update(func() { v.index, v.restored, v.due = index, restored, index >= 0 })
+}
+
+// Idle is called before a service waits for the next message on applyCh.
+func Idle(applyCh interface{}) {
+	if t, s := ownerOfChannel(applyCh); s != nil && s.service != nil {
+		s.service.update(func() { s.service.idle = true })
+		t.recordService(s)
+	}
+}
+
+// handled notes that a server has handled a request. Without Raft, that is when its state changes.
+func (t *recording) handled(s *server) {
+	if s != nil && s.service != nil && !s.service.setup.HasRaft {
+		s.service.update(func() { s.service.due = true })
+	}
+	t.recordService(s)
+}
+
+// recordService writes a service's state if that is due. It never waits for the service's locks, which could cause a deadlock.
+// If they are taken, a later call tries again.
+func (t *recording) recordService(s *server) {
+	if s == nil || s.service == nil {
 		return
 	}
-	if s := t.owner(raft); s != nil {
-		t.write("snapshot", line{}.number("n", s.n).number("index", index).number("size", size))
+	v := s.service
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if !v.due || !v.idle || !v.pointer.IsValid() {
+		return
 	}
+	if size := v.leaves.size; size > largeState && !v.restored && time.Since(v.lookedAt) < time.Duration(size)*20*time.Microsecond {
+		return
+	}
+	v.lookedAt = time.Now()
+	if !v.leaves.update(v.pointer) {
+		return
+	}
+	v.due = false
+	if v.index <= v.written && len(v.leaves.changes) == 0 {
+		return // The service has ignored an entry or a snapshot that it had already.
+	}
+	if !v.setup.HasRaft {
+		v.index = v.written + 1
+	}
+	v.written = v.index
+	l := line{}.number("n", s.n).number("index", v.index)
+	if v.restored {
+		l = l.boolean("restored", true)
+	}
+	l = append(l, describeChanges(v.leaves.changes)...)
+	v.leaves.changes = map[string]string{}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if s.up {
+		t.writeLocked("service", l)
+	}
+}
+
+func describeChanges(changes map[string]string) line {
+	pointers := make([]string, 0, len(changes))
+	for pointer := range changes {
+		pointers = append(pointers, pointer)
+	}
+	sort.Strings(pointers)
+	var set, gone line
+	for _, pointer := range pointers {
+		if json := changes[pointer]; json == "" {
+			gone = appendQuoted(append(gone, ','), pointer)
+		} else {
+			set = append(append(appendQuoted(append(set, ','), pointer), ':'), json...)
+		}
+	}
+	l := line{}.object("set", set)
+	if len(gone) > 0 {
+		l = l.json("gone", "["+string(gone[1:])+"]")
+	}
+	return l
+}
+`
+
+	libraryFiles["shapes.go"] = `// Tells from their types which parts of a service are its state, and names its constants.
+
+package rafttrace
+
+import (
+	"reflect"
+	"regexp"
+	"strings"
+	"sync"
+)
+
+var (
+	syncMapType = reflect.TypeOf((*sync.Map)(nil)).Elem()
+	// machinery matches the types through which a service talks to others.
+	machinery = regexp.MustCompile(` + "`" + `^(Raft|RSM|Clerk|Client|Clnt|TesterClnt|ClientEnd|Network|Persister|ShardCtrler)$` + "`" + `)
+)
+
+func (f *flattener) shapeOf(t reflect.Type) *shape {
+	s := f.shapes[t]
+	if s == nil {
+		s = &shape{}
+		f.shapes[t] = s
+		for i := 0; i < t.NumField(); i++ {
+			if field := t.Field(i); isMutex(field.Type) {
+				s.locks = append(s.locks, i)
+			} else if holdsState(field.Type) && field.Name != "me" && field.Name != "dead" && field.Name != "_" {
+				s.fields, s.names = append(s.fields, i), append(s.names, field.Name)
+			}
+		}
+	}
+	return s
+}
+
+func isMutex(t reflect.Type) bool {
+	if t.Kind() != reflect.Ptr {
+		t = reflect.PtrTo(t)
+	}
+	return strings.HasSuffix(t.Elem().Name(), "Mutex") && t.Implements(reflect.TypeOf((*lock)(nil)).Elem())
+}
+
+// lockIn returns the mutex that a field holds or points to, or nil.
+func lockIn(field reflect.Value) lock {
+	if field = reflect.Indirect(exported(field)); !field.IsValid() {
+		return nil
+	}
+	return field.Addr().Interface().(lock)
+}
+
+// holdsState is false for channels, locks, timers, the Raft, clerks, and tables of waiting requests.
+func holdsState(t reflect.Type) bool {
+	inTable := false
+	for i := 0; i < maxLeafDepth; i++ { // A type may be a list of itself.
+		switch t.Kind() {
+		case reflect.Chan, reflect.Func, reflect.UnsafePointer:
+			return false
+		case reflect.Map, reflect.Slice, reflect.Array:
+			inTable = true
+			t = t.Elem()
+		case reflect.Ptr:
+			t = t.Elem()
+		case reflect.Struct, reflect.Interface:
+			switch t.PkgPath() {
+			case "sync", "time", "math/rand", "log", "log/slog", "os", "io", "testing", "context", "bytes", "bufio", "container/list":
+				return t == syncMapType
+			}
+			return !machinery.MatchString(t.Name()) && !(inTable && isWaiter(t))
+		default:
+			return t.PkgPath() != "time"
+		}
+	}
+	return false
+}
+
+// isWaiter says whether a struct is there to wake somebody. One with a map is rather a shard that can also do that.
+func isWaiter(t reflect.Type) bool {
+	wakes := false
+	for i := 0; t.Kind() == reflect.Struct && i < t.NumField(); i++ {
+		field := t.Field(i).Type
+		if field.Kind() == reflect.Map {
+			return false
+		}
+		wakes = wakes || field.Kind() == reflect.Chan || strings.HasSuffix(field.String(), "sync.Cond")
+	}
+	return wakes
+}
+
+// A constantKey is a value of a named type, or a value of a built-in type in the fields with one name.
+type constantKey struct {
+	of    reflect.Type
+	field string
+	value int64
+}
+
+// constants is filled while the program starts.
+var constants = map[constantKey]string{}
+
+// Constant registers the name of a constant. fields lists where the service keeps it, with spaces between the names.
+func Constant(value interface{}, name, fields string) {
+	v := reflect.ValueOf(value)
+	if v.Kind() < reflect.Int || v.Kind() > reflect.Uint64 {
+		return
+	}
+	number, _ := scalarOf(v)
+	if v.Type().PkgPath() != "" {
+		constants[constantKey{of: v.Type(), value: number.number}] = name
+	}
+	for _, field := range strings.Fields(fields) {
+		constants[constantKey{field: field, value: number.number}] = name
+	}
+}
+
+func constantName(of reflect.Type, field string, value int64) string {
+	if name, ok := constants[constantKey{of: of, value: value}]; ok {
+		return name
+	}
+	return constants[constantKey{field: field, value: value}]
 }
 `
 

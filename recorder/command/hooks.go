@@ -28,11 +28,11 @@ var hooks = map[string]string{
 	"Make":          "defer rafttrace.NewProcess()(); rafttrace.Boot(p0, p1, p2, p3); rf := CALL; rafttrace.Booted(p2, rf); return rf",
 	"Raft.Start":    "defer rafttrace.Inside(self)(); index, term, leads := CALL; rafttrace.Start(self, p0, index, term, leads); return index, term, leads",
 	"Raft.GetState": "term, leads := CALL; rafttrace.GetState(self, term, leads); return term, leads",
-	"Raft.Snapshot": "defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, p0, len(p1)); CALL",
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveRaftState":        "rafttrace.Save(self, p0, nil); CALL",
+	"Persister.ReadSnapshot":         "snapshot := CALL; rafttrace.ReadSnapshot(self, snapshot); return snapshot",
 }
 
 // requiredHooks lists the functions that every supported lab has. Without one of them, a trace would be empty.
@@ -40,7 +40,7 @@ var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch"
 
 // addHooks renames each function F that has a hook to tracedF, and adds a new F with the hook as its body.
 // It marks the hooks that it has added in used.
-func (s *source) addHooks(used map[string]bool) {
+func (s *source) addHooks(v *survey, used map[string]bool) {
 	for _, d := range s.tree.Decls {
 		f, ok := d.(*ast.FuncDecl)
 		if !ok || f.Body == nil {
@@ -53,7 +53,10 @@ func (s *source) addHooks(used map[string]bool) {
 			self, call = "(self "+receiver+") ", "self."+call
 		}
 		body, ok := hooks[name]
-		if !ok || name == "Make" && f.Type.Params.NumFields() != 4 {
+		if !ok {
+			body = s.serviceHook(v, name, f)
+		}
+		if body == "" || name == "Make" && f.Type.Params.NumFields() != 4 {
 			continue
 		}
 		var parameters, names, results []string

@@ -61,7 +61,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 	for name, text := range libraryFiles {
 		files.add(filepath.Join(library.Dir, name), []byte(text))
 	}
-	used := map[string]bool{}
+	used, surveys := map[string]bool{}, surveyPackages(packages, files)
 	for _, p := range packages {
 		for _, name := range p.files {
 			original := filepath.Join(p.Dir, name)
@@ -69,9 +69,10 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			if err != nil {
 				continue // The compiler will report the syntax error.
 			}
-			s.addHooks(used)
+			s.addHooks(surveys[p.Dir], used)
 			s.tracePrints()
-			s.traceApplyCh()
+			s.traceApplyCh(surveys[p.Dir])
+			s.registerServiceNames(surveys[p.Dir])
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()

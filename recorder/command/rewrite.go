@@ -1,4 +1,4 @@
-// Edits inside functions: printing, reading applyCh, and loops on virtual time.
+// Edits inside functions: printing, and loops on virtual time.
 
 package main
 
@@ -30,43 +30,6 @@ func (s *source) tracePrints() {
 				s.replace(call.Args[0], "rafttrace.WithNotes("+to+")")
 			}
 		}
-	})
-}
-
-// traceApplyCh records each message that the tester or the student's service takes from applyCh.
-func (s *source) traceApplyCh() {
-	isApplyCh := func(x ast.Expr) bool { return strings.HasSuffix(strings.ToLower(s.text(x)), "applych") }
-	usable := func(x ast.Expr) bool {
-		name, ok := x.(*ast.Ident)
-		return ok && name.Name != "_"
-	}
-	// received returns the two sides of m := <-applyCh.
-	received := func(n ast.Node) (message, channel ast.Expr) {
-		if a, ok := n.(*ast.AssignStmt); ok && len(a.Rhs) == 1 && usable(a.Lhs[0]) {
-			if u, ok := a.Rhs[0].(*ast.UnaryExpr); ok && u.Op == token.ARROW && isApplyCh(u.X) {
-				return a.Lhs[0], u.X
-			}
-		}
-		return nil, nil
-	}
-	inSelect := map[ast.Node]bool{}
-	ast.Inspect(s.tree, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.RangeStmt:
-			if n.Key != nil && usable(n.Key) && isApplyCh(n.X) {
-				s.insert(n.Body.Lbrace+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(n.X), s.text(n.Key)))
-			}
-		case *ast.CommClause:
-			inSelect[n.Comm] = true
-			if message, channel := received(n.Comm); message != nil {
-				s.insert(n.Colon+1, fmt.Sprintf(" rafttrace.Apply(%s, %s); ", s.text(channel), s.text(message)))
-			}
-		case *ast.AssignStmt:
-			if message, channel := received(n); message != nil && !inSelect[n] {
-				s.insert(n.End(), fmt.Sprintf("; rafttrace.Apply(%s, %s)", s.text(channel), s.text(message)))
-			}
-		}
-		return true
 	})
 }
 

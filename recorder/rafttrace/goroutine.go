@@ -18,10 +18,11 @@ func setGoroutineLabel(label unsafe.Pointer)
 
 // A process is the goroutines of one life of a server, with its Raft and its service. It's their profiler label.
 type process struct {
-	_      [4]uintptr // To the profiler, this is an empty set of labels.
-	self   *process   // tells our labels from those that a program sets with package pprof
-	server *server    // nil until the server has booted; guarded by recording.mu
-	killed int32      // 1 since the tester has killed it, which it does since 2026
+	_         [4]uintptr // To the profiler, this is an empty set of labels.
+	self      *process   // tells our labels from those that a program sets with package pprof
+	server    *server    // nil until the server has booted; guarded by recording.mu
+	operation *operation // set if these are no server's goroutines, but those of a client's operation
+	killed    int32      // 1 since the tester has killed it, which it does since 2026
 }
 
 // processOf returns the process that a profiler label stands for, or nil.
@@ -34,7 +35,7 @@ func processOf(label unsafe.Pointer) *process {
 	return nil
 }
 
-// currentProcess returns nil in the goroutines of the tester and its clients.
+// currentProcess returns nil in the goroutines of the tester, except during a client's operation.
 func currentProcess() *process { return processOf(goroutineLabel()) }
 
 // enter moves the calling goroutine into a process, or out of any if p is nil, until it calls leave.

@@ -1,4 +1,4 @@
-// Records RPCs between servers.
+// Records RPCs: Raft's own, and those of clerks and services.
 
 package rafttrace
 
@@ -19,56 +19,100 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	if t == nil {
 		return send(method)
 	}
+	r := t.beginCall(clientEnd, method, args)
+	if r == nil {
+		return send(method)
+	}
+	ok := send(method + "#" + strconv.Itoa(r.id))
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.endRPC(r, ok)
+	return ok
+}
+
+// beginCall returns nil for a call that isn't recorded.
+func (t *recording) beginCall(clientEnd interface{}, method string, args interface{}) *rpc {
 	t.mu.Lock()
 	e := t.ends[clientEnd]
-	if e == nil || e.from == nil { // a client of a service
+	if e == nil {
 		t.mu.Unlock()
-		return send(method)
+		return nil
 	}
-	if !e.from.up {
+	from, op := e.from, (*operation)(nil)
+	if p := currentProcess(); p != nil && from == nil {
+		from, op = t.serverOf(p), p.operation
+	}
+	isRafts := e.from != nil && (from.service == nil || strings.HasPrefix(method, "Raft."))
+	late := from != nil && !from.up
+	if late && isRafts {
 		t.callsAfterCrash++
-		t.mu.Unlock()
-		return send(method)
 	}
+	to, known := t.numbers[e.name]
+	// The tester closes a crashed server's ends, except for those that a shard group has made itself.
+	skipped := !known || from == nil && (op == nil || op.t != t) || late && (isRafts || !e.up)
 	t.mu.Unlock()
-	t.tryRecordState(e.from)
+	if skipped {
+		return nil
+	}
+	if from != nil && !late {
+		t.tryRecordState(from)
+		t.recordService(from)
+	}
+
 	t.mu.Lock()
-	if _, known := t.links[[2]int{e.from.n, e.to}]; !known {
-		t.link(e, false)
+	defer t.mu.Unlock()
+	l := line{}
+	if from != nil {
+		t.link(e)
+		l = l.number("from", from.n)
+	} else {
+		t.clientLink(op.client, to, e.up)
+		l = l.number("client", op.client).number("op", op.id)
 	}
-	t.calls++
-	id := t.calls
-	text := t.appendValue(nil, reflect.ValueOf(args), 0)
-	t.writeLocked("call", line{}.number("id", id).number("from", e.from.n).number("to", e.to).
-		text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(text)).at(t.here()))
-	t.mu.Unlock()
-	ok := send(method + "#" + strconv.Itoa(id))
-	t.write("back", line{}.number("id", id).boolean("ok", ok))
-	return ok
+	l = l.number("to", to).text("m", method[strings.LastIndex(method, ".")+1:]).json("args", string(t.appendValue(nil, reflect.ValueOf(args), 0)))
+	if !isRafts {
+		l = l.boolean("service", true)
+	}
+	if late {
+		l = l.boolean("late", true)
+	}
+	return t.beginRPC(l.at(t.here()), to, !isRafts)
 }
 
 // Dispatch removes the id from a message that has arrived, and wraps the method that handles it.
 func Dispatch(name, fullName string, methods map[string]reflect.Method) (string, string, map[string]reflect.Method) {
-	hash := strings.LastIndex(name, "#")
-	t := currentRecording()
-	if hash < 0 || t == nil {
-		return name, fullName, methods
+	id := 0
+	if hash := strings.LastIndex(name, "#"); hash >= 0 {
+		id, _ = strconv.Atoi(name[hash+1:])
+		name, fullName = name[:hash], fullName[:strings.LastIndex(fullName, "#")]
 	}
-	id, _ := strconv.Atoi(name[hash+1:])
-	name, fullName = name[:hash], fullName[:strings.LastIndex(fullName, "#")]
+	t := currentRecording()
 	method, ok := methods[name]
-	if !ok {
-		return name, fullName, methods // labrpc reports the unknown method.
+	if t == nil || !ok { // labrpc reports an unknown method.
+		return name, fullName, methods
 	}
 	handle := method.Func
 	method.Func = reflect.MakeFunc(handle.Type(), func(in []reflect.Value) []reflect.Value {
-		defer Inside(in[0].Interface())()
-		t.write("recv", line{}.number("id", id))
-		out := handle.Call(in)
-		t.tryRecordState(t.owner(in[0].Interface()))
 		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.writeLocked("reply", line{}.number("id", id).json("is", string(t.appendValue(nil, in[2], 0))))
+		r, s := t.inFlight[id], t.owners[in[0].Interface()]
+		if r != nil {
+			t.writeRPC(r, "recv", nil)
+		}
+		t.mu.Unlock()
+		if s != nil { // The goroutine may have inherited the caller's process.
+			defer s.process.enter()()
+		}
+		out := handle.Call(in)
+		if s = t.owner(in[0].Interface()); s != nil {
+			t.tryRecordState(s)
+			t.handled(s)
+		}
+		if r != nil {
+			t.mu.Lock()
+			defer t.mu.Unlock()
+			r.reply = string(t.appendValue(nil, in[2], 0))
+			t.writeRPC(r, "reply", line{}.json("is", r.reply))
+		}
 		return out
 	})
 	return name, fullName, map[string]reflect.Method{name: method}

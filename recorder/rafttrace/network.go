@@ -5,8 +5,8 @@ package rafttrace
 // An end is a labrpc.ClientEnd. It leads to one server, and belongs to one life of a server or to a client.
 type end struct {
 	name interface{} // of the server that it leads to
-	from *server     // nil for a client
-	to   int
+	from *server     // nil unless it's one of a server's peers
+	up   bool
 }
 
 // End is called for each new end of the network.
@@ -36,22 +36,32 @@ func Enable(name interface{}, up bool) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		if e := t.ends[name]; e != nil {
-			t.link(e, up)
+			e.up = up
+			t.link(e)
 		}
 	}
 }
 
-// link writes a link that has changed. Ends of clients and of earlier lives don't count.
-func (t *recording) link(e *end, up bool) {
-	if e.from == nil || !e.from.up || e.from.n == e.to {
+// link writes a link between peers that has changed. Ends of earlier lives don't count.
+func (t *recording) link(e *end) {
+	to := t.numbers[e.name]
+	if e.from == nil || !e.from.up || e.from.n == to {
 		return
 	}
-	key := [2]int{e.from.n, e.to}
-	if was, known := t.links[key]; known && was == up {
+	key := [2]int{e.from.n, to}
+	if was, known := t.links[key]; known && was == e.up {
 		return
 	}
-	t.links[key] = up
-	t.writeLocked("link", line{}.number("from", e.from.n).number("to", e.to).boolean("up", up))
+	t.links[key] = e.up
+	t.writeLocked("link", line{}.number("from", e.from.n).number("to", to).boolean("up", e.up))
+}
+
+// clientLink writes a client's link if it has changed. Only a call tells whose end it is.
+func (t *recording) clientLink(client, to int, up bool) {
+	if key := [2]int{client, to}; t.cutOff[key] == up {
+		t.cutOff[key] = !up
+		t.writeLocked("link", line{}.number("client", client).number("to", to).boolean("up", up))
+	}
 }
 
 // Setting notes that the tester has changed the whole network.

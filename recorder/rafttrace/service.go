@@ -27,30 +27,6 @@ func Save(persister interface{}, state, snapshot []byte) {
 	t.write("save", l)
 }
 
-// Apply is called with what a service has taken from applyCh.
-func Apply(applyCh, message interface{}) {
-	t := currentRecording()
-	if t == nil {
-		return
-	}
-	s := t.owner(reflect.ValueOf(applyCh).Pointer())
-	m := reflect.Indirect(reflect.ValueOf(message))
-	if s == nil || m.Kind() != reflect.Struct {
-		return
-	}
-	t.tryRecordState(s)
-	is := func(field string) bool { f := m.FieldByName(field); return f.Kind() == reflect.Bool && f.Bool() }
-	number := func(field string) int { return int(m.FieldByName(field).Int()) }
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if is("SnapshotValid") {
-		t.writeLocked("restore", line{}.number("n", s.n).number("index", number("SnapshotIndex")))
-	} else if is("CommandValid") {
-		command := t.appendValue(nil, m.FieldByName("Command"), 0)
-		t.writeLocked("apply", line{}.number("n", s.n).number("index", number("CommandIndex")).json("command", string(command)))
-	}
-}
-
 // Start is called when a server has been given a command.
 func Start(raft, command interface{}, index, term int, leads bool) {
 	t := currentRecording()
@@ -61,6 +37,7 @@ func Start(raft, command interface{}, index, term int, leads bool) {
 		t.tryRecordState(s)
 		t.mu.Lock()
 		defer t.mu.Unlock()
+		t.releaseCallsTo(s.n)
 		text := t.appendValue(nil, reflect.ValueOf(command), 0)
 		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)))
 	}
@@ -79,16 +56,5 @@ func GetState(raft interface{}, term int, leads bool) {
 			s.lastGetState = answer
 			t.writeLocked("says", line{}.number("n", s.n).number("term", term).boolean("leader", leads))
 		}
-	}
-}
-
-// Snapshot is called when a service gives its server a snapshot.
-func Snapshot(raft interface{}, index, size int) {
-	t := currentRecording()
-	if t == nil {
-		return
-	}
-	if s := t.owner(raft); s != nil {
-		t.write("snapshot", line{}.number("n", s.n).number("index", index).number("size", size))
 	}
 }
