@@ -22,9 +22,9 @@ export type Bug = keyof typeof BUGS;
 
 /**
  * The year of a lab. Its packages import each other as `labrpc` with a GOPATH (2018), as `../labrpc` (2020), or by a module
- * (2021). Since 2025, some of them have other names.
+ * (2021). Since 2025, some of them have other names. Since 2026, each server is a process.
  */
-export type Edition = 2018 | 2020 | 2021 | 2025;
+export type Edition = 2018 | 2020 | 2021 | 2025 | 2026;
 
 function filesOf(folder: string): string[] {
   return readdirSync(folder).flatMap((name) => {
@@ -33,24 +33,26 @@ function filesOf(folder: string): string[] {
   });
 }
 
-function change(path: string, from: string, to: string): void {
+/** Replaces a text that the file must contain. */
+export function change(path: string, from: string, to: string): void {
   const text = readFileSync(path, 'utf8');
   if (!text.includes(from)) throw new Error(`${path} doesn't contain: ${from}`);
   writeFileSync(path, text.replace(from, to));
+}
+
+export function replaceInAll(folder: string, from: RegExp, to: string): void {
+  for (const path of filesOf(folder)) writeFileSync(path, readFileSync(path, 'utf8').replaceAll(from, to));
 }
 
 /** Writes a lab into a folder. Returns the folder with the Raft and its tests. */
 export function makeLab(folder: string, edition: Edition, bug?: Bug): string {
   const testdata = join(import.meta.dirname, '..', 'recorder', 'testdata');
   const src = join(folder, 'src');
-  const replaceAll = (from: RegExp, to: string) => {
-    for (const path of filesOf(src)) writeFileSync(path, readFileSync(path, 'utf8').replaceAll(from, to));
-  };
   cpSync(join(testdata, 'src'), src, { recursive: true });
   if (bug) change(join(src, 'raft', 'raft.go'), BUGS[bug].right, BUGS[bug].wrong);
   if (edition < 2021) {
     rmSync(join(src, 'go.mod'));
-    replaceAll(/"6\.824\//g, edition === 2018 ? '"' : '"../');
+    replaceInAll(src, /"6\.824\//g, edition === 2018 ? '"' : '"../');
   }
   if (edition < 2025) return join(src, 'raft');
   renameSync(join(src, 'raft'), join(src, 'raft1'));
@@ -58,7 +60,11 @@ export function makeLab(folder: string, edition: Edition, bug?: Bug): string {
   renameSync(join(src, 'raft1', 'persister.go'), join(src, 'tester1', 'persister.go'));
   change(join(src, 'tester1', 'persister.go'), 'package raft', 'package tester');
   change(join(src, 'go.mod'), 'go 1.13', 'go 1.22');
-  replaceAll(/\b6\.824\b/g, '6.5840');
+  replaceInAll(src, /\b6\.824\b/g, '6.5840');
   cpSync(join(testdata, 'src2025'), src, { recursive: true });
+  if (edition === 2026) {
+    rmSync(join(src, 'raft1', 'cluster.go'));
+    cpSync(join(testdata, 'src2026'), src, { recursive: true });
+  }
   return join(src, 'raft1');
 }

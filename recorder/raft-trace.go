@@ -241,15 +241,15 @@ func build(program string, recorded, plain overlay, o options) bool {
 	// Compile again without the recorder, to learn whether the error is in the user's code or in the recorder.
 	args = append([]string{"test", "-c", "-vet=off", plain.save(), "-o", os.DevNull}, o.buildFlags...)
 	if plainOutput, err := exec.Command("go", append(args, ".")...).CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", withOriginalPaths(plainOutput))
 		return false
 	}
 	if strings.Contains(string(text), "rafttrace_standin.go") {
-		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", text, unknownTester)
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", withOriginalPaths(text), unknownTester)
 		return false
 	}
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
-		"Please report it with the lines above.\n", text)
+		"Please report it with the lines above.\n", withOriginalPaths(text))
 	return false
 }
 
@@ -261,6 +261,25 @@ func userTags(o options) (tags []string) {
 		}
 	}
 	return tags
+}
+
+// ---- command/emptytrace.go
+
+// Whether a trace is of any use.
+
+// hasServers says whether a server boots in a trace.
+func hasServers(path string) bool {
+	file, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	for lines := bufio.NewReader(file); ; {
+		line, err := lines.ReadBytes('\n')
+		if boots := bytes.Contains(line, []byte(`"e":"boot"`)); boots || err != nil {
+			return boots
+		}
+	}
 }
 
 // ---- command/hooks.go
@@ -294,7 +313,7 @@ var hooks = map[string]string{
 }
 
 // requiredHooks lists the functions that every supported lab has. Without one of them, a trace would be empty.
-var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch", "Make"}
+var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch"}
 
 // addHooks renames each function F that has a hook to tracedF, and adds a new F with the hook as its body.
 // It marks the hooks that it has added in used.
@@ -619,12 +638,25 @@ func (files overlay) save() string {
 	for path, text := range files {
 		replace[path] = filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(path))
 		must(ioutil.WriteFile(replace[path], text, 0644))
+		originalOf[filepath.Join(filepath.Base(folder), filepath.Base(replace[path]))] = path
 	}
 	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
 	must(err)
 	path := filepath.Join(folder, "overlay.json")
 	must(ioutil.WriteFile(path, list, 0644))
 	return "-overlay=" + path
+}
+
+// originalOf holds the path that each saved file stands for, by the last two parts of its own path.
+var originalOf = map[string]string{}
+
+var savedFileAtStart = regexp.MustCompile(`(?m)^.*?(overlay-\d+[/\\]\d+-.*?\.go)`)
+
+// withOriginalPaths lets Go's error messages name the user's files in place of the saved copies.
+func withOriginalPaths(messages []byte) string {
+	return savedFileAtStart.ReplaceAllStringFunc(string(messages), func(saved string) string {
+		return relativePath(originalOf[savedFileAtStart.FindStringSubmatch(saved)[1]])
+	})
 }
 
 // libraryFiles holds the source of the package rafttrace, by file name. The generated raft-trace.go sets it.
@@ -671,6 +703,10 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 		if !used[name] {
 			fatalf("found no function %s in this lab. Supported are MIT's labs from 2018 to 2026.%s", name, folderHint())
 		}
+	}
+	if !used["Make"] && !used["StartKVServer"] { // The lab kvsrv has no Raft.
+		fatalf("a trace would have no servers. The recorder finds them by Raft's function Make(peers, me, persister, applyCh),\n"+
+			"and these tests use none with that name and four parameters.%s", folderHint())
 	}
 	if o.virtual() {
 		patchRuntime(compiler, files.add)
@@ -757,7 +793,7 @@ func listPackages(files overlay, o options) (found []goPackage, problem string) 
 	if err != nil && errors.Len() == 0 {
 		return nil, err.Error()
 	} else if err != nil {
-		return nil, strings.TrimSpace(errors.String())
+		return nil, strings.TrimSpace(withOriginalPaths(errors.Bytes()))
 	}
 	seen := map[string]bool{}
 	for decoder := json.NewDecoder(bytes.NewReader(text)); decoder.More(); {
@@ -781,11 +817,13 @@ func listPackages(files overlay, o options) (found []goPackage, problem string) 
 // isOfLab tells the lab's and the student's packages from libraries. A course may supply the lab's as a module of its own.
 func (p goPackage) isOfLab() bool {
 	if p.Module == nil {
-		return p.Name == "labrpc" || !strings.Contains("/"+p.ImportPath, "/vendor/")
+		return p.Name == "labrpc" || !p.isInVendorOfGopath()
 	}
 	inOwnFolder := p.Module.Replace != nil && p.Module.Replace.Version == ""
 	return p.Module.Main || p.Name == "labrpc" || inOwnFolder && !strings.Contains(p.Module.Path, "porcupine")
 }
+
+func (p goPackage) isInVendorOfGopath() bool { return strings.Contains("/"+p.ImportPath, "/vendor/") }
 
 func packageNamed(name string, packages []goPackage) *goPackage {
 	for i := range packages {
@@ -806,10 +844,10 @@ func testedPackage(packages []goPackage) (tested goPackage) {
 	return tested
 }
 
-// placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is part of another module.
+// placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is vendored or in another module.
 func placeOfLibrary(packages []goPackage) goPackage {
 	parent := *packageNamed("labrpc", packages)
-	if parent.Module != nil && !parent.Module.Main {
+	if parent.Module != nil && !parent.Module.Main || parent.isInVendorOfGopath() {
 		parent = testedPackage(packages)
 	}
 	return goPackage{Dir: filepath.Join(parent.Dir, "rafttrace"), ImportPath: parent.ImportPath + "/rafttrace"}
@@ -818,8 +856,7 @@ func placeOfLibrary(packages []goPackage) goPackage {
 // importedBy returns the path by which another package imports this one.
 func (p goPackage) importedBy(other goPackage) string {
 	if !strings.HasPrefix(p.ImportPath, "_/") {
-		parts := strings.Split("/"+p.ImportPath, "/vendor/")
-		return strings.TrimPrefix(parts[len(parts)-1], "/")
+		return p.ImportPath
 	}
 	relative, err := filepath.Rel(other.Dir, p.Dir) // Outside of a GOPATH, packages have only relative paths.
 	must(err)
@@ -1109,6 +1146,8 @@ func (r *report) summary(packages []goPackage, o options, err error) int {
 		path := tracePath(o.outFolder, one.test)
 		if _, err := os.Stat(path); err != nil {
 			path = "(nothing recorded: it doesn't use the network)"
+		} else if !hasServers(path) {
+			path = "(nothing to see: no server was started, by Make or by a service's StartServer, after the test had made its network)"
 		} else if traceToOpen == "" || one.verdict == "fail" {
 			traceToOpen = path
 		}
@@ -1199,7 +1238,8 @@ func (s *source) adaptToVirtualTime() {
 	})
 	s.calls(func(name string, call *ast.CallExpr) {
 		if name == "runtime.GOMAXPROCS" && len(call.Args) == 1 {
-			s.replace(call.Args[0], "1")
+			s.insert(call.Args[0].Pos(), "1+0*(") // The argument stays, or its variables and imports would be unused.
+			s.insert(call.Args[0].End(), ")")
 		}
 	})
 }
@@ -1673,14 +1713,10 @@ func (s *source) calls(visit func(name string, call *ast.CallExpr)) {
 
 // Our own versions of the functions with which the tester of 2026 starts processes and talks to them. See tester.go.
 
-// A standIn is a file that is added to a package of the tester. Its functions take the place of those with the same names.
-// Words in capitals are filled in from the lab.
-type standIn struct {
-	fields map[string]string // a field to add to each of these structs
-	text   string
-}
-
-var daemonStandIn = standIn{map[string]string{"DaemonClnt": "recorded recordedDaemon"}, `package PACKAGE
+// A stand-in is a file that is added to a package of the tester. Its functions take the place of those with the same names.
+// It uses none of the tester's fields, because students change them. Words in capitals are filled in from the lab. Names of its
+// own begin with "recorded".
+const daemonStandIn = `package PACKAGE
 
 import (
 	"fmt"
@@ -1698,14 +1734,19 @@ type recordedDaemon struct {
 	persister *Persister
 }
 
+var recordedDaemons sync.Map
 var connectAnnotations sync.Once
+
+func recordedDaemonOf(c *DaemonClnt) *recordedDaemon {
+	d, _ := recordedDaemons.Load(c)
+	return d.(*recordedDaemon)
+}
 
 // The server gets the ends of the tester's own network, so its messages need no forwarding.
 func runDaemon(net *labrpc.Network, program string, options []string, tester string, gid GID, me int, endNames []string) (*DaemonClnt, error) {
 	connectAnnotations.Do(func() { ANNOTATIONS = sockrpc.NewRPCClnt("", "") })
-	client := &DaemonClnt{}
-	d := &client.recorded
-	d.services = labrpc.MakeServer()
+	client, d := &DaemonClnt{}, &recordedDaemon{services: labrpc.MakeServer()}
+	recordedDaemons.Store(client, d)
 	d.start = func() *rafttrace.Daemon {
 		return rafttrace.StartDaemon(program, options, func(factory interface{}) {
 			var ends []*labrpc.ClientEnd
@@ -1727,14 +1768,14 @@ func InitDaemon(_ []string, factory FstartServer) error {
 }
 
 func (c *DaemonClnt) init(saved *Persister) {
-	c.recorded.persister = saved.Checkpoint()
-	c.recorded.Daemon = c.recorded.start()
+	recordedDaemonOf(c).persister = saved.Checkpoint()
+	recordedDaemonOf(c).Daemon = recordedDaemonOf(c).start()
 }
 
 func (c *DaemonClnt) waitInit() {}
 
 func (c *DaemonClnt) forward(method string, request []byte) ([]byte, bool) {
-	return c.recorded.Serve(func() ([]byte, bool) { return c.recorded.services.Dispatch("", method, "", request) })
+	return recordedDaemonOf(c).Serve(func() ([]byte, bool) { return recordedDaemonOf(c).services.Dispatch("", method, "", request) })
 }
 
 func (c *DaemonClnt) Call(method string, request, reply interface{}) bool {
@@ -1748,23 +1789,23 @@ func (c *DaemonClnt) Call(method string, request, reply interface{}) bool {
 // The tester calls this just before it kills the server. What the server saves later is lost, so it must not answer any more.
 func (c *DaemonClnt) checkpointPersister() *Persister {
 	c.kill()
-	return c.recorded.persister.Checkpoint()
+	return recordedDaemonOf(c).persister.Checkpoint()
 }
 
-func (c *DaemonClnt) kill() { c.recorded.Kill() }
+func (c *DaemonClnt) kill() { recordedDaemonOf(c).Kill() }
 
 func (c *DaemonClnt) stateSize() (int, int) {
-	return c.recorded.persister.RaftStateSize(), c.recorded.persister.SnapshotSize()
+	return recordedDaemonOf(c).persister.RaftStateSize(), recordedDaemonOf(c).persister.SnapshotSize()
 }
 
 func (c *DaemonClnt) memSize() uint64 {
 	fmt.Fprintln(rafttrace.Stdout, "raft-trace: the server's memory is NOT checked, because it has no process of its own here.")
 	return 0
 }
-`}
+`
 
 // Without the sockets of the daemons, only the tester's own is left. A client without an address calls the newest one.
-var socketStandIn = standIn{map[string]string{"RPCSrv": "recorded *recordedServer", "RPCClnt": "recordedAddress string"}, `package PACKAGE
+const socketStandIn = `package PACKAGE
 
 import (
 	"sync"
@@ -1773,38 +1814,39 @@ import (
 	rafttrace RAFTTRACE
 )
 
-type recordedServer struct {
-	address  string
-	services *labrpc.Server
-}
+// The address of each *RPCSrv and *RPCClnt, and the *labrpc.Server at each address.
+var recordedAddresses, recordedServices sync.Map
 
-var recordedServers sync.Map
+func recordedServicesOf(socket interface{}) *labrpc.Server {
+	address, _ := recordedAddresses.Load(socket)
+	services, _ := recordedServices.Load(address)
+	return services.(*labrpc.Server)
+}
 
 func NewRPCSrv(address string) *RPCSrv {
-	s := &recordedServer{address, labrpc.MakeServer()}
-	recordedServers.Store(address, s)
-	recordedServers.Store("", s)
-	return &RPCSrv{recorded: s}
+	s, services := &RPCSrv{}, labrpc.MakeServer()
+	recordedAddresses.Store(s, address)
+	recordedServices.Store(address, services)
+	recordedServices.Store("", services)
+	return s
 }
 
-func (s *RPCSrv) AddService(service interface{}) { s.recorded.services.AddService(labrpc.MakeService(service)) }
+func (s *RPCSrv) AddService(service interface{}) { recordedServicesOf(s).AddService(labrpc.MakeService(service)) }
 
-func (s *RPCSrv) Close() { recordedServers.Delete(s.recorded.address) }
+func (s *RPCSrv) Close() {}
 
-func NewRPCClnt(_, address string) *RPCClnt { return &RPCClnt{recordedAddress: address} }
+func NewRPCClnt(_, address string) *RPCClnt {
+	c := &RPCClnt{}
+	recordedAddresses.Store(c, address)
+	return c
+}
 
 func (c *RPCClnt) Close() {}
 
 func (c *RPCClnt) RPC(method string, request []byte) ([]byte, bool) {
-	return rafttrace.InTester(func() ([]byte, bool) {
-		s, ok := recordedServers.Load(c.recordedAddress)
-		if !ok {
-			return nil, false
-		}
-		return s.(*recordedServer).services.Dispatch("", method, "", request)
-	})
+	return rafttrace.InTester(func() ([]byte, bool) { return recordedServicesOf(c).Dispatch("", method, "", request) })
 }
-`}
+`
 
 // ---- command/survey.go
 
@@ -2089,9 +2131,9 @@ func (files overlay) replaceProcesses(packages []goPackage, mains map[string]str
 }
 
 // addStandIn adds a stand-in to a package. The old functions get the name _, which keeps the imports of their files in use.
-func (files overlay) addStandIn(standIn standIn, p goPackage, words *strings.Replacer) {
+func (files overlay) addStandIn(standIn string, p goPackage, words *strings.Replacer) {
 	path := filepath.Join(p.Dir, "rafttrace_standin.go")
-	text := []byte(strings.Replace(words.Replace(standIn.text), "PACKAGE", p.Name, 1))
+	text := []byte(strings.Replace(words.Replace(standIn), "PACKAGE", p.Name, 1))
 	ours, err := parse(path, text)
 	must(err)
 	missing := ours.functions()
@@ -2102,21 +2144,15 @@ func (files overlay) addStandIn(standIn standIn, p goPackage, words *strings.Rep
 				delete(missing, name)
 			}
 		}
-		ast.Inspect(s.tree, func(n ast.Node) bool {
-			if t, ok := n.(*ast.TypeSpec); ok && standIn.fields[t.Name.Name] != "" {
-				if fields, ok := t.Type.(*ast.StructType); ok {
-					s.insert(fields.Fields.Opening+1, standIn.fields[t.Name.Name]+"; ")
-				}
-			}
-			return true
-		})
 		if len(s.edits) > 0 {
 			files.add(file, s.applyEdits())
 		}
 	}
 	var names []string
 	for name := range missing {
-		names = append(names, name)
+		if !strings.HasPrefix(name, "recorded") {
+			names = append(names, name)
+		}
 	}
 	if sort.Strings(names); len(names) > 0 {
 		fatalf("in %s, these functions are missing or have other parameters: %s\n%s", p.Dir, strings.Join(names, ", "), unknownTester)

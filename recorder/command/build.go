@@ -32,15 +32,15 @@ func build(program string, recorded, plain overlay, o options) bool {
 	// Compile again without the recorder, to learn whether the error is in the user's code or in the recorder.
 	args = append([]string{"test", "-c", "-vet=off", plain.save(), "-o", os.DevNull}, o.buildFlags...)
 	if plainOutput, err := exec.Command("go", append(args, ".")...).CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", plainOutput)
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code doesn't compile yet. Correct the errors above first.\n", withOriginalPaths(plainOutput))
 		return false
 	}
 	if strings.Contains(string(text), "rafttrace_standin.go") {
-		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", text, unknownTester)
+		fmt.Fprintf(os.Stderr, "%s\nraft-trace: %s\n", withOriginalPaths(text), unknownTester)
 		return false
 	}
 	fmt.Fprintf(os.Stderr, "%s\nraft-trace: your code compiles, but not together with the recorder. That is a mistake in raft-trace.go.\n"+
-		"Please report it with the lines above.\n", text)
+		"Please report it with the lines above.\n", withOriginalPaths(text))
 	return false
 }
 

@@ -36,7 +36,7 @@ var hooks = map[string]string{
 }
 
 // requiredHooks lists the functions that every supported lab has. Without one of them, a trace would be empty.
-var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch", "Make"}
+var requiredHooks = []string{"MakeNetwork", "ClientEnd.Call", "Service.dispatch"}
 
 // addHooks renames each function F that has a hook to tracedF, and adds a new F with the hook as its body.
 // It marks the hooks that it has added in used.

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"io/ioutil"
 	"path/filepath"
+	"regexp"
 	"strconv"
 )
 
@@ -41,12 +42,25 @@ func (files overlay) save() string {
 	for path, text := range files {
 		replace[path] = filepath.Join(folder, strconv.Itoa(len(replace))+"-"+filepath.Base(path))
 		must(ioutil.WriteFile(replace[path], text, 0644))
+		originalOf[filepath.Join(filepath.Base(folder), filepath.Base(replace[path]))] = path
 	}
 	list, err := json.Marshal(map[string]interface{}{"Replace": replace})
 	must(err)
 	path := filepath.Join(folder, "overlay.json")
 	must(ioutil.WriteFile(path, list, 0644))
 	return "-overlay=" + path
+}
+
+// originalOf holds the path that each saved file stands for, by the last two parts of its own path.
+var originalOf = map[string]string{}
+
+var savedFileAtStart = regexp.MustCompile(`(?m)^.*?(overlay-\d+[/\\]\d+-.*?\.go)`)
+
+// withOriginalPaths lets Go's error messages name the user's files in place of the saved copies.
+func withOriginalPaths(messages []byte) string {
+	return savedFileAtStart.ReplaceAllStringFunc(string(messages), func(saved string) string {
+		return relativePath(originalOf[savedFileAtStart.FindStringSubmatch(saved)[1]])
+	})
 }
 
 // libraryFiles holds the source of the package rafttrace, by file name. The generated raft-trace.go sets it.
@@ -93,6 +107,10 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 		if !used[name] {
 			fatalf("found no function %s in this lab. Supported are MIT's labs from 2018 to 2026.%s", name, folderHint())
 		}
+	}
+	if !used["Make"] && !used["StartKVServer"] { // The lab kvsrv has no Raft.
+		fatalf("a trace would have no servers. The recorder finds them by Raft's function Make(peers, me, persister, applyCh),\n"+
+			"and these tests use none with that name and four parameters.%s", folderHint())
 	}
 	if o.virtual() {
 		patchRuntime(compiler, files.add)

@@ -91,7 +91,7 @@ func listPackages(files overlay, o options) (found []goPackage, problem string) 
 	if err != nil && errors.Len() == 0 {
 		return nil, err.Error()
 	} else if err != nil {
-		return nil, strings.TrimSpace(errors.String())
+		return nil, strings.TrimSpace(withOriginalPaths(errors.Bytes()))
 	}
 	seen := map[string]bool{}
 	for decoder := json.NewDecoder(bytes.NewReader(text)); decoder.More(); {
@@ -115,11 +115,13 @@ func listPackages(files overlay, o options) (found []goPackage, problem string) 
 // isOfLab tells the lab's and the student's packages from libraries. A course may supply the lab's as a module of its own.
 func (p goPackage) isOfLab() bool {
 	if p.Module == nil {
-		return p.Name == "labrpc" || !strings.Contains("/"+p.ImportPath, "/vendor/")
+		return p.Name == "labrpc" || !p.isInVendorOfGopath()
 	}
 	inOwnFolder := p.Module.Replace != nil && p.Module.Replace.Version == ""
 	return p.Module.Main || p.Name == "labrpc" || inOwnFolder && !strings.Contains(p.Module.Path, "porcupine")
 }
+
+func (p goPackage) isInVendorOfGopath() bool { return strings.Contains("/"+p.ImportPath, "/vendor/") }
 
 func packageNamed(name string, packages []goPackage) *goPackage {
 	for i := range packages {
@@ -140,10 +142,10 @@ func testedPackage(packages []goPackage) (tested goPackage) {
 	return tested
 }
 
-// placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is part of another module.
+// placeOfLibrary returns where the package rafttrace goes: into labrpc's folder, unless that is vendored or in another module.
 func placeOfLibrary(packages []goPackage) goPackage {
 	parent := *packageNamed("labrpc", packages)
-	if parent.Module != nil && !parent.Module.Main {
+	if parent.Module != nil && !parent.Module.Main || parent.isInVendorOfGopath() {
 		parent = testedPackage(packages)
 	}
 	return goPackage{Dir: filepath.Join(parent.Dir, "rafttrace"), ImportPath: parent.ImportPath + "/rafttrace"}
@@ -152,8 +154,7 @@ func placeOfLibrary(packages []goPackage) goPackage {
 // importedBy returns the path by which another package imports this one.
 func (p goPackage) importedBy(other goPackage) string {
 	if !strings.HasPrefix(p.ImportPath, "_/") {
-		parts := strings.Split("/"+p.ImportPath, "/vendor/")
-		return strings.TrimPrefix(parts[len(parts)-1], "/")
+		return p.ImportPath
 	}
 	relative, err := filepath.Rel(other.Dir, p.Dir) // Outside of a GOPATH, packages have only relative paths.
 	must(err)

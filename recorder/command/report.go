@@ -130,6 +130,8 @@ func (r *report) summary(packages []goPackage, o options, err error) int {
 		path := tracePath(o.outFolder, one.test)
 		if _, err := os.Stat(path); err != nil {
 			path = "(nothing recorded: it doesn't use the network)"
+		} else if !hasServers(path) {
+			path = "(nothing to see: no server was started, by Make or by a service's StartServer, after the test had made its network)"
 		} else if traceToOpen == "" || one.verdict == "fail" {
 			traceToOpen = path
 		}

@@ -72,7 +72,8 @@ func (s *source) adaptToVirtualTime() {
 	})
 	s.calls(func(name string, call *ast.CallExpr) {
 		if name == "runtime.GOMAXPROCS" && len(call.Args) == 1 {
-			s.replace(call.Args[0], "1")
+			s.insert(call.Args[0].Pos(), "1+0*(") // The argument stays, or its variables and imports would be unused.
+			s.insert(call.Args[0].End(), ")")
 		}
 	})
 }

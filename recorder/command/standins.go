@@ -2,14 +2,10 @@
 
 package main
 
-// A standIn is a file that is added to a package of the tester. Its functions take the place of those with the same names.
-// Words in capitals are filled in from the lab.
-type standIn struct {
-	fields map[string]string // a field to add to each of these structs
-	text   string
-}
-
-var daemonStandIn = standIn{map[string]string{"DaemonClnt": "recorded recordedDaemon"}, `package PACKAGE
+// A stand-in is a file that is added to a package of the tester. Its functions take the place of those with the same names.
+// It uses none of the tester's fields, because students change them. Words in capitals are filled in from the lab. Names of its
+// own begin with "recorded".
+const daemonStandIn = `package PACKAGE
 
 import (
 	"fmt"
@@ -27,14 +23,19 @@ type recordedDaemon struct {
 	persister *Persister
 }
 
+var recordedDaemons sync.Map
 var connectAnnotations sync.Once
+
+func recordedDaemonOf(c *DaemonClnt) *recordedDaemon {
+	d, _ := recordedDaemons.Load(c)
+	return d.(*recordedDaemon)
+}
 
 // The server gets the ends of the tester's own network, so its messages need no forwarding.
 func runDaemon(net *labrpc.Network, program string, options []string, tester string, gid GID, me int, endNames []string) (*DaemonClnt, error) {
 	connectAnnotations.Do(func() { ANNOTATIONS = sockrpc.NewRPCClnt("", "") })
-	client := &DaemonClnt{}
-	d := &client.recorded
-	d.services = labrpc.MakeServer()
+	client, d := &DaemonClnt{}, &recordedDaemon{services: labrpc.MakeServer()}
+	recordedDaemons.Store(client, d)
 	d.start = func() *rafttrace.Daemon {
 		return rafttrace.StartDaemon(program, options, func(factory interface{}) {
 			var ends []*labrpc.ClientEnd
@@ -56,14 +57,14 @@ func InitDaemon(_ []string, factory FstartServer) error {
 }
 
 func (c *DaemonClnt) init(saved *Persister) {
-	c.recorded.persister = saved.Checkpoint()
-	c.recorded.Daemon = c.recorded.start()
+	recordedDaemonOf(c).persister = saved.Checkpoint()
+	recordedDaemonOf(c).Daemon = recordedDaemonOf(c).start()
 }
 
 func (c *DaemonClnt) waitInit() {}
 
 func (c *DaemonClnt) forward(method string, request []byte) ([]byte, bool) {
-	return c.recorded.Serve(func() ([]byte, bool) { return c.recorded.services.Dispatch("", method, "", request) })
+	return recordedDaemonOf(c).Serve(func() ([]byte, bool) { return recordedDaemonOf(c).services.Dispatch("", method, "", request) })
 }
 
 func (c *DaemonClnt) Call(method string, request, reply interface{}) bool {
@@ -77,23 +78,23 @@ func (c *DaemonClnt) Call(method string, request, reply interface{}) bool {
 // The tester calls this just before it kills the server. What the server saves later is lost, so it must not answer any more.
 func (c *DaemonClnt) checkpointPersister() *Persister {
 	c.kill()
-	return c.recorded.persister.Checkpoint()
+	return recordedDaemonOf(c).persister.Checkpoint()
 }
 
-func (c *DaemonClnt) kill() { c.recorded.Kill() }
+func (c *DaemonClnt) kill() { recordedDaemonOf(c).Kill() }
 
 func (c *DaemonClnt) stateSize() (int, int) {
-	return c.recorded.persister.RaftStateSize(), c.recorded.persister.SnapshotSize()
+	return recordedDaemonOf(c).persister.RaftStateSize(), recordedDaemonOf(c).persister.SnapshotSize()
 }
 
 func (c *DaemonClnt) memSize() uint64 {
 	fmt.Fprintln(rafttrace.Stdout, "raft-trace: the server's memory is NOT checked, because it has no process of its own here.")
 	return 0
 }
-`}
+`
 
 // Without the sockets of the daemons, only the tester's own is left. A client without an address calls the newest one.
-var socketStandIn = standIn{map[string]string{"RPCSrv": "recorded *recordedServer", "RPCClnt": "recordedAddress string"}, `package PACKAGE
+const socketStandIn = `package PACKAGE
 
 import (
 	"sync"
@@ -102,35 +103,36 @@ import (
 	rafttrace RAFTTRACE
 )
 
-type recordedServer struct {
-	address  string
-	services *labrpc.Server
-}
+// The address of each *RPCSrv and *RPCClnt, and the *labrpc.Server at each address.
+var recordedAddresses, recordedServices sync.Map
 
-var recordedServers sync.Map
+func recordedServicesOf(socket interface{}) *labrpc.Server {
+	address, _ := recordedAddresses.Load(socket)
+	services, _ := recordedServices.Load(address)
+	return services.(*labrpc.Server)
+}
 
 func NewRPCSrv(address string) *RPCSrv {
-	s := &recordedServer{address, labrpc.MakeServer()}
-	recordedServers.Store(address, s)
-	recordedServers.Store("", s)
-	return &RPCSrv{recorded: s}
+	s, services := &RPCSrv{}, labrpc.MakeServer()
+	recordedAddresses.Store(s, address)
+	recordedServices.Store(address, services)
+	recordedServices.Store("", services)
+	return s
 }
 
-func (s *RPCSrv) AddService(service interface{}) { s.recorded.services.AddService(labrpc.MakeService(service)) }
+func (s *RPCSrv) AddService(service interface{}) { recordedServicesOf(s).AddService(labrpc.MakeService(service)) }
 
-func (s *RPCSrv) Close() { recordedServers.Delete(s.recorded.address) }
+func (s *RPCSrv) Close() {}
 
-func NewRPCClnt(_, address string) *RPCClnt { return &RPCClnt{recordedAddress: address} }
+func NewRPCClnt(_, address string) *RPCClnt {
+	c := &RPCClnt{}
+	recordedAddresses.Store(c, address)
+	return c
+}
 
 func (c *RPCClnt) Close() {}
 
 func (c *RPCClnt) RPC(method string, request []byte) ([]byte, bool) {
-	return rafttrace.InTester(func() ([]byte, bool) {
-		s, ok := recordedServers.Load(c.recordedAddress)
-		if !ok {
-			return nil, false
-		}
-		return s.(*recordedServer).services.Dispatch("", method, "", request)
-	})
+	return rafttrace.InTester(func() ([]byte, bool) { return recordedServicesOf(c).Dispatch("", method, "", request) })
 }
-`}
+`

@@ -145,9 +145,9 @@ func (files overlay) replaceProcesses(packages []goPackage, mains map[string]str
 }
 
 // addStandIn adds a stand-in to a package. The old functions get the name _, which keeps the imports of their files in use.
-func (files overlay) addStandIn(standIn standIn, p goPackage, words *strings.Replacer) {
+func (files overlay) addStandIn(standIn string, p goPackage, words *strings.Replacer) {
 	path := filepath.Join(p.Dir, "rafttrace_standin.go")
-	text := []byte(strings.Replace(words.Replace(standIn.text), "PACKAGE", p.Name, 1))
+	text := []byte(strings.Replace(words.Replace(standIn), "PACKAGE", p.Name, 1))
 	ours, err := parse(path, text)
 	must(err)
 	missing := ours.functions()
@@ -158,21 +158,15 @@ func (files overlay) addStandIn(standIn standIn, p goPackage, words *strings.Rep
 				delete(missing, name)
 			}
 		}
-		ast.Inspect(s.tree, func(n ast.Node) bool {
-			if t, ok := n.(*ast.TypeSpec); ok && standIn.fields[t.Name.Name] != "" {
-				if fields, ok := t.Type.(*ast.StructType); ok {
-					s.insert(fields.Fields.Opening+1, standIn.fields[t.Name.Name]+"; ")
-				}
-			}
-			return true
-		})
 		if len(s.edits) > 0 {
 			files.add(file, s.applyEdits())
 		}
 	}
 	var names []string
 	for name := range missing {
-		names = append(names, name)
+		if !strings.HasPrefix(name, "recorded") {
+			names = append(names, name)
+		}
 	}
 	if sort.Strings(names); len(names) > 0 {
 		fatalf("in %s, these functions are missing or have other parameters: %s\n%s", p.Dir, strings.Join(names, ", "), unknownTester)

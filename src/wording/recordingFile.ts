@@ -27,7 +27,7 @@ export function problemText(name: string, problem: FileProblem): string {
     case 'bad-gzip':
       return `${name} is damaged: it can’t be unpacked. It may have been changed while it was copied. Copy it again as a binary file.`;
     case 'no-servers':
-      return `${name} has no servers in it. The test may have ended before it started any, or the file is not complete. Record it again.`;
+      return `${name} has no servers in it. The test may have ended before it started any, or the file is not complete. The labs of 2026 need the newest raft-trace.go. Record it again.`;
     case 'other-page':
       return `${name} is a web page, but not the one that the labs’ tester writes when a test fails. That one is named in the test’s output, after “wrote visualization to”.`;
     case 'damaged-page':

@@ -30,7 +30,12 @@ type ClientEnd struct {
 	network *Network
 	server  interface{}
 	enabled bool
+
+	elsewhere forwarder
 }
+
+// A forwarder takes a request to another process, in the lab of 2026.
+type forwarder func(method string, args []byte) ([]byte, bool)
 
 func MakeNetwork() *Network {
 	return &Network{reliable: true, ends: map[interface{}]*ClientEnd{}, servers: map[interface{}]*Server{}}
@@ -104,9 +109,8 @@ func (rn *Network) settings() (reliable, longDelays, longReordering bool) {
 func wait(most time.Duration) { time.Sleep(time.Duration(rand.Int63n(int64(most)))) }
 
 type reqMsg struct {
-	svcMeth  string
-	argsType reflect.Type
-	args     []byte
+	svcMeth string
+	args    []byte
 }
 
 type replyMsg struct {
@@ -115,12 +119,23 @@ type replyMsg struct {
 
 // Call sends a request and waits for the reply. It returns false if there is none.
 func (e *ClientEnd) Call(svcMeth string, args interface{}, reply interface{}) bool {
-	request := reqMsg{svcMeth: svcMeth, argsType: reflect.TypeOf(args)}
 	var text bytes.Buffer
 	if err := labgob.NewEncoder(&text).Encode(args); err != nil {
 		log.Fatal(err)
 	}
-	request.args = text.Bytes()
+	answer, ok := e.send(reqMsg{svcMeth: svcMeth, args: text.Bytes()})
+	if ok {
+		if err := labgob.NewDecoder(bytes.NewReader(answer)).Decode(reply); err != nil {
+			log.Fatal(err)
+		}
+	}
+	return ok
+}
+
+func (e *ClientEnd) send(request reqMsg) ([]byte, bool) {
+	if e.elsewhere != nil {
+		return e.elsewhere(request.svcMeth, request.args)
+	}
 	reliable, longDelays, longReordering := e.network.settings()
 	server := e.network.reach(e)
 	if server == nil {
@@ -129,12 +144,12 @@ func (e *ClientEnd) Call(svcMeth string, args interface{}, reply interface{}) bo
 		} else {
 			wait(100 * time.Millisecond)
 		}
-		return false
+		return nil, false
 	}
 	if !reliable {
 		wait(25 * time.Millisecond)
 		if rand.Intn(10) == 0 {
-			return false
+			return nil, false
 		}
 	}
 	handled := make(chan replyMsg, 1)
@@ -143,32 +158,34 @@ func (e *ClientEnd) Call(svcMeth string, args interface{}, reply interface{}) bo
 		select {
 		case r := <-handled:
 			if e.network.reach(e) != server || !reliable && rand.Intn(10) == 0 {
-				return false
+				return nil, false
 			}
 			if longReordering && rand.Intn(3) > 0 {
 				wait(2 * time.Second)
 			}
-			if err := labgob.NewDecoder(bytes.NewReader(r.reply)).Decode(reply); err != nil {
-				log.Fatal(err)
-			}
-			return true
+			return r.reply, r.reply != nil
 		case <-time.After(100 * time.Millisecond):
 			if e.network.reach(e) != server {
-				return false
+				return nil, false
 			}
 		}
 	}
 }
 
 type Server struct {
-	services map[string]*Service
+	services  map[string]*Service
+	elsewhere forwarder
 }
 
-func MakeServer() *Server { return &Server{map[string]*Service{}} }
+func MakeServer() *Server { return &Server{services: map[string]*Service{}} }
 
 func (rs *Server) AddService(svc *Service) { rs.services[svc.name] = svc }
 
 func (rs *Server) dispatch(req reqMsg) replyMsg {
+	if rs.elsewhere != nil {
+		reply, _ := rs.elsewhere(req.svcMeth, req.args)
+		return replyMsg{reply}
+	}
 	parts := strings.Split(req.svcMeth, ".")
 	return rs.services[parts[0]].dispatch(parts[1], req)
 }
@@ -195,7 +212,7 @@ func (svc *Service) dispatch(methname string, req reqMsg) replyMsg {
 	if !ok {
 		log.Fatalf("labrpc: there is no method %s", req.svcMeth)
 	}
-	args := reflect.New(req.argsType)
+	args := reflect.New(method.Type.In(1))
 	if err := labgob.NewDecoder(bytes.NewReader(req.args)).DecodeValue(args); err != nil {
 		log.Fatal(err)
 	}

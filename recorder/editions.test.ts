@@ -1,0 +1,190 @@
+// Records our own small Raft in the lab of 2026, whose servers are processes, and in the ways in which labs lie on a disk.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { open } from '../src/recordings/import/open.ts';
+import { examine } from '../src/recordings/replay/examine.ts';
+import { readProgram, runTest } from '../src/userCode/wasi/program.ts';
+import { change, type Edition, makeLab, replaceInAll } from './lab.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'raft-editions-'));
+const recorder = join(root, 'raft-trace');
+const temporary = join(root, 'temporary');
+
+beforeAll(() => {
+  mkdirSync(temporary);
+  // Built once, because `go run` would link it for each run.
+  execFileSync('go', ['build', '-o', recorder, join(import.meta.dirname, 'raft-trace.go')]);
+});
+afterAll(() => rmSync(root, { recursive: true }));
+
+/** Returns the folder src of a new lab. */
+const newLab = (edition: Edition) => dirname(makeLab(mkdtempSync(join(root, 'lab-')), edition));
+
+function record(folder: string, ...options: string[]) {
+  const env = { ...process.env, TMPDIR: temporary, GOPROXY: 'off' };
+  const { status, stdout, stderr } = spawnSync(recorder, options, { cwd: folder, env, encoding: 'utf8' });
+  expect(readdirSync(temporary)).toEqual([]);
+  return { status, said: stdout + stderr };
+}
+
+function recordWell(folder: string, ...options: string[]): void {
+  const { status, said } = record(folder, ...options);
+  expect(status, said).toBe(0);
+}
+
+const trace = (folder: string, test: string) => readFileSync(join(folder, 'raft-traces', `${test}.ndjson`));
+
+function expectGoodTrace(file: Uint8Array): void {
+  const opening = open('a trace');
+  opening.push(file);
+  const work = examine(opening);
+  let next = work.next();
+  while (!next.done) next = work.next();
+  expect(next.value.info).toMatchObject({
+    servers: ['n0', 'n1', 'n2'],
+    verdict: { passed: true },
+    skipped: 0,
+    findings: [],
+  });
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}
+
+describe('the lab of 2026', () => {
+  /** What a server prints between its crash and its next start, and how many RPCs all crashed servers send. */
+  function afterCrash(file: Buffer) {
+    const lines: { e: string; n?: number; text?: string; late?: number }[] = `${file}`
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const crash = lines.findIndex(({ e }) => e === 'crash');
+    const meanwhile = lines.slice(
+      crash,
+      lines.findLastIndex(({ e }) => e === 'boot'),
+    );
+    const printers = new Set(meanwhile.flatMap(({ text }) => /^(?:tick|timer) of \d$/.exec(text ?? '') ?? []));
+    const own = [...printers].filter((text) => text.endsWith(`${lines[crash]?.n}`));
+    return { own, ofOthers: printers.size - own.length, late: lines.find(({ e }) => e === 'end')?.late };
+  }
+
+  it('runs without its programs, on virtual time and in WebAssembly, and a killed server does nothing more', () => {
+    const lab = join(newLab(2026), 'raft1');
+    recordWell(lab, '-fast', '1', '-run', 'SnapshotD');
+    const file = trace(lab, 'TestSnapshotD');
+    expectGoodTrace(file);
+    expect(afterCrash(file)).toEqual({ own: [], ofOthers: 4, late: 0 });
+
+    recordWell(lab, '-wasm');
+    const program = readProgram(new Uint8Array(readFileSync(join(lab, 'raft-traces', 'raft.wasm'))));
+    expect(program).toMatchObject({ tests: ['TestSnapshotD', 'TestAgreementB'], useless: [] });
+    expect(new TextDecoder().decode(runTest(program, 'TestSnapshotD', 1).trace ?? undefined)).toBe(`${file}`);
+  });
+
+  it('runs in real time, also with a tester that the student has changed', () => {
+    const src = newLab(2026);
+    replaceInAll(src, /\bTgid\b/g, 'GroupId');
+    change(join(src, 'tester1', 'daemon.go'), 'type DaemonClnt struct {', 'type DaemonClnt struct {\n\tcalls int');
+    change(join(src, 'main', 'raft1d.go'), 'func main() {', 'func main() {\n\tlog.Print("my own main")');
+    const lab = join(src, 'raft1');
+    recordWell(lab);
+    expectGoodTrace(trace(lab, 'TestAgreementB'));
+    const file = trace(lab, 'TestSnapshotD');
+    expectGoodTrace(file);
+    expect(`${file}`.match(/"e":"note".*my own main/g)).toHaveLength(4);
+  });
+
+  it('says what it misses in a tester that it does not know', () => {
+    const src = newLab(2026);
+    replaceInAll(src, /\bwaitInit\b/g, 'awaitStart');
+    const lab = join(src, 'raft1');
+    expect(record(lab)).toMatchObject({
+      status: 2,
+      said: expect.stringMatching(/missing .*: DaemonClnt\.waitInit\n.*differs from the one/),
+    });
+    rmSync(join(src, 'main'), { recursive: true });
+    expect(record(lab)).toMatchObject({ status: 2, said: expect.stringContaining('Copy the folder main') });
+  });
+});
+
+describe('the recorder finds the packages', () => {
+  function move(from: string, to: string): string {
+    mkdirSync(dirname(to), { recursive: true });
+    renameSync(from, to);
+    return to;
+  }
+
+  /** Each makes a lab, and returns the folder of its Raft. */
+  const LAYOUTS: Record<string, () => string> = {
+    'of a clone with any name, whose imports are plain, relative or have a prefix': () => {
+      const src = newLab(2018);
+      change(join(src, 'raft', 'make.go'), '"labrpc"', '"kvdb/labrpc"');
+      change(join(src, 'raft', 'cluster.go'), '"labgob"', '"../labgob"');
+      return join(move(src, join(dirname(src), 'My Raft (copy)')), 'raft');
+    },
+    'in the vendor folder of a GOPATH': () => {
+      const src = newLab(2018);
+      for (const name of ['labrpc', 'labgob']) move(join(src, name), join(src, 'raft', 'vendor', name));
+      return join(src, 'raft');
+    },
+    'that a course supplies as a module, which is vendored': () => {
+      const src = newLab(2021);
+      replaceInAll(src, /"6\.824\/lab/g, '"course.example/lab');
+      for (const name of ['labrpc', 'labgob']) move(join(src, name), join(src, 'vendor', 'course.example', name));
+      write(join(src, 'go.mod'), 'module 6.824\ngo 1.14\nrequire course.example v1.0.0\n');
+      const listed = '# course.example v1.0.0\n## explicit\ncourse.example/labgob\ncourse.example/labrpc\n';
+      write(join(src, 'vendor', 'modules.txt'), listed);
+      return join(src, 'raft');
+    },
+  };
+
+  it.each(Object.entries(LAYOUTS))('%s', (_, make) => {
+    const lab = make();
+    recordWell(lab, '-fast', '1', '-run', 'AgreementB');
+    expectGoodTrace(trace(lab, 'TestAgreementB'));
+  });
+
+  it("with the user's build tags, tests in a package of their own, and a file whose only edit needs no library", () => {
+    const lab = join(newLab(2021), 'raft');
+    write(join(lab, 'cores.go'), 'package raft\nimport "runtime"\nfunc cores() { n := 4; runtime.GOMAXPROCS(n) }\n');
+    const test = 'func TestMine(t *testing.T) { labrpc.MakeNetwork().Cleanup() }';
+    write(
+      join(lab, 'my_test.go'),
+      `//go:build mine\n\npackage raft_test\nimport ("testing"; "6.824/labrpc")\n${test}\n`,
+    );
+    const { status, said } = record(lab, '-fast', '1', '-tags', 'mine', '-run', 'Mine');
+    expect({ status, said }).toEqual({ status: 0, said: expect.stringMatching(/passed .* TestMine .*no server/) });
+  });
+});
+
+describe('the recorder says what to do', () => {
+  it('in a folder without tests', () => {
+    expect(record(dirname(newLab(2025)))).toMatchObject({
+      status: 2,
+      said: expect.stringMatching(/^ {2}cd src\/raft1$/m),
+    });
+  });
+
+  it('if a file whose imports it has changed does not compile', () => {
+    const lab = join(newLab(2018), 'raft');
+    write(join(lab, 'half.go'), 'package raft\nimport "labrpc"\nvar half labrpc.Half\n');
+    expect(record(lab, '-fast', '1')).toMatchObject({
+      status: 2,
+      said: expect.stringMatching(/^half\.go:3:\d+: .*Half[\s\S]*your code doesn't compile yet/m),
+    });
+  });
+
+  it('without the module porcupine', () => {
+    const lab = join(newLab(2025), 'raft1');
+    write(join(lab, 'check.go'), 'package raft\nimport _ "github.com/anishathalye/porcupine"\n');
+    expect(record(lab)).toMatchObject({
+      status: 2,
+      said: expect.stringContaining('  go get github.com/anishathalye/porcupine@v1.0.3\n'),
+    });
+  });
+});
