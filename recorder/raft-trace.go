@@ -3,9 +3,9 @@
 
 //go:build ignore
 
-// raft-trace records what your Raft does while the tests of MIT's 6.824 or 6.5840 run. It doesn't change your files.
+// raft-trace records what your code does while the tests of MIT's 6.824 or 6.5840 run. It doesn't change your files.
 //
-//	cd src/raft                                     the folder with your Raft (since 2025: src/raft1)
+//	cd src/raft                                     the folder with a lab's tests (since 2025: src/raft1)
 //	go run raft-trace.go -run 3B                    runs these tests and writes one trace for each
 //	go run raft-trace.go -fast 100 -run 3C          the same on virtual time, with 100 seeds, until a test fails
 //	go run raft-trace.go -wasm                      writes one file with your tests that can run in the page
@@ -709,7 +709,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			"and these tests use none with that name and four parameters.%s", folderHint())
 	}
 	if o.virtual() {
-		patchRuntime(compiler, files.add)
+		patchRuntime(compiler.outsideModuleCache(), files.add)
 	}
 }
 
@@ -2165,11 +2165,14 @@ func (files overlay) addStandIn(standIn string, p goPackage, words *strings.Repl
 // The installed Go, and whether it can do what the options ask for.
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH, GOMODCACHE string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()
 	if err != nil {
+		if failed, ok := err.(*exec.ExitError); ok { // For example, the go.mod asks for a newer Go.
+			fatalf("the command `go env` fails:\n%s", failed.Stderr)
+		}
 		fatalf("the command `go env` fails: %v", err)
 	}
 	must(json.Unmarshal(text, &c))
@@ -2186,6 +2189,23 @@ func (c toolchain) minor() int {
 		return n
 	}
 	return 99
+}
+
+// outsideModuleCache returns the same Go, under a path at which an overlay may patch its runtime. If a go.mod asks for a newer
+// Go, that is downloaded into the module cache, and since Go 1.25 no file there may be replaced.
+func (c toolchain) outsideModuleCache() toolchain {
+	if c.minor() < 25 || !strings.HasPrefix(c.GOROOT, c.GOMODCACHE+string(filepath.Separator)) {
+		return c
+	}
+	link := filepath.Join(temporaryFolder, "go")
+	if err := os.Symlink(c.GOROOT, link); err != nil {
+		fatalf("virtual time can't use the %s that Go has downloaded for this go.mod: %v\nInstall it from https://go.dev/dl", c.GOVERSION, err)
+	}
+	os.Setenv("PATH", filepath.Join(c.GOROOT, "bin")+string(filepath.ListSeparator)+os.Getenv("PATH"))
+	os.Setenv("GOTOOLCHAIN", "local")
+	os.Setenv("GOROOT", link)
+	c.GOROOT = link
+	return c
 }
 
 // check ends the program if this Go can't run with these options.

@@ -1,6 +1,6 @@
-// raft-trace records what your Raft does while the tests of MIT's 6.824 or 6.5840 run. It doesn't change your files.
+// raft-trace records what your code does while the tests of MIT's 6.824 or 6.5840 run. It doesn't change your files.
 //
-//	cd src/raft                                     the folder with your Raft (since 2025: src/raft1)
+//	cd src/raft                                     the folder with a lab's tests (since 2025: src/raft1)
 //	go run raft-trace.go -run 3B                    runs these tests and writes one trace for each
 //	go run raft-trace.go -fast 100 -run 3C          the same on virtual time, with 100 seeds, until a test fails
 //	go run raft-trace.go -wasm                      writes one file with your tests that can run in the page

@@ -113,6 +113,6 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			"and these tests use none with that name and four parameters.%s", folderHint())
 	}
 	if o.virtual() {
-		patchRuntime(compiler, files.add)
+		patchRuntime(compiler.outsideModuleCache(), files.add)
 	}
 }

@@ -6,17 +6,21 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
 )
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH, GOMODCACHE string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()
 	if err != nil {
+		if failed, ok := err.(*exec.ExitError); ok { // For example, the go.mod asks for a newer Go.
+			fatalf("the command `go env` fails:\n%s", failed.Stderr)
+		}
 		fatalf("the command `go env` fails: %v", err)
 	}
 	must(json.Unmarshal(text, &c))
@@ -33,6 +37,23 @@ func (c toolchain) minor() int {
 		return n
 	}
 	return 99
+}
+
+// outsideModuleCache returns the same Go, under a path at which an overlay may patch its runtime. If a go.mod asks for a newer
+// Go, that is downloaded into the module cache, and since Go 1.25 no file there may be replaced.
+func (c toolchain) outsideModuleCache() toolchain {
+	if c.minor() < 25 || !strings.HasPrefix(c.GOROOT, c.GOMODCACHE+string(filepath.Separator)) {
+		return c
+	}
+	link := filepath.Join(temporaryFolder, "go")
+	if err := os.Symlink(c.GOROOT, link); err != nil {
+		fatalf("virtual time can't use the %s that Go has downloaded for this go.mod: %v\nInstall it from https://go.dev/dl", c.GOVERSION, err)
+	}
+	os.Setenv("PATH", filepath.Join(c.GOROOT, "bin")+string(filepath.ListSeparator)+os.Getenv("PATH"))
+	os.Setenv("GOTOOLCHAIN", "local")
+	os.Setenv("GOROOT", link)
+	c.GOROOT = link
+	return c
 }
 
 // check ends the program if this Go can't run with these options.
