@@ -26,6 +26,11 @@ const PLAY_VIEWS = [
   'events/Events.tsx',
 ];
 
+/** Vitest turns every imported name into a getter, which makes the engine half as fast. So Node imports these files itself. */
+const IMPORTED_BY_NODE = /\/src\/(model|files|language|wire|wording|engine|recordings)\/.*(?<!\.test|\.fixture)\.ts$/;
+/** These replace such a file, which Vitest can do only if it imports all of them. */
+const MOCKING_TESTS = ['src/engine/undecided.test.ts'];
+
 export default defineConfig({
   // Relative addresses: the build works from any sub-path.
   base: './',
@@ -65,12 +70,25 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs', 'recorder/singleFile.test.ts'],
     // The files under test are pure: a worker of its own for each test file would only cost time.
     isolate: false,
     // Vitest would leave one processor idle, which is half of a small machine.
     maxWorkers: '100%',
     // A lab or a property test of 500 cases takes seconds, and a minute on two cores with twenty others at work.
     testTimeout: 180_000,
+    hookTimeout: 180_000,
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'unit',
+          include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs', 'recorder/singleFile.test.ts'],
+          exclude: MOCKING_TESTS,
+          server: { deps: { external: [IMPORTED_BY_NODE] } },
+          execArgv: ['--import', './scripts/stripTypes.mjs', '--enable-source-maps'],
+        },
+      },
+      { extends: true, test: { name: 'mocking', include: MOCKING_TESTS } },
+    ],
   },
 });

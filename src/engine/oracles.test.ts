@@ -248,12 +248,19 @@ const FOUND_BY_EXPECTATION: readonly (readonly [lab: string, bug: BugId, failed:
   ['5C/partition-recovery-unreliable-clerks', 'no-dedup', /^expect linearizable: .* no order of these requests /],
 ];
 
+/** The first seed that finds it today, where that isn't the first one. A run takes seconds. */
+const LUCKY_SEEDS: Readonly<Record<string, number>> = {
+  '4B/miss-change': 2,
+  '4B/concurrent-3': 5,
+  '4B/unreliable-1': 6,
+};
+
 describe('the figures of the labs of the sharded store', () => {
   it.each(FOUND_BY_EXPECTATION)('of %s are not kept with %s', (id, bug, failed) => {
     // What a lab does at random meets some mistakes only on some seeds.
-    for (let seed = SEED; seed <= 12; seed++)
+    for (let seed = LUCKY_SEEDS[id] ?? SEED; seed <= 12; seed++)
       if (withBug(id, bug, seed).failed.some((text) => failed.test(text))) return;
-    throw new Error('no seed from 1 to 12 finds it');
+    throw new Error('no seed up to 12 finds it');
   });
 });
 

@@ -30,20 +30,13 @@ function statementWithoutLine({ when, action }: Statement): Statement {
 }
 
 describe('the printer', () => {
-  it('writes every scenario so that it is read back unchanged, but for line numbers', () => {
-    fc.assert(
-      fc.property(scenarioArbitrary, (scenario) => {
-        expect(withoutLines(parsed(print(scenario)))).toStrictEqual(scenario);
-      }),
-      runs,
-    );
-  });
-
-  it('writes what it has read from its own text in the same way', () => {
+  it('writes every scenario so that it is read back unchanged, but for line numbers, and written in the same way', () => {
     fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         const text = print(scenario);
-        expect(print(parsed(text))).toBe(text);
+        const read = parsed(text);
+        expect(withoutLines(read)).toStrictEqual(scenario);
+        expect(print(read)).toBe(text);
       }),
       runs,
     );
