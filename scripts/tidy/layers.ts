@@ -73,8 +73,8 @@ const PROTOCOL = /^src\/userCode\/\w+\/protocol\.ts$/;
 const isDoor = (from: string, to: string, kind: string) =>
   kind === 'url' && DOORS.some((door) => door.from === from && door.to === to);
 
-/** Replaying a recording is a part of the engine, although it lies beside the importers. */
-const isReplay = (path: string) => path.startsWith('src/recordings/replay/');
+/** Replaying and judging a recording is one part of the engine, although it lies beside the importers. */
+const isReplay = (path: string) => /^src\/recordings\/(replay|explain|services)\//.test(path);
 
 function layerOf(path: string): string | null {
   const [root, folder, inner] = path.split('/');
@@ -84,7 +84,7 @@ function layerOf(path: string): string | null {
 }
 
 function enginePart(path: string): string {
-  return (path.split('/')[2] ?? '').replace(/\.ts$/, '');
+  return isReplay(path) ? 'replay' : (path.split('/')[2] ?? '').replace(/\.ts$/, '');
 }
 
 function engineRank(path: string): number {
@@ -136,7 +136,11 @@ export function doorRule(sources: readonly Source[]): string[] {
     const layer = layerOf(path);
     if ((layer !== 'ui' && layer !== 'main') || isTest(path)) return [];
     return imports.flatMap(({ to, kind, line }) => {
-      if (!/^src\/(engine|recordings\/replay|userCode)\//.test(to) || PROTOCOL.test(to) || isDoor(path, to, kind))
+      if (
+        !/^src\/(engine|recordings\/(replay|explain|services)|userCode)\//.test(to) ||
+        PROTOCOL.test(to) ||
+        isDoor(path, to, kind)
+      )
         return [];
       const doors = DOORS.map(({ from }) => from).join(' and ');
       return [`${path}:${line}: names ${to}. Only ${doors} do so, as the address of a worker; ask through them.`];

@@ -10,13 +10,15 @@ import { open } from '../recordings/import/open.ts';
 import { examineEach } from '../recordings/replay/examine.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
 import { runProgram, UsageError } from './program.ts';
+import { createFolderReport, recordingsIn } from './traceFolder.ts';
 import { runJson } from './traceJson.ts';
 import { EXIT_STATUS, runLines } from './traceReport.ts';
 
-const USAGE = `npm run -s trace -- FILE... [--json]
+const USAGE = `npm run -s trace -- FILE|FOLDER... [--json]
 
 FILE    a recording: a trace of the recorder (docs/trace.md), a state trace of etcd's Raft, the page that the labs' tester
         writes when a test fails, or RAFT-VIZ events. It may be compressed with gzip, and may have several runs.
+FOLDER  all recordings in it (*.ndjson, *.jsonl, also with .gz). Each problem is told once, and a summary counts them.
 --json  print one line of JSON per run
 
 Exit status: 0 if nothing is wrong, 1 if a rule of Raft was broken or the test failed, 2 if a file can't be read or is incomplete,
@@ -69,17 +71,17 @@ function openFile(path: string): number {
   } catch {
     throw new UsageError(`${path}: there is no such file, or it can’t be read.`);
   }
-  throw new UsageError(`${path} isn’t a file. Name the recordings in it.`);
+  throw new UsageError(`${path} is neither a file nor a folder.`);
 }
 
-/** Prints what is found in a file, and returns its exit status. */
-function check(path: string, json: boolean): number {
+/** Prints what is found in a file, and returns its exit status; null: it can't be read. */
+function check(path: string, json: boolean, linesOf = runLines): number | null {
   try {
     const runs = readRuns(path);
     const lines = runs.flatMap((info) =>
       json
         ? printableJson({ file: path, ok: info.outcome === 'ok', ...runJson(info) })
-        : runLines(path, info, runs.length).map(printable),
+        : linesOf(path, info, runs.length).map(printable),
     );
     process.stdout.write(`${lines.join('\n')}\n`);
     // A broken rule counts, even if another run of the file can't be checked.
@@ -87,7 +89,28 @@ function check(path: string, json: boolean): number {
     return statuses.includes(1) ? 1 : Math.max(...statuses);
   } catch (error) {
     process.stderr.write(`${printable(errorText(path, error))}\n`);
+    return null;
+  }
+}
+
+function checkFolder(folder: string, json: boolean): number {
+  const paths = recordingsIn(folder);
+  if (paths.length === 0) {
+    process.stderr.write(`${printable(folder)} has no recordings: no file in it ends in .ndjson or .jsonl.\n`);
     return 2;
+  }
+  const { linesOf, summary } = createFolderReport();
+  const statuses = paths.map((path) => check(path, json, linesOf));
+  const unreadable = statuses.filter((status) => status === null).length;
+  if (!json && paths.length > 1) process.stdout.write(`${summary(unreadable).map(printable).join('\n')}\n`);
+  return statuses.reduce<number>((worst, status) => Math.max(worst, status ?? 2), 0);
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
   }
 }
 
@@ -98,7 +121,7 @@ function errorText(path: string, error: unknown): string {
 
 function main(words: readonly string[]): number {
   const { files, json } = readWords(words);
-  return files.reduce((status, path) => Math.max(status, check(path, json)), 0);
+  return Math.max(...files.map((path) => (isFolder(path) ? checkFolder(path, json) : (check(path, json) ?? 2))));
 }
 
 function readWords(words: readonly string[]): { readonly files: readonly string[]; readonly json: boolean } {

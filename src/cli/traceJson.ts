@@ -1,6 +1,7 @@
 // A run of a recording as `trace --json` prints it. Scripts depend on these fields, so findings have English sentences here.
-import type { Finding, RecordingInfo, Remark } from '../model/recording.ts';
+import type { Explanation, Finding, Reason, RecordingInfo, Remark } from '../model/recording.ts';
 import { encodingText } from '../wording/encoding.ts';
+import { FAILURE_TEXTS, reasonDetail, reasonTitle } from '../wording/failures.ts';
 import { findingDetail, findingTitle } from '../wording/findings.ts';
 
 export interface FindingJson extends Omit<Finding, 'facts' | 'rule' | 'later'> {
@@ -10,20 +11,35 @@ export interface FindingJson extends Omit<Finding, 'facts' | 'rule' | 'later'> {
   readonly later: readonly FindingJson[];
 }
 
+/** A finding or a clue. `id` names its kind, and stays when the sentences change. */
+interface ReasonJson extends Pick<Reason, 'kind' | 'nodes' | 'index' | 'code' | 'step' | 'at'> {
+  readonly id: string;
+  readonly title: string;
+  readonly detail: string;
+}
+
+interface ExplanationJson extends Omit<Explanation, 'cause' | 'signs'> {
+  readonly meaning: string | null;
+  readonly cause: ReasonJson | null;
+  readonly signs: readonly ReasonJson[];
+}
+
 type RemarkJson = Remark | { readonly code: 'encoding'; readonly line: number; readonly message: string };
 
-export interface RunJson extends Omit<RecordingInfo, 'findings' | 'firstWrong' | 'remarks'> {
+export interface RunJson extends Omit<RecordingInfo, 'findings' | 'firstWrong' | 'explanation' | 'remarks'> {
+  readonly explanation: ExplanationJson | null;
   readonly findings: readonly FindingJson[];
   readonly firstWrong: FindingJson | null;
   readonly remarks: readonly RemarkJson[];
 }
 
 export function runJson(info: RecordingInfo): RunJson {
-  const { findings, firstWrong, remarks } = info;
+  const { findings, firstWrong, explanation, remarks } = info;
   return {
     ...info,
     findings: findings.map(findingJson),
     firstWrong: firstWrong && findingJson(firstWrong),
+    explanation: explanation && explanationJson(explanation),
     remarks: remarks.map(remarkJson),
   };
 }
@@ -34,6 +50,31 @@ function findingJson(finding: Finding): FindingJson {
   // Released reports have an older name for this rule.
   const rule = finding.rule === 'isStale' ? 'ignoreStaleReply' : finding.rule;
   return { kind, rule, invariant, index, title, detail, nodes, code, step, at, times, later: later.map(findingJson) };
+}
+
+function explanationJson(explanation: Explanation): ExplanationJson {
+  const { failure, cause, signs } = explanation;
+  return {
+    ...explanation,
+    meaning: FAILURE_TEXTS[failure],
+    cause: cause && reasonJson(cause),
+    signs: signs.map(reasonJson),
+  };
+}
+
+function reasonJson(reason: Reason): ReasonJson {
+  const { kind, facts, nodes, index, code, step, at } = reason;
+  return {
+    kind,
+    id: facts.code,
+    title: reasonTitle(reason),
+    detail: reasonDetail(reason),
+    nodes,
+    index,
+    code,
+    step,
+    at,
+  };
 }
 
 function remarkJson(remark: Remark): RemarkJson {

@@ -1,48 +1,94 @@
-// What `npm run -s trace` prints about one run of a recording.
+// What `npm run -s trace` prints about one run of a recording: the test's message, its cause, and then the rest.
 
-import type { Finding, Outcome, RecordingInfo } from '../model/recording.ts';
-import { findingDetail, findingTitle } from '../wording/findings.ts';
+import {
+  type Explanation,
+  isClue,
+  type Outcome,
+  otherFindings,
+  type Reason,
+  type RecordingInfo,
+} from '../model/recording.ts';
+import { cantTellText, FAILURE_TEXTS, reasonDetail, reasonTitle, ruledOutText } from '../wording/failures.ts';
 import { CUT_FILE, remarkText } from '../wording/recordingFile.ts';
-import { checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
+import { checkedCount, checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
 
 export const EXIT_STATUS: Readonly<Record<Outcome, number>> = { ok: 0, fail: 1, part: 2, unchecked: 2 };
 
 const MARKS: Readonly<Record<Outcome, string>> = { ok: 'ok  ', fail: 'FAIL', part: 'part', unchecked: 'none' };
 
-/** `runs`: how many the file has. The lines contain the user's text as it is. */
-export function runLines(path: string, info: RecordingInfo, runs: number): string[] {
-  const { title, servers, endsAt, verdict, findings, firstWrong, checked } = info;
-  const isTimed = !info.untold.includes('times');
+/** Later broken rules often follow from the first ones, so they get only their title. */
+const MOST_IN_FULL = 3;
+
+/** The first line. `runs`: how many the file has. */
+export function runHeading(path: string, info: RecordingInfo, runs: number): string {
+  const { title, servers, endsAt, verdict } = info;
   const facts = [
     title,
     ...(servers.length === 0 ? [] : [servers.length === 1 ? '1 server' : `${servers.length} servers`]),
-    ...(isTimed ? [seconds(endsAt)] : []),
+    ...(info.untold.includes('times') ? [] : [seconds(endsAt)]),
     ...(verdict ? [verdict.passed ? 'the test passed' : 'the test failed'] : []),
   ];
-  const lines = findings.flatMap((finding) => findingLines(finding, finding === firstWrong, isTimed));
-  if (verdict?.passed === false) {
-    const said = verdict.said.find((text) => /fail|error|expected|agree/i.test(text));
-    if (said !== undefined) lines.push(`The test said: ${withoutDate(said)}`);
-    if (findings.length === 0 && checked.length > 0)
-      lines.push('No rule of Raft was broken, as far as this recording shows.');
-  }
-  if (info.isCut) lines.push(CUT_FILE);
-  lines.push(...info.remarks.map(remarkText), checkedText(checked), ...uncheckedTexts(info.unchecked));
   const place = runs === 1 ? path : `${path}, run ${info.run} (line ${info.line})`;
-  return [`${MARKS[info.outcome]} ${place}: ${facts.join(', ')}`, ...lines.map((line) => `     ${line}`)];
+  return `${MARKS[info.outcome]} ${place}: ${facts.join(', ')}`;
 }
 
-/** Go prints the date and time of its clock first, which means nothing in virtual time. */
-const withoutDate = (said: string) => said.replace(/^\s*\d{4}\/\d\d\/\d\d [\d:.]+ /, '').trim();
-
-function findingLines(finding: Finding, isFirst: boolean, isTimed: boolean): string[] {
-  const { kind, facts, at, step, times } = finding;
-  const what = kind === 'hint' ? 'hint' : isFirst ? 'first broken rule' : 'broken rule';
-  const when = isTimed ? `${seconds(at)}, step ${step}` : `step ${step}`;
-  return [
-    `${when}, ${what}: ${findingTitle(facts.code)}${times > 1 ? ` (${times} times)` : ''}`,
-    `  ${findingDetail(finding)}`,
+/** The lines contain the user's text as it is. */
+export function runLines(path: string, info: RecordingInfo, runs: number): string[] {
+  const lines = [
+    ...(info.explanation ? explanationLines(info, info.explanation) : []),
+    ...findingLines(info),
+    ...(info.isCut ? [CUT_FILE] : []),
+    ...info.remarks.map(remarkText),
+    ...coverageLines(info),
   ];
+  return [runHeading(path, info, runs), ...lines.map((line) => `     ${line}`)];
+}
+
+function explanationLines(info: RecordingInfo, explanation: Explanation): string[] {
+  const { message, failure, cause, signs } = explanation;
+  const meaning = FAILURE_TEXTS[failure];
+  const said = failure === 'hang' && info.verdict?.isHang ? 'The recorder ended the test' : 'The test said';
+  const ruledOut = cause ? '' : ruledOutText(explanation, info);
+  return [
+    message === null ? 'The recording doesn’t have the test’s message.' : `${said}: ${message.replaceAll('\n', ' ')}`,
+    ...(meaning ? [`  ${meaning}`] : []),
+    ...(cause ? reasonLines(info, cause, isClue(cause) ? 'likely cause' : `likely cause, ${kindOf(info, cause)}`) : []),
+    ...(cause ? [] : [cantTellText(explanation, info)]),
+    ...signs.flatMap((sign) => reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign))),
+    ...(ruledOut ? [`Ruled out: ${ruledOut}`] : []),
+  ];
+}
+
+function kindOf({ firstWrong }: RecordingInfo, { kind, facts }: Reason): string {
+  return kind === 'hint' ? 'hint' : facts.code === firstWrong?.facts.code ? 'first broken rule' : 'broken rule';
+}
+
+/** Those that the explanation hasn't told. Beside a cause, they are kept short. */
+function findingLines(info: RecordingInfo): string[] {
+  const { explanation } = info;
+  const others = otherFindings(info);
+  const inFull = explanation?.cause
+    ? others.filter((one) => one === info.firstWrong)
+    : others.filter(
+        ({ kind }, i) => i < MOST_IN_FULL || (!explanation && kind === 'hint') || others[i] === info.firstWrong,
+      );
+  return others.flatMap((one) =>
+    reasonLines(info, one, kindOf(info, one)).slice(0, inFull.includes(one) ? undefined : 1),
+  );
+}
+
+function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string): string[] {
+  const { at, step } = reason;
+  const when = untold.includes('times') ? `step ${step}` : `${seconds(at)}, step ${step}`;
+  const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
+  return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, `  ${reasonDetail(reason)}`];
+}
+
+/** Where something is wrong, only what the recording lacks is worth its lines. */
+function coverageLines({ outcome, checked, unchecked }: RecordingInfo): string[] {
+  if (outcome !== 'fail' || checked.length <= 1) return [checkedText(checked), ...uncheckedTexts(unchecked)];
+  const lacking = unchecked.filter(({ code }) => code !== 'no-case' && code !== 'no-clients');
+  return [`${checkedCount(checked)}. --json lists them.`, ...uncheckedTexts(lacking)];
 }
 
 const seconds = (at: number) => `${(at / 1000).toFixed(1)} s`;

@@ -54,7 +54,7 @@ export function withTools(run: Run, clock: Clock = null): Engine {
     if (!next.done) return { type: 'reading', share: next.value };
     file = null;
     const { timeline, info } = next.value;
-    seek(timeline, cursor ?? { step: (info.firstWrong ?? info.findings[0])?.step ?? 0 });
+    seek(timeline, cursor ?? { step: (info.explanation ?? info.firstWrong ?? info.findings[0])?.step ?? 0 });
     return { type: 'opened', info, frame: run.showRecording(timeline) };
   }
 

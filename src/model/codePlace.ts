@@ -16,7 +16,17 @@ export interface CodePlace {
 export type PlacesByField = Readonly<Record<string, CodePlace>>;
 
 /** What a line of the program did. */
-export type CodeDeed = 'set' | 'replied' | 'sent' | 'applied' | 'saved' | 'proposed' | 'waits' | 'locked';
+export type CodeDeed =
+  | 'set'
+  | 'replied'
+  | 'sent'
+  | 'applied'
+  | 'saved'
+  | 'proposed'
+  | 'waits'
+  | 'locked'
+  | 'failed'
+  | 'called';
 
 /** A line of the program that has to do with a finding. */
 export interface CodePointer {

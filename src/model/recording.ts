@@ -1,8 +1,10 @@
 // What the page is told about a run that was recorded elsewhere: where it comes from, how its fields were understood, and
 // what is wrong with it. The run itself is an ordinary world.
 
+import type { Clue, Suspect } from './clue.ts';
 import type { CodePlace, CodePointer } from './codePlace.ts';
 import type { EncodingProblem } from './encoding.ts';
+import type { Failure } from './failure.ts';
 import type { FindingFacts } from './findingFacts.ts';
 import type { LogIndex, NodeId, StepIndex, Tick } from './ids.ts';
 import type { InvariantId } from './invariants.ts';
@@ -85,6 +87,36 @@ export interface Finding {
   readonly times: number;
   /** Where else, but no more than a reader would look at. Empty for a hint. */
   readonly later: readonly Finding[];
+}
+
+export type Reason = Finding | Clue;
+
+export const isClue = (reason: Reason): reason is Clue => reason.kind === 'cause' || reason.kind === 'symptom';
+
+/** Why a test failed, as far as its recording shows. */
+export interface Explanation {
+  /** The test's own words; null: the recording doesn't have them. */
+  readonly message: string | null;
+  readonly failure: Failure;
+  /** null: we can't tell. */
+  readonly cause: Reason | null;
+  /** What else has to do with the failure, the most telling first. */
+  readonly signs: readonly Reason[];
+  /** What was looked for, could have been seen, and isn't there. */
+  readonly ruledOut: readonly Suspect[];
+  /** Where to look first: at the cause, or else at the first sign or broken rule, or else at the failure. */
+  readonly step: StepIndex;
+}
+
+/** What an explanation tells, in its order. */
+export function explainedBy(explanation: Explanation | null): Reason[] {
+  return explanation ? [...(explanation.cause ? [explanation.cause] : []), ...explanation.signs] : [];
+}
+
+/** The findings that the explanation doesn't tell. */
+export function otherFindings({ findings, explanation }: Pick<RecordingInfo, 'findings' | 'explanation'>): Finding[] {
+  const told = explainedBy(explanation).filter((reason) => !isClue(reason));
+  return findings.filter(({ facts }) => !told.some((reason) => reason.facts.code === facts.code));
 }
 
 /** Why a file can't be opened. Lines count from 1. */
@@ -196,6 +228,8 @@ export interface RecordingInfo {
   readonly findings: readonly Finding[];
   /** The first broken rule; if there is none, null. */
   readonly firstWrong: Finding | null;
+  /** null: no test has failed. */
+  readonly explanation: Explanation | null;
   readonly outcome: Outcome;
   /** Every rule is in one of these two lists. A rule is checked if it was applied to at least one case. */
   readonly checked: readonly RecordingRule[];

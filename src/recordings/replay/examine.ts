@@ -7,6 +7,7 @@ import {
   type Remark,
   type RunSummary,
 } from '../../model/recording.ts';
+import { explain } from '../explain/explain.ts';
 import { portion } from '../import/importer.ts';
 import type { Opening, UnreadRun } from '../import/open.ts';
 import type { Recording } from '../import/recording.ts';
@@ -67,6 +68,7 @@ function* examineRun(read: UnreadRun, run: number, corrections: Corrections): Ge
     fields,
     findings,
     firstWrong: findings.find(({ kind }) => kind === 'rule') ?? null,
+    explanation: explain(recording, judged),
     outcome: outcomeOf(recording, judged),
     checked,
     unchecked,

@@ -29,9 +29,9 @@ function useTrouble(): { readonly text: string; readonly tab: TabId } | null {
   const outcome = usePage((state) => (selectIsRecording(state) ? state.recording?.outcome : undefined));
   if (failed > 0) return { text: `${count(failed, 'expectation')} failed`, tab: 'checks' };
   if (isIllegal) return { text: 'Not linearizable', tab: 'history' };
+  if (outcome === 'fail') return { text: 'The test failed', tab: 'findings' };
   if (outcome === 'unchecked') return { text: 'Nothing checked', tab: 'findings' };
   if (isOdd) return { text: 'Something looks odd', tab: 'findings' };
-  if (outcome === 'fail') return { text: 'This run failed', tab: 'findings' };
   return outcome === 'part' ? { text: 'Not all checked', tab: 'findings' } : null;
 }
 

@@ -3,48 +3,57 @@
 import { useState } from 'react';
 import {
   CHOSEN_RUN,
+  explainedBy,
   type FieldMeaning,
-  type Finding,
+  isClue,
   missingState,
+  otherFindings,
+  type Reason,
   type RecordingInfo,
 } from '../../../model/recording.ts';
 import { count } from '../../../wording/amounts.ts';
-import { findingDetail, findingTitle } from '../../../wording/findings.ts';
+import { reasonDetail, reasonTitle } from '../../../wording/failures.ts';
+import { findingTitle } from '../../../wording/findings.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
 import { checkedCount, checkedText, OUTCOME_WORDS, runsText, uncheckedTexts } from '../../../wording/recordingRules.ts';
 import { listed } from '../../../wording/richText.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectRecording, selectStep } from '../../store/selectors.ts';
+import { selectRecording } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
-import { select } from '../../store/view.ts';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
+import { FailedTest } from './FailedTest.tsx';
+import { ReasonList } from './ReasonList.tsx';
 import './debug.css';
 
 /** The tab "Findings". */
 export default function Findings() {
   const recording = usePage(selectRecording);
   if (recording === null) return null;
-  const rules = recording.findings.filter(({ kind }) => kind === 'rule');
-  const hints = recording.findings.filter(({ kind }) => kind === 'hint');
+  const { explanation, verdict } = recording;
+  const others = otherFindings(recording);
+  const rules = others.filter(({ kind }) => kind === 'rule');
+  const hints = others.filter(({ kind }) => kind === 'hint');
   const gap = unchecked(recording);
   return (
     <div className="findings">
       <section aria-label="What is wrong">
         <h2>{headline(rules.length, hints.length, recording)}</h2>
+        <Runs recording={recording} />
+        {explanation && <FailedTest recording={recording} explanation={explanation} />}
         {gap && <p>{gap}</p>}
         {recording.format === 'etcd' && (
           <p>etcd doesn’t record when a server stops. Until it restarts, it’s shown as it was last seen.</p>
         )}
         {recording.isCut && <p>{CUT_FILE}</p>}
-        <Runs recording={recording} />
-        <TestVerdict recording={recording} />
-        <FindingList findings={rules} />
+        {verdict?.passed && <p className="muted">The test passed.</p>}
+        {explanation && rules.length > 0 && <h3 className="heading">Broken rules</h3>}
+        <ReasonList reasons={rules} />
         {hints.length > 0 && (
           <>
             <h3 className="heading">Allowed, but probably not what you want</h3>
-            <FindingList findings={hints} />
+            <ReasonList reasons={hints} />
           </>
         )}
         {recording.remarks.map((remark) => (
@@ -60,7 +69,7 @@ export default function Findings() {
           <button type="button" className="button" onClick={() => showStart(true)}>
             Open another file…
           </button>
-          {recording.findings.length > 0 && (
+          {(recording.findings.length > 0 || explanation) && (
             <CopyButton label="Copy the findings" text={() => findingsText(recording)} />
           )}
         </div>
@@ -108,14 +117,15 @@ function Coverage({ recording: { checked, unchecked: others } }: { readonly reco
 }
 
 /** The findings for a message to a colleague: a recording can't be part of a link. */
-const findingsText = ({ title, findings }: RecordingInfo): string =>
-  [
-    title,
-    ...findings.map(({ at, step, times, facts }) => {
-      const often = times > 1 ? ` (${times} times)` : '';
-      return `${secondsText(at)} s, step ${countText(step)}: ${findingTitle(facts.code)}${often}. ${findingDetail({ facts })}`;
-    }),
-  ].join('\n');
+function findingsText(recording: RecordingInfo): string {
+  const { title, explanation } = recording;
+  const line = (reason: Reason) => {
+    const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
+    return `${secondsText(reason.at)} s, step ${countText(reason.step)}: ${reasonTitle(reason)}${often}. ${reasonDetail(reason)}`;
+  };
+  const said = explanation?.message ? [`The test failed: ${explanation.message}`] : [];
+  return [title, ...said, ...[...explainedBy(explanation), ...otherFindings(recording)].map(line)].join('\n');
+}
 
 /** What the checks read beside the servers' persistent state. */
 const CHECKED = /^(commitIndex|(last|prev)Log(Index|Term)|entries|leaderCommit|voteGranted|success)$/;
@@ -138,74 +148,14 @@ function unchecked({ untold, fields }: RecordingInfo): string {
     : '';
 }
 
-function headline(rules: number, hints: number, { outcome, checked, format, firstWrong }: RecordingInfo): string {
+function headline(rules: number, hints: number, recording: RecordingInfo): string {
+  const { outcome, checked, format, firstWrong, explanation } = recording;
   if (format === 'lab-page' && firstWrong) return findingTitle(firstWrong.facts.code);
+  if (explanation) return explanation.failure === 'hang' ? 'The test hangs' : 'The test failed';
   if (rules > 0) return rules === 1 ? 'This run breaks a rule of Raft' : `This run breaks ${rules} rules of Raft`;
   if (checked.length === 0) return 'This file has nothing that can be checked';
   if (hints > 0) return 'No rule is broken, but something looks odd';
   return outcome === 'part' ? 'This recording is incomplete' : 'No broken rule found';
-}
-
-function TestVerdict({ recording: { verdict } }: { readonly recording: RecordingInfo }) {
-  if (verdict === null) return null;
-  const reason = verdict.passed ? undefined : reasonIn(verdict.said);
-  return (
-    <p className="muted">
-      {verdict.passed ? 'The test passed' : 'The test failed'}
-      {reason === undefined ? '.' : <>: “{reason}”</>}
-    </p>
-  );
-}
-
-/** The line in which a lab's test says what went wrong, without Go's date and time. */
-function reasonIn(said: readonly string[]): string | undefined {
-  const reason = said.findLast((line) =>
-    /error|failed to|check \w+ failed|expected|panic|race|too (long|many|few)/i.test(line),
-  );
-  return reason?.replace(/^\s*(\d{4}\/\d\d\/\d\d [\d:.]+ |\w+\.go:\d+: )/, '').trim();
-}
-
-/** Goes to the moment of the recording, and picks what it's about. */
-async function show({ step, nodes: [node], index }: Finding): Promise<void> {
-  await session.seek({ step });
-  if (node !== undefined && index !== null) select({ kind: 'entry', node, index });
-}
-
-function FindingList({ findings }: { readonly findings: readonly Finding[] }) {
-  return (
-    <ol className="finding-list">
-      {findings.map((finding) => (
-        <li key={`${finding.step} ${finding.facts.code} ${finding.nodes.join()}`}>
-          <FindingButton first={finding} />
-        </li>
-      ))}
-    </ol>
-  );
-}
-
-/** Leads to the first place of a finding, and from each place to the next. */
-function FindingButton({ first }: { readonly first: Finding }) {
-  const step = usePage(selectStep);
-  const places = [first, ...first.later];
-  const here = places.findIndex((place) => place.step === step);
-  const shown = places[here] ?? first;
-  const next = places[(here + 1) % places.length] ?? first;
-  const times = here < 0 || places.length === 1 ? `${first.times} times` : `${here + 1} of ${first.times}. Next…`;
-  return (
-    <button
-      type="button"
-      className={`finding ${first.kind}`}
-      aria-current={here < 0 ? undefined : 'step'}
-      onClick={() => void show(next)}
-    >
-      <time>{secondsText(shown.at)} s</time>
-      <span>
-        <b>{findingTitle(first.facts.code)}</b>
-        {first.times > 1 && <span className="faint"> · {times}</span>}
-        <p>{findingDetail(shown)}</p>
-      </span>
-    </button>
-  );
 }
 
 /** With other fields, a recording can have more or fewer steps. The time shown stays the same. */

@@ -1,0 +1,66 @@
+// The recordings in a folder, and a report on them that tells each problem once.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { RecordingInfo } from '../model/recording.ts';
+import { reasonTitle } from '../wording/failures.ts';
+import { OUTCOME_WORDS } from '../wording/recordingRules.ts';
+import { count } from '../wording/richText.ts';
+import { runHeading, runLines } from './traceReport.ts';
+
+/** In the order of their names, with seed 2 before seed 10. Folders inside it count too. */
+export function recordingsIn(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) return recordingsIn(path);
+      return /\.(ndjson|jsonl)(\.gz)?$/i.test(entry.name) ? [path] : [];
+    });
+}
+
+/** A few words that runs with the same problem share. */
+function problemOf({ outcome, explanation, firstWrong, findings: [hint] }: RecordingInfo): string {
+  const reason = explanation ? explanation.cause : firstWrong;
+  if (reason) return reasonTitle(reason);
+  if (explanation) return `no known cause (${explanation.failure.replaceAll('-', ' ')})`;
+  return hint && outcome === 'ok' ? `only a hint (${reasonTitle(hint)})` : OUTCOME_WORDS[outcome];
+}
+
+export interface FolderReport {
+  /** The lines about one run. `runs`: how many its file has. */
+  readonly linesOf: (path: string, info: RecordingInfo, runs: number) => string[];
+  readonly summary: (unreadable: number) => string[];
+}
+
+export function createFolderReport(): FolderReport {
+  const problems = new Map<string, { readonly first: string; readonly isWrong: boolean; runs: number }>();
+  return {
+    linesOf(path, info, runs) {
+      const problem = problemOf(info);
+      const known = problems.get(problem);
+      if (known) known.runs++;
+      else problems.set(problem, { first: path, isWrong: info.outcome === 'fail', runs: 1 });
+      const heading = runHeading(path, info, runs);
+      if (known) return [problem === OUTCOME_WORDS.ok ? heading : `${heading}. Again: ${problem}`];
+      return runLines(path, info, runs);
+    },
+    summary(unreadable) {
+      const rows = [...problems].sort(([, a], [, b]) => Number(b.isWrong) - Number(a.isWrong) || b.runs - a.runs);
+      const total = (isCounted: (row: (typeof rows)[number][1]) => boolean) =>
+        rows.reduce((sum, [, row]) => sum + (isCounted(row) ? row.runs : 0), 0);
+      const lost = unreadable > 0 ? `, and ${count(unreadable, 'file')} couldn’t be read` : '';
+      return [
+        '',
+        `Of ${count(
+          total(() => true),
+          'run',
+        )}, ${total(({ isWrong }) => isWrong)} failed${lost}:`,
+        ...rows.map(
+          ([problem, { first, isWrong, runs }]) =>
+            `${`${runs}`.padStart(4)} ${problem}${isWrong ? `, first in ${first}` : ''}`,
+        ),
+      ];
+    },
+  };
+}

@@ -1,0 +1,51 @@
+// The program's own lines in a panic or a data race.
+import type { Clue } from '../../model/clue.ts';
+import type { CodePlace, CodePointer } from '../../model/codePlace.ts';
+import type { LabVerdict } from '../../model/recording.ts';
+import { cause } from './clue.ts';
+import type { Mark } from './course.ts';
+
+/** Go's library, the labs' own packages, and the recorder. */
+const FOREIGN = /(^|\/)(runtime|testing|reflect|sync|internal|encoding|labrpc|labgob|rafttrace)[/_]/;
+
+/** Go prints a frame as two lines: `6.824/raft.(*Raft).ticker.func1()`, and then its file and line. */
+function framesIn(lines: readonly string[]): CodePlace[] {
+  return lines.flatMap((text, i) => {
+    const [, path, line] = /^\s+(\S[^:]*(?::[^:]*)?\.go):(\d+)(?: \+0x\w+)?$/.exec(text) ?? [];
+    if (path === undefined || FOREIGN.test(path)) return [];
+    const name = (lines[i - 1] ?? '').replace(/\([^()]*\)$/, '').replace(/^.*\/|\.(func|gowrap)\d[.\d]*$|[(*)]/g, '');
+    const file = path.split(/[/\\]/).slice(-2).join('/');
+    return { file, line: Number(line), func: name.trim().split('.').slice(1).join('.'), hash: null, from: null };
+  });
+}
+
+/** The two accesses of a race, or the innermost frames of a panic. */
+function placesIn({ said, message = '' }: LabVerdict, isRace: boolean): CodePlace[] {
+  const frames = framesIn(said);
+  if (!isRace) return frames.slice(0, 2);
+  const named = [...message.matchAll(/ at (\S+\.go):(\d+)/g)].map(([, file = '', line]) => {
+    const inFile = frames.filter((frame) => frame.file.endsWith(`/${file}`));
+    const unseen = { file: inFile[0]?.file ?? file, line: Number(line), func: '', hash: null, from: null };
+    return inFile.find((frame) => frame.line === Number(line)) ?? unseen;
+  });
+  const second = said.findIndex((text) => /^Previous (read|write)/.test(text));
+  return named.length > 0
+    ? named
+    : [frames[0], second < 0 ? undefined : framesIn(said.slice(second))[0]].flatMap((one) => one ?? []);
+}
+
+export function crashClues(verdict: LabVerdict, isRace: boolean, end: Mark): Clue[] {
+  const found = placesIn(verdict, isRace);
+  const places = found.length === 0 && verdict.place ? [verdict.place] : found;
+  const code = places.map(
+    (place, i): CodePointer => ({
+      place,
+      did: i === 0 || isRace ? 'failed' : 'called',
+      field: null,
+      node: null,
+      step: end.step,
+    }),
+  );
+  const names = places.map(({ file, line }) => `${file}:${line}`);
+  return places.length === 0 ? [] : [cause({ code: 'crashed', isRace, places: names }, end, [], code)];
+}

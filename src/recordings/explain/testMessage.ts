@@ -1,0 +1,74 @@
+// Finds a failed test's own message among the lines that it printed, and tells what kind of failure it means.
+import type { Failure } from '../../model/failure.ts';
+import type { LabVerdict } from '../../model/recording.ts';
+
+/** What the testers of 2018 to 2026 say. The first row that fits counts. */
+const MESSAGES: readonly (readonly [Failure, RegExp])[] = [
+  ['data-race', /DATA RACE|race detected during|^fatal error: concurrent map/],
+  ['hang', /test timed out after|still running after|all goroutines are asleep/],
+  ['panic', /^panic: |^fatal error: /],
+  ['out-of-order', /apply out of order|apply error: server \d+ expected index/],
+  [
+    'bad-snapshot',
+    /snapshot doesn't match|nil snapshot|snapshot decode error|couldn't decode|ingestSnap|^decode error/i,
+  ],
+  ['commands-differ', /apply error|committed values (at index \d+ )?do not match|commit index=\d+ server=/],
+  ['no-agreement', /failed to reach agreement|only \d+ decided for index|checkCounter: only|^Leader failed/],
+  ['no-leader', /expected one leader, got none|unable to find a leader|^Leader not found|but should be at least 1/],
+  ['terms-change', /term changed too often|servers disagree on term|leader\d? rejected Start|^Start\(\) failed/],
+  ['two-leaders', /term \d+ has \d+ \(>1\) leaders/],
+  ['leader-in-minority', /expected no leader/],
+  ['done-in-minority', /committed but no majority|in minority completed/],
+  ['wrong-index', /got index \d+ but expected|^expected index \d+, got|^unexpected index|cmd \d+ missing in/],
+  ['wrong-index', /committed for index \d+; expected|^index decreased from|some have committed before Start/],
+  ['not-linearizable', /history is not linearizable/],
+  ['too-slow', /Operations completed too slowly|too few ops|few gets finished/],
+  ['too-long', /test took longer than/],
+  ['not-completed', /(did not|didn't) (complete|finish|recover)|^Didn't recover|expected \d+ completions with/],
+  ['rpcs-to-elect', /RPCs \(\d+\) to elect/],
+  ['rpcs-when-idle', /too many RPCs \(\d+\) for 1 second/],
+  ['rpcs-to-agree', /too many RPCs/],
+  ['too-many-bytes', /too many RPC bytes/],
+  ['log-too-large', /logs were not trimmed|Log size too large|Raft size too large|RaftStateSize\(\) \d+, but maxraft/],
+  ['snapshot-too-large', /snapshot too large|Raft state are too big|use too much space|but snapshot is non-empty/],
+  ['too-much-memory', /using too much memory/],
+  ['wrong-configuration', /^wanted \d+ groups|^missing group|-> invalid group|too much larger than min|non-minimal/],
+  ['wrong-configuration', /^(Num|Shards|Groups|len\(Groups\)) wrong|Groups is wrong|^wrong servers for gid/],
+  ['wrong-configuration', /^expected shard \d+ on gid|should increase Config\.Num|wrong num \d+|a member (of|after)/],
+  ['wrong-value', /get wrong value|(missing|duplicate|wrong order for) element|^Get\(.*\): expected/],
+  ['wrong-value', /^(Get )?wrong (value|version|error)|^(Get( value)?|Put) err|wrong expecting|Wrong number of puts/i],
+  ['wrong-value', /to fail with Err|happen more than once|two clients acquired|puts on server|never returned ErrMaybe/],
+];
+
+const kindOf = (message: string): Failure => MESSAGES.find(([, words]) => words.test(message))?.[0] ?? 'unknown';
+
+/** `t.Fatalf` prints its file and line first. */
+const BY_TEST = /^\s*[\w/.-]+\.go:\d+: /;
+/** `log.Fatalf` prints the date first, and the tester of 2025 "Fatal:". */
+const BY_LOG = /^\s*(\d{4}\/\d\d\/\d\d )?\d\d:\d\d:\d\d(\.\d+)? /;
+const FATAL = /^\s*Fatal: /;
+/** What `go test` and the testers print around every test, and the lines of a stack. */
+const FRAME = /^\s*(--- |=== |FAIL\b|exit status |Test[ :]|\.\.\. Passed|info: wrote|\S+\.go:\d+$|$)/;
+
+const bare = (line: string) => line.replace(BY_LOG, '').replace(BY_TEST, '').replace(FATAL, '').trim();
+
+/** For recordings whose verdict doesn't name the message. The program's own prints may stand before and after it. */
+function messageIn(said: readonly string[]): string | null {
+  const lines = said.flatMap((text) => text.split('\n')).filter((line) => !FRAME.test(line));
+  const known = lines.filter((line) => kindOf(bare(line)) !== 'unknown');
+  const isByTest = (line: string) => BY_TEST.test(line) || FATAL.test(line);
+  const line =
+    known.find((one) => /^(WARNING: DATA RACE|panic: |fatal error: )/.test(one)) ??
+    known.findLast(isByTest) ??
+    lines.findLast((one) => FATAL.test(one)) ??
+    known.at(-1) ??
+    lines.findLast(isByTest) ??
+    // Without Go's verdict, the program has ended itself, and its last words say why.
+    (said.some((text) => text.includes('--- FAIL')) ? undefined : lines.at(-1));
+  return line === undefined ? null : bare(line);
+}
+
+export function testMessage(verdict: LabVerdict): { readonly message: string | null; readonly failure: Failure } {
+  const message = verdict.message ?? (verdict.isHang ? null : messageIn(verdict.said));
+  return { message, failure: verdict.isHang ? 'hang' : kindOf(bare(message ?? '')) };
+}
