@@ -40,6 +40,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -80,8 +81,11 @@ func record(folder string, compiler toolchain, o options) int {
 	if o.wasm {
 		return writeWasm(program, packages, compiler, o)
 	}
+	if o.judged {
+		return handOverRuns(program, packages, o)
+	}
 	if o.seeds > 0 {
-		return trySeeds(program, folder, packages, o)
+		return trySeeds(program, packages, o)
 	}
 	return runInRealTime(program, packages, o)
 }
@@ -282,6 +286,59 @@ func hasServers(path string) bool {
 	}
 }
 
+// ---- command/failures.go
+
+// Edits that tell the recorder why a test fails.
+
+// failingCall matches the calls that fail a test, such as cfg.t.Fatalf and log.Fatal.
+var failingCall = regexp.MustCompile(`^((?:[\w.]+\.)?(?:t|T|tb)\.(?:Fatal|Error)|log\.Fatal)(f|ln)?$`)
+
+// traceFailures passes the message of each failure through the recorder. The calls stay where they are, because they print their line.
+func (s *source) traceFailures() {
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.CallExpr:
+			if m := failingCall.FindStringSubmatch(s.text(n.Fun)); m != nil && s.takesMessage(n, m[1], m[2]) {
+				kind := m[2]
+				if kind == "" && m[1] != "log.Fatal" {
+					kind = "ln" // Package testing puts spaces between all values.
+				}
+				s.insert(n.Lparen+1, "rafttrace.Fail"+kind+"(")
+				s.insert(n.Rparen, ")")
+			}
+		case *ast.FuncDecl: // Since 2025 the tester has a Fatalf of its own, which only prints.
+			if p := n.Type.Params.List; n.Name.Name == "Fatalf" && s.tree.Name.Name == "tester" && n.Body != nil && len(p) == 2 &&
+				len(p[0].Names) == 1 && len(p[1].Names) == 1 {
+				s.insert(n.Body.Lbrace+1, " rafttrace.Failf("+p[0].Names[0].Name+", "+p[1].Names[0].Name+"...); ")
+			}
+		case *ast.ExprStmt: // The tester's handler of Ctrl+C would end the program before the stacks are written, and stops the virtual clock.
+			if strings.HasPrefix(s.text(n), "signal.Notify(") {
+				s.insert(n.Pos(), "if false { ")
+				s.insert(n.End(), " }")
+			}
+		}
+		return true
+	})
+}
+
+// takesMessage tells the functions of the packages log and testing from others that have the same name.
+func (s *source) takesMessage(call *ast.CallExpr, function, suffix string) bool {
+	wanted := "testing"
+	if function == "log.Fatal" {
+		wanted = "log"
+		if call.Fun.(*ast.SelectorExpr).X.(*ast.Ident).Obj != nil {
+			return false // a variable
+		}
+	}
+	for _, spec := range s.tree.Imports {
+		if importPath(spec) == wanted && spec.Name == nil {
+			return len(call.Args) > 0
+		}
+	}
+	// A file of the tester may use cfg.t without importing its type.
+	return wanted == "testing" && len(call.Args) > 0 && strings.HasSuffix(function, "t.Fatal") && suffix == "f"
+}
+
 // ---- command/hooks.go
 
 // Wraps functions of the lab so that they call the package rafttrace.
@@ -357,6 +414,55 @@ func (s *source) addHooks(v *survey, used map[string]bool) {
 		s.replace(f.Name, "traced"+f.Name.Name)
 		used[name] = true
 	}
+}
+
+// ---- command/judged.go
+
+// -judged: hands each run to `raft-playground record`, which checks the rules. src/cli/recorderProcess.ts is the other side.
+
+// handOverRuns prints a line of JSON with the tests' names, and then one for each run. Each line of its input allows one more
+// run, so that traces don't pile up. It stops when its input ends, and so never outlives the judge.
+func handOverRuns(program string, packages []goPackage, o options) int {
+	tests := chosenTests(packages, o)
+	if len(tests) == 0 {
+		return (&report{}).summary(packages, o, false)
+	}
+	ctx, stop := untilInterrupted()
+	defer stop()
+	allowed := make(chan bool, 1<<12)
+	go func() {
+		for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+			allowed <- true
+		}
+		stop()
+	}()
+	rounds := o.seeds
+	if !o.virtual() {
+		rounds = o.count
+	}
+	out := json.NewEncoder(os.Stdout)
+	must(out.Encode(map[string]interface{}{"tests": tests}))
+	runEach(ctx, program, tests, rounds, o, func(a *testRun) bool {
+		if len(a.results) == 0 {
+			return true // -skip has left it out.
+		}
+		select {
+		case <-allowed:
+		case <-ctx.Done():
+		}
+		one := a.results[len(a.results)-1]
+		run := map[string]interface{}{"seed": a.seed, "test": a.test, "verdict": one.verdict, "message": one.failure.Message, "said": one.output}
+		if a.failed {
+			run["verdict"] = "fail" // The race detector may fail a program after its test has passed.
+		}
+		trace := tracePath(o.outFolder, strconv.Itoa(a.seed)+"-"+a.test)
+		moveFile(tracePath(a.folder, a.test), trace)
+		if _, err := os.Stat(trace); err == nil {
+			run["trace"] = trace
+		}
+		return out.Encode(run) == nil
+	})
+	return 0
 }
 
 // ---- command/layout.go
@@ -487,6 +593,77 @@ func folderHint() string {
 	return "\nGo to the folder with the lab's tests first. Type one of these:" + hint
 }
 
+// ---- command/message.go
+
+// Finds the message with which a test has failed. src/userCode/wasi/output.ts must find the same.
+
+// failureMark begins the line in which the library reports a failure. See rafttrace/failure.go.
+const failureMark = "raft-trace failure: "
+
+type failure struct {
+	Message string
+	Hang    bool // The recorder has ended the test.
+	At      int  // the id of a place
+}
+
+var (
+	panicLine  = regexp.MustCompile(`^(panic: .*?|fatal error: .*?)(?: \[recovered.*\])?$`)
+	raceAccess = regexp.MustCompile(`(?i)^(?:previous )?(?:atomic )?(read|write) at 0x`)
+	raceFrame  = regexp.MustCompile(`([^/\s]+\.go:\d+) \+0x`)
+	// What the packages testing and log put before a message.
+	testPrefix = regexp.MustCompile(`^ +\S+\.go:\d+: `)
+	logPrefix  = regexp.MustCompile(`^(\d{4}/\d\d/\d\d )?(\d\d:\d\d:[\d.]+ )?(\S+\.go:\d+: )?`)
+)
+
+// crashMessage returns the first panic or data race in a test's output, or "".
+func crashMessage(output []string) string {
+	for i, line := range output {
+		if m := panicLine.FindStringSubmatch(line); m != nil {
+			return m[1]
+		}
+		if line == "WARNING: DATA RACE" {
+			return raceMessage(output[i:])
+		}
+	}
+	return ""
+}
+
+// raceMessage names the two lines of a report of the race detector.
+func raceMessage(report []string) string {
+	var accesses []string
+	kind := ""
+	for i := 1; i < len(report) && len(accesses) < 2; i++ {
+		inGo := strings.HasPrefix(report[i-1], "  runtime.") || strings.HasPrefix(report[i-1], "  reflect.") || strings.HasPrefix(report[i-1], "  encoding/")
+		if m := raceAccess.FindStringSubmatch(report[i]); m != nil {
+			kind = strings.ToLower(m[1])
+		} else if m := raceFrame.FindStringSubmatch(report[i]); m != nil && kind != "" && !inGo {
+			accesses, kind = append(accesses, kind+" at "+m[1]), ""
+		}
+	}
+	return strings.TrimSuffix("DATA RACE: "+strings.Join(accesses, ", "), ": ")
+}
+
+// findMessage completes the failure of a test that has ended. The library reports only the usual ways to fail.
+func (r *result) findMessage() {
+	if r.verdict != "fail" {
+		r.failure = failure{}
+		return
+	}
+	if r.failure.Message == "" {
+		r.failure.Message = crashMessage(r.output)
+	}
+	reported := false // by package testing. If not, the program has ended at its last line, as with a logger's Fatal.
+	for i := len(r.output) - 1; i >= 0 && r.failure.Message == ""; i-- {
+		if line := r.output[i]; verdictLine.MatchString(line) {
+			reported = true
+		} else if !reported {
+			r.failure.Message = strings.TrimSpace(logPrefix.ReplaceAllString(line, ""))
+		} else if testPrefix.MatchString(line) {
+			r.failure.Message = testPrefix.ReplaceAllString(line, "")
+		}
+	}
+}
+
 // ---- command/options.go
 
 // The command line.
@@ -497,9 +674,11 @@ const usage = `Run it in the folder with your Raft and its tests (src/raft, sinc
   go run raft-trace.go -fast 100 [-run 3C] ...     record on virtual time, with 100 seeds, until a test fails
   go run raft-trace.go -wasm                       write the tests as one file for the page
 
-  -fast N    how many seeds to try
-  -seed N    the first seed (default 1)
-  -o FOLDER  where to write (default raft-traces)
+  -fast N         how many seeds to try
+  -seed N         the first seed (default 1)
+  -deadline 5m    the virtual time at which a test counts as hanging (default 120s)
+  -pauses=false   don't vary the order of goroutines on virtual time
+  -o FOLDER       where to write (default raft-traces)
 
 It also takes the usual options of go test: -run, -skip, -count, -timeout, -short, -race, -tags.`
 
@@ -508,21 +687,26 @@ type options struct {
 	seeds       int    // how many seeds to try on virtual time; 0: real time
 	seed        int    // the first seed
 	wasm        bool
-	buildFlags  []string // options for the compiler
-	testFlags   []string // options for the compiled tests
-	testPattern string   // the regular expression of -run
-	repeatFlags []string // the options as shell words, without -fast, -seed and -run, for the command that repeats a run
+	judged      bool // by `raft-playground record`
+	race        bool
+	count       int           // how often to run the tests in real time, if they are judged
+	deadline    time.Duration // on virtual time
+	timeout     time.Duration // in real time; 0: none
+	buildFlags  []string      // options for the compiler
+	testFlags   []string      // options for the compiled tests
+	testPattern string        // the regular expression of -run
+	repeatFlags []string      // the options as shell words, without -fast, -seed and -run, for the command that repeats a run
 }
 
 // virtual says whether the tests run on virtual time.
 func (o options) virtual() bool { return o.seeds > 0 || o.wasm }
 
 // The options of go test that are passed on. True means that the option takes a value.
-var runOptions = map[string]bool{"run": true, "skip": true, "count": true, "timeout": true, "short": false, "failfast": false, "v": false}
+var runOptions = map[string]bool{"run": true, "skip": true, "short": false, "failfast": false, "v": false}
 var buildOptions = map[string]bool{"race": false, "tags": true, "gcflags": true, "ldflags": true, "mod": true}
 
 func readOptions(args []string) options {
-	o := options{outFolder: "raft-traces", seed: 1}
+	o := options{outFolder: "raft-traces", seed: 1, count: 1}
 	for len(args) > 0 {
 		name := strings.TrimLeft(args[0], "-")
 		if name == args[0] {
@@ -549,7 +733,33 @@ func readOptions(args []string) options {
 			}
 			return n
 		}
+		duration := func() time.Duration {
+			text := value()
+			d, err := time.ParseDuration(text)
+			if err != nil || d < 0 || d == 0 && given[0] == "deadline" {
+				fatalf("-%s needs a time such as 90s or 5m, not %q.", given[0], text)
+			}
+			o.repeatFlags = append(o.repeatFlags, "-"+given[0]+"="+shellQuote(text))
+			return d
+		}
 		switch name := given[0]; name {
+		case "deadline":
+			o.deadline = duration()
+			o.testFlags = append(o.testFlags, "-rafttrace.deadline="+o.deadline.String())
+		case "timeout":
+			o.timeout = duration()
+		case "pauses":
+			on, err := strconv.ParseBool(append(given, "true")[1])
+			if err != nil {
+				fatalf("write -pauses=false or -pauses=true, not %q.", given[1])
+			}
+			o.testFlags = append(o.testFlags, "-rafttrace.pauses="+strconv.FormatBool(on))
+			o.repeatFlags = append(o.repeatFlags, "-pauses="+strconv.FormatBool(on))
+		case "count":
+			o.count = number()
+			o.repeatFlags = append(o.repeatFlags, "-count="+strconv.Itoa(o.count))
+		case "judged":
+			o.judged = true
 		case "fast":
 			o.seeds = number()
 		case "seed":
@@ -576,6 +786,7 @@ func readOptions(args []string) options {
 			} else if len(given) == 2 {
 				option += "=" + given[1]
 			}
+			o.race = o.race || name == "race" && option != "-race=false"
 			if name == "run" {
 				o.testPattern = strings.TrimPrefix(option, "-run=")
 			} else {
@@ -587,6 +798,9 @@ func readOptions(args []string) options {
 				o.buildFlags = append(o.buildFlags, option)
 			}
 		}
+	}
+	if o.count != 1 && !o.judged {
+		o.testFlags = append(o.testFlags, "-test.count="+strconv.Itoa(o.count))
 	}
 	var err error
 	o.outFolder, err = filepath.Abs(o.outFolder)
@@ -686,6 +900,8 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()
+			s.traceFailures()
+			s.watchGoroutines(o)
 			if p.killable {
 				s.stopLoopsWhenKilled()
 			}
@@ -1002,13 +1218,18 @@ func (s *source) stopLoopsWhenKilled() {
 
 // runInRealTime runs the tests once and shows their output. It returns the exit code.
 func runInRealTime(program string, packages []goPackage, o options) int {
-	signal.Ignore(os.Interrupt) // Ctrl+C ends the tests. What they have recorded until then is still of use.
+	ctx, stop := untilInterrupted() // Ctrl+C ends the tests. What they have recorded until then is still of use.
+	defer stop()
 	command := exec.Command(program, append([]string{"-test.v", "-test.failfast"}, o.testFlags...)...)
-	command.Env = append(os.Environ(), "RAFT_TRACE_FOLDER="+o.outFolder)
+	command.Env = o.environment(o.outFolder, 0)
 	output, err := command.StdoutPipe()
 	must(err)
 	command.Stderr = command.Stdout
 	must(command.Start())
+	go func() {
+		<-ctx.Done()
+		command.Process.Signal(os.Interrupt) // in case that only this program was told to stop
+	}()
 	r := &report{}
 	for lines := bufio.NewReader(output); ; {
 		line, err := lines.ReadString('\n')
@@ -1021,7 +1242,7 @@ func runInRealTime(program string, packages []goPackage, o options) int {
 	}
 	err = command.Wait()
 	r.appendVerdicts(o.outFolder)
-	return r.summary(packages, o, err)
+	return r.summary(packages, o, err != nil)
 }
 
 // ---- command/report.go
@@ -1033,6 +1254,7 @@ type result struct {
 	test, verdict string
 	seconds       float64 // 0 if the program ended within the test
 	output        []string
+	failure       failure // the first one
 }
 
 // A report reads the output of a test program line by line.
@@ -1049,6 +1271,12 @@ func (r *report) read(line string) bool {
 		if f := strings.Fields(line); f[1] == "RUN" && !strings.Contains(f[2], "/") {
 			r.running = &result{test: f[2], verdict: "fail"}
 			r.results = append(r.results, r.running)
+		}
+		return false
+	}
+	if at := strings.Index(line, failureMark); at >= 0 {
+		if r.running != nil && r.running.failure.Message == "" && crashMessage(r.running.output) == "" {
+			json.Unmarshal([]byte(line[at+len(failureMark):]), &r.running.failure)
 		}
 		return false
 	}
@@ -1115,6 +1343,7 @@ func (r *result) excerpt() []string {
 // appendVerdicts adds the verdicts to the traces in a folder.
 func (r *report) appendVerdicts(folder string) {
 	for _, one := range r.results {
+		one.findMessage()
 		file, err := os.OpenFile(tracePath(folder, one.test), os.O_APPEND|os.O_WRONLY, 0)
 		if err != nil {
 			continue // This test used no network.
@@ -1122,6 +1351,15 @@ func (r *report) appendVerdicts(folder string) {
 		verdict := map[string]interface{}{"e": "verdict", "verdict": one.verdict, "said": one.excerpt()}
 		if one.seconds > 0 {
 			verdict["seconds"] = one.seconds
+		}
+		if one.failure.Message != "" {
+			verdict["message"] = one.failure.Message
+		}
+		if one.failure.Hang {
+			verdict["hang"] = true
+		}
+		if one.failure.At != 0 {
+			verdict["at"] = one.failure.At
 		}
 		line := json.NewEncoder(file)
 		line.SetEscapeHTML(false)
@@ -1133,7 +1371,7 @@ func (r *report) appendVerdicts(folder string) {
 func tracePath(folder, test string) string { return filepath.Join(folder, test+".ndjson") }
 
 // summary says in plain words what happened and what to do next. It returns the exit code.
-func (r *report) summary(packages []goPackage, o options, err error) int {
+func (r *report) summary(packages []goPackage, o options, failed bool) int {
 	say := func(format string, values ...interface{}) { fmt.Fprintf(os.Stderr, format+"\n", values...) }
 	if len(r.results) == 0 {
 		say("\nraft-trace: no test was run. The tests in this folder are:\n  %s", strings.Join(testNames(packages), "\n  "))
@@ -1160,7 +1398,7 @@ func (r *report) summary(packages []goPackage, o options, err error) int {
 	if traceToOpen != "" {
 		say("\nTo see what happened, drop this file on the page of Raft Playground:\n  %s", traceToOpen)
 	}
-	if err != nil {
+	if failed {
 		return 1
 	}
 	return 0
@@ -1228,11 +1466,6 @@ func (s *source) adaptToVirtualTime() {
 		switch n := n.(type) {
 		case *ast.ForStmt: // A loop may poll for something without sleeping.
 			s.insert(n.Body.Lbrace+1, " rafttrace.LoopIteration(); ")
-		case *ast.ExprStmt: // A thread that waits for Ctrl+C counts as busy.
-			if strings.HasPrefix(s.text(n), "signal.Notify(") {
-				s.insert(n.Pos(), "if false { ")
-				s.insert(n.End(), " }")
-			}
 		}
 		return true
 	})
@@ -1242,6 +1475,154 @@ func (s *source) adaptToVirtualTime() {
 			s.insert(call.Args[0].End(), ")")
 		}
 	})
+}
+
+// ---- command/runs.go
+
+// Runs each test in a program of its own, so that its run depends on nothing but the seed.
+
+// A testRun is a run of one test with one seed. In real time, the seed only counts the rounds.
+type testRun struct {
+	seed     int
+	test     string
+	folder   string // for its trace
+	results  []*result
+	failed   bool
+	canceled bool // It was stopped from outside, and says nothing about the test.
+	took     time.Duration
+}
+
+// realTimeLimit ends a test on virtual time that can't end itself, because one goroutine never lets the others run.
+const realTimeLimit = 10 * time.Minute
+
+// environment returns the variables that the test program needs.
+func (o options) environment(folder string, seed int) []string {
+	variables := append(os.Environ(), "RAFT_TRACE_FOLDER="+folder)
+	if !o.virtual() {
+		return append(variables, "RAFT_TIMEOUT="+o.timeout.String())
+	}
+	// These settings make a run repeatable. The garbage collector would change the order of goroutines. The time zone shows in
+	// the lines of package log. With AES instructions, maps would iterate in another order than in the page.
+	return append(variables, "RAFT_SEED="+strconv.Itoa(seed), "TZ=UTC",
+		"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,cpu.aes=off", "GOGC=off", "GOMEMLIMIT=2GiB")
+}
+
+func (a *testRun) run(ctx context.Context, program string, o options) {
+	began := time.Now()
+	must(os.MkdirAll(a.folder, 0755))
+	output, err := os.Create(filepath.Join(a.folder, a.test+".txt")) // A pipe would wake this program for each print.
+	must(err)
+	defer os.Remove(output.Name())
+	args := append([]string{}, o.testFlags...) // a copy, because several tests run at once
+	command := exec.Command(program, append(args, "-test.v", "-test.run=^"+a.test+"$")...)
+	command.Env, command.Stdout, command.Stderr = o.environment(a.folder, a.seed), output, output
+	must(command.Start())
+	ended := make(chan error, 1)
+	go func() { ended <- command.Wait() }()
+	var tooLong <-chan time.Time
+	limit := realTimeLimit
+	if 5*o.deadline > limit {
+		limit = 5 * o.deadline
+	}
+	if o.virtual() {
+		tooLong = time.After(limit)
+	}
+	lastWords := ""
+	select {
+	case err = <-ended:
+		a.canceled = err != nil && err.Error() == "signal: interrupt" // Ctrl+C reaches all programs of the terminal.
+	case <-tooLong:
+		command.Process.Kill()
+		err = <-ended
+		lastWords = "\n" + failureMark + `{"hang":true,"message":"still running after ` + limit.String() + ` of real time"}`
+	case <-ctx.Done():
+		if a.canceled = o.virtual(); a.canceled || command.Process.Signal(os.Interrupt) != nil { // In real time, it writes its stacks first.
+			command.Process.Kill()
+		}
+		err = <-ended
+	}
+	a.failed, a.took = err != nil, time.Since(began)
+	must(output.Close())
+	text, err := ioutil.ReadFile(output.Name())
+	must(err)
+	r := &report{}
+	for _, line := range strings.Split(string(stripFaketimeHeaders(text))+lastWords, "\n") {
+		r.read(line)
+	}
+	if a.failed && len(r.results) == 0 { // It has ended before the test began, such as by a panic in init.
+		for _, line := range strings.Split("=== RUN "+a.test+"\n"+string(stripFaketimeHeaders(text)), "\n") {
+			r.read(line)
+		}
+	}
+	r.appendVerdicts(a.folder)
+	for _, one := range r.results {
+		one.output = one.excerpt() // Debug prints can take hundreds of megabytes.
+	}
+	a.results = r.results
+}
+
+// stripFaketimeHeaders removes the header that faketime puts before each write to stdout or stderr: 0 0 P B, 8 bytes of time, 4 bytes of length.
+func stripFaketimeHeaders(b []byte) (text []byte) {
+	for len(b) >= 16 && string(b[:4]) == "\x00\x00PB" {
+		n := int(b[12])<<24 | int(b[13])<<16 | int(b[14])<<8 | int(b[15])
+		b = b[16:]
+		if n > len(b) {
+			n = len(b)
+		}
+		text = append(text, b[:n]...)
+		b = b[n:]
+	}
+	return append(text, b...)
+}
+
+// untilInterrupted returns a context that ends at Ctrl+C.
+func untilInterrupted() (context.Context, context.CancelFunc) {
+	return signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+}
+
+// runEach runs the tests with one seed after the other, on virtual time with all processors. It hands over the runs in order,
+// until one has failed, the context ends, or take returns false. No program is left running.
+func runEach(ctx context.Context, program string, tests []string, seeds int, o options, take func(*testRun) bool) {
+	ctx, cancel := context.WithCancel(ctx)
+	slots := make(chan bool, 1)
+	if o.virtual() {
+		slots = make(chan bool, runtime.GOMAXPROCS(0))
+	}
+	// While a slow test runs, the other processors go on with those after it.
+	queue := make(chan chan *testRun, 16*cap(slots))
+	starting, stopStarting := context.WithCancel(ctx)
+	defer stopStarting()
+	var running sync.WaitGroup
+	go func() {
+		defer close(queue)
+		for i := 0; len(tests) > 0 && i/len(tests) < seeds; i++ {
+			if slots <- true; starting.Err() != nil {
+				return
+			}
+			seed := o.seed + i/len(tests)
+			a := &testRun{seed: seed, test: tests[i%len(tests)], folder: filepath.Join(temporaryFolder, "seed-"+strconv.Itoa(seed))}
+			done := make(chan *testRun, 1)
+			running.Add(1)
+			go func() {
+				defer running.Done()
+				if a.run(ctx, program, o); a.failed {
+					stopStarting()
+				}
+				done <- a
+				<-slots
+			}()
+			queue <- done
+		}
+	}()
+	for done := range queue {
+		if a := <-done; a.canceled || !take(a) || a.failed {
+			break
+		}
+	}
+	cancel()
+	for range queue {
+	}
+	running.Wait()
 }
 
 // ---- command/runtime.go
@@ -1257,6 +1638,10 @@ var runtimeChanges = []struct{ file, old, new string }{
 	{"rand.go", "goarch.IsAmd64|", "goarch.IsWasm|goarch.IsAmd64|"},
 	// The sysmon thread preempts goroutines by real time, which would make runs differ. One processor doesn't need it.
 	{"proc.go", `haveSysmon = GOARCH != "wasm"`, "haveSysmon = false"},
+	// Go moves the clock only after its thread has gone to sleep, and then wakes one. Doing it at once saves two system calls.
+	{"proc.go", "gp, otherReady := beforeIdle(now, pollUntil)",
+		"if faketime < pollUntil && pollUntil < maxWhen && gomaxprocs == 1 && gcphase == _GCoff { faketime = pollUntil; goto top }; " +
+			"gp, otherReady := beforeIdle(now, pollUntil)"},
 	// WebAssembly can't sleep in notesleep, having one thread. The virtual clock has already sent the wake-up, so return.
 	{"lock_wasip1.go", "func notesleep(n *note) {", "func notesleep(n *note) {\n\tif n.key != 0 {\n\t\treturn\n\t}"},
 }
@@ -1292,6 +1677,8 @@ func seedStream(seed *[32]byte) {
 		}
 	}
 	startupRand = nil // Newer versions of Go would keep using the system's random bytes.
+	// The garbage collector would find out that RPCs need this much. It's off, and growing the stacks took 15% of the time.
+	startingStackSize = 16 << 10
 	streamSeed = *seed
 	startStream()
 }
@@ -1309,6 +1696,9 @@ func startStream() {
 	setNumber(&streamM.cheaprand, cheap)
 	streamReady = true
 }
+
+//go:linkname runningGoroutine
+func runningGoroutine() int64 { return int64(getg().goid) }
 
 // The type of this field depends on the version of Go.
 func setNumber[T uint32 | uint64](to *T, n uint64) { *to = T(n) }
@@ -1338,135 +1728,134 @@ func patchRuntime(compiler toolchain, addFile func(original string, text []byte)
 
 // -fast: runs the tests on virtual time, where the clock jumps whenever all goroutines wait.
 
-// A seedRun is a run of the tests with one seed.
-type seedRun struct {
-	seed   int
-	folder string
-	report *report
-	took   time.Duration
-	err    error
+// maxKeptBytes is how much the traces of earlier seeds may take together.
+const maxKeptBytes = 500 << 20
+
+// A seedSearch keeps the traces of the newest seed in the output folder, and those of earlier ones in its folder "seeds".
+type seedSearch struct {
+	options
+	newest                []*testRun
+	kept, lost, keptBytes int
 }
 
-// realTimeLimit is how much real time a test may take on virtual time.
-const realTimeLimit = 2 * time.Minute
+var keptName = regexp.MustCompile(`^seed-\d+-Test\w*\.ndjson$`)
 
-// run starts the program again for each test, so that a test's run depends on nothing but the seed.
-func (a *seedRun) run(ctx context.Context, program string, tests []string, o options) {
-	must(os.MkdirAll(a.folder, 0755))
-	a.report = &report{}
-	began := time.Now()
-	for i := 0; i < len(tests) && a.err == nil; i++ {
-		a.runTest(ctx, program, tests[i], o)
-	}
-	a.took = time.Since(began)
-}
+func (s *seedSearch) keptFolder() string { return filepath.Join(s.outFolder, "seeds") }
 
-func (a *seedRun) runTest(ctx context.Context, program, test string, o options) {
-	limited, cancel := context.WithTimeout(ctx, realTimeLimit)
-	defer cancel()
-	args := append([]string{}, o.testFlags...) // a copy, because several seeds run at once
-	args = append(args, "-test.v", "-test.timeout=0", "-test.run=^"+test+"$")
-	command := exec.CommandContext(limited, program, args...)
-	// These settings make a run repeatable. The garbage collector would change the order of goroutines. The time zone shows in
-	// the lines of package log. With AES instructions, maps would iterate in another order than in the page.
-	command.Env = append(os.Environ(), "RAFT_TRACE_FOLDER="+a.folder, "RAFT_SEED="+strconv.Itoa(a.seed), "TZ=UTC",
-		"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,cpu.aes=off", "GOGC=off", "GOMEMLIMIT=2GiB")
-	output, err := command.CombinedOutput()
-	a.err = err
-	for _, line := range strings.Split(string(stripFaketimeHeaders(output)), "\n") {
-		a.report.read(line)
-	}
-	if limited.Err() == context.DeadlineExceeded && a.report.running != nil {
-		a.report.running.output = append(a.report.running.output, "raft-trace: still running after 2 minutes of real time")
-	}
-}
-
-// stripFaketimeHeaders removes the header that faketime puts before each write to stdout or stderr: 0 0 P B, 8 bytes of time, 4 bytes of length.
-func stripFaketimeHeaders(b []byte) (text []byte) {
-	for len(b) >= 16 && string(b[:4]) == "\x00\x00PB" {
-		n := int(b[12])<<24 | int(b[13])<<16 | int(b[14])<<8 | int(b[15])
-		b = b[16:]
-		if n > len(b) {
-			n = len(b)
+// trySeeds runs the tests with one seed after the other, until one fails.
+func trySeeds(program string, packages []goPackage, o options) int {
+	s := &seedSearch{options: o}
+	old, _ := ioutil.ReadDir(s.keptFolder())
+	for _, file := range old {
+		if keptName.MatchString(file.Name()) { // It may be a trace of code that has changed since.
+			must(os.Remove(filepath.Join(s.keptFolder(), file.Name())))
 		}
-		text = append(text, b[:n]...)
-		b = b[n:]
 	}
-	return append(text, b...)
-}
-
-// trySeeds runs the tests with one seed after the other, as many at once as there are processors, until one fails.
-func trySeeds(program, folder string, packages []goPackage, o options) int {
 	tests := chosenTests(packages, o)
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make([]chan *seedRun, o.seeds)
-	for i := range done {
-		done[i] = make(chan *seedRun, 1)
+	ctx, stop := untilInterrupted()
+	defer stop()
+	runEach(ctx, program, tests, o.seeds, o, func(a *testRun) bool {
+		if a.test == tests[0] {
+			s.keepNewest()
+		}
+		s.newest = append(s.newest, a)
+		if a.test != tests[len(tests)-1] && !a.failed {
+			return true
+		}
+		return s.printNewest()
+	})
+	if ctx.Err() != nil && len(s.newest) == 0 {
+		fatalf("stopped before any test had ended.")
 	}
-	var running sync.WaitGroup
-	slots := make(chan bool, runtime.NumCPU())
-	running.Add(1)
-	go func() {
-		defer running.Done()
-		for i := range done {
-			slots <- true
-			if ctx.Err() != nil {
-				return
-			}
-			a := &seedRun{seed: o.seed + i, folder: filepath.Join(folder, "seed-"+strconv.Itoa(o.seed+i))}
-			running.Add(1)
-			go func(i int) {
-				defer running.Done()
-				a.run(ctx, program, tests, o)
-				done[i] <- a
-				<-slots
-			}(i)
-		}
-	}()
-	var last *seedRun
-	for _, one := range done {
-		if last != nil {
-			must(os.RemoveAll(last.folder))
-		}
-		last = <-one
-		if len(last.report.results) == 0 {
-			break
-		}
-		virtual := 0.0
-		for _, test := range last.report.results {
-			virtual += test.seconds
-		}
-		status := "passed"
-		if last.err != nil {
+	code := s.saveAndReport(packages)
+	if ctx.Err() != nil && code == 0 {
+		fatalf("stopped before all seeds were tried.")
+	}
+	return code
+}
+
+func (s *seedSearch) newestReport() *report {
+	r := &report{}
+	for _, a := range s.newest {
+		r.results = append(r.results, a.results...)
+	}
+	return r
+}
+
+// printNewest prints a line about a seed. It returns false if no test was run.
+func (s *seedSearch) printNewest() bool {
+	r, status := s.newestReport(), "passed"
+	if len(r.results) == 0 {
+		return false
+	}
+	virtual, took := 0.0, time.Duration(0)
+	for _, one := range r.results {
+		virtual += one.seconds
+	}
+	for _, a := range s.newest {
+		if took += a.took; a.failed {
 			status = "FAILED"
 		}
-		fmt.Printf("seed %-5d %s  %4.0f s of tests in %.1f s\n", last.seed, status, virtual, last.took.Seconds())
-		if last.err != nil {
-			break
-		}
 	}
-	cancel()
-	running.Wait()
-	return last.saveAndReport(packages, o)
+	fmt.Printf("seed %-5d %s  %4.0f s of tests in %.1f s\n", s.newest[0].seed, status, virtual, took.Seconds())
+	return true
 }
 
-// saveAndReport keeps the traces of this run, and says how to repeat it.
-func (a *seedRun) saveAndReport(packages []goPackage, o options) int {
-	a.report.appendVerdicts(a.folder)
-	for _, one := range a.report.results {
-		if text, err := ioutil.ReadFile(tracePath(a.folder, one.test)); err == nil {
-			must(ioutil.WriteFile(tracePath(o.outFolder, one.test), text, 0644))
+// keepNewest makes room for the next seed.
+func (s *seedSearch) keepNewest() {
+	for _, a := range s.newest {
+		info, err := os.Stat(tracePath(a.folder, a.test))
+		if err != nil {
+			continue // This test used no network.
 		}
+		if s.keptBytes += int(info.Size()); s.keptBytes > maxKeptBytes {
+			s.lost++
+			must(os.Remove(tracePath(a.folder, a.test)))
+			continue
+		}
+		s.kept++
+		must(os.MkdirAll(s.keptFolder(), 0755))
+		moveFile(tracePath(a.folder, a.test), tracePath(s.keptFolder(), fmt.Sprintf("seed-%d-%s", a.seed, a.test)))
 	}
-	if failed := a.report.failed(); failed != nil {
-		fmt.Printf("\n%s\n", strings.Join(failed.excerpt(), "\n"))
+	s.newest = nil
+}
+
+// moveFile also works between two disks. It does nothing if there is no such file.
+func moveFile(from, to string) {
+	if os.Rename(from, to) == nil {
+		return
 	}
-	code := a.report.summary(packages, o, a.err)
-	if a.err != nil && code == 1 {
+	if text, err := ioutil.ReadFile(from); err == nil {
+		must(ioutil.WriteFile(to, text, 0644))
+		must(os.Remove(from))
+	}
+}
+
+// saveAndReport keeps the traces of the newest seed, and says how to repeat it if it has failed.
+func (s *seedSearch) saveAndReport(packages []goPackage) int {
+	r, failed := s.newestReport(), false
+	for _, a := range s.newest {
+		moveFile(tracePath(a.folder, a.test), tracePath(s.outFolder, a.test))
+		failed = failed || a.failed
+	}
+	if one := r.failed(); one != nil {
+		fmt.Printf("\n%s\n", strings.Join(one.output, "\n"))
+	}
+	code := r.summary(packages, s.options, failed)
+	if s.kept+s.lost > 0 {
+		fmt.Fprintf(os.Stderr, "\nA test can pass although a rule of Raft is broken, and this program checks no rules. It has kept %d traces of earlier seeds.\n", s.kept)
+		if s.lost > 0 {
+			fmt.Fprintf(os.Stderr, "%d more didn't fit into %d MB, and are lost.\n", s.lost, maxKeptBytes>>20)
+		}
+		fmt.Fprintf(os.Stderr, "  raft-playground trace %s\nchecks them all. `raft-playground record` checks each seed while it records.\n",
+			shellQuote(relativePath(s.outFolder)))
+	}
+	if code == 1 {
+		last := s.newest[len(s.newest)-1]
 		_, ownPath, _, _ := runtime.Caller(0)
-		repeatCommand := []string{"go run", shellQuote(relativePath(ownPath)), "-fast", "1", "-seed", strconv.Itoa(a.seed), "-run", a.report.failed().test}
-		fmt.Fprintf(os.Stderr, "\nSeed %d fails every time. To run it again, for example after a change:\n  %s\n", a.seed,
-			strings.Join(append(repeatCommand, o.repeatFlags...), " "))
+		repeatCommand := []string{"go run", shellQuote(relativePath(ownPath)), "-fast", "1", "-seed", strconv.Itoa(last.seed), "-run", last.test}
+		fmt.Fprintf(os.Stderr, "\nSeed %d fails every time. To run it again, for example after a change:\n  %s\n", last.seed,
+			strings.Join(append(repeatCommand, s.repeatFlags...), " "))
 	}
 	return code
 }
@@ -2230,6 +2619,174 @@ func (c toolchain) check(o options) {
 	}
 }
 
+// ---- command/waits.go
+
+// Edits around the statements at which a goroutine may wait: for the stacks of a hang, and for the pauses of virtual time.
+// They only add whole statements, so they fit together with any other edit.
+
+// sites counts the statements that have been given a number. Line numbers would change a seed's run with each added print.
+var sites int
+
+func newSite() int {
+	sites++
+	return sites
+}
+
+// statements visits each statement before and after which another one can be put. `start` is before its labels.
+func (s *source) statements(visit func(statement ast.Stmt, start token.Pos)) {
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		var list []ast.Stmt
+		switch n := n.(type) {
+		case *ast.BlockStmt:
+			list = n.List
+		case *ast.CaseClause:
+			list = n.Body
+		case *ast.CommClause:
+			list = n.Body
+		}
+		for _, statement := range list {
+			start := statement.Pos()
+			for labeled, ok := statement.(*ast.LabeledStmt); ok; labeled, ok = statement.(*ast.LabeledStmt) {
+				statement = labeled.Stmt
+			}
+			visit(statement, start)
+		}
+		return true
+	})
+}
+
+// plainMethod matches a method that can be named a second time without any effect, such as rf.locks[i].Lock.
+var plainMethod = regexp.MustCompile(`^[\pL\d_.\[\]]+\.(\w+)$`)
+
+// methodCall returns "rf.mu.Lock" and "Lock" for the call rf.mu.Lock(). For other kinds of calls it returns nothing.
+func (s *source) methodCall(x ast.Expr) (method, name string) {
+	if call, ok := x.(*ast.CallExpr); ok && len(call.Args) == 0 {
+		if m := plainMethod.FindStringSubmatch(s.text(call.Fun)); m != nil {
+			return m[0], m[1]
+		}
+	}
+	return "", ""
+}
+
+// calledMethod is methodCall for a statement.
+func (s *source) calledMethod(statement ast.Stmt) (method, name string) {
+	if x, ok := statement.(*ast.ExprStmt); ok {
+		return s.methodCall(x.X)
+	}
+	return "", ""
+}
+
+func usesChannel(statement ast.Stmt) bool {
+	receives := func(x ast.Expr) bool {
+		u, ok := x.(*ast.UnaryExpr)
+		return ok && u.Op == token.ARROW
+	}
+	switch n := statement.(type) {
+	case *ast.SendStmt, *ast.SelectStmt:
+		return true
+	case *ast.ExprStmt:
+		return receives(n.X)
+	case *ast.AssignStmt:
+		return receives(n.Rhs[0])
+	}
+	return false
+}
+
+// goroutineBodies visits the functions that this file starts with go, as far as they are in it.
+func (s *source) goroutineBodies(visit func(body *ast.BlockStmt)) {
+	started := map[string]bool{}
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		if statement, ok := n.(*ast.GoStmt); ok {
+			switch f := statement.Call.Fun.(type) {
+			case *ast.FuncLit:
+				visit(f.Body)
+			case *ast.SelectorExpr:
+				started[f.Sel.Name] = true
+			case *ast.Ident:
+				started[f.Name] = true
+			}
+		}
+		return true
+	})
+	for _, d := range s.tree.Decls {
+		if f, ok := d.(*ast.FuncDecl); ok && f.Body != nil && started[f.Name.Name] {
+			visit(f.Body)
+		}
+	}
+}
+
+// traceWaits notes who takes which lock, and when a goroutine begins to wait.
+func (s *source) traceWaits() {
+	s.goroutineBodies(func(body *ast.BlockStmt) { s.insert(body.Lbrace+1, " rafttrace.Waiting(0); ") })
+	s.statements(func(statement ast.Stmt, start token.Pos) {
+		line := s.files.Position(statement.Pos()).Line
+		switch method, name := s.calledMethod(statement); {
+		case name == "Lock" || name == "RLock" || name == "Wait":
+			s.insert(statement.Pos(), fmt.Sprintf("{ rafttraceWait := rafttrace.Locking(%d, %d, %s); ", newSite(), line, method))
+			s.insert(statement.End(), "; rafttraceWait.Locked() }")
+		case name == "RUnlock":
+			s.insert(statement.Pos(), "rafttrace.RUnlocking("+method+"); ")
+		case usesChannel(statement):
+			s.insert(start, fmt.Sprintf("rafttrace.Waiting(%d); ", line))
+		}
+		if deferred, ok := statement.(*ast.DeferStmt); ok {
+			if method, name := s.methodCall(deferred.Call); name == "RUnlock" {
+				s.insert(statement.End(), "; defer rafttrace.RUnlocking("+method+")")
+			}
+		}
+	})
+}
+
+// addPauses lets a goroutine pause where its order with others matters. A reply is always followed by one of these places.
+func (s *source) addPauses() {
+	pause := func() string { return fmt.Sprintf("rafttrace.Pause(%d)", newSite()) }
+	s.goroutineBodies(func(body *ast.BlockStmt) { s.insert(body.Lbrace+1, " "+pause()+"; ") })
+	s.statements(func(statement ast.Stmt, start token.Pos) {
+		switch _, name := s.calledMethod(statement); {
+		case name == "Lock" || name == "RLock" || name == "Wait" || usesChannel(statement):
+			s.insert(start, pause()+"; ")
+		case name == "Unlock" || name == "RUnlock":
+			s.insert(statement.End(), "; "+pause())
+		}
+	})
+}
+
+// slowDownSpinning watches the loops that may wait for something without sleeping: those that don't count.
+func (s *source) slowDownSpinning() {
+	s.statements(func(statement ast.Stmt, start token.Pos) {
+		switch n := statement.(type) {
+		case *ast.ForStmt:
+			header := string(s.original[s.offset(n.For):s.offset(n.Body.Lbrace)])
+			if n.Init == nil && n.Post == nil && !strings.ContainsAny(header, ";\n") {
+				s.insert(n.For+token.Pos(len("for")), " rafttraceLoop := (rafttrace.Loop{}); ")
+				s.insert(n.Body.Lbrace, "; rafttraceLoop.Turn() ")
+			}
+		case *ast.BranchStmt:
+			if n.Tok == token.GOTO {
+				s.insert(n.Pos(), "rafttrace.LoopIteration(); ")
+			}
+		case *ast.GoStmt: // A goroutine that starts its successor is a loop too.
+			s.insert(n.Pos(), "rafttrace.LoopIteration(); ")
+		}
+	})
+}
+
+// watchGoroutines makes all edits of this file that the options call for.
+func (s *source) watchGoroutines(o options) {
+	if s.isLibrary() {
+		return
+	}
+	if o.virtual() {
+		s.slowDownSpinning()
+		if !s.isTest() {
+			s.addPauses()
+		}
+	}
+	if !o.race { // The recorder's own lock would order the goroutines, and so hide data races.
+		s.traceWaits()
+	}
+}
+
 // ---- command/wasm.go
 
 // -wasm: writes the tests as one file that runs in the page.
@@ -2238,7 +2795,7 @@ func (c toolchain) check(o options) {
 func writeWasm(program string, packages []goPackage, compiler toolchain, o options) int {
 	tests := chosenTests(packages, o)
 	if len(tests) == 0 {
-		return (&report{}).summary(packages, o, nil)
+		return (&report{}).summary(packages, o, false)
 	}
 	text, err := ioutil.ReadFile(program)
 	must(err)
@@ -2696,6 +3253,26 @@ func (l line) whole(key, s string) line { return appendQuoted(l.key(key), s) }
 func (l line) object(key string, fields line) line { return appendObject(l.key(key), fields) }
 `
 
+	libraryFiles["cputime.go"] = `//go:build faketime && !wasm
+
+// Reads the one clock that virtual time doesn't replace, and that other programs on the computer don't advance.
+
+package rafttrace
+
+import (
+	"syscall"
+	"time"
+)
+
+func init() {
+	processorTime = func() time.Duration {
+		var usage syscall.Rusage
+		syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+}
+`
+
 	libraryFiles["daemon.go"] = `// Stands in for the operating system's processes, in which the tester runs each server since 2026. See command/tester.go.
 
 package rafttrace
@@ -2823,6 +3400,175 @@ func setFlags(options []string) {
 }
 `
 
+	libraryFiles["deadline.go"] = `// Ends a test that hangs: on virtual time at a deadline, in real time at Ctrl+C or -timeout.
+
+package rafttrace
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"math"
+	"os"
+	"os/signal"
+	"runtime"
+	"sync"
+	"time"
+)
+
+// The labs' testers fail a test that takes more than 120 s, but only once it has ended.
+var deadline = flag.Duration("rafttrace.deadline", 120*time.Second, "the virtual time at which a test is ended")
+
+// Limits for the usual deadline. They grow with it. A test stalls while the tester changes nothing and no client gets an answer.
+const (
+	maxStall = 30 * time.Second // No tester waits for more than 10 s without doing anything.
+
+	// A busy program would take minutes of real time to get that far.
+	maxGoroutines   = 50000
+	maxStalledCalls = 50000
+	maxBusyStall    = 6 * time.Second
+	busyBytes       = 100 << 20 // saved during the stall
+
+	// The last resort. Unlike the others, these depend on the computer.
+	maxStalledProcessorTime = 20 * time.Second
+	maxProcessorTime        = 120 * time.Second
+)
+
+// processorTime is how long this program has computed. cputime.go sets it where it can be known.
+var processorTime = func() time.Duration { return 0 }
+
+// A stall is what has happened since the test last moved on.
+type stall struct {
+	since             time.Time
+	calls, savedBytes int
+	processorTime     time.Duration // at the watchdog's first look
+}
+
+type watchdog struct {
+	sync.Mutex
+	stall
+	began      time.Time
+	hasClients bool // If it has, servers may start and apply commands forever without getting anywhere.
+	hasFailed  bool
+}
+
+var watch = watchdog{began: time.Now(), stall: stall{since: time.Now()}}
+
+// saw is called with each line of the trace.
+func (w *watchdog) saw(event string, l line) {
+	w.Lock()
+	defer w.Unlock()
+	switch event {
+	case "trace":
+		w.began, w.hasClients, w.hasFailed = time.Now(), false, false
+	case "op":
+		w.hasClients = true
+	case "start":
+		if w.hasClients {
+			return
+		}
+	case "call":
+		w.calls++
+		return
+	case "save":
+		w.savedBytes += l.numberAt(` + "`" + `"size":` + "`" + `)
+		return
+	case "boot", "crash", "link", "net", "done", "end":
+	default:
+		return
+	}
+	w.stall = stall{since: time.Now()}
+}
+
+// numberAt returns the number that follows a text, or 0.
+func (l line) numberAt(before string) (n int) {
+	if at := bytes.Index(l, []byte(before)); at >= 0 {
+		for at += len(before); at < len(l) && '0' <= l[at] && l[at] <= '9'; at++ {
+			n = 10*n + int(l[at]-'0')
+		}
+	}
+	return n
+}
+
+func (w *watchdog) isFirstFailure() bool {
+	w.Lock()
+	defer w.Unlock()
+	first := !w.hasFailed
+	w.hasFailed = true
+	return first
+}
+
+// complaint says why the test has to be ended now, or returns "".
+func (w *watchdog) complaint() string {
+	w.Lock()
+	defer w.Unlock()
+	scale := math.Max(1, deadline.Seconds()/120)
+	exceeds := func(value, limit int64) bool { return float64(value) > scale*float64(limit) }
+	stalled, computed := time.Since(w.since), processorTime()
+	if w.processorTime == 0 {
+		w.processorTime = computed
+	}
+	switch {
+	case time.Since(w.began) > *deadline:
+		return fmt.Sprintf("the test is still running after %g s", deadline.Seconds())
+	case exceeds(int64(stalled), int64(maxStall)), exceeds(int64(stalled), int64(maxBusyStall)) && exceeds(int64(w.savedBytes), busyBytes):
+		return fmt.Sprintf("nothing has moved the test on for %.0f s", stalled.Seconds())
+	case exceeds(int64(w.calls), maxStalledCalls):
+		return fmt.Sprintf("a flood: %d RPCs in %.1f s, and nothing has moved the test on", w.calls, stalled.Seconds())
+	case exceeds(int64(runtime.NumGoroutine()), maxGoroutines):
+		return fmt.Sprintf("a flood: more than %.0f goroutines", scale*maxGoroutines)
+	case exceeds(int64(computed-w.processorTime), int64(maxStalledProcessorTime)):
+		return fmt.Sprintf("nothing has moved the test on for %.0f s of processor time", (computed - w.processorTime).Seconds())
+	case exceeds(int64(computed), int64(maxProcessorTime)):
+		return fmt.Sprintf("the test is still running after %.0f s of processor time", computed.Seconds())
+	}
+	return ""
+}
+
+func endTest(message string, hang bool) {
+	reportFailure("deadline", message, hang)
+	fmt.Fprintln(os.Stdout, "raft-trace:", message)
+	os.Exit(1)
+}
+
+func init() {
+	if virtual {
+		go watchVirtualTime()
+	} else {
+		interrupts := make(chan os.Signal, 1)
+		signal.Notify(interrupts, os.Interrupt)
+		go watchRealTime(interrupts)
+	}
+}
+
+func watchVirtualTime() {
+	for {
+		time.Sleep(10 * time.Millisecond)
+		if complaint := watch.complaint(); complaint != "" {
+			endTest(complaint, true)
+		}
+	}
+}
+
+func watchRealTime(interrupts chan os.Signal) {
+	// The command passes -timeout to the recorder in place of package testing, which would panic without writing stacks.
+	var timeout <-chan time.Time
+	limit, err := time.ParseDuration(os.Getenv("RAFT_TIMEOUT"))
+	if err == nil && limit > 0 {
+		timeout = time.After(limit)
+	}
+	select {
+	case <-timeout:
+		endTest(fmt.Sprintf("the tests are still running after %g s", limit.Seconds()), true)
+	case <-interrupts:
+		watch.Lock()
+		stalled := time.Since(watch.since) > 10*time.Second
+		watch.Unlock()
+		endTest("stopped with Ctrl+C", stalled)
+	}
+}
+`
+
 	libraryFiles["entries.go"] = `// Writes each log entry once, and refers to it by an id afterwards.
 
 package rafttrace
@@ -2894,6 +3640,66 @@ func (t *recording) entryID(v reflect.Value, depth int) int {
 }
 `
 
+	libraryFiles["failure.go"] = `// Records why a test fails, and where the goroutines are at that moment.
+
+package rafttrace
+
+import (
+	"fmt"
+	"os"
+	"strings"
+)
+
+// Failf is called with the arguments of t.Fatalf and the like. It returns arguments that print the same.
+func Failf(format string, values ...interface{}) (string, interface{}) {
+	return "%s", failed(fmt.Sprintf(format, values...))
+}
+
+// Fail does the same for log.Fatal.
+func Fail(values ...interface{}) string { return failed(fmt.Sprint(values...)) }
+
+// Failln does the same for t.Fatal and log.Fatalln.
+func Failln(values ...interface{}) string {
+	return failed(strings.TrimSuffix(fmt.Sprintln(values...), "\n"))
+}
+
+func failed(message string) string {
+	reportFailure("failure", message, false)
+	return message
+}
+
+// failureMark begins a line of output for the command, which puts it into the verdict. See command/report.go.
+const failureMark = "raft-trace failure: "
+
+// reportFailure writes the stacks, unless the test has failed before, and tells the command.
+func reportFailure(why, message string, hang bool) {
+	const maxCharacters = 1000
+	if characters := []rune(strings.TrimSpace(message)); len(characters) > maxCharacters {
+		message = string(characters[:maxCharacters]) + "…"
+	}
+	l := line{}.json("message", string(appendQuoted(nil, strings.TrimSpace(message))))
+	if hang {
+		l = l.boolean("hang", true)
+	}
+	if t := currentRecording(); t != nil && watch.isFirstFailure() {
+		stacks := allStacks()
+		t.mu.Lock()
+		closed, size := t.closed, t.size
+		t.closed, t.size = false, 0 // These lines matter most in a trace that is full.
+		for _, f := range stacks[0].frames {
+			if sourceFiles[f.File] != nil && !strings.Contains(f.Function, "Fatalf(") {
+				l = l.at(t.placeAt(f.File, f.Line))
+				break
+			}
+		}
+		t.writeStacks(why, stacks)
+		t.closed, t.size = closed, size
+		t.mu.Unlock()
+	}
+	fmt.Fprintf(os.Stdout, "%s%s\n", failureMark, appendObject(nil, l))
+}
+`
+
 	libraryFiles["faketime.go"] = `//go:build faketime
 
 // Connects to the patched runtime, which exists only on virtual time. See command/runtime.go.
@@ -2905,7 +3711,10 @@ import _ "unsafe" // for go:linkname
 //go:linkname startStream runtime.startStream
 func startStream()
 
-func init() { restartRandom = startStream }
+//go:linkname runningGoroutine runtime.runningGoroutine
+func runningGoroutine() int64
+
+func init() { restartRandom, goroutineID = startStream, runningGoroutine }
 `
 
 	libraryFiles["goroutine.go"] = `// Knows which server a goroutine belongs to.
@@ -3595,6 +4404,90 @@ func (n noteWriter) Write(b []byte) (int, error) {
 }
 `
 
+	libraryFiles["pauses.go"] = `// Varies the order of goroutines on virtual time. Without pauses, nothing would ever happen between an Unlock and the next Lock.
+// A goroutine is only held up as a busy computer could hold it up, so a correct program stays correct.
+
+package rafttrace
+
+import (
+	"flag"
+	"math/rand"
+	"regexp"
+	"runtime"
+	"strconv"
+	"time"
+)
+
+var pausesAreOn = flag.Bool("rafttrace.pauses", true, "let goroutines pause on virtual time")
+
+// A strength says how a seed pauses. Short pauses reorder goroutines that were woken together. Long ones let a message or a
+// timer come in between.
+type strength struct {
+	short, long time.Duration // the longest pause of each kind
+	share       float64       // of the statements at which there are long pauses
+}
+
+// The seeds take turns with these. Even the longest pause, after a heartbeat of 100 ms, starts no election.
+var strengths = []strength{
+	{100 * time.Microsecond, 10 * time.Millisecond, 0.5},
+	{time.Millisecond, 30 * time.Millisecond, 0.3},
+	{300 * time.Microsecond, 30 * time.Millisecond, 1},
+	{10 * time.Microsecond, 0, 0},
+}
+
+// Tests that measure speed get the weakest, because their limits are meant for an idle computer.
+var measuresSpeed = regexp.MustCompile(` + "`" + `Speed` + "`" + `)
+
+// A pauseSite is a statement at which goroutines pause.
+type pauseSite struct {
+	pausesLong bool
+	restsUntil time.Time
+}
+
+// Only one goroutine runs at a time, and it's never preempted, so this needs no lock.
+var pauses struct {
+	strength
+	random    *rand.Rand
+	sites     []*pauseSite
+	calmUntil time.Time
+}
+
+func startPauses() {
+	n, _ := strconv.ParseInt(seed, 10, 64)
+	pauses.random = rand.New(rand.NewSource(n + 2))
+	pauses.strength = strengths[(n+int64(len(strengths))-1)%int64(len(strengths))]
+	if tests := flag.Lookup("test.run"); tests != nil && measuresSpeed.MatchString(tests.Value.String()) {
+		pauses.strength = strengths[len(strengths)-1]
+	}
+}
+
+// Pause may hold up the calling goroutine. site is the number of the statement.
+func Pause(site int) {
+	if !*pausesAreOn || currentRecording() == nil {
+		return
+	}
+	if pauses.random == nil {
+		startPauses()
+	}
+	upTo := func(most time.Duration) time.Duration { return time.Duration(pauses.random.Float64() * float64(most)) }
+	for len(pauses.sites) <= site {
+		pauses.sites = append(pauses.sites, &pauseSite{pausesLong: pauses.random.Float64() < pauses.share})
+	}
+	s, now, draw := pauses.sites[site], time.Now(), pauses.random.Intn(16)
+	switch {
+	case s.pausesLong && draw < 8 && now.After(s.restsUntil) && now.After(pauses.calmUntil):
+		// The statement then rests, so that rare ones get their turn. All stay calm for a while, so that pauses don't add up.
+		pause := upTo(pauses.long)
+		s.restsUntil, pauses.calmUntil = now.Add(upTo(100*pause)), now.Add(2*pause)
+		time.Sleep(pause)
+	case draw%8 == 0:
+		time.Sleep(upTo(pauses.short))
+	case draw%8 == 1:
+		runtime.Gosched()
+	}
+}
+`
+
 	libraryFiles["places.go"] = `// Names places in the source: a file, a line and its function. A trace has no text of the source.
 
 package rafttrace
@@ -3851,10 +4744,7 @@ func Close() {
 		t.write("end", line{}.number("late", t.callsAfterCrash))
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		if !t.closed {
-			t.closed = true
-			t.file.Close()
-		}
+		t.closed = true // The file stays open, because the test may still fail.
 	}
 }
 
@@ -3865,13 +4755,13 @@ func (t *recording) write(event string, l line) {
 }
 
 func (t *recording) writeLocked(event string, l line) {
+	watch.saw(event, l)
 	at := strconv.FormatInt(int64(time.Since(t.began)/time.Microsecond), 10)
 	t.writeRaw(` + "`" + `{"t":` + "`" + ` + at + ` + "`" + `,"e":"` + "`" + ` + event + ` + "`" + `"` + "`" + ` + string(l) + "}\n")
 	if t.size > maxTraceBytes && !t.closed {
 		t.size = 0
 		t.writeRaw(` + "`" + `{"t":` + "`" + ` + at + ` + "`" + `,"e":"full"}` + "`" + ` + "\n")
 		t.closed = true
-		t.file.Close()
 	}
 }
 
@@ -4503,6 +5393,214 @@ func constantName(of reflect.Type, field string, value int64) string {
 }
 `
 
+	libraryFiles["stacks.go"] = `// Writes where all goroutines are, and what they wait for.
+
+package rafttrace
+
+import (
+	"regexp"
+	"runtime"
+	"sort"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// A stack is one goroutine of Go's stack trace.
+type stack struct {
+	id     int64
+	waits  string
+	frames []runtime.Frame // innermost first
+}
+
+// allStacks returns the stacks of all goroutines, and first that of the calling one.
+func allStacks() (stacks []stack) {
+	text := make([]byte, 1<<16+runtime.NumGoroutine()*2048)
+	size := runtime.Stack(text, true)
+	for ; size == len(text); size = runtime.Stack(text, true) {
+		text = make([]byte, 4*len(text))
+	}
+	header := regexp.MustCompile(` + "`" + `^goroutine (\d+) .*?\[(.*)` + "`" + `)
+	for _, part := range strings.Split(string(text[:size]), "\n\n") {
+		lines := strings.Split(part, "\n")
+		m := header.FindStringSubmatch(lines[0])
+		if m == nil {
+			continue
+		}
+		s := stack{}
+		s.id, _ = strconv.ParseInt(m[1], 10, 64)
+		// A frame is a line with the function, and one like "\t/src/raft/raft.go:12 +0x1f".
+		for i := 2; i < len(lines) && !strings.HasPrefix(lines[i-1], "created by "); i++ {
+			if colon := strings.LastIndex(lines[i], ".go:") + len(".go"); strings.HasPrefix(lines[i], "\t") && colon > len(".go") {
+				number, _ := strconv.Atoi(strings.SplitN(lines[i][colon+1:], " ", 2)[0])
+				s.frames = append(s.frames, runtime.Frame{Function: lines[i-1], File: lines[i][1:colon], Line: number})
+			}
+		}
+		s.waits = waitsFor(m[2], s.frames)
+		stacks = append(stacks, s)
+	}
+	return stacks
+}
+
+// waitsFor tells from a goroutine's status and its innermost frames what it waits for.
+func waitsFor(status string, frames []runtime.Frame) string {
+	inside := func(functions ...string) bool {
+		for _, f := range frames {
+			for _, name := range functions {
+				if strings.Contains(f.Function, name) {
+					return true
+				}
+			}
+		}
+		return false
+	}
+	switch {
+	case inside("(*ClientEnd).Call("):
+		return "call"
+	case strings.HasPrefix(status, "run") || inside("rafttrace.Pause(", "rafttrace.LoopIteration(", "rafttrace.(*Loop)."):
+		return "running"
+	case inside("sync.(*Mutex).Lock(", "sync.(*RWMutex).Lock(", "sync.(*RWMutex).RLock("):
+		return "lock"
+	case inside("sync.(*Cond).Wait("):
+		return "cond"
+	case inside("sync.(*WaitGroup).Wait("):
+		return "group"
+	}
+	for _, kind := range []string{"send", "receive", "select", "sleep"} {
+		if strings.HasPrefix(strings.TrimPrefix(status, "chan "), kind) {
+			return kind
+		}
+	}
+	return "running"
+}
+
+// writeStacks writes the line ` + "`" + `stacks` + "`" + `. The caller holds recording.mu.
+func (t *recording) writeStacks(why string, stacks []stack) {
+	waits.Lock()
+	defer waits.Unlock()
+	holds, numbers := map[int64][]string{}, map[*watchedLock]int{}
+	wanted := map[*watchedLock]bool{} // by the tester or by a server that is up
+	exists := map[int64]bool{}
+	for _, s := range stacks {
+		exists[s.id] = true
+		if g := waits.goroutines[s.id]; g != nil && s.waits == "lock" && !g.hasCrashed() {
+			wanted[g.wants] = true
+		}
+	}
+	blocks := map[int64]bool{}
+	for _, l := range waits.allLocks {
+		if !l.isLocked() {
+			continue
+		}
+		numbers[l] = len(numbers) + 1
+		for _, h := range l.holders {
+			id := h.goroutine.id
+			if h.goroutine.hasCrashed() && !wanted[l] {
+				continue
+			}
+			if !exists[id] {
+				exists[id] = true
+				stacks = append(stacks, stack{id: id, waits: "ended"})
+			}
+			blocks[id] = blocks[id] || wanted[l]
+			holds[id] = append(holds[id], t.describeHold(h, numbers[l]))
+		}
+	}
+	groups := map[string]*stackGroup{}
+	var sorted []*stackGroup
+	sort.SliceStable(stacks, func(i, j int) bool { return stacks[i].id < stacks[j].id })
+	for _, s := range stacks {
+		g := waits.goroutines[s.id]
+		if g == nil {
+			g = &goroutine{}
+		}
+		if g.hasCrashed() && !blocks[s.id] {
+			continue
+		}
+		fields, since := t.describeStack(s, g, numbers[g.wants], holds[s.id])
+		if fields == nil {
+			continue
+		}
+		group := groups[string(fields)]
+		if group == nil {
+			group = &stackGroup{fields: fields, since: since}
+			groups[string(fields)] = group
+			sorted = append(sorted, group)
+		}
+		group.count++
+		if since.Before(group.since) {
+			group.since = since
+		}
+	}
+	var texts []string
+	for _, group := range sorted {
+		l := group.fields.number("count", group.count)
+		if !group.since.IsZero() {
+			l = l.number("since", t.microseconds(group.since))
+		}
+		texts = append(texts, string(appendObject(nil, l)))
+	}
+	t.writeLocked("stacks", line{}.text("why", why).json("goroutines", "["+strings.Join(texts, ",")+"]"))
+}
+
+// A stackGroup is goroutines that differ only in when they began to wait. since is the earliest of these times.
+type stackGroup struct {
+	fields line
+	count  int
+	since  time.Time
+}
+
+func (g *goroutine) server() *server {
+	if g.process == nil {
+		return nil
+	}
+	return g.process.server
+}
+
+func (g *goroutine) hasCrashed() bool { return g.server() != nil && !g.server().up }
+
+func (t *recording) microseconds(at time.Time) int { return int(at.Sub(t.began) / time.Microsecond) }
+
+func (t *recording) describeHold(h holder, lock int) string {
+	frame, _ := runtime.CallersFrames([]uintptr{waits.sites[h.site]}).Next()
+	l := line{}.number("lock", lock).at(t.placeAt(frame.File, frame.Line))
+	if h.shared {
+		l = l.boolean("shared", true)
+	}
+	return string(appendObject(nil, l.number("since", t.microseconds(h.since))))
+}
+
+// describeStack returns nil for a goroutine that has nothing to do with the lab's code.
+func (t *recording) describeStack(s stack, g *goroutine, lock int, holds []string) (l line, since time.Time) {
+	var places []string
+	for i, f := range s.frames {
+		if i > 0 && strings.Contains(s.frames[i-1].Function, ".traced") && !strings.Contains(s.frames[i-1].Function, ".func") {
+			continue // This is the hook that has called the real function.
+		}
+		if place := t.placeAt(f.File, f.Line); place != 0 {
+			if len(places) == 0 && f.Line == g.line && s.waits != "running" {
+				since = g.since
+			}
+			places = append(places, strconv.Itoa(place))
+		}
+	}
+	if len(places) == 0 && len(holds) == 0 {
+		return nil, since
+	}
+	if server := g.server(); server != nil {
+		l = l.number("n", server.n)
+	}
+	l = l.text("waits", s.waits)
+	if s.waits == "lock" && lock != 0 {
+		l = l.number("lock", lock)
+	}
+	if len(holds) > 0 {
+		l = l.json("holds", "["+strings.Join(holds, ",")+"]")
+	}
+	return l.json("frames", "["+strings.Join(places, ",")+"]"), since
+}
+`
+
 	libraryFiles["state.go"] = `// Records the fields of a server's Raft struct.
 
 package rafttrace
@@ -4820,6 +5918,201 @@ func LoopIteration() {
 	if loopIterations++; loopIterations%100 == 0 {
 		time.Sleep(50 * time.Microsecond)
 	}
+}
+
+// A Loop is one execution of a loop that doesn't count, and so may be waiting for something.
+type Loop struct {
+	turns int
+	since time.Time
+	spins bool
+}
+
+// Turn is called after each iteration. A loop that keeps turning without sleeping is slowed down to 10 turns in a millisecond,
+// or each virtual second would take longer than a real one.
+func (l *Loop) Turn() {
+	const batch = 5000
+	if l.turns++; l.turns%batch == 0 {
+		l.spins = !l.since.IsZero() && time.Since(l.since) < batch*200*time.Microsecond
+		l.since = time.Now()
+	}
+	if l.spins && l.turns%5 == 0 {
+		time.Sleep(500 * time.Microsecond)
+	}
+}
+`
+
+	libraryFiles["waits.go"] = `// Keeps what Go's stack traces don't tell: a goroutine's server, since when it waits, and who holds a lock.
+
+package rafttrace
+
+import (
+	"bytes"
+	"runtime"
+	"strconv"
+	"sync"
+	"time"
+	"unsafe"
+)
+
+// A goroutine has what was known when it last came to a statement that may wait.
+type goroutine struct {
+	id      int64
+	process *process
+	line    int // of that statement
+	since   time.Time
+	wants   *watchedLock
+}
+
+type watchedLock struct {
+	lock
+	// The last goroutine that has locked it, or those that read under it. Whether it's still locked, the lock itself knows.
+	holders []holder
+}
+
+type holder struct {
+	goroutine *goroutine
+	site      int
+	since     time.Time
+	shared    bool
+}
+
+var waits = struct {
+	sync.Mutex
+	goroutines map[int64]*goroutine
+	locks      map[unsafe.Pointer]*watchedLock
+	allLocks   []*watchedLock  // in the order of their first use
+	sites      map[int]uintptr // the program counter of each statement that locks
+}{goroutines: map[int64]*goroutine{}, locks: map[unsafe.Pointer]*watchedLock{}, sites: map[int]uintptr{}}
+
+// goroutineID returns the number that the calling goroutine has in stack traces. faketime.go sets a faster function.
+var goroutineID = func() int64 {
+	var text [40]byte
+	id, _ := strconv.ParseInt(string(bytes.Fields(text[:runtime.Stack(text[:], false)])[1]), 10, 64)
+	return id
+}
+
+// arrive notes that the calling goroutine has come to a line. The caller holds the lock of waits.
+func arrive(id int64, line int) *goroutine {
+	g := waits.goroutines[id]
+	if g == nil {
+		g = &goroutine{id: id}
+		waits.goroutines[id] = g
+	}
+	g.process, g.line, g.since, g.wants = currentProcess(), line, time.Now(), nil
+	return g
+}
+
+// Waiting is called before a statement that uses a channel, and with 0 when a goroutine starts.
+func Waiting(line int) {
+	id := goroutineID()
+	waits.Lock()
+	defer waits.Unlock()
+	arrive(id, line)
+}
+
+// A methodValue is how Go stores a value such as rf.mu.Lock: code that is the same for all receivers of a type, and the
+// receiver. It's the only way to a lock that works without types, whether the lock is a field, a pointer or embedded.
+type methodValue struct {
+	code     uintptr
+	receiver unsafe.Pointer
+	data     unsafe.Pointer // only if the receiver is an interface, which takes two words
+}
+
+func methodValueOf(f func()) *methodValue { return *(**methodValue)(unsafe.Pointer(&f)) }
+
+var (
+	mutexLock  = methodValueOf(new(sync.Mutex).Lock).code
+	writeLock  = methodValueOf(new(sync.RWMutex).Lock).code
+	readLock   = methodValueOf(new(sync.RWMutex).RLock).code
+	readUnlock = methodValueOf(new(sync.RWMutex).RUnlock).code
+	condWait   = methodValueOf(new(sync.Cond).Wait).code
+	lockerLock = methodValueOf(sync.Locker(new(sync.Mutex)).Lock).code
+)
+
+// lockBehind returns the lock that a method takes or gives up, or nil if it's no method of a lock of package sync.
+func lockBehind(method interface{}) (l *watchedLock, shared bool) {
+	f, ok := method.(func())
+	if !ok || f == nil {
+		return nil, false
+	}
+	var locker sync.Locker
+	switch m := methodValueOf(f); m.code {
+	case mutexLock:
+		locker = (*sync.Mutex)(m.receiver)
+	case writeLock, readLock, readUnlock:
+		locker, shared = (*sync.RWMutex)(m.receiver), m.code != writeLock
+	case condWait:
+		locker = (*sync.Cond)(m.receiver).L
+	case lockerLock:
+		locker = *(*sync.Locker)(unsafe.Pointer(&m.receiver))
+	}
+	found, ok := locker.(lock)
+	if !ok {
+		return nil, false
+	}
+	address := (*[2]unsafe.Pointer)(unsafe.Pointer(&locker))[1]
+	if l = waits.locks[address]; l == nil {
+		l = &watchedLock{lock: found}
+		waits.locks[address] = l
+		waits.allLocks = append(waits.allLocks, l)
+	}
+	return l, shared
+}
+
+// A Wait is a call of Lock, RLock or Wait that hasn't returned yet.
+type Wait holder
+
+// Locking is called before such a call, with its method.
+func Locking(site, line int, method interface{}) Wait {
+	id := goroutineID()
+	waits.Lock()
+	defer waits.Unlock()
+	if waits.sites[site] == 0 {
+		var caller [1]uintptr
+		runtime.Callers(2, caller[:])
+		waits.sites[site] = caller[0]
+	}
+	w := Wait{goroutine: arrive(id, line), site: site}
+	w.goroutine.wants, w.shared = lockBehind(method)
+	return w
+}
+
+// Locked is called after it.
+func (w Wait) Locked() {
+	waits.Lock()
+	defer waits.Unlock()
+	l := w.goroutine.wants
+	if l == nil {
+		return
+	}
+	if !w.shared || len(l.holders) > 0 && !l.holders[0].shared {
+		l.holders = l.holders[:0]
+	}
+	w.since, w.goroutine.wants = time.Now(), nil
+	l.holders = append(l.holders, holder(w))
+}
+
+// RUnlocking is called before RUnlock.
+func RUnlocking(method interface{}) {
+	id := goroutineID()
+	waits.Lock()
+	defer waits.Unlock()
+	if l, _ := lockBehind(method); l != nil {
+		for i := len(l.holders) - 1; i >= 0; i-- {
+			if l.holders[i].goroutine.id == id || i == 0 { // Go lets a goroutine unlock for another one.
+				l.holders = append(l.holders[:i], l.holders[i+1:]...)
+				return
+			}
+		}
+	}
+}
+
+func (l *watchedLock) isLocked() bool {
+	if l.TryLock() {
+		l.Unlock()
+		return false
+	}
+	return true
 }
 `
 }

@@ -53,8 +53,11 @@ func record(folder string, compiler toolchain, o options) int {
 	if o.wasm {
 		return writeWasm(program, packages, compiler, o)
 	}
+	if o.judged {
+		return handOverRuns(program, packages, o)
+	}
 	if o.seeds > 0 {
-		return trySeeds(program, folder, packages, o)
+		return trySeeds(program, packages, o)
 	}
 	return runInRealTime(program, packages, o)
 }

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 )
 
 const usage = `Run it in the folder with your Raft and its tests (src/raft, since 2025 src/raft1):
@@ -17,9 +18,11 @@ const usage = `Run it in the folder with your Raft and its tests (src/raft, sinc
   go run raft-trace.go -fast 100 [-run 3C] ...     record on virtual time, with 100 seeds, until a test fails
   go run raft-trace.go -wasm                       write the tests as one file for the page
 
-  -fast N    how many seeds to try
-  -seed N    the first seed (default 1)
-  -o FOLDER  where to write (default raft-traces)
+  -fast N         how many seeds to try
+  -seed N         the first seed (default 1)
+  -deadline 5m    the virtual time at which a test counts as hanging (default 120s)
+  -pauses=false   don't vary the order of goroutines on virtual time
+  -o FOLDER       where to write (default raft-traces)
 
 It also takes the usual options of go test: -run, -skip, -count, -timeout, -short, -race, -tags.`
 
@@ -28,21 +31,26 @@ type options struct {
 	seeds       int    // how many seeds to try on virtual time; 0: real time
 	seed        int    // the first seed
 	wasm        bool
-	buildFlags  []string // options for the compiler
-	testFlags   []string // options for the compiled tests
-	testPattern string   // the regular expression of -run
-	repeatFlags []string // the options as shell words, without -fast, -seed and -run, for the command that repeats a run
+	judged      bool // by `raft-playground record`
+	race        bool
+	count       int           // how often to run the tests in real time, if they are judged
+	deadline    time.Duration // on virtual time
+	timeout     time.Duration // in real time; 0: none
+	buildFlags  []string      // options for the compiler
+	testFlags   []string      // options for the compiled tests
+	testPattern string        // the regular expression of -run
+	repeatFlags []string      // the options as shell words, without -fast, -seed and -run, for the command that repeats a run
 }
 
 // virtual says whether the tests run on virtual time.
 func (o options) virtual() bool { return o.seeds > 0 || o.wasm }
 
 // The options of go test that are passed on. True means that the option takes a value.
-var runOptions = map[string]bool{"run": true, "skip": true, "count": true, "timeout": true, "short": false, "failfast": false, "v": false}
+var runOptions = map[string]bool{"run": true, "skip": true, "short": false, "failfast": false, "v": false}
 var buildOptions = map[string]bool{"race": false, "tags": true, "gcflags": true, "ldflags": true, "mod": true}
 
 func readOptions(args []string) options {
-	o := options{outFolder: "raft-traces", seed: 1}
+	o := options{outFolder: "raft-traces", seed: 1, count: 1}
 	for len(args) > 0 {
 		name := strings.TrimLeft(args[0], "-")
 		if name == args[0] {
@@ -69,7 +77,33 @@ func readOptions(args []string) options {
 			}
 			return n
 		}
+		duration := func() time.Duration {
+			text := value()
+			d, err := time.ParseDuration(text)
+			if err != nil || d < 0 || d == 0 && given[0] == "deadline" {
+				fatalf("-%s needs a time such as 90s or 5m, not %q.", given[0], text)
+			}
+			o.repeatFlags = append(o.repeatFlags, "-"+given[0]+"="+shellQuote(text))
+			return d
+		}
 		switch name := given[0]; name {
+		case "deadline":
+			o.deadline = duration()
+			o.testFlags = append(o.testFlags, "-rafttrace.deadline="+o.deadline.String())
+		case "timeout":
+			o.timeout = duration()
+		case "pauses":
+			on, err := strconv.ParseBool(append(given, "true")[1])
+			if err != nil {
+				fatalf("write -pauses=false or -pauses=true, not %q.", given[1])
+			}
+			o.testFlags = append(o.testFlags, "-rafttrace.pauses="+strconv.FormatBool(on))
+			o.repeatFlags = append(o.repeatFlags, "-pauses="+strconv.FormatBool(on))
+		case "count":
+			o.count = number()
+			o.repeatFlags = append(o.repeatFlags, "-count="+strconv.Itoa(o.count))
+		case "judged":
+			o.judged = true
 		case "fast":
 			o.seeds = number()
 		case "seed":
@@ -96,6 +130,7 @@ func readOptions(args []string) options {
 			} else if len(given) == 2 {
 				option += "=" + given[1]
 			}
+			o.race = o.race || name == "race" && option != "-race=false"
 			if name == "run" {
 				o.testPattern = strings.TrimPrefix(option, "-run=")
 			} else {
@@ -107,6 +142,9 @@ func readOptions(args []string) options {
 				o.buildFlags = append(o.buildFlags, option)
 			}
 		}
+	}
+	if o.count != 1 && !o.judged {
+		o.testFlags = append(o.testFlags, "-test.count="+strconv.Itoa(o.count))
 	}
 	var err error
 	o.outFolder, err = filepath.Abs(o.outFolder)

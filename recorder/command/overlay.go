@@ -90,6 +90,8 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerRoles()
 			s.describeFile()
 			s.keepTimersInProcess()
+			s.traceFailures()
+			s.watchGoroutines(o)
 			if p.killable {
 				s.stopLoopsWhenKilled()
 			}

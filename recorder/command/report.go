@@ -17,6 +17,7 @@ type result struct {
 	test, verdict string
 	seconds       float64 // 0 if the program ended within the test
 	output        []string
+	failure       failure // the first one
 }
 
 // A report reads the output of a test program line by line.
@@ -33,6 +34,12 @@ func (r *report) read(line string) bool {
 		if f := strings.Fields(line); f[1] == "RUN" && !strings.Contains(f[2], "/") {
 			r.running = &result{test: f[2], verdict: "fail"}
 			r.results = append(r.results, r.running)
+		}
+		return false
+	}
+	if at := strings.Index(line, failureMark); at >= 0 {
+		if r.running != nil && r.running.failure.Message == "" && crashMessage(r.running.output) == "" {
+			json.Unmarshal([]byte(line[at+len(failureMark):]), &r.running.failure)
 		}
 		return false
 	}
@@ -99,6 +106,7 @@ func (r *result) excerpt() []string {
 // appendVerdicts adds the verdicts to the traces in a folder.
 func (r *report) appendVerdicts(folder string) {
 	for _, one := range r.results {
+		one.findMessage()
 		file, err := os.OpenFile(tracePath(folder, one.test), os.O_APPEND|os.O_WRONLY, 0)
 		if err != nil {
 			continue // This test used no network.
@@ -106,6 +114,15 @@ func (r *report) appendVerdicts(folder string) {
 		verdict := map[string]interface{}{"e": "verdict", "verdict": one.verdict, "said": one.excerpt()}
 		if one.seconds > 0 {
 			verdict["seconds"] = one.seconds
+		}
+		if one.failure.Message != "" {
+			verdict["message"] = one.failure.Message
+		}
+		if one.failure.Hang {
+			verdict["hang"] = true
+		}
+		if one.failure.At != 0 {
+			verdict["at"] = one.failure.At
 		}
 		line := json.NewEncoder(file)
 		line.SetEscapeHTML(false)
@@ -117,7 +134,7 @@ func (r *report) appendVerdicts(folder string) {
 func tracePath(folder, test string) string { return filepath.Join(folder, test+".ndjson") }
 
 // summary says in plain words what happened and what to do next. It returns the exit code.
-func (r *report) summary(packages []goPackage, o options, err error) int {
+func (r *report) summary(packages []goPackage, o options, failed bool) int {
 	say := func(format string, values ...interface{}) { fmt.Fprintf(os.Stderr, format+"\n", values...) }
 	if len(r.results) == 0 {
 		say("\nraft-trace: no test was run. The tests in this folder are:\n  %s", strings.Join(testNames(packages), "\n  "))
@@ -144,7 +161,7 @@ func (r *report) summary(packages []goPackage, o options, err error) int {
 	if traceToOpen != "" {
 		say("\nTo see what happened, drop this file on the page of Raft Playground:\n  %s", traceToOpen)
 	}
-	if err != nil {
+	if failed {
 		return 1
 	}
 	return 0

@@ -62,11 +62,6 @@ func (s *source) adaptToVirtualTime() {
 		switch n := n.(type) {
 		case *ast.ForStmt: // A loop may poll for something without sleeping.
 			s.insert(n.Body.Lbrace+1, " rafttrace.LoopIteration(); ")
-		case *ast.ExprStmt: // A thread that waits for Ctrl+C counts as busy.
-			if strings.HasPrefix(s.text(n), "signal.Notify(") {
-				s.insert(n.Pos(), "if false { ")
-				s.insert(n.End(), " }")
-			}
 		}
 		return true
 	})

@@ -17,6 +17,10 @@ var runtimeChanges = []struct{ file, old, new string }{
 	{"rand.go", "goarch.IsAmd64|", "goarch.IsWasm|goarch.IsAmd64|"},
 	// The sysmon thread preempts goroutines by real time, which would make runs differ. One processor doesn't need it.
 	{"proc.go", `haveSysmon = GOARCH != "wasm"`, "haveSysmon = false"},
+	// Go moves the clock only after its thread has gone to sleep, and then wakes one. Doing it at once saves two system calls.
+	{"proc.go", "gp, otherReady := beforeIdle(now, pollUntil)",
+		"if faketime < pollUntil && pollUntil < maxWhen && gomaxprocs == 1 && gcphase == _GCoff { faketime = pollUntil; goto top }; " +
+			"gp, otherReady := beforeIdle(now, pollUntil)"},
 	// WebAssembly can't sleep in notesleep, having one thread. The virtual clock has already sent the wake-up, so return.
 	{"lock_wasip1.go", "func notesleep(n *note) {", "func notesleep(n *note) {\n\tif n.key != 0 {\n\t\treturn\n\t}"},
 }
@@ -52,6 +56,8 @@ func seedStream(seed *[32]byte) {
 		}
 	}
 	startupRand = nil // Newer versions of Go would keep using the system's random bytes.
+	// The garbage collector would find out that RPCs need this much. It's off, and growing the stacks took 15% of the time.
+	startingStackSize = 16 << 10
 	streamSeed = *seed
 	startStream()
 }
@@ -69,6 +75,9 @@ func startStream() {
 	setNumber(&streamM.cheaprand, cheap)
 	streamReady = true
 }
+
+//go:linkname runningGoroutine
+func runningGoroutine() int64 { return int64(getg().goid) }
 
 // The type of this field depends on the version of Go.
 func setNumber[T uint32 | uint64](to *T, n uint64) { *to = T(n) }

@@ -3,148 +3,145 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io/ioutil"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 )
 
-// A seedRun is a run of the tests with one seed.
-type seedRun struct {
-	seed   int
-	folder string
-	report *report
-	took   time.Duration
-	err    error
+// maxKeptBytes is how much the traces of earlier seeds may take together.
+const maxKeptBytes = 500 << 20
+
+// A seedSearch keeps the traces of the newest seed in the output folder, and those of earlier ones in its folder "seeds".
+type seedSearch struct {
+	options
+	newest                []*testRun
+	kept, lost, keptBytes int
 }
 
-// realTimeLimit is how much real time a test may take on virtual time.
-const realTimeLimit = 2 * time.Minute
+var keptName = regexp.MustCompile(`^seed-\d+-Test\w*\.ndjson$`)
 
-// run starts the program again for each test, so that a test's run depends on nothing but the seed.
-func (a *seedRun) run(ctx context.Context, program string, tests []string, o options) {
-	must(os.MkdirAll(a.folder, 0755))
-	a.report = &report{}
-	began := time.Now()
-	for i := 0; i < len(tests) && a.err == nil; i++ {
-		a.runTest(ctx, program, tests[i], o)
-	}
-	a.took = time.Since(began)
-}
+func (s *seedSearch) keptFolder() string { return filepath.Join(s.outFolder, "seeds") }
 
-func (a *seedRun) runTest(ctx context.Context, program, test string, o options) {
-	limited, cancel := context.WithTimeout(ctx, realTimeLimit)
-	defer cancel()
-	args := append([]string{}, o.testFlags...) // a copy, because several seeds run at once
-	args = append(args, "-test.v", "-test.timeout=0", "-test.run=^"+test+"$")
-	command := exec.CommandContext(limited, program, args...)
-	// These settings make a run repeatable. The garbage collector would change the order of goroutines. The time zone shows in
-	// the lines of package log. With AES instructions, maps would iterate in another order than in the page.
-	command.Env = append(os.Environ(), "RAFT_TRACE_FOLDER="+a.folder, "RAFT_SEED="+strconv.Itoa(a.seed), "TZ=UTC",
-		"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,cpu.aes=off", "GOGC=off", "GOMEMLIMIT=2GiB")
-	output, err := command.CombinedOutput()
-	a.err = err
-	for _, line := range strings.Split(string(stripFaketimeHeaders(output)), "\n") {
-		a.report.read(line)
-	}
-	if limited.Err() == context.DeadlineExceeded && a.report.running != nil {
-		a.report.running.output = append(a.report.running.output, "raft-trace: still running after 2 minutes of real time")
-	}
-}
-
-// stripFaketimeHeaders removes the header that faketime puts before each write to stdout or stderr: 0 0 P B, 8 bytes of time, 4 bytes of length.
-func stripFaketimeHeaders(b []byte) (text []byte) {
-	for len(b) >= 16 && string(b[:4]) == "\x00\x00PB" {
-		n := int(b[12])<<24 | int(b[13])<<16 | int(b[14])<<8 | int(b[15])
-		b = b[16:]
-		if n > len(b) {
-			n = len(b)
+// trySeeds runs the tests with one seed after the other, until one fails.
+func trySeeds(program string, packages []goPackage, o options) int {
+	s := &seedSearch{options: o}
+	old, _ := ioutil.ReadDir(s.keptFolder())
+	for _, file := range old {
+		if keptName.MatchString(file.Name()) { // It may be a trace of code that has changed since.
+			must(os.Remove(filepath.Join(s.keptFolder(), file.Name())))
 		}
-		text = append(text, b[:n]...)
-		b = b[n:]
 	}
-	return append(text, b...)
-}
-
-// trySeeds runs the tests with one seed after the other, as many at once as there are processors, until one fails.
-func trySeeds(program, folder string, packages []goPackage, o options) int {
 	tests := chosenTests(packages, o)
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make([]chan *seedRun, o.seeds)
-	for i := range done {
-		done[i] = make(chan *seedRun, 1)
+	ctx, stop := untilInterrupted()
+	defer stop()
+	runEach(ctx, program, tests, o.seeds, o, func(a *testRun) bool {
+		if a.test == tests[0] {
+			s.keepNewest()
+		}
+		s.newest = append(s.newest, a)
+		if a.test != tests[len(tests)-1] && !a.failed {
+			return true
+		}
+		return s.printNewest()
+	})
+	if ctx.Err() != nil && len(s.newest) == 0 {
+		fatalf("stopped before any test had ended.")
 	}
-	var running sync.WaitGroup
-	slots := make(chan bool, runtime.NumCPU())
-	running.Add(1)
-	go func() {
-		defer running.Done()
-		for i := range done {
-			slots <- true
-			if ctx.Err() != nil {
-				return
-			}
-			a := &seedRun{seed: o.seed + i, folder: filepath.Join(folder, "seed-"+strconv.Itoa(o.seed+i))}
-			running.Add(1)
-			go func(i int) {
-				defer running.Done()
-				a.run(ctx, program, tests, o)
-				done[i] <- a
-				<-slots
-			}(i)
-		}
-	}()
-	var last *seedRun
-	for _, one := range done {
-		if last != nil {
-			must(os.RemoveAll(last.folder))
-		}
-		last = <-one
-		if len(last.report.results) == 0 {
-			break
-		}
-		virtual := 0.0
-		for _, test := range last.report.results {
-			virtual += test.seconds
-		}
-		status := "passed"
-		if last.err != nil {
+	code := s.saveAndReport(packages)
+	if ctx.Err() != nil && code == 0 {
+		fatalf("stopped before all seeds were tried.")
+	}
+	return code
+}
+
+func (s *seedSearch) newestReport() *report {
+	r := &report{}
+	for _, a := range s.newest {
+		r.results = append(r.results, a.results...)
+	}
+	return r
+}
+
+// printNewest prints a line about a seed. It returns false if no test was run.
+func (s *seedSearch) printNewest() bool {
+	r, status := s.newestReport(), "passed"
+	if len(r.results) == 0 {
+		return false
+	}
+	virtual, took := 0.0, time.Duration(0)
+	for _, one := range r.results {
+		virtual += one.seconds
+	}
+	for _, a := range s.newest {
+		if took += a.took; a.failed {
 			status = "FAILED"
 		}
-		fmt.Printf("seed %-5d %s  %4.0f s of tests in %.1f s\n", last.seed, status, virtual, last.took.Seconds())
-		if last.err != nil {
-			break
-		}
 	}
-	cancel()
-	running.Wait()
-	return last.saveAndReport(packages, o)
+	fmt.Printf("seed %-5d %s  %4.0f s of tests in %.1f s\n", s.newest[0].seed, status, virtual, took.Seconds())
+	return true
 }
 
-// saveAndReport keeps the traces of this run, and says how to repeat it.
-func (a *seedRun) saveAndReport(packages []goPackage, o options) int {
-	a.report.appendVerdicts(a.folder)
-	for _, one := range a.report.results {
-		if text, err := ioutil.ReadFile(tracePath(a.folder, one.test)); err == nil {
-			must(ioutil.WriteFile(tracePath(o.outFolder, one.test), text, 0644))
+// keepNewest makes room for the next seed.
+func (s *seedSearch) keepNewest() {
+	for _, a := range s.newest {
+		info, err := os.Stat(tracePath(a.folder, a.test))
+		if err != nil {
+			continue // This test used no network.
 		}
+		if s.keptBytes += int(info.Size()); s.keptBytes > maxKeptBytes {
+			s.lost++
+			must(os.Remove(tracePath(a.folder, a.test)))
+			continue
+		}
+		s.kept++
+		must(os.MkdirAll(s.keptFolder(), 0755))
+		moveFile(tracePath(a.folder, a.test), tracePath(s.keptFolder(), fmt.Sprintf("seed-%d-%s", a.seed, a.test)))
 	}
-	if failed := a.report.failed(); failed != nil {
-		fmt.Printf("\n%s\n", strings.Join(failed.excerpt(), "\n"))
+	s.newest = nil
+}
+
+// moveFile also works between two disks. It does nothing if there is no such file.
+func moveFile(from, to string) {
+	if os.Rename(from, to) == nil {
+		return
 	}
-	code := a.report.summary(packages, o, a.err)
-	if a.err != nil && code == 1 {
+	if text, err := ioutil.ReadFile(from); err == nil {
+		must(ioutil.WriteFile(to, text, 0644))
+		must(os.Remove(from))
+	}
+}
+
+// saveAndReport keeps the traces of the newest seed, and says how to repeat it if it has failed.
+func (s *seedSearch) saveAndReport(packages []goPackage) int {
+	r, failed := s.newestReport(), false
+	for _, a := range s.newest {
+		moveFile(tracePath(a.folder, a.test), tracePath(s.outFolder, a.test))
+		failed = failed || a.failed
+	}
+	if one := r.failed(); one != nil {
+		fmt.Printf("\n%s\n", strings.Join(one.output, "\n"))
+	}
+	code := r.summary(packages, s.options, failed)
+	if s.kept+s.lost > 0 {
+		fmt.Fprintf(os.Stderr, "\nA test can pass although a rule of Raft is broken, and this program checks no rules. It has kept %d traces of earlier seeds.\n", s.kept)
+		if s.lost > 0 {
+			fmt.Fprintf(os.Stderr, "%d more didn't fit into %d MB, and are lost.\n", s.lost, maxKeptBytes>>20)
+		}
+		fmt.Fprintf(os.Stderr, "  raft-playground trace %s\nchecks them all. `raft-playground record` checks each seed while it records.\n",
+			shellQuote(relativePath(s.outFolder)))
+	}
+	if code == 1 {
+		last := s.newest[len(s.newest)-1]
 		_, ownPath, _, _ := runtime.Caller(0)
-		repeatCommand := []string{"go run", shellQuote(relativePath(ownPath)), "-fast", "1", "-seed", strconv.Itoa(a.seed), "-run", a.report.failed().test}
-		fmt.Fprintf(os.Stderr, "\nSeed %d fails every time. To run it again, for example after a change:\n  %s\n", a.seed,
-			strings.Join(append(repeatCommand, o.repeatFlags...), " "))
+		repeatCommand := []string{"go run", shellQuote(relativePath(ownPath)), "-fast", "1", "-seed", strconv.Itoa(last.seed), "-run", last.test}
+		fmt.Fprintf(os.Stderr, "\nSeed %d fails every time. To run it again, for example after a change:\n  %s\n", last.seed,
+			strings.Join(append(repeatCommand, s.repeatFlags...), " "))
 	}
 	return code
 }

@@ -16,7 +16,7 @@ import (
 func writeWasm(program string, packages []goPackage, compiler toolchain, o options) int {
 	tests := chosenTests(packages, o)
 	if len(tests) == 0 {
-		return (&report{}).summary(packages, o, nil)
+		return (&report{}).summary(packages, o, false)
 	}
 	text, err := ioutil.ReadFile(program)
 	must(err)

@@ -9,4 +9,7 @@ import _ "unsafe" // for go:linkname
 //go:linkname startStream runtime.startStream
 func startStream()
 
-func init() { restartRandom = startStream }
+//go:linkname runningGoroutine runtime.runningGoroutine
+func runningGoroutine() int64
+
+func init() { restartRandom, goroutineID = startStream, runningGoroutine }

@@ -98,10 +98,7 @@ func Close() {
 		t.write("end", line{}.number("late", t.callsAfterCrash))
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		if !t.closed {
-			t.closed = true
-			t.file.Close()
-		}
+		t.closed = true // The file stays open, because the test may still fail.
 	}
 }
 
@@ -112,13 +109,13 @@ func (t *recording) write(event string, l line) {
 }
 
 func (t *recording) writeLocked(event string, l line) {
+	watch.saw(event, l)
 	at := strconv.FormatInt(int64(time.Since(t.began)/time.Microsecond), 10)
 	t.writeRaw(`{"t":` + at + `,"e":"` + event + `"` + string(l) + "}\n")
 	if t.size > maxTraceBytes && !t.closed {
 		t.size = 0
 		t.writeRaw(`{"t":` + at + `,"e":"full"}` + "\n")
 		t.closed = true
-		t.file.Close()
 	}
 }
 

@@ -53,3 +53,23 @@ func LoopIteration() {
 		time.Sleep(50 * time.Microsecond)
 	}
 }
+
+// A Loop is one execution of a loop that doesn't count, and so may be waiting for something.
+type Loop struct {
+	turns int
+	since time.Time
+	spins bool
+}
+
+// Turn is called after each iteration. A loop that keeps turning without sleeping is slowed down to 10 turns in a millisecond,
+// or each virtual second would take longer than a real one.
+func (l *Loop) Turn() {
+	const batch = 5000
+	if l.turns++; l.turns%batch == 0 {
+		l.spins = !l.since.IsZero() && time.Since(l.since) < batch*200*time.Microsecond
+		l.since = time.Now()
+	}
+	if l.spins && l.turns%5 == 0 {
+		time.Sleep(500 * time.Microsecond)
+	}
+}

@@ -1,6 +1,7 @@
 // A program that raft-trace.go -wasm has written: the tests of a lab with somebody's own Raft in them. It runs here on virtual
 // time, one test after the other, and the same seed gives the same trace as raft-trace.go -fast does.
 import type { ProgramProblem } from '../../model/programProblem.ts';
+import { readOutput, type TestResult, verdictLine } from './output.ts';
 import { createSystem, Exit } from './system.ts';
 
 /** A file that can't be run. */
@@ -22,8 +23,6 @@ export interface Program {
   readonly useless: readonly string[];
   readonly args: readonly string[];
 }
-
-export type TestResult = 'pass' | 'fail' | 'skip';
 
 export interface TestRun {
   readonly test: string;
@@ -104,52 +103,11 @@ export function runTest({ module, args }: Program, test: string, seed: number): 
   const result = readOutput(output.join(''));
   const trace = system.files.get(`${test}.ndjson`);
   trace?.add(new TextEncoder().encode(`${verdictLine(result)}\n`));
-  return { test, seed, ...result, trace: trace?.all() ?? null };
+  const { verdict, seconds, said } = result;
+  return { test, seed, verdict, seconds, said, trace: trace?.all() ?? null };
 }
 
 /** What Go's virtual time puts before a text that the runtime prints: 0 0 P B, its time, and its length. */
 function isTimeHeader(text: Uint8Array): boolean {
   return text.length === 16 && text[0] === 0 && text[1] === 0 && text[2] === 0x50 && text[3] === 0x42;
-}
-
-type Result = Pick<TestRun, 'verdict' | 'seconds' | 'said'>;
-
-/** The line that raft-trace.go puts at the end of a trace, with the same order of fields. */
-function verdictLine({ verdict, seconds, said }: Result): string {
-  return JSON.stringify({ e: 'verdict', said, ...(seconds ? { seconds } : {}), verdict });
-}
-
-/** Reads what `go test -v` prints about one test. The reader of raft-trace.go finds the same. */
-function readOutput(text: string): Result {
-  let verdict: TestResult = 'fail';
-  let seconds: number | null = null;
-  const lines: string[] = [];
-  for (const line of text.split('\n')) {
-    if (/^(=== .*|PASS|FAIL|\s*)$/.test(line)) continue;
-    const found = /^--- (PASS|FAIL|SKIP): \S+ \(([0-9.]+)s\)/.exec(line);
-    if (found) {
-      verdict = found[1]?.toLowerCase() as TestResult;
-      seconds = Number(found[2]);
-    }
-    lines.push(line);
-  }
-  return { verdict, seconds, said: reason(lines) };
-}
-
-const MOST_LINES = 12;
-const MOST_CHARACTERS = 300;
-
-/** Lines and parts of lines about places in memory, which tell a reader nothing. */
-const ADDRESS_LINE = /^(\[signal |goroutine \d+ )/;
-const ADDRESS = /\(\{?(0x|\.\.\.)[^()]*\)$| \+0x[0-9a-f]+$| in goroutine \d+$/;
-
-/** The first lines of a panic, else the last ones. */
-function reason(said: readonly string[]): string[] {
-  const lines = said.filter((line) => !ADDRESS_LINE.test(line));
-  const panic = lines.findIndex((line) => /^(panic|fatal error): /.test(line));
-  const telling = panic < 0 ? lines.slice(-MOST_LINES) : lines.slice(panic, panic + MOST_LINES);
-  return telling.map((line) => {
-    const characters = [...line.replace(ADDRESS, '')];
-    return characters.slice(0, MOST_CHARACTERS).join('') + (characters.length > MOST_CHARACTERS ? '…' : '');
-  });
 }
