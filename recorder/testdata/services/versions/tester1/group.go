@@ -1,0 +1,4 @@
+package tester
+
+// Tgid is the number of a group.
+type Tgid int
