@@ -218,6 +218,314 @@ func (s *source) traceApplyCh(v *survey) {
 	}
 }
 
+// ---- command/assignments.go
+
+// Reports each assignment to a field or an element, so that the library knows what has changed, and where.
+//
+// The command knows no types. It only takes the address of what has one in any program that compiles, and only evaluates again
+// what has no effects.
+
+// traceAssignments adds the calls that rafttrace/assignments.go and rafttrace/changes.go describe.
+func (s *source) traceAssignments(v *survey) {
+	if s.isLibrary() || testerPackage.MatchString(s.tree.Name.Name) || strings.HasSuffix(s.path(), "_test.go") {
+		return
+	}
+	s.traceNewRafts()
+	s.traceReturns()
+	s.traceSections(v)
+	s.eachStatement(func(n, _ ast.Stmt) {
+		if reports := s.reportsOf(n); reports != "" {
+			if _, ok := n.(*ast.ReturnStmt); ok {
+				s.surround(strings.Replace(reports[2:]+"; ", "rafttrace.", "defer rafttrace.", -1), n, "")
+			} else {
+				s.surround("", n, reports)
+			}
+		}
+	})
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ForStmt:
+			s.traceInHeader(n.Init)
+			s.traceInHeader(n.Post)
+		case *ast.IfStmt:
+			s.traceInHeader(n.Init)
+		case *ast.SwitchStmt:
+			s.traceInHeader(n.Init)
+		case *ast.CommClause:
+			if reports := s.reportsOf(n.Comm); reports != "" {
+				s.insert(n.Colon+1, reports[1:]+"; ")
+			}
+		case *ast.BinaryExpr:
+			if s.text(n.Y) == "nil" {
+				s.traceDecode(n.X)
+			}
+		case *ast.AssignStmt:
+			if len(n.Lhs) == 1 && errorName.MatchString(s.text(n.Lhs[0])) {
+				s.traceDecode(n.Rhs[0])
+			}
+		case *ast.CallExpr:
+			s.traceCompareAndSwap(n)
+		}
+		return true
+	})
+}
+
+// traceInHeader is for statements like the last in `for ; rf.lastApplied < rf.commitIndex; rf.lastApplied++`.
+func (s *source) traceInHeader(n ast.Stmt) {
+	if a, ok := n.(*ast.AssignStmt); ok && a.Tok == token.DEFINE {
+		return
+	}
+	if reports := s.reportsOf(n); reports != "" {
+		s.surround("func() { ", n, reports+" }()")
+	}
+}
+
+// reportsOf returns the calls that report what a statement has changed. Each has "; " before it.
+func (s *source) reportsOf(n ast.Stmt) string {
+	var calls []string
+	var assigned []ast.Expr
+	switch n := n.(type) {
+	case *ast.AssignStmt:
+		assigned = n.Lhs
+		for _, x := range n.Lhs {
+			if !s.dependsOnOther(x, n.Lhs) {
+				calls = append(calls, s.reportOf(x))
+			}
+		}
+	case *ast.IncDecStmt:
+		calls = append(calls, s.reportOf(n.X))
+	case *ast.ExprStmt:
+		calls = append(calls, s.reportOfCall(n.X))
+	case *ast.ReturnStmt:
+	default:
+		return ""
+	}
+	inspectAlwaysEvaluated(n, func(x ast.Node) {
+		if call, ok := x.(*ast.CallExpr); ok && !s.dependsOnOther(call, assigned) {
+			calls = append(calls, s.reportOfAtomic(call))
+		}
+	})
+	reports := ""
+	for _, call := range calls {
+		if call != "" {
+			reports += "; rafttrace." + call
+		}
+	}
+	return reports
+}
+
+// dependsOnOther is true for p.next in `p.next, p = nil, q`, which means something else afterwards.
+func (s *source) dependsOnOther(x ast.Expr, all []ast.Expr) (depends bool) {
+	ast.Inspect(x, func(n ast.Node) bool {
+		for _, other := range all {
+			depends = depends || n != nil && n != x && s.text(n) == s.text(other)
+		}
+		return true
+	})
+	return depends
+}
+
+// reportOf returns the call that reports an assignment to x, or "".
+func (s *source) reportOf(x ast.Expr) string {
+	switch x := x.(type) {
+	case *ast.ParenExpr:
+		return s.reportOf(x.X)
+	case *ast.SelectorExpr:
+		if s.isLocalValue(x.X) {
+			return ""
+		}
+		if !isPure(x) {
+			return s.reportInside(x.X)
+		}
+	case *ast.StarExpr:
+		if !isPure(x) {
+			return ""
+		}
+	case *ast.IndexExpr:
+		if isPure(x.Index) {
+			return s.reportOfElement(x.X, oneLine(x.Index))
+		}
+		return s.reportOfElement(x.X, "nil")
+	default:
+		return ""
+	}
+	return "Assigned(&" + oneLine(x) + ", " + s.containerOf(x) + ")"
+}
+
+func (s *source) reportOfElement(container ast.Expr, index string) string {
+	switch {
+	case s.isLocalValue(container):
+		return ""
+	case isFieldPath(container):
+		return "AssignedIn(&" + oneLine(container) + ", " + index + ")"
+	case isPure(container): // It may be in a map, and have no address.
+		return "AssignedIn(" + oneLine(container) + ", " + index + ")"
+	}
+	return s.reportInside(container)
+}
+
+// reportInside reports the list or map that x is part of, for an x that can't be evaluated again.
+func (s *source) reportInside(x ast.Expr) string {
+	switch x := x.(type) {
+	case *ast.ParenExpr:
+		return s.reportInside(x.X)
+	case *ast.SelectorExpr:
+		return s.reportInside(x.X)
+	case *ast.IndexExpr:
+		return s.reportOfElement(x.X, "nil")
+	case *ast.CallExpr: // As in rf.entryAt(i).Term = 1. The entry is most likely in the receiver's log.
+		if method, ok := x.Fun.(*ast.SelectorExpr); ok && isFieldPath(method.X) && isVariable(method.X) {
+			return "AssignedInLog(&" + oneLine(method.X) + ")"
+		}
+	}
+	return ""
+}
+
+// containerOf returns &rf.log for rf.log[0].Term, &rf.vote for *rf.vote, and nil for rf.term.
+func (s *source) containerOf(x ast.Expr) string {
+	for inner := x; inner != nil; inner = outerPart(inner) {
+		if _, isField := inner.(*ast.SelectorExpr); isField && isFieldPath(inner) {
+			if inner == x {
+				break
+			}
+			return "&" + oneLine(inner)
+		}
+	}
+	return "nil"
+}
+
+var (
+	changesFirstArgument = regexp.MustCompile(`^(copy|delete|clear|sort\.(Ints|Slice|SliceStable|Strings)|slices\.(Sort.*|Reverse))$`)
+	atomicFunction       = regexp.MustCompile(`^atomic\.(Store|Add|Swap|And|Or)`)
+	atomicMethod         = regexp.MustCompile(`^(Store|Add|Swap)$`)
+	decoderName          = regexp.MustCompile(`^(d|dec|decoder)$`)
+	errorName            = regexp.MustCompile(`(?i)^(_|.*err.*)$`)
+)
+
+// reportOfCall is for a call that is a statement of its own.
+func (s *source) reportOfCall(x ast.Expr) string {
+	call, ok := x.(*ast.CallExpr)
+	if !ok || len(call.Args) == 0 {
+		return ""
+	}
+	if decoded := s.decodedBy(call); decoded != "" {
+		return "Decoded(nil, " + decoded + ")"
+	}
+	if !changesFirstArgument.MatchString(s.text(call.Fun)) {
+		return ""
+	}
+	container := call.Args[0]
+	if part, ok := container.(*ast.SliceExpr); ok {
+		container = part.X
+	}
+	if !isVariable(container) {
+		return ""
+	}
+	return s.reportOfElement(container, "nil")
+}
+
+func (s *source) reportOfAtomic(call *ast.CallExpr) string {
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	switch {
+	case !ok || len(call.Args) == 0:
+	case atomicFunction.MatchString(s.text(method)) && isPure(call.Args[0]):
+		return "Assigned(" + oneLine(call.Args[0]) + ", nil)"
+	case atomicMethod.MatchString(method.Sel.Name) && isFieldPath(method.X) && isVariable(method.X):
+		return "AssignedAtomically(&" + oneLine(method.X) + ")"
+	case atomicMethod.MatchString(method.Sel.Name) && isPure(method.X) && isVariable(method.X):
+		if element, ok := method.X.(*ast.IndexExpr); ok && method.Sel.Name == "Store" && len(call.Args) == 1 {
+			return s.reportOf(element)
+		}
+	}
+	return ""
+}
+
+func (s *source) traceCompareAndSwap(call *ast.CallExpr) {
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	switch {
+	case !ok || len(call.Args) < 2:
+	case strings.HasPrefix(s.text(method), "atomic.CompareAndSwap") && isPure(call.Args[0]):
+		s.wrap("rafttrace.Swapped(", call, ", "+oneLine(call.Args[0])+")")
+	case method.Sel.Name == "CompareAndSwap" && len(call.Args) == 2 && isFieldPath(method.X) && isVariable(method.X):
+		s.wrap("rafttrace.SwappedAtomically(", call, ", &"+oneLine(method.X)+")")
+	}
+}
+
+// traceDecode is for a call whose result is used as an error.
+func (s *source) traceDecode(x ast.Expr) {
+	if call, ok := x.(*ast.CallExpr); ok && s.decodedBy(call) != "" {
+		s.wrap("rafttrace.Decoded(", call, ", "+s.decodedBy(call)+")")
+	}
+}
+
+// decodedBy returns &rf.log for d.Decode(&rf.log), and "" for other calls.
+func (s *source) decodedBy(call *ast.CallExpr) string {
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok || method.Sel.Name != "Decode" || len(call.Args) != 1 || !isPure(call.Args[0]) {
+		return ""
+	}
+	if argument := oneLine(call.Args[0]); argument[0] == '&' || decoderName.MatchString(s.text(method.X)) {
+		return argument
+	}
+	return ""
+}
+
+// traceNewRafts tells the library of a Raft struct as soon as it exists.
+func (s *source) traceNewRafts() {
+	isRaft := func(x ast.Expr) bool {
+		literal, ok := x.(*ast.CompositeLit)
+		return ok && literal.Type != nil && s.text(literal.Type) == "Raft"
+	}
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		address, isAddress := n.(*ast.UnaryExpr)
+		call, isCall := n.(*ast.CallExpr)
+		if isAddress && address.Op == token.AND && isRaft(address.X) || isCall && s.text(call) == "new(Raft)" {
+			s.wrap("rafttrace.Made(", n, ").(*Raft)")
+		}
+		return true
+	})
+	s.eachStatement(func(n, _ ast.Stmt) {
+		if a, ok := n.(*ast.AssignStmt); ok && a.Tok == token.DEFINE && isRaft(a.Rhs[0]) {
+			s.surround("", n, "; rafttrace.Made(&"+s.text(a.Lhs[0])+")")
+		} else if declared := raftVariable.FindStringSubmatch(s.text(n)); declared != nil {
+			s.surround("", n, "; rafttrace.Made(&"+declared[1]+")")
+		}
+	})
+}
+
+var raftVariable = regexp.MustCompile(`^var ([a-zA-Z]\w*) (Raft$|(Raft )?= Raft\{)`)
+
+// traceReturns tells the library where a handler returns, and where Start does if it may have accepted the command.
+func (s *source) traceReturns() {
+	for _, d := range s.tree.Decls {
+		f, ok := d.(*ast.FuncDecl)
+		if !ok || f.Body == nil || f.Recv == nil || !f.Name.IsExported() {
+			continue
+		}
+		concerning := f.Recv.List[0]
+		if s.functionName(f) != "Raft.Start" {
+			if f.Type.Params.NumFields() != 2 || f.Type.Results != nil {
+				continue
+			}
+			concerning = f.Type.Params.List[len(f.Type.Params.List)-1]
+		}
+		if _, isPointer := concerning.Type.(*ast.StarExpr); !isPointer || len(concerning.Names) != 1 || concerning.Names[0].Name == "_" {
+			continue
+		}
+		report := "rafttrace.Returns(" + concerning.Names[0].Name + "); "
+		ast.Inspect(f.Body, func(n ast.Node) bool {
+			if r, ok := n.(*ast.ReturnStmt); ok && (len(r.Results) != 3 || s.text(r.Results[2]) != "false") {
+				s.surround(report, r, "")
+			}
+			_, isFunction := n.(*ast.FuncLit)
+			return !isFunction
+		})
+		if f.Type.Results == nil {
+			s.endBlock(f.Body, report)
+		}
+	}
+}
+
 // ---- command/build.go
 
 // Compiles the tests with the overlay.
@@ -899,6 +1207,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerServiceNames(surveys[p.Dir])
 			s.registerRoles()
 			s.describeFile()
+			s.traceAssignments(surveys[p.Dir])
 			s.keepTimersInProcess()
 			s.traceFailures()
 			s.watchGoroutines(o)
@@ -1724,6 +2033,103 @@ func patchRuntime(compiler toolchain, addFile func(original string, text []byte)
 	}
 }
 
+// ---- command/sections.go
+
+// Tells the library where critical sections begin and end, and where a goroutine lets others know of something.
+
+func (s *source) traceSections(v *survey) {
+	s.eachStatement(func(n, labeled ast.Stmt) {
+		if deferred, ok := n.(*ast.DeferStmt); ok && isUnlock(methodCalled(deferred.Call)) {
+			s.surround("", n, "; defer rafttrace.LeaveSection()")
+		}
+		if statement, ok := n.(*ast.ExprStmt); ok {
+			switch method := methodCalled(statement.X); {
+			case method == "Lock" || method == "RLock":
+				s.surround("", n, "; rafttrace.EnterSection()")
+			case isUnlock(method):
+				s.surround("rafttrace.LeaveSection(); ", n, "")
+			case method == "Wait":
+				s.surround("rafttrace.PublishAll(); ", n, "")
+			}
+		}
+		if loop, ok := n.(*ast.RangeStmt); ok && loop.Value == nil && v.isChannel(loop.X) {
+			s.surround("rafttrace.Publish(); ", labeled, "")
+			s.insert(loop.Body.Lbrace+1, " rafttrace.Publish(); ") // after a continue
+			s.endBlock(loop.Body, "rafttrace.Publish() ")
+		}
+		if choice, ok := n.(*ast.SelectStmt); ok {
+			for _, clause := range choice.Body.List {
+				s.traceSend(v, clause.(*ast.CommClause).Comm, labeled)
+			}
+			s.surround("rafttrace.Publish(); ", labeled, "")
+		} else if s.meetsOthers(n) {
+			s.traceSend(v, n, n)
+			s.surround("rafttrace.Publish(); ", n, "")
+		}
+	})
+}
+
+// methodCalled returns the name of a method that is called without arguments, or "".
+func methodCalled(x ast.Expr) string {
+	if call, ok := x.(*ast.CallExpr); ok && len(call.Args) == 0 {
+		if method, ok := call.Fun.(*ast.SelectorExpr); ok {
+			return method.Sel.Name
+		}
+	}
+	return ""
+}
+
+func isUnlock(method string) bool { return method == "Unlock" || method == "RUnlock" }
+
+// meetsOthers says whether a simple statement sends, receives, sleeps or starts a goroutine.
+func (s *source) meetsOthers(n ast.Stmt) (meets bool) {
+	switch n.(type) {
+	case *ast.SendStmt, *ast.GoStmt:
+		return true
+	case *ast.ExprStmt, *ast.AssignStmt, *ast.ReturnStmt:
+		inspectAlwaysEvaluated(n, func(n ast.Node) {
+			switch n := n.(type) {
+			case *ast.UnaryExpr:
+				meets = meets || n.Op == token.ARROW
+			case *ast.CallExpr:
+				meets = meets || s.text(n.Fun) == "time.Sleep" || s.text(n.Fun) == "close"
+			}
+		})
+	}
+	return meets
+}
+
+// traceSend tells the library where a message may be sent on applyCh, and which one.
+func (s *source) traceSend(v *survey, n, before ast.Stmt) {
+	send, ok := n.(*ast.SendStmt)
+	if !ok || !isPure(send.Chan) || v.functions["Make"] == nil {
+		return
+	}
+	message := "nil"
+	if isPure(send.Value) && isVariable(send.Value) {
+		message = oneLine(send.Value)
+	} else if literal, ok := send.Value.(*ast.CompositeLit); ok {
+		for _, element := range literal.Elts {
+			pair, ok := element.(*ast.KeyValueExpr)
+			if ok && s.text(pair.Key) == "SnapshotValid" && s.text(pair.Value) == "true" {
+				message = "true"
+				break
+			}
+			if ok && s.text(pair.Key) == "CommandIndex" && isPure(pair.Value) {
+				message = oneLine(pair.Value)
+			}
+		}
+	}
+	s.surround("rafttrace.Sends("+oneLine(send.Chan)+", "+message+"); ", before, "")
+}
+
+var channelName = regexp.MustCompile(`(Ch|Chan|Channel|^ch|^C)$`)
+
+// isChannel guesses by the name. A wrong guess only changes when a state line is written.
+func (v *survey) isChannel(x ast.Expr) bool {
+	return v.channels[lastName(x)] || channelName.MatchString(lastName(x))
+}
+
 // ---- command/seeds.go
 
 // -fast: runs the tests on virtual time, where the clock jumps whenever all goroutines wait.
@@ -2021,9 +2427,11 @@ type edit struct {
 
 // The edits at one offset are made in this order. Those of one rank keep the order in which they were asked for.
 const (
-	beforeStatement = iota
+	afterExpression = iota
+	beforeStatement
 	insertion
 	afterStatement
+	endOfBlock
 	replacement
 )
 
@@ -2056,6 +2464,19 @@ func (s *source) insert(at token.Pos, text string) {
 func (s *source) surround(before string, n ast.Node, after string) {
 	from, to := s.offset(n.Pos()), s.offset(n.End())
 	s.edits = append(s.edits, edit{from, from, before, beforeStatement}, edit{to, to, after, afterStatement})
+}
+
+// wrap puts text around an expression.
+func (s *source) wrap(before string, n ast.Node, after string) {
+	s.insert(n.Pos(), before)
+	to := s.offset(n.End())
+	s.edits = append(s.edits, edit{to, to, after, afterExpression})
+}
+
+// endBlock adds a statement before the closing brace.
+func (s *source) endBlock(block *ast.BlockStmt, statement string) {
+	at := s.offset(block.Rbrace)
+	s.edits = append(s.edits, edit{at, at, "; " + statement, endOfBlock})
 }
 
 // addToEnd adds a declaration after the last line.
@@ -2245,6 +2666,7 @@ func (c *RPCClnt) RPC(method string, request []byte) ([]byte, bool) {
 type survey struct {
 	functions  map[string][]*ast.FuncDecl
 	applyChans map[string]bool     // the fields and variables that are declared as channels of ApplyMsg
+	channels   map[string]bool     // those that are declared as channels of any type
 	comparedTo map[string][]string // for each constant, the fields that it's assigned to or compared with
 	outside    map[string]bool     // the names after a dot in the packages that aren't Raft
 }
@@ -2253,7 +2675,7 @@ type survey struct {
 func surveyPackages(packages []goPackage, files overlay) map[string]*survey {
 	surveys, outside := map[string]*survey{}, map[string]bool{}
 	for _, p := range packages {
-		v := &survey{map[string][]*ast.FuncDecl{}, map[string]bool{}, map[string][]string{}, outside}
+		v := &survey{map[string][]*ast.FuncDecl{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, outside}
 		surveys[p.Dir] = v
 		var trees []*ast.File
 		for _, name := range p.files {
@@ -2298,13 +2720,16 @@ func (v *survey) visit(n ast.Node) bool {
 	return true
 }
 
-// declare notes a name whose type or value is a channel of ApplyMsg.
+// declare notes a name whose type or value is a channel.
 func (v *survey) declare(name, typeOrValue ast.Expr) {
 	if call, ok := typeOrValue.(*ast.CallExpr); ok && lastName(call.Fun) == "make" && len(call.Args) > 0 {
 		typeOrValue = call.Args[0]
 	}
-	if channel, ok := typeOrValue.(*ast.ChanType); ok && strings.HasSuffix(types.ExprString(channel.Value), "ApplyMsg") {
-		v.applyChans[lastName(name)] = true
+	if channel, ok := typeOrValue.(*ast.ChanType); ok {
+		v.channels[lastName(name)] = true
+		if strings.HasSuffix(types.ExprString(channel.Value), "ApplyMsg") {
+			v.applyChans[lastName(name)] = true
+		}
 	}
 }
 
@@ -2382,6 +2807,122 @@ func (v *survey) appliedFields(hasRaft bool) string {
 	}
 	sort.Strings(names)
 	return strings.Join(names, " ")
+}
+
+// ---- command/syntax.go
+
+// What can be known about statements and expressions without their types.
+
+// eachStatement visits the statements that stand in a list, where others can be put beside them. labeled includes the labels.
+func (s *source) eachStatement(visit func(n, labeled ast.Stmt)) {
+	ast.Inspect(s.tree, func(n ast.Node) bool {
+		var list []ast.Stmt
+		switch n := n.(type) {
+		case *ast.BlockStmt:
+			list = n.List
+		case *ast.CaseClause:
+			list = n.Body
+		case *ast.CommClause:
+			list = n.Body
+		}
+		for _, labeled := range list {
+			inner := labeled
+			for label, ok := inner.(*ast.LabeledStmt); ok; label, ok = inner.(*ast.LabeledStmt) {
+				inner = label.Stmt
+			}
+			visit(inner, labeled)
+		}
+		return true
+	})
+}
+
+// inspectAlwaysEvaluated leaves out functions, and what follows && or ||.
+func inspectAlwaysEvaluated(n ast.Node, visit func(ast.Node)) {
+	ast.Inspect(n, func(n ast.Node) bool {
+		if b, ok := n.(*ast.BinaryExpr); ok && (b.Op == token.LAND || b.Op == token.LOR) {
+			inspectAlwaysEvaluated(b.X, visit)
+			return false
+		}
+		visit(n)
+		_, isFunction := n.(*ast.FuncLit)
+		return !isFunction
+	})
+}
+
+// oneLine returns an expression without its line breaks and comments.
+func oneLine(x ast.Expr) string { return types.ExprString(x) }
+
+// outerPart returns a.b for a.b.c, a.b[i] and *a.b, and otherwise nil.
+func outerPart(x ast.Expr) ast.Expr {
+	switch x := x.(type) {
+	case *ast.SelectorExpr:
+		return x.X
+	case *ast.IndexExpr:
+		return x.X
+	case *ast.StarExpr:
+		return x.X
+	case *ast.ParenExpr:
+		return x.X
+	}
+	return nil
+}
+
+// isPure says whether evaluating x has no effect.
+func isPure(x ast.Expr) bool {
+	switch x := x.(type) {
+	case *ast.Ident:
+		return x.Name != "_"
+	case *ast.BasicLit:
+		return !strings.Contains(x.Value, "\n")
+	case *ast.IndexExpr:
+		return isPure(x.X) && isPure(x.Index)
+	case *ast.UnaryExpr:
+		return x.Op != token.ARROW && isPure(x.X)
+	case *ast.BinaryExpr:
+		return isPure(x.X) && isPure(x.Y)
+	case *ast.CallExpr:
+		return len(x.Args) == 1 && pureFunction.MatchString(oneLine(x.Fun)) && isPure(x.Args[0])
+	}
+	return outerPart(x) != nil && isPure(outerPart(x))
+}
+
+var pureFunction = regexp.MustCompile(`^(len|u?int(32|64)?|\(\*u?int(32|64)\))$`)
+
+// isFieldPath is true for a, a.b and a.b.c.
+func isFieldPath(x ast.Expr) bool {
+	if field, ok := x.(*ast.SelectorExpr); ok {
+		return isFieldPath(field.X)
+	}
+	_, isName := x.(*ast.Ident)
+	return isName
+}
+
+// isVariable says whether x begins with a variable of this file, and not with a package, a type or a constant.
+func isVariable(x ast.Expr) bool {
+	for outerPart(x) != nil {
+		x = outerPart(x)
+	}
+	name, ok := x.(*ast.Ident)
+	return ok && name.Obj != nil && name.Obj.Kind == ast.Var
+}
+
+// isLocalValue is true for a variable declared like `args := Args{}` or `entries := make(…)`. Filling it changes no server.
+func (s *source) isLocalValue(x ast.Expr) bool {
+	name, ok := x.(*ast.Ident)
+	if !ok || name.Obj == nil {
+		return false
+	}
+	a, ok := name.Obj.Decl.(*ast.AssignStmt)
+	if !ok || len(a.Lhs) != 1 {
+		return false
+	}
+	switch value := a.Rhs[0].(type) {
+	case *ast.CompositeLit:
+		return value.Type != nil && s.text(value.Type) != "Raft"
+	case *ast.CallExpr:
+		return s.text(value.Fun) == "make"
+	}
+	return false
 }
 
 // ---- command/tester.go
@@ -2863,8 +3404,9 @@ func Apply(applyCh, message interface{}, asksFirst bool) {
 	if s == nil || m.Kind() != reflect.Struct {
 		return
 	}
-	t.tryRecordState(s)
+	t.recordState(s)
 	t.recordService(s)
+	t.noteSend(s, applyCh, m)
 	s.service.update(func() { s.service.idle = false })
 	index, hasIndex := numberIn(m, commandIndexName)
 	valid := m.FieldByName("CommandValid")
@@ -2891,7 +3433,7 @@ func (t *recording) apply(s *server, index int, command reflect.Value) {
 		t.writeLocked("restore", line{}.number("n", s.n).number("index", index-1)) // Only now do we know.
 	}
 	s.offered, s.applied = nil, index
-	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))))
+	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))).at(s.sentAt))
 }
 
 func (t *recording) restore(s *server, index int) {
@@ -2899,7 +3441,7 @@ func (t *recording) restore(s *server, index int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	s.offered, s.applied = nil, index
-	t.writeLocked("restore", line{}.number("n", s.n).number("index", index))
+	t.writeLocked("restore", line{}.number("n", s.n).number("index", index).at(s.sentAt))
 }
 
 // CondInstalled is called when Raft has told its service whether to take a snapshot.
@@ -2912,7 +3454,7 @@ func CondInstalled(raft interface{}, taken bool) {
 	if s == nil {
 		return
 	}
-	t.tryRecordState(s)
+	t.recordState(s)
 	t.mu.Lock()
 	o := s.offered
 	s.offered = nil
@@ -3062,6 +3604,846 @@ func ReadSnapshot(persister interface{}, snapshot []byte) {
 			}
 		})
 	}
+}
+`
+
+	libraryFiles["assignments.go"] = `// Learns of the program's assignments. Those to a Raft change its cells. Of the others, such as those to a reply or a service,
+// it remembers where they were made.
+
+package rafttrace
+
+import (
+	"reflect"
+	"runtime"
+	"sort"
+	"strconv"
+	"strings"
+	"unsafe"
+)
+
+// memory is what a recording knows about the program's variables.
+type memory struct {
+	states    map[*server]*state
+	changes   map[int64]*changes // by goroutine
+	causes    [1 << 12]cause     // by goroutine. Most goroutines end soon, and newer ones take their places.
+	cells     map[location]*cell
+	visiting  []location // the pointers that appendValue is following
+	longLists []*cell    // the slices whose elements have no cells, such as logs
+
+	// When recent is full, it takes the place of older. The keys keep the variables alive, so no address gets a new meaning.
+	recent, older map[location]assignment
+	assignments   int
+}
+
+const maxRecentAssignments = 4096
+
+type assignment struct {
+	order int // 0: there was none
+	calls trail
+}
+
+func newMemory() memory {
+	return memory{states: map[*server]*state{}, changes: map[int64]*changes{}, cells: map[location]*cell{},
+		recent: map[location]assignment{}, older: map[location]assignment{}}
+}
+
+func (m *memory) remember(at location, calls trail) {
+	if len(m.recent) >= maxRecentAssignments {
+		for key := range m.older {
+			delete(m.older, key)
+		}
+		m.recent, m.older = m.older, m.recent
+	}
+	m.assignments++
+	m.recent[at] = assignment{m.assignments, calls}
+}
+
+// orLater returns the last assignment to a location if it came after a, and else a.
+func (m *memory) orLater(a assignment, at location) assignment {
+	last, ok := m.recent[at]
+	if !ok {
+		last = m.older[at]
+	}
+	if last.order > a.order {
+		return last
+	}
+	return a
+}
+
+// callers returns the trail of the function that has called the library.
+func callers() (calls trail) {
+	runtime.Callers(3, calls[:maxCallers+1])
+	return calls
+}
+
+// Assigned is called after an assignment, with a pointer to the variable. For a statement like rf.log[0].Term = 1, the second
+// argument is &rf.log.
+func Assigned(variable, container interface{}) {
+	assigned(callers(), reflect.ValueOf(variable), reflect.ValueOf(container))
+}
+
+// Decoded is Assigned for the argument of Decode. It returns the error.
+func Decoded(err error, variable interface{}) error {
+	if t, v := currentRecording(), reflect.ValueOf(variable); t != nil && v.Kind() == reflect.Ptr && !v.IsNil() {
+		r := reading{recording: t, calls: callers(), through: true} // Decode also fills what pointers lead to.
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		r.readAt(locationOf(v.Elem()))
+	}
+	return err
+}
+
+// Swapped is Assigned for CompareAndSwap. It returns the result.
+func Swapped(swapped bool, variable interface{}) bool {
+	if swapped {
+		assigned(callers(), reflect.ValueOf(variable), reflect.Value{})
+	}
+	return swapped
+}
+
+func assigned(calls trail, variable, container reflect.Value) {
+	t := currentRecording()
+	if t == nil || variable.Kind() != reflect.Ptr || variable.IsNil() {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	r := reading{recording: t, calls: calls}
+	if !r.readAt(locationOf(variable.Elem())) && container.IsValid() {
+		if c := t.cells[locationOf(container.Elem())]; c != nil && c.target() != nil && c.target().form == leaf {
+			r.read(c.target())
+		}
+	}
+}
+
+// AssignedAtomically is called after a method like Store, with a pointer to its receiver. That may be a pointer itself, or
+// anything else that has a method of such a name.
+func AssignedAtomically(receiver interface{}) {
+	v := reflect.ValueOf(receiver)
+	if target(v.Type()).PkgPath() != "sync/atomic" {
+		return
+	}
+	for v.Elem().Kind() == reflect.Ptr {
+		v = v.Elem()
+	}
+	assigned(callers(), v, reflect.Value{})
+}
+
+// SwappedAtomically is AssignedAtomically for the method CompareAndSwap. It returns the result.
+func SwappedAtomically(swapped bool, receiver interface{}) bool {
+	if v := reflect.ValueOf(receiver); swapped && v.Type().Elem().PkgPath() == "sync/atomic" {
+		assigned(callers(), v, reflect.Value{})
+	}
+	return swapped
+}
+
+// AssignedIn is called after an assignment to an element, with the map, slice or array or a pointer to it. The index is nil if
+// it isn't known.
+func AssignedIn(container, index interface{}) {
+	t, v := currentRecording(), reflect.ValueOf(container)
+	for v.Kind() == reflect.Ptr {
+		v = v.Elem()
+	}
+	if t == nil || !v.IsValid() {
+		return
+	}
+	r := reading{recording: t, calls: callers()}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	switch v.Kind() {
+	case reflect.Map:
+		r.readAt(contentOf(v))
+	case reflect.Slice, reflect.Array:
+		if v.Len() == 0 || !v.Index(0).CanAddr() {
+			return
+		}
+		if i := reflect.ValueOf(index); i.IsValid() && isInteger(i.Type()) && uint64(integerOf(i)) < uint64(v.Len()) {
+			r.readAt(locationOf(v.Index(int(integerOf(i)))))
+		} else if first := t.holderOf(v.Index(0)); first != nil && first.parent != nil && first.parent.form == list {
+			r.through = true
+			r.read(first.parent)
+		} else if !r.readAt(locationOf(v.Index(0))) && v.CanAddr() {
+			t.remember(locationOf(v), r.calls)
+		}
+	}
+}
+
+// AssignedInLog is called after an assignment to what a method has returned, with a pointer to the method's receiver.
+func AssignedInLog(receiver interface{}) {
+	t, v := currentRecording(), reflect.ValueOf(receiver).Elem()
+	if v.Kind() == reflect.Interface {
+		v = v.Elem()
+	}
+	if v = reflect.Indirect(v); t == nil || !v.CanAddr() {
+		return
+	}
+	r := reading{recording: t, calls: callers()}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	outer := t.holderOf(v)
+	for _, log := range t.longLists {
+		for c := log; c != nil; c = c.parent {
+			if c == outer && strings.Contains(strings.ToLower(log.path), "log") {
+				r.read(log)
+			}
+		}
+	}
+}
+
+// readAt reads the cells that contain a variable, and says whether there are any. If not, it remembers the assignment.
+func (r reading) readAt(at location) (found bool) {
+	if c := r.cells[at]; c != nil {
+		r.read(c)
+		found = true
+	}
+	for _, c := range r.longLists {
+		if uintptr(at.address)-uintptr(c.content.address) < c.content.size {
+			r.read(c)
+			return true
+		}
+	}
+	if !found {
+		r.remember(at, r.calls)
+	}
+	return found
+}
+
+// Statements that assign nothing are remembered at the address of something that they concern, with sizes that no variable has.
+const (
+	returned     = ^uintptr(0)
+	sentSnapshot = returned - 1
+	sentAnything = returned - 2
+)
+
+func about(v reflect.Value, what uintptr) location {
+	return location{unsafe.Pointer(v.Pointer()), what}
+}
+
+// Returns is called where a handler returns, with its reply, and where Start returns, with its Raft.
+func Returns(concerning interface{}) {
+	if t, v := currentRecording(), reflect.ValueOf(concerning); t != nil && v.Kind() == reflect.Ptr {
+		calls := callers()
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.remember(about(v, returned), calls)
+	}
+}
+
+// placeOfReturn returns where Returns was last called for a pointer.
+func (t *recording) placeOfReturn(concerning reflect.Value) int {
+	return t.placeOf(t.orLater(assignment{}, about(concerning, returned)).calls)
+}
+
+// Sends is called before Raft sends on a channel. It gets the message, or its index, or true for a snapshot, or nil.
+func Sends(channel, message interface{}) {
+	t, ch := currentRecording(), reflect.ValueOf(channel)
+	if t == nil || target(ch.Type().Elem()).Name() != "ApplyMsg" {
+		return
+	}
+	calls := callers()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.remember(about(ch, whatIsSent(reflect.ValueOf(message))), calls)
+}
+
+// noteSend finds out where Raft has sent a message on applyCh. Several goroutines may be waiting to send.
+func (t *recording) noteSend(s *server, channel interface{}, message reflect.Value) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	ch := reflect.ValueOf(channel)
+	last := t.orLater(assignment{}, about(ch, whatIsSent(message)))
+	if last.order == 0 {
+		last = t.orLater(last, about(ch, sentAnything))
+	}
+	s.sentAt = t.placeOf(last.calls)
+}
+
+// whatIsSent returns the index of a command, sentSnapshot or sentAnything.
+func whatIsSent(message reflect.Value) uintptr {
+	switch m := reflect.Indirect(message); {
+	case m.Kind() == reflect.Bool:
+		return sentSnapshot
+	case m.IsValid() && isInteger(m.Type()):
+		return uintptr(integerOf(m))
+	case m.Kind() == reflect.Struct:
+		if valid := m.FieldByName("CommandValid"); valid.Kind() == reflect.Bool && !valid.Bool() {
+			return sentSnapshot
+		}
+		if index := m.FieldByName("CommandIndex"); index.IsValid() {
+			return whatIsSent(index)
+		}
+		return whatIsSent(m.FieldByName("Index"))
+	}
+	return sentAnything
+}
+
+// placesOfReply returns where a handler has assigned each field of its reply, and where it has returned.
+func (t *recording) placesOfReply(reply reflect.Value) (at line) {
+	if reply.Kind() != reflect.Ptr || reply.Elem().Kind() != reflect.Struct {
+		return nil
+	}
+	whole := t.orLater(assignment{}, locationOf(reply.Elem()))
+	for _, f := range recordableFields(reply.Elem().Type()) {
+		if id := t.placeOf(t.orLater(whole, locationOf(reply.Elem().Field(f.Index[0]))).calls); id != 0 {
+			at = at.number(f.Name, id)
+		}
+	}
+	if id := t.placeOfReturn(reply); id != 0 {
+		at = at.number("return", id)
+	}
+	return at
+}
+
+// placesOfLeaves returns where a service's leaves were assigned last. A way has the locations that lead to a leaf. Many leaves
+// are summed up by the struct's own fields.
+func (t *recording) placesOfLeaves(ways map[string][]location) (at line) {
+	const maxLeaves = 16
+	last := map[string]assignment{}
+	for name, way := range ways {
+		if len(ways) > maxLeaves {
+			name = strings.SplitN(name+"/", "/", 3)[1]
+		}
+		for _, step := range way {
+			last[name] = t.orLater(last[name], step)
+		}
+	}
+	names := make([]string, 0, len(last))
+	for name := range last {
+		names = append(names, name)
+	}
+	sort.Strings(names)
+	for _, name := range names {
+		if id := t.placeOf(last[name].calls); id != 0 {
+			at = strconv.AppendInt(append(appendQuoted(append(at, ','), name), ':'), int64(id), 10)
+		}
+	}
+	return at
+}
+`
+
+	libraryFiles["cells.go"] = `// Keeps a copy of a Raft's fields, as a tree of cells.
+//
+// A cell is read only by a goroutine that has just assigned it. That goroutine may read it, whatever the program's way of
+// sharing is. So the recorder needs none of the program's locks.
+
+package rafttrace
+
+import (
+	"reflect"
+	"sort"
+	"strconv"
+	"strings"
+	"unsafe"
+)
+
+// A location is a variable in memory. The size tells a struct from its first field.
+type location struct {
+	address unsafe.Pointer
+	size    uintptr
+}
+
+func locationOf(v reflect.Value) location {
+	return location{unsafe.Pointer(v.UnsafeAddr()), v.Type().Size()}
+}
+
+// contentOf stands for all that a map contains.
+func contentOf(m reflect.Value) location { return location{address: unsafe.Pointer(m.Pointer())} }
+
+type form int
+
+const (
+	leaf    form = iota // It has a text and no parts.
+	object              // a struct
+	pointer             // or an interface with a pointer. It has no part if it's nil, or if another cell has its target.
+	list                // a short slice or array
+	keyed               // a short map of structs, by number
+)
+
+const (
+	maxParts = 64 // Lists with an element for each server are shorter. Longer ones are leaves.
+	maxDepth = 12
+)
+
+type cell struct {
+	state   *state
+	field   *field // of the Raft, which it is or belongs to. nil for the Raft itself
+	parent  *cell
+	depth   int
+	name    string        // of a struct's field, or a position or key
+	path    string        // like "log.entries", without positions and keys
+	value   reflect.Value // addressable
+	form    form
+	parts   []*cell
+	text    string // A leaf's JSON. For a pointer, the role that its type stands for.
+	log     logCopy
+	content location // of a map, or the elements of a slice that is a leaf
+}
+
+// A part is a value in another one.
+type part struct {
+	name  string
+	value reflect.Value
+}
+
+// A reading is one look at cells, after one assignment.
+type reading struct {
+	*recording
+	calls   trail // where the assignment is
+	through bool  // whether to follow pointers that haven't changed
+}
+
+// newCell reads a value that the recorder sees for the first time.
+func (r reading) newCell(parent *cell, p part) *cell {
+	c := &cell{state: parent.state, field: parent.field, parent: parent, depth: parent.depth + 1, name: p.name, path: parent.path, value: p.value}
+	if parent.form == object {
+		c.path = strings.TrimPrefix(parent.path+"."+p.name, ".")
+	}
+	if c.field == nil {
+		c.field = c.state.addField(c)
+	}
+	if other := r.holderOf(c.value); other != nil && other.parent != nil && other.parent.form == pointer && other.depth > c.depth {
+		r.setParts(other.parent, nil) // Of two ways to one value, the trace has the shorter.
+	}
+	if c.value.Type().Size() > 0 {
+		r.cells[locationOf(c.value)] = c
+	}
+	r.readAs(c, peek(c.value))
+	return c
+}
+
+// holderOf returns the outermost cell that has exactly the memory of a value.
+func (t *recording) holderOf(v reflect.Value) *cell {
+	c := t.cells[locationOf(v)]
+	for c != nil && c.parent != nil && locationOf(c.parent.value) == locationOf(v) {
+		c = c.parent
+	}
+	return c
+}
+
+// peek copies a value, unseen by the race detector. An object that has just been put into the Raft, such as a timer, may already
+// have a goroutine of its own. An old value does no harm, because that goroutine reports its assignment afterwards.
+//
+//go:norace
+//go:nocheckptr
+func peek(v reflect.Value) reflect.Value {
+	if v.Kind() == reflect.Struct || v.Kind() == reflect.Array {
+		return v // Each part is copied for itself.
+	}
+	copied := reflect.New(v.Type()).Elem()
+	from, to := unsafe.Pointer(v.UnsafeAddr()), unsafe.Pointer(copied.UnsafeAddr())
+	switch v.Type().Size() {
+	case 1:
+		*(*uint8)(to) = *(*uint8)(from)
+	case 2:
+		*(*uint16)(to) = *(*uint16)(from)
+	case 4:
+		*(*uint32)(to) = *(*uint32)(from)
+	case 8:
+		*(*uint64)(to) = *(*uint64)(from)
+	case 16:
+		*(*[2]uint64)(to) = *(*[2]uint64)(from)
+	case 24:
+		*(*[3]uint64)(to) = *(*[3]uint64)(from)
+	default:
+		return v
+	}
+	return copied
+}
+
+func (r reading) read(c *cell) { r.readAs(c, c.value) }
+
+// readAs brings a cell up to date. v is its value, or a copy of it.
+func (r reading) readAs(c *cell, v reflect.Value) {
+	form, parts := partsOf(v)
+	if c.depth > maxDepth {
+		form, parts = leaf, nil
+	}
+	text := ""
+	switch form {
+	case leaf:
+		text = r.leafText(c, v)
+	case pointer:
+		text = roleOfObject(v)
+	}
+	if form != c.form || text != c.text {
+		r.change(c)
+		c.form, c.text = form, text
+	}
+	r.watchContent(c, v)
+	if form == pointer && len(parts) > 0 && len(c.parts) == 0 && r.isHeldCloser(c, parts[0].value) {
+		return
+	}
+	if !c.hasParts(parts) {
+		r.setParts(c, parts)
+		return
+	}
+	for _, p := range c.parts {
+		if form != pointer || r.through {
+			r.read(p)
+		}
+	}
+}
+
+func (r reading) leafText(c *cell, v reflect.Value) string {
+	if name := roleName(c.name, v); name != "" {
+		return name
+	}
+	if v.Kind() == reflect.Map {
+		if text, isLog := r.appendEntryMap(nil, v, 0); isLog {
+			return string(text)
+		}
+	}
+	if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Struct && !isByServer(v.Type().Elem()) {
+		return string(r.appendLog(nil, v, &c.log))
+	}
+	// What grows without being a log, such as the votes of all terms, would fill the trace.
+	if (v.Kind() == reflect.Map || v.Kind() == reflect.Slice && isByServer(v.Type().Elem())) && v.Len() > maxParts {
+		return ` + "`" + `{"length":` + "`" + ` + strconv.Itoa(v.Len()) + "}"
+	}
+	return string(r.appendValue(nil, v, 0))
+}
+
+func (c *cell) hasParts(parts []part) bool {
+	if len(parts) != len(c.parts) {
+		return false
+	}
+	for i, p := range parts {
+		if old := c.parts[i]; old.value.UnsafeAddr() != p.value.UnsafeAddr() || old.value.Type() != p.value.Type() || old.name != p.name {
+			return false
+		}
+	}
+	return true
+}
+
+func (r reading) setParts(c *cell, parts []part) {
+	r.change(c)
+	for _, old := range c.parts {
+		r.forget(old)
+	}
+	c.parts = nil
+	for _, p := range parts {
+		if c.form != pointer || !r.isHeldCloser(c, p.value) {
+			c.parts = append(c.parts, r.newCell(c, p))
+		}
+	}
+}
+
+// isHeldCloser says whether the target of a pointer has a cell already, which isn't further from its Raft.
+func (t *recording) isHeldCloser(pointer *cell, target reflect.Value) bool {
+	other := t.holderOf(target)
+	return other != nil && (other.state != pointer.state || other.depth <= pointer.depth+1)
+}
+
+// forget is for a cell that is no longer part of a Raft.
+func (t *recording) forget(c *cell) {
+	for _, at := range []location{locationOf(c.value), c.content} {
+		if t.cells[at] == c {
+			delete(t.cells, at)
+		}
+	}
+	t.longLists = without(t.longLists, c)
+	for _, p := range c.parts {
+		t.forget(p)
+	}
+}
+
+func without(cells []*cell, c *cell) []*cell {
+	for i, other := range cells {
+		if other == c {
+			return append(cells[:i], cells[i+1:]...)
+		}
+	}
+	return cells
+}
+
+// watchContent notes where the elements of a map or a log are. The program may assign them through a variable of its own.
+func (t *recording) watchContent(c *cell, v reflect.Value) {
+	switch {
+	case v.Kind() == reflect.Map:
+		if t.cells[c.content] == c {
+			delete(t.cells, c.content)
+		}
+		if c.content = contentOf(v); !v.IsNil() {
+			t.cells[c.content] = c
+		}
+	case v.Kind() == reflect.Slice && c.form == leaf && v.Len() > 0 && v.Type().Elem().Kind() != reflect.Uint8:
+		if c.content.size == 0 {
+			t.longLists = append(without(t.longLists, c), c)
+		}
+		c.content = location{unsafe.Pointer(v.Pointer()), uintptr(v.Len()) * v.Type().Elem().Size()}
+	case v.Kind() == reflect.Slice:
+		c.content = location{}
+	}
+}
+
+// partsOf says how a value is taken apart.
+func partsOf(v reflect.Value) (form, []part) {
+	var parts []part
+	switch v.Kind() {
+	case reflect.Struct:
+		if v.Type().PkgPath() == "sync/atomic" {
+			break
+		}
+		for _, f := range recordableFields(v.Type()) {
+			parts = append(parts, part{f.Name, exported(v.Field(f.Index[0]))})
+		}
+		return object, parts
+	case reflect.Interface:
+		if v.Elem().Kind() == reflect.Ptr {
+			return partsOf(v.Elem())
+		}
+	case reflect.Ptr:
+		switch v.Type().Elem().Kind() {
+		case reflect.Struct, reflect.Slice, reflect.Array, reflect.Map:
+			if !v.IsNil() && isRecordable(v.Type()) {
+				parts = []part{{"", v.Elem()}}
+			}
+			return pointer, parts
+		}
+	case reflect.Slice, reflect.Array:
+		if v.Len() > maxParts || !isByServer(v.Type().Elem()) {
+			break
+		}
+		for i := 0; i < v.Len(); i++ {
+			parts = append(parts, part{strconv.Itoa(i), v.Index(i)})
+		}
+		return list, parts
+	case reflect.Map:
+		if v.Len() > maxParts || !isInteger(v.Type().Key()) || target(v.Type().Elem()).Kind() != reflect.Struct || !isByServer(v.Type().Elem()) {
+			break
+		}
+		for _, key := range numberedKeys(v) {
+			parts = append(parts, part{strconv.FormatInt(integerOf(key), 10), addressable(v.MapIndex(key))})
+		}
+		return keyed, parts
+	}
+	return leaf, nil
+}
+
+func numberedKeys(m reflect.Value) []reflect.Value {
+	keys := m.MapKeys()
+	sort.Slice(keys, func(i, j int) bool { return integerOf(keys[i]) < integerOf(keys[j]) })
+	return keys
+}
+
+// appendJSON appends what the cell held when it was last read.
+func (c *cell) appendJSON(b []byte) []byte {
+	switch c.form {
+	case leaf:
+		return append(b, c.text...)
+	case list, keyed:
+		return c.appendList(b)
+	}
+	inner := c.target()
+	if inner != nil && inner.form != object {
+		return inner.appendJSON(b)
+	}
+	fields := line{}
+	if c.text != "" {
+		fields = fields.json("role", c.text)
+	} else if inner == nil {
+		return append(b, "null"...)
+	}
+	if inner != nil {
+		for _, p := range inner.parts {
+			fields = p.appendJSON(fields.key(p.name))
+		}
+	}
+	return appendObject(b, fields)
+}
+
+// target follows pointers. It returns nil if they lead nowhere.
+func (c *cell) target() *cell {
+	for c.form == pointer {
+		if len(c.parts) == 0 {
+			return nil
+		}
+		c = c.parts[0]
+	}
+	return c
+}
+
+// appendList writes a list of structs by columns, such as {"next":[4,4,2],"match":[3,3,0]}, because Figure 2 has them so.
+func (c *cell) appendList(b []byte) []byte {
+	var names []string
+	var rows []*cell
+	for _, p := range c.parts {
+		if row := p.target(); row != nil && row.form == object {
+			names, rows = append(names, p.name), append(rows, row)
+		}
+	}
+	if len(rows) == 0 {
+		if c.form == keyed || target(c.value.Type().Elem()).Kind() == reflect.Struct && len(c.parts) == 0 {
+			return append(b, "{}"...)
+		}
+		return appendCells(b, nil, c.parts)
+	}
+	if c.form == list && len(rows) == len(c.parts) {
+		names = nil
+	}
+	columns := line{}
+	for i, first := range rows[0].parts {
+		column := make([]*cell, len(rows))
+		for j, row := range rows {
+			column[j] = row.parts[i]
+		}
+		columns = appendCells(columns.key(first.name), names, column)
+	}
+	return appendObject(b, columns)
+}
+
+// appendCells appends an object, or without names an array.
+func appendCells(b []byte, names []string, cells []*cell) []byte {
+	if names != nil {
+		fields := line{}
+		for i, c := range cells {
+			fields = c.appendJSON(fields.key(names[i]))
+		}
+		return appendObject(b, fields)
+	}
+	b = append(b, '[')
+	for i, c := range cells {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = c.appendJSON(b)
+	}
+	return append(b, ']')
+}
+`
+
+	libraryFiles["changes.go"] = `// Decides when a goroutine's assignments become a state line: at the end of its critical section. Without a lock, that is
+// before it sends, receives, sleeps or starts a goroutine. So a line has the changes of one handler, and all of them.
+
+package rafttrace
+
+import "time"
+
+// changes are the assignments of one goroutine to one server that aren't written yet.
+type changes struct {
+	state     *state
+	goroutine int64
+	rpc       int // the id of the RPC that the goroutine handles or has made last, or 0
+	began     time.Time
+	isLocked  bool // The goroutine held a lock at the first of them.
+	isOffered bool // It has told others something since, but still holds a lock.
+}
+
+// A tally counts a goroutine's locks and open changes. It has no lock, because a lock at every Lock and Unlock of the program
+// would order its goroutines and hide their data races. Goroutines that share a tally only have their lines written later.
+type tally struct{ locks, changes int32 }
+
+var tallies [1 << 16]tally
+
+// count adds to the tally of a goroutine, and returns it.
+//
+//go:norace
+func count(goroutine int64, locks, changes int32) tally {
+	t := &tallies[goroutine%int64(len(tallies))]
+	if locks != 0 && t.locks+locks >= 0 { // A goroutine may unlock what another has locked.
+		t.locks += locks
+	}
+	if changes != 0 {
+		t.changes += changes
+	}
+	return *t
+}
+
+// EnterSection is called after a Lock.
+func EnterSection() { count(goroutineID(), 1, 0) }
+
+// LeaveSection is called before an Unlock.
+func LeaveSection() { publish(-1, false) }
+
+// Publish is called before a goroutine sends, receives, sleeps or starts another one.
+func Publish() { publish(0, false) }
+
+// PublishAll is called before a Wait, which gives up a lock.
+func PublishAll() { publish(0, true) }
+
+func publish(locks int32, evenLocked bool) {
+	id := goroutineID()
+	own, t := count(id, locks, 0), currentRecording()
+	if own.changes == 0 || t == nil {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if c := t.changes[id]; c != nil && (own.locks == 0 || evenLocked) {
+		t.finish(c)
+	} else if c != nil {
+		c.isOffered = true
+	}
+}
+
+// A cause is the last RPC of a goroutine.
+type cause struct {
+	goroutine int64
+	rpc       int
+}
+
+// noteCause says that the calling goroutine's next changes follow from an RPC. The recording must be locked.
+func (t *recording) noteCause(r *rpc) {
+	if r.series == nil { // It's one of Raft's own.
+		id := goroutineID()
+		t.causes[id%int64(len(t.causes))] = cause{id, r.id}
+	}
+}
+
+func (t *recording) causeOf(goroutine int64) int {
+	if c := t.causes[goroutine%int64(len(t.causes))]; c.goroutine == goroutine {
+		return c.rpc
+	}
+	return 0
+}
+
+// ownChanges returns the calling goroutine's changes to a server.
+func (t *recording) ownChanges(s *state) *changes {
+	if s.booting != nil {
+		return s.booting
+	}
+	id := goroutineID()
+	c := t.changes[id]
+	if c != nil && c.state == s {
+		return c
+	}
+	if c != nil {
+		t.finish(c)
+	}
+	t.writeVisibleChanges(s)
+	c = &changes{state: s, goroutine: id, rpc: t.causeOf(id), began: time.Now(), isLocked: count(id, 0, 1).locks > 0}
+	t.changes[id], s.open = c, append(s.open, c)
+	return c
+}
+
+// writeVisibleChanges writes the changes that other goroutines than their own may have seen.
+func (t *recording) writeVisibleChanges(s *state) {
+	for i := 0; i < len(s.open); {
+		if s.open[i].isVisible() {
+			t.finish(s.open[i])
+		} else {
+			i++
+		}
+	}
+}
+
+// isVisible is also true when a goroutine without a lock has most likely ended: it has used atomics, or has a data race.
+func (c *changes) isVisible() bool {
+	const longerThanAHandler = 5 * time.Millisecond
+	return c.isOffered || !c.isLocked && (virtual || time.Since(c.began) > longerThanAHandler)
+}
+
+func (t *recording) finish(c *changes) {
+	s := c.state
+	for i, open := range s.open {
+		if open == c {
+			s.open = append(s.open[:i], s.open[i+1:]...)
+			delete(t.changes, c.goroutine)
+			count(c.goroutine, 0, -1)
+			break
+		}
+	}
+	t.writeState(s, c, false)
 }
 `
 
@@ -3574,69 +4956,169 @@ func watchRealTime(interrupts chan os.Signal) {
 package rafttrace
 
 import (
+	"bytes"
 	"reflect"
 	"strconv"
 	"unsafe"
 )
 
-// appendEntryIDs appends a list of log entries as their ids, such as 1-4,7. An entry that is new is written to the trace first.
-func (t *recording) appendEntryIDs(b []byte, v reflect.Value, depth int) []byte {
+// entries holds the log entries that a trace has described.
+type entries struct {
+	ids    map[string]int // by their JSON
+	images map[reflect.Type]map[string]*image
+}
+
+// An image is an entry's bytes in memory. Entries with the same image count as equal, which saves encoding them again.
+type image struct {
+	bytes string
+	id    int
+	next  *image      // the one that followed it last time. Logs change little, so this saves most lookups.
+	entry interface{} // a copy, so that the addresses in the bytes aren't used for other objects
+}
+
+const maxImageSize = 1024
+
+// An idRun is the ids from first to last.
+type idRun struct{ first, last int }
+
+type idRuns []idRun
+
+func (runs *idRuns) add(id int) {
+	if n := len(*runs); n > 0 && (*runs)[n-1].last == id-1 {
+		(*runs)[n-1].last = id
+	} else {
+		*runs = append(*runs, idRun{id, id})
+	}
+}
+
+func (runs idRuns) appendJSON(b []byte) []byte {
 	b = append(b, ` + "`" + `{"@":"` + "`" + `...)
-	first, last := 0, 0
-	flush := func() {
-		if first == 0 {
-			return
-		}
-		if b[len(b)-1] != '"' {
+	for i, run := range runs {
+		if i > 0 {
 			b = append(b, ',')
 		}
-		b = strconv.AppendInt(b, int64(first), 10)
-		if last > first {
-			b = strconv.AppendInt(append(b, '-'), int64(last), 10)
+		b = strconv.AppendInt(b, int64(run.first), 10)
+		if run.last > run.first {
+			b = strconv.AppendInt(append(b, '-'), int64(run.last), 10)
 		}
 	}
-	for i := 0; i < v.Len(); i++ {
-		id := t.entryID(v.Index(i), depth)
-		if id != last+1 || first == 0 {
-			flush()
-			first = id
-		}
-		last = id
-	}
-	flush()
 	return append(b, ` + "`" + `"}` + "`" + `...)
 }
 
-// entryID returns the id of a log entry.
-func (t *recording) entryID(v reflect.Value, depth int) int {
-	if v.Kind() == reflect.Ptr && !v.IsNil() {
-		v = v.Elem()
+// appendEntryIDs appends a list of log entries as their ids, such as 1-4,7. An entry that is new is written to the trace first.
+func (t *recording) appendEntryIDs(b []byte, list reflect.Value, depth int) []byte {
+	var runs idRuns
+	t.eachEntryID(list, depth, runs.add)
+	return runs.appendJSON(b)
+}
+
+// A logCopy is a slice of entries as it was last read. Comparing its memory in one piece is much faster than looking at each entry.
+type logCopy struct {
+	bytes []byte
+	runs  idRuns
+}
+
+// maxLogBytes is more than any test needs.
+const maxLogBytes = 1 << 30
+
+// appendLog is appendEntryIDs for a slice of structs that is read again and again, and mostly grows.
+//
+//go:nocheckptr
+func (t *recording) appendLog(b []byte, log reflect.Value, known *logCopy) []byte {
+	size := int(log.Type().Elem().Size())
+	if log.Len() == 0 || size == 0 || size > maxImageSize {
+		return t.appendEntryIDs(b, log, 0)
 	}
-	// Entries with the same bytes in memory count as equal. keepAlive makes sure that the same pointer means the same object.
-	const maxEntrySize = 1024
-	size := v.Type().Size()
-	var bytes []byte
-	if v.CanAddr() && size > 0 && size <= maxEntrySize {
-		bytes = (*[maxEntrySize]byte)(unsafe.Pointer(v.UnsafeAddr()))[:size:size]
-		if id, ok := t.entryIDsByMemory[v.Type()][string(bytes)]; ok {
-			return id
+	now := (*[maxLogBytes]byte)(unsafe.Pointer(log.Pointer()))[:log.Len()*size]
+	if !bytes.HasPrefix(now, known.bytes) {
+		known.bytes, known.runs = known.bytes[:0], known.runs[:0]
+	}
+	t.eachEntryID(log.Slice(len(known.bytes)/size, log.Len()), 0, known.runs.add)
+	known.bytes = append(known.bytes, now[len(known.bytes):]...)
+	return known.runs.appendJSON(b)
+}
+
+//go:nocheckptr
+func (t *recording) eachEntryID(list reflect.Value, depth int, visit func(id int)) {
+	element, length := list.Type().Elem(), list.Len()
+	stride, isPointer := element.Size(), element.Kind() == reflect.Ptr
+	if isPointer {
+		element = element.Elem()
+	}
+	size := element.Size()
+	if length == 0 || !list.Index(0).CanAddr() || size == 0 || size > maxImageSize {
+		for i := 0; i < length; i++ {
+			visit(t.entryID(list.Index(i), depth))
 		}
+		return
 	}
-	text := string(t.appendValue(nil, v, depth+1))
-	id, ok := t.entryIDs[text]
+	start, previous := unsafe.Pointer(list.Index(0).UnsafeAddr()), &image{}
+	for i := 0; i < length; i++ {
+		address := unsafe.Pointer(uintptr(start) + uintptr(i)*stride)
+		if isPointer {
+			if address = *(*unsafe.Pointer)(address); address == nil {
+				visit(t.entryID(list.Index(i), depth))
+				continue
+			}
+		}
+		bytes := (*[maxImageSize]byte)(address)[:size:size]
+		if previous.next == nil || previous.next.bytes != string(bytes) {
+			previous.next = t.imageOf(reflect.NewAt(element, address).Elem(), bytes, depth)
+		}
+		previous = previous.next
+		visit(previous.id)
+	}
+}
+
+func (t *recording) imageOf(entry reflect.Value, bytes []byte, depth int) *image {
+	images := t.entries.images[entry.Type()]
+	if known := images[string(bytes)]; known != nil {
+		return known
+	}
+	if images == nil {
+		images = map[string]*image{}
+		t.entries.images[entry.Type()] = images
+	}
+	made := &image{bytes: string(bytes), entry: entry.Interface()}
+	made.id = t.entryID(entry, depth)
+	images[made.bytes] = made
+	return made
+}
+
+// entryID returns the id of a log entry.
+func (t *recording) entryID(entry reflect.Value, depth int) int {
+	text := string(t.appendValue(nil, entry, depth+1))
+	id, ok := t.entries.ids[text]
 	if !ok {
-		id = len(t.entryIDs) + 1
-		t.entryIDs[text] = id
+		id = len(t.entries.ids) + 1
+		t.entries.ids[text] = id
 		t.writeRaw(` + "`" + `{"e":"entry","id":` + "`" + ` + strconv.Itoa(id) + ` + "`" + `,"is":` + "`" + ` + text + "}\n")
 	}
-	if bytes != nil {
-		if t.entryIDsByMemory[v.Type()] == nil {
-			t.entryIDsByMemory[v.Type()] = map[string]int{}
-		}
-		t.entryIDsByMemory[v.Type()][string(bytes)] = id
-		t.keepAlive = append(t.keepAlive, reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).Elem().Interface())
-	}
 	return id
+}
+
+func newEntries() entries { return entries{map[string]int{}, map[reflect.Type]map[string]*image{}} }
+
+// appendEntryMap appends a log that is a map by index, as {"firstIndex":1,"entries":{"@":"1-4"}}. It says false if the value
+// is no such map, or has gaps.
+func (t *recording) appendEntryMap(b []byte, m reflect.Value, depth int) ([]byte, bool) {
+	element := m.Type().Elem()
+	if !isInteger(m.Type().Key()) || target(element).Kind() != reflect.Struct || !entryType.MatchString(target(element).Name()) || !m.CanInterface() {
+		return b, false
+	}
+	keys := numberedKeys(m)
+	list := reflect.MakeSlice(reflect.SliceOf(element), len(keys), len(keys))
+	fields := line{}
+	for i, key := range keys {
+		if integerOf(key) != integerOf(keys[0])+int64(i) {
+			return b, false
+		}
+		list.Index(i).Set(m.MapIndex(key))
+	}
+	if len(keys) > 0 {
+		fields = fields.number("firstIndex", int(integerOf(keys[0])))
+	}
+	return appendObject(b, t.appendEntryIDs(fields.key("entries"), list, depth)), true
 }
 `
 
@@ -3852,13 +5334,15 @@ type scalar struct {
 type flattener struct {
 	root      node
 	looks     int
-	size      int               // how many nodes the last look found
-	changes   map[string]string // the new JSON of each leaf, or "" if it's gone. The caller empties it.
-	only      map[string]bool   // the fields of the struct itself that may be read; nil for all
-	locks     bool              // whether to take the locks of each struct before reading it
-	blocked   bool              // whether the last look found a lock taken
-	longTexts bool              // whether texts stay whole
-	path      []uintptr         // the pointers that lead to the current node
+	size      int                   // how many nodes the last look found
+	changes   map[string]string     // the new JSON of each leaf, or "" if it's gone. The caller empties it.
+	only      map[string]bool       // the fields of the struct itself that may be read; nil for all
+	locks     bool                  // whether to take the locks of each struct before reading it
+	blocked   bool                  // whether the last look found a lock taken
+	longTexts bool                  // whether texts stay whole
+	path      []uintptr             // the pointers that lead to the current node
+	way       []location            // the variables and maps that lead to it
+	ways      map[string][]location // the same for each of the changes
 	shapes    map[reflect.Type]*shape
 }
 
@@ -3885,6 +5369,13 @@ func (f *flattener) visit(n *node, v reflect.Value, field string, depth int) {
 	n.look = f.looks
 	if depth > maxLeafDepth {
 		return
+	}
+	defer func(length int) { f.way = f.way[:length] }(len(f.way))
+	if v.CanAddr() {
+		f.way = append(f.way, locationOf(v))
+	}
+	if v.Kind() == reflect.Map {
+		f.way = append(f.way, contentOf(v))
 	}
 	switch kind := v.Kind(); {
 	case kind == reflect.Ptr && !v.IsNil() && !f.leadsHere(v.Pointer(), v.Type()):
@@ -3996,14 +5487,18 @@ func (n *node) child(name scalar, kind reflect.Kind) *node {
 func (f *flattener) setLeaf(n *node, value scalar, json string) {
 	f.prune(n, 0)
 	n.isLeaf, n.value = true, value
-	f.changes[n.pointer] = json
+	f.change(n, json)
+}
+
+func (f *flattener) change(n *node, json string) {
+	f.changes[n.pointer], f.ways[n.pointer] = json, append([]location{}, f.way...)
 }
 
 // prune forgets what a node was, except for the children that this look has found.
 func (f *flattener) prune(n *node, found int) {
 	if n.isLeaf {
 		n.isLeaf = false
-		f.changes[n.pointer] = ""
+		f.change(n, "")
 	}
 	if len(n.children) == found {
 		return
@@ -4020,7 +5515,7 @@ func (f *flattener) prune(n *node, found int) {
 func scalarOf(v reflect.Value) (scalar, bool) {
 	switch kind := v.Kind(); {
 	case isInt(v):
-		return scalar{number: loadInt(v)}, true
+		return scalar{number: integerOf(v)}, true
 	case kind == reflect.Uint32 && v.CanAddr():
 		return scalar{number: int64(atomic.LoadUint32((*uint32)(unsafe.Pointer(v.UnsafeAddr()))))}, true
 	case kind == reflect.Uint64 && v.CanAddr():
@@ -4195,6 +5690,7 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.endRPC(r, ok)
+	t.noteCause(r)
 	return ok
 }
 
@@ -4223,7 +5719,7 @@ func (t *recording) beginCall(clientEnd interface{}, method string, args interfa
 		return nil
 	}
 	if from != nil && !late {
-		t.tryRecordState(from)
+		t.recordState(from)
 		t.recordService(from)
 	}
 
@@ -4265,6 +5761,7 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 		r, s := t.inFlight[id], t.owners[in[0].Interface()]
 		if r != nil {
 			t.writeRPC(r, "recv", nil)
+			t.noteCause(r)
 		}
 		t.mu.Unlock()
 		if s != nil { // The goroutine may have inherited the caller's process.
@@ -4272,14 +5769,14 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 		}
 		out := handle.Call(in)
 		if s = t.owner(in[0].Interface()); s != nil {
-			t.tryRecordState(s)
+			t.recordState(s)
 			t.handled(s)
 		}
 		if r != nil {
 			t.mu.Lock()
 			defer t.mu.Unlock()
 			r.reply = string(t.appendValue(nil, in[2], 0))
-			t.writeRPC(r, "reply", line{}.json("is", r.reply))
+			t.writeRPC(r, "reply", line{}.json("is", r.reply).atEach(t.placesOfReply(in[2])))
 		}
 		return out
 	})
@@ -4550,6 +6047,14 @@ func (l line) at(id int) line {
 	return l.number("at", id)
 }
 
+// atEach adds the places of several fields, if any is known.
+func (l line) atEach(places line) line {
+	if places == nil {
+		return l
+	}
+	return appendObject(l.key("at"), places)
+}
+
 // here returns the place at which the calling goroutine has left the student's code or the tests. Like all functions that return
 // a place, it may write lines to the trace, so the recording must be locked.
 func (t *recording) here() int {
@@ -4653,7 +6158,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"reflect"
 	"runtime"
 	"strconv"
 	"strings"
@@ -4667,32 +6171,31 @@ const maxTraceBytes = 64 << 20
 
 // A recording is the trace of one test.
 type recording struct {
-	mu               sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
-	file             *os.File
-	test             string
-	sharded          bool // whether the test is one of the controller or of the sharded store
-	began            time.Time
-	size             int
-	closed           bool
-	places           places
-	calls            int                     // how many RPCs have been recorded
-	callsAfterCrash  int                     // how many RPCs servers have sent after their crash
-	ends             map[interface{}]*end    // by name, and by the *ClientEnd itself
-	servers          map[interface{}]*server // the newest life of each server, by the name that the network knows
-	owners           map[interface{}]*server // the server of each applyCh (by address), persister, *Raft and service
-	numbers          map[interface{}]int     // each server's number in the trace, by its name
-	processes        map[*process]bool       // those of this test's servers
-	clients          map[interface{}]int     // the number of each clerk
-	operations       int                     // how many operations clients have begun
-	inFlight         map[int]*rpc            // by id
-	serviceCalls     map[int][]*rpc          // those of them that go to each server's service
-	series           map[string]*series      // by the fields of their line "call"
-	snapshots        map[snapshotKey]snapshotIndexes
-	cutOff           map[[2]int]bool                 // whether the link from a client to a server is down, as last written
-	links            map[[2]int]bool                 // whether the link from one server to another is up, as last written
-	entryIDs         map[string]int                  // the id of each log entry, by its JSON
-	entryIDsByMemory map[reflect.Type]map[string]int // the same ids by the entry's bytes in memory, which saves encoding it again
-	keepAlive        []interface{}                   // copies of these entries, so that the addresses in them aren't reused
+	mu              sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
+	file            *os.File
+	test            string
+	sharded         bool // whether the test is one of the controller or of the sharded store
+	began           time.Time
+	size            int
+	closed          bool
+	places          places
+	calls           int                     // how many RPCs have been recorded
+	callsAfterCrash int                     // how many RPCs servers have sent after their crash
+	ends            map[interface{}]*end    // by name, and by the *ClientEnd itself
+	servers         map[interface{}]*server // the newest life of each server, by the name that the network knows
+	owners          map[interface{}]*server // the server of each applyCh (by address), persister, *Raft and service
+	numbers         map[interface{}]int     // each server's number in the trace, by its name
+	processes       map[*process]bool       // those of this test's servers
+	clients         map[interface{}]int     // the number of each clerk
+	operations      int                     // how many operations clients have begun
+	inFlight        map[int]*rpc            // by id
+	serviceCalls    map[int][]*rpc          // those of them that go to each server's service
+	series          map[string]*series      // by the fields of their line "call"
+	snapshots       map[snapshotKey]snapshotIndexes
+	cutOff          map[[2]int]bool // whether the link from a client to a server is down, as last written
+	links           map[[2]int]bool // whether the link from one server to another is up, as last written
+	entries         entries
+	memory
 }
 
 // current is the recording of the test that runs.
@@ -4720,7 +6223,7 @@ func Open() {
 		}
 	}
 	t := &recording{began: time.Now(), ends: map[interface{}]*end{}, servers: map[interface{}]*server{}, owners: map[interface{}]*server{},
-		links: map[[2]int]bool{}, entryIDs: map[string]int{}, entryIDsByMemory: map[reflect.Type]map[string]int{}}
+		links: map[[2]int]bool{}, entries: newEntries(), memory: newMemory()}
 	t.test, t.sharded = test, sharded
 	t.numbers, t.processes, t.clients, t.cutOff = map[interface{}]int{}, map[*process]bool{}, map[interface{}]int{}, map[[2]int]bool{}
 	t.inFlight, t.serviceCalls, t.series = map[int]*rpc{}, map[int][]*rpc{}, map[string]*series{}
@@ -4883,6 +6386,71 @@ func (t *recording) endRPC(r *rpc, ok bool) {
 }
 `
 
+	libraryFiles["roles.go"] = `// Names the roles of servers, however a program represents them.
+
+package rafttrace
+
+import (
+	"reflect"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// roles holds the names that Role has registered, by type and value.
+var roles = map[reflect.Type]map[int64]string{}
+
+// Role registers the name of a constant such as Leader, so that the trace shows it in place of its number.
+func Role(value interface{}, name string) {
+	v := reflect.ValueOf(value)
+	if !isInteger(v.Type()) {
+		return // It has a text already.
+	}
+	if roles[v.Type()] == nil {
+		roles[v.Type()] = map[int64]string{}
+	}
+	roles[v.Type()][integerOf(v)] = name
+}
+
+// roleName returns the name of the role in a field as JSON, or "" if it holds no role. A field of a built-in type such as int
+// counts only if its name contains "state", "role" or "status".
+func roleName(field string, v reflect.Value) string {
+	if v.Kind() == reflect.Interface {
+		if role := roleOfObject(v); role != "" {
+			return ` + "`" + `{"role":` + "`" + ` + role + "}"
+		}
+	}
+	v = loadAtomic(v)
+	if !v.IsValid() || roles[v.Type()] == nil {
+		return ""
+	}
+	if v.Type().PkgPath() == "" {
+		field = strings.ToLower(field)
+		if !strings.Contains(field, "state") && !strings.Contains(field, "role") && !strings.Contains(field, "status") {
+			return ""
+		}
+	}
+	if name, ok := roles[v.Type()][integerOf(v)]; ok {
+		return strconv.Quote(name)
+	}
+	return ""
+}
+
+var roleInName = regexp.MustCompile(` + "`" + `(?i)leader|candidate|follower` + "`" + `)
+
+// roleOfObject returns the role of an interface that holds something like a *leaderState as JSON, or "".
+func roleOfObject(v reflect.Value) string {
+	if v.Kind() != reflect.Interface || v.IsNil() || target(v.Elem().Type()).Kind() != reflect.Struct {
+		return ""
+	}
+	role := roleInName.FindString(target(v.Elem().Type()).Name())
+	if role == "" {
+		return ""
+	}
+	return strconv.Quote(strings.ToUpper(role[:1]) + strings.ToLower(role[1:]))
+}
+`
+
 	libraryFiles["server.go"] = `// Records when a server starts and crashes.
 
 package rafttrace
@@ -4901,10 +6469,8 @@ type server struct {
 	offered      *offer
 	up           bool
 	process      *process
-	raft         reflect.Value // *Raft, once Make has returned it
-	locks        []lock
-	lastFields   map[string]string // its fields, as last written
-	lastGetState string            // the answer of GetState, as last written
+	sentAt       int    // the place that has sent the last message on its applyCh
+	lastGetState string // the answer of GetState, as last written
 }
 
 // A Setup tells how a server is started.
@@ -4986,7 +6552,7 @@ func (t *recording) boot(setup Setup) *server {
 		}
 	}
 	name := ends[setup.Me].name
-	s := &server{n: t.numbers[name], life: 1, group: setup.Group, up: true, lastFields: map[string]string{}}
+	s := &server{n: t.numbers[name], life: 1, group: setup.Group, up: true}
 	if earlier := t.servers[name]; earlier != nil {
 		earlier.up = false
 		s.life = earlier.life + 1
@@ -5036,11 +6602,9 @@ func Booted(persister, raft interface{}) {
 	s := t.owners[persister]
 	if s != nil {
 		t.owners[raft] = s
-		s.locks = locksOf(reflect.ValueOf(raft).Elem())
-		s.raft = reflect.ValueOf(raft)
 	}
 	t.mu.Unlock()
-	t.tryRecordState(s)
+	t.recordFirstState(s, raft)
 }
 
 // Crash is called when a server is taken from the network. Its goroutines may run on, but their messages are no longer recorded.
@@ -5085,14 +6649,14 @@ func Save(persister interface{}, state, snapshot []byte) {
 	if s == nil {
 		return
 	}
-	if !t.tryRecordState(s) {
-		t.recordState(s) // Its lock is held, most likely by whoever is saving.
-	}
+	t.recordSavedState(s)
 	l := line{}.number("n", s.n).number("size", len(state))
 	if snapshot != nil {
 		l = l.number("snapshot", len(snapshot))
 	}
-	t.write("save", l)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.writeLocked("save", l.at(t.here()))
 }
 
 // Start is called when a server has been given a command.
@@ -5102,12 +6666,13 @@ func Start(raft, command interface{}, index, term int, leads bool) {
 		return
 	}
 	if s := t.owner(raft); s != nil {
-		t.tryRecordState(s)
+		t.recordState(s)
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.releaseCallsTo(s.n)
 		text := t.appendValue(nil, reflect.ValueOf(command), 0)
-		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)))
+		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)).
+			at(t.placeOfReturn(reflect.ValueOf(raft))))
 	}
 }
 
@@ -5162,7 +6727,7 @@ const largeState = 2000
 func newService(setup Setup, hasSnapshot bool) *service {
 	// A service that has a snapshot is at no known index until it has read it.
 	v := &service{setup: setup, idle: !setup.HasRaft, due: !hasSnapshot, written: -1}
-	v.leaves = flattener{changes: map[string]string{}, shapes: map[reflect.Type]*shape{}, longTexts: setup.Serves == "controller"}
+	v.leaves = flattener{changes: map[string]string{}, ways: map[string][]location{}, shapes: map[reflect.Type]*shape{}, longTexts: setup.Serves == "controller"}
 	if !virtual {
 		// Other goroutines run meanwhile. What the service uses while it applies is safe to read under its locks; the rest may not be.
 		v.leaves.locks, v.leaves.only = true, map[string]bool{}
@@ -5244,11 +6809,12 @@ func (t *recording) recordService(s *server) {
 		l = l.boolean("restored", true)
 	}
 	l = append(l, describeChanges(v.leaves.changes)...)
-	v.leaves.changes = map[string]string{}
+	ways := v.leaves.ways
+	v.leaves.changes, v.leaves.ways = map[string]string{}, map[string][]location{}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if s.up {
-		t.writeLocked("service", l)
+		t.writeLocked("service", l.atEach(t.placesOfLeaves(ways)))
 	}
 }
 
@@ -5390,6 +6956,11 @@ func constantName(of reflect.Type, field string, value int64) string {
 		return name
 	}
 	return constants[constantKey{field: field, value: value}]
+}
+
+type lock interface {
+	TryLock() bool
+	Unlock()
 }
 `
 
@@ -5601,133 +7172,309 @@ func (t *recording) describeStack(s stack, g *goroutine, lock int, holds []strin
 }
 `
 
-	libraryFiles["state.go"] = `// Records the fields of a server's Raft struct.
+	libraryFiles["state.go"] = `// Writes the state lines: the fields of a server's Raft struct that have changed.
 
 package rafttrace
 
 import (
 	"reflect"
-	"runtime"
-	"strconv"
-	"strings"
+	"regexp"
+)
+
+// A state is what the recorder knows about the Raft of one life of a server.
+type state struct {
+	server  *server
+	raft    *cell
+	fields  []*field
+	booting *changes   // Until Make returns, all changes count as one.
+	open    []*changes // those that aren't written yet, the oldest first
+}
+
+// A field is one of the Raft struct's own fields. A state line has it as a whole.
+type field struct {
+	cell      *cell
+	isIgnored bool
+	isClock   bool
+	written   string   // its JSON, as last written
+	isChanged bool     // since then
+	changedBy *changes // nil if the change may be written with any line
+	assigned  []assignedPath
+}
+
+type assignedPath struct {
+	path  string
+	calls trail
+}
+
+// clockName matches fields that may change with every tick. They get no line of their own, and wait for the next.
+var clockName = regexp.MustCompile(` + "`" + `(?i)time|tick|elapsed|deadline|beat` + "`" + `)
+
+func (s *state) addField(c *cell) *field {
+	f := &field{cell: c, isIgnored: c.name == "me" || c.name == "dead"}
+	f.isClock = clockName.MatchString(c.name) && (isInteger(c.value.Type()) || c.value.Kind() == reflect.Bool)
+	s.fields = append(s.fields, f)
+	return f
+}
+
+// Made is called with a new Raft struct, which no other goroutine can know yet. It returns its argument.
+func Made(raft interface{}) interface{} {
+	if t, p := currentRecording(), currentProcess(); t != nil && p != nil {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if s := t.states[p.server]; p.server != nil && (s == nil || s.booting != nil) {
+			t.watch(p.server, reflect.ValueOf(raft).Elem(), callers())
+		}
+	}
+	return raft
+}
+
+func (t *recording) watch(of *server, raft reflect.Value, calls trail) *state {
+	for other, s := range t.states {
+		if other == of || !other.up {
+			t.forget(s.raft)
+			delete(t.states, other)
+		}
+	}
+	s := &state{server: of}
+	s.booting = &changes{state: s}
+	s.raft = &cell{state: s, value: raft}
+	t.states[of], t.cells[locationOf(raft)] = s, s.raft
+	reading{recording: t, calls: calls}.read(s.raft)
+	return s
+}
+
+// recordFirstState is called when Make returns a pointer to a server's Raft.
+func (t *recording) recordFirstState(of *server, raft interface{}) {
+	v := reflect.ValueOf(raft)
+	if of == nil || v.Kind() != reflect.Ptr || v.Elem().Kind() != reflect.Struct {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	s := t.states[of]
+	if s == nil || locationOf(s.raft.value) != locationOf(v.Elem()) { // It was made in a way that the command doesn't know.
+		s = t.watch(of, v.Elem(), trail{})
+	}
+	t.readAll(s)
+	t.writeState(s, s.booting, true)
+	s.booting = nil
+}
+
+// recordState writes the changes that the calling goroutine has made to a server or may have seen. The server may be nil.
+func (t *recording) recordState(of *server) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if s := t.states[of]; s != nil {
+		t.writeKnownChanges(s)
+	}
+}
+
+// recordSavedState is recordState for a server that saves.
+func (t *recording) recordSavedState(of *server) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if s := t.states[of]; s != nil {
+		t.readAll(s)
+		t.writeKnownChanges(s)
+	}
+}
+
+// readAll finds changes that no assignment has reported, such as those made by a library. It can only do that on virtual time,
+// where no other goroutine runs meanwhile.
+func (t *recording) readAll(s *state) {
+	if virtual {
+		reading{recording: t, through: true}.read(s.raft)
+	}
+}
+
+func (t *recording) writeKnownChanges(s *state) {
+	t.writeVisibleChanges(s)
+	if own := t.changes[goroutineID()]; own != nil && own.state == s {
+		t.finish(own)
+	}
+	t.writeState(s, s.booting, true)
+}
+
+// writeState writes one line with these changes, unless only clocks have changed and may wait.
+func (t *recording) writeState(s *state, by *changes, evenClocks bool) {
+	isDue := false
+	for _, f := range s.fields {
+		if f.changedBy == by {
+			f.changedBy = nil
+		}
+		isDue = isDue || f.isChanged && f.changedBy == nil && (evenClocks || !f.isClock)
+	}
+	if !isDue || !s.server.up {
+		return
+	}
+	var is, at line
+	var told []assignedPath
+	for _, f := range s.fields {
+		if !f.isChanged || f.changedBy != nil {
+			continue
+		}
+		if text := string(f.cell.appendJSON(nil)); text != f.written {
+			f.written = text
+			is = is.json(f.cell.name, text)
+		}
+		told = append(told, f.assigned...)
+		f.isChanged, f.assigned = false, f.assigned[:0]
+	}
+	if is == nil {
+		return
+	}
+	for _, a := range told {
+		if id := t.placeOf(a.calls); id != 0 {
+			at = at.number(a.path, id)
+		}
+	}
+	l := line(appendObject(line{}.number("n", s.server.n).key("is"), is)).atEach(at)
+	if by != nil && by.rpc != 0 {
+		l = l.number("rpc", by.rpc)
+	}
+	t.writeLocked("state", l)
+}
+
+// change is called just before a cell changes.
+func (r reading) change(c *cell) {
+	f := c.field
+	if f == nil || f.isIgnored {
+		return
+	}
+	by := r.ownChanges(c.state)
+	if other := f.changedBy; other != nil && other != by {
+		r.finish(other)
+	}
+	f.isChanged, f.changedBy = true, by
+	for i := range f.assigned {
+		if f.assigned[i].path == c.path {
+			if r.calls[0] != 0 {
+				f.assigned[i].calls = r.calls
+			}
+			return
+		}
+	}
+	f.assigned = append(f.assigned, assignedPath{c.path, r.calls})
+}
+`
+
+	libraryFiles["types.go"] = `// What the recorder makes of the program's types.
+
+package rafttrace
+
+import (
+	"reflect"
+	"regexp"
+	"sync"
+	"sync/atomic"
 	"unsafe"
 )
 
-type lock interface {
-	TryLock() bool
-	Unlock()
-}
-
-// tryRecordState writes the fields of a server that have changed, if nobody holds its lock. Else it returns false.
-func (t *recording) tryRecordState(s *server) bool {
-	if s == nil {
-		return false
-	}
-	t.mu.Lock()
-	locks := s.locks
-	t.mu.Unlock()
-	if len(locks) == 0 {
-		return false
-	}
-	for tries := 0; !tryAll(locks); tries++ {
-		if tries == 20 {
+// isRecordable is false for types that hold no Raft state, such as channels, locks, timers and pointers back to the Raft.
+func isRecordable(t reflect.Type) bool {
+	for depth := 0; depth < maxDepth; depth++ { // A type may contain itself.
+		switch t.Kind() {
+		case reflect.Chan, reflect.Func, reflect.UnsafePointer:
 			return false
-		}
-		runtime.Gosched()
-	}
-	t.recordState(s)
-	for _, l := range locks {
-		l.Unlock()
-	}
-	return true
-}
-
-func tryAll(locks []lock) bool {
-	for i, l := range locks {
-		if !l.TryLock() {
-			for _, held := range locks[:i] {
-				held.Unlock()
+		case reflect.Ptr, reflect.Slice, reflect.Array, reflect.Map:
+			t = t.Elem()
+		case reflect.Struct, reflect.Interface:
+			switch t.PkgPath() {
+			case "sync", "time", "math/rand", "math/rand/v2", "log", "log/slog", "os", "io", "testing", "context", "bytes", "bufio", "container/list":
+				return false
 			}
-			return false
+			return t.Name() != "ClientEnd" && t.Name() != "Persister" && t.Name() != "Raft"
+		default:
+			return true
 		}
 	}
 	return true
 }
 
-// locksOf finds the locks among a struct's fields.
-func locksOf(raft reflect.Value) (locks []lock) {
-	for i := 0; i < raft.NumField(); i++ {
-		f := raft.Field(i)
-		if f.Kind() == reflect.Ptr && !f.IsNil() {
-			f = f.Elem()
-		}
-		if l, ok := reflect.NewAt(f.Type(), unsafe.Pointer(f.UnsafeAddr())).Interface().(lock); ok {
-			locks = append(locks, l)
-		}
-	}
-	return locks
+// structFacts is what is known about a struct type.
+type structFacts struct {
+	recordable []reflect.StructField
+	isEntry    bool
 }
 
-// recordState writes the fields of a server that have changed. The caller makes sure that they don't change meanwhile.
-func (t *recording) recordState(s *server) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if !s.raft.IsValid() || t.closed {
-		return
+var (
+	knownStructs sync.Map
+	entryField   = regexp.MustCompile(` + "`" + `(?i)^term$|command|cmd` + "`" + `)
+	entryType    = regexp.MustCompile(` + "`" + `(?i)entry|^log$` + "`" + `)
+)
+
+func factsOf(t reflect.Type) *structFacts {
+	if known, ok := knownStructs.Load(t); ok {
+		return known.(*structFacts)
 	}
-	raft := s.raft.Elem()
-	changed := line{}
-	for i := 0; i < raft.NumField(); i++ {
-		f := raft.Type().Field(i)
-		if !isRecordable(f.Type) || f.Name == "me" || f.Name == "dead" {
-			continue
-		}
-		text := roleName(f.Name, raft.Field(i))
-		if text == "" {
-			text = string(t.appendValue(nil, raft.Field(i), 0))
-		}
-		if old, ok := s.lastFields[f.Name]; !ok || old != text {
-			s.lastFields[f.Name] = text
-			changed = changed.json(f.Name, text)
+	facts := &structFacts{isEntry: entryType.MatchString(t.Name())}
+	tracksServer := false
+	for i := 0; i < t.NumField(); i++ {
+		if f := t.Field(i); isRecordable(f.Type) && f.Name != "_" {
+			facts.recordable = append(facts.recordable, f)
+			facts.isEntry = facts.isEntry || entryField.MatchString(f.Name) || f.Type.Kind() == reflect.Interface
+			tracksServer = tracksServer || serverField.MatchString(f.Name)
 		}
 	}
-	if len(changed) > 0 {
-		t.writeLocked("state", line{}.number("n", s.n).json("is", "{"+string(changed[1:])+"}"))
-	}
+	facts.isEntry = facts.isEntry && !tracksServer
+	knownStructs.Store(t, facts)
+	return facts
 }
 
-// roles holds the names that Role has registered, by type and value.
-var roles = map[reflect.Type]map[int64]string{}
+var serverField = regexp.MustCompile(` + "`" + `(?i)^(next_?i|match)` + "`" + `)
 
-// Role registers the name of a constant such as Leader, so that the trace shows it in place of its number.
-func Role(value interface{}, name string) {
-	v := reflect.ValueOf(value)
-	if v.Kind() < reflect.Int || v.Kind() > reflect.Int64 {
-		return // It has a text already.
+func recordableFields(t reflect.Type) []reflect.StructField { return factsOf(t).recordable }
+
+// isByServer says whether a list of such elements may have one for each server. Otherwise it's a log, or bytes.
+func isByServer(element reflect.Type) bool {
+	switch element = target(element); element.Kind() {
+	case reflect.Uint8, reflect.String, reflect.Interface:
+		return false
+	case reflect.Struct:
+		return !factsOf(element).isEntry
 	}
-	if roles[v.Type()] == nil {
-		roles[v.Type()] = map[int64]string{}
-	}
-	roles[v.Type()][v.Int()] = name
+	return true
 }
 
-// roleName returns the name of the role in a field as JSON, or "" if it holds no role. A field of a built-in type such as int
-// counts only if its name contains "state", "role" or "status".
-func roleName(field string, v reflect.Value) string {
-	names := roles[v.Type()]
-	if names == nil {
-		return ""
+// target returns the type that pointers lead to.
+func target(t reflect.Type) reflect.Type {
+	for t.Kind() == reflect.Ptr {
+		t = t.Elem()
 	}
-	if v.Type().PkgPath() == "" {
-		field = strings.ToLower(field)
-		if !strings.Contains(field, "state") && !strings.Contains(field, "role") && !strings.Contains(field, "status") {
-			return ""
-		}
+	return t
+}
+
+func isInteger(t reflect.Type) bool { return t.Kind() >= reflect.Int && t.Kind() <= reflect.Uintptr }
+
+// integerOf reads a number, which other goroutines may write by sync/atomic.
+func integerOf(v reflect.Value) int64 {
+	isSigned := v.Kind() <= reflect.Int64
+	switch size := v.Type().Size(); {
+	case v.CanAddr() && size == 8:
+		return atomic.LoadInt64((*int64)(unsafe.Pointer(v.UnsafeAddr())))
+	case v.CanAddr() && size == 4 && isSigned:
+		return int64(atomic.LoadInt32((*int32)(unsafe.Pointer(v.UnsafeAddr()))))
+	case v.CanAddr() && size == 4:
+		return int64(atomic.LoadUint32((*uint32)(unsafe.Pointer(v.UnsafeAddr()))))
+	case isSigned:
+		return v.Int()
 	}
-	if name, ok := names[loadInt(v)]; ok {
-		return strconv.Quote(name)
+	return int64(v.Uint())
+}
+
+// loadAtomic returns what a value like an atomic.Int64 holds, and any other value as it is.
+func loadAtomic(v reflect.Value) reflect.Value {
+	if v.Kind() != reflect.Struct || v.Type().PkgPath() != "sync/atomic" || !v.CanAddr() {
+		return v
 	}
-	return ""
+	load := exported(v).Addr().MethodByName("Load")
+	if !load.IsValid() {
+		return reflect.Value{}
+	}
+	if v = load.Call(nil)[0]; v.Kind() == reflect.Interface {
+		return v.Elem()
+	}
+	return v
 }
 `
 
@@ -5740,54 +7487,26 @@ import (
 	"reflect"
 	"sort"
 	"strconv"
-	"strings"
-	"sync/atomic"
 	"time"
-	"unsafe"
 )
 
-// isRecordable is false for types that hold no Raft state, such as channels, locks and timers.
-func isRecordable(t reflect.Type) bool {
-	switch t.Kind() {
-	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
-		return false
-	case reflect.Ptr, reflect.Slice, reflect.Array, reflect.Map:
-		return isRecordable(t.Elem())
-	case reflect.Struct:
-		switch t.PkgPath() {
-		case "sync", "time", "math/rand", "log", "os", "testing", "context", "bytes", "bufio":
-			return false
-		}
-		return t.Name() != "ClientEnd" && t.Name() != "Persister"
-	}
-	return true
-}
-
-// loadInt reads a number that other goroutines may write by sync/atomic.
-func loadInt(v reflect.Value) int64 {
-	if v.CanAddr() {
-		switch v.Type().Size() {
-		case 4:
-			return int64(atomic.LoadInt32((*int32)(unsafe.Pointer(v.UnsafeAddr()))))
-		case 8:
-			return atomic.LoadInt64((*int64)(unsafe.Pointer(v.UnsafeAddr())))
-		}
-	}
-	return v.Int()
-}
+// maxValueDepth ends maps and slices that contain themselves. A command must fit, because commands are compared as a whole.
+const maxValueDepth = 32
 
 // appendValue appends a value as JSON. It may write entries to the trace first, so the recording must be locked.
 func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
-	if !v.IsValid() || depth > 8 {
+	if !v.IsValid() || depth > maxValueDepth {
 		return append(b, "null"...)
 	}
 	switch v.Kind() {
-	case reflect.Ptr, reflect.Interface:
+	case reflect.Interface:
 		return t.appendValue(b, v.Elem(), depth+1)
+	case reflect.Ptr:
+		return t.appendTarget(b, v, depth)
 	case reflect.Bool:
 		return strconv.AppendBool(b, v.Bool())
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
-		n := loadInt(v)
+		n := integerOf(v)
 		if v.Type() == reflect.TypeOf(time.Duration(0)) {
 			return appendString(b, time.Duration(n).String())
 		}
@@ -5796,10 +7515,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		}
 		return strconv.AppendInt(b, n, 10)
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
-		if n := v.Uint(); n > 1<<53 {
+		n := uint64(integerOf(v))
+		if n > 1<<53 {
 			return appendString(b, strconv.FormatUint(n, 10))
 		}
-		return strconv.AppendUint(b, v.Uint(), 10)
+		return strconv.AppendUint(b, n, 10)
 	case reflect.Float32, reflect.Float64:
 		text, err := json.Marshal(v.Float())
 		if err != nil { // NaN
@@ -5812,16 +7532,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		return t.appendList(b, v, depth)
 	case reflect.Struct:
 		if v.Type().PkgPath() == "sync/atomic" && v.CanAddr() {
-			load := reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).MethodByName("Load")
-			if load.IsValid() {
-				return t.appendValue(b, load.Call(nil)[0], depth+1)
-			}
+			return t.appendValue(b, loadAtomic(v), depth+1)
 		}
 		fields := line{}
-		for i := 0; i < v.NumField(); i++ {
-			if f := v.Type().Field(i); isRecordable(f.Type) {
-				fields = fields.json(f.Name, string(t.appendValue(nil, v.Field(i), depth+1)))
-			}
+		for _, f := range recordableFields(v.Type()) {
+			fields = t.appendValue(fields.key(f.Name), v.Field(f.Index[0]), depth+1)
 		}
 		return appendObject(b, fields)
 	case reflect.Map:
@@ -5829,7 +7544,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		texts := map[string]string{}
 		keys := []string{}
 		for _, k := range v.MapKeys() {
-			key := strings.Trim(string(t.appendValue(nil, k, depth+1)), ` + "`" + `"` + "`" + `)
+			key := string(t.appendValue(nil, k, depth+1))
+			if key[0] != '"' {
+				key = string(appendQuoted(nil, key))
+			}
+			key = key[1 : len(key)-1]
 			keys = append(keys, key)
 			texts[key] = string(t.appendValue(nil, v.MapIndex(k), depth+1))
 		}
@@ -5842,12 +7561,25 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 	return append(b, "null"...)
 }
 
-func (t *recording) appendList(b []byte, v reflect.Value, depth int) []byte {
-	element := v.Type().Elem()
-	for element.Kind() == reflect.Ptr {
-		element = element.Elem()
+// appendTarget follows a pointer, unless that leads to the Raft or round in a circle.
+func (t *recording) appendTarget(b []byte, pointer reflect.Value, depth int) []byte {
+	if pointer.IsNil() || !isRecordable(pointer.Type()) {
+		return append(b, "null"...)
 	}
-	switch element.Kind() {
+	at := locationOf(pointer.Elem())
+	for _, earlier := range t.visiting {
+		if earlier == at {
+			return append(b, "null"...)
+		}
+	}
+	t.visiting = append(t.visiting, at)
+	b = t.appendValue(b, pointer.Elem(), depth+1)
+	t.visiting = t.visiting[:len(t.visiting)-1]
+	return b
+}
+
+func (t *recording) appendList(b []byte, v reflect.Value, depth int) []byte {
+	switch target(v.Type().Elem()).Kind() {
 	case reflect.Uint8:
 		return append(strconv.AppendInt(append(b, ` + "`" + `{"bytes":` + "`" + `...), int64(v.Len()), 10), '}')
 	case reflect.Struct, reflect.Interface, reflect.String:

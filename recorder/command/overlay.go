@@ -89,6 +89,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.registerServiceNames(surveys[p.Dir])
 			s.registerRoles()
 			s.describeFile()
+			s.traceAssignments(surveys[p.Dir])
 			s.keepTimersInProcess()
 			s.traceFailures()
 			s.watchGoroutines(o)

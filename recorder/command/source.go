@@ -18,9 +18,11 @@ type edit struct {
 
 // The edits at one offset are made in this order. Those of one rank keep the order in which they were asked for.
 const (
-	beforeStatement = iota
+	afterExpression = iota
+	beforeStatement
 	insertion
 	afterStatement
+	endOfBlock
 	replacement
 )
 
@@ -53,6 +55,19 @@ func (s *source) insert(at token.Pos, text string) {
 func (s *source) surround(before string, n ast.Node, after string) {
 	from, to := s.offset(n.Pos()), s.offset(n.End())
 	s.edits = append(s.edits, edit{from, from, before, beforeStatement}, edit{to, to, after, afterStatement})
+}
+
+// wrap puts text around an expression.
+func (s *source) wrap(before string, n ast.Node, after string) {
+	s.insert(n.Pos(), before)
+	to := s.offset(n.End())
+	s.edits = append(s.edits, edit{to, to, after, afterExpression})
+}
+
+// endBlock adds a statement before the closing brace.
+func (s *source) endBlock(block *ast.BlockStmt, statement string) {
+	at := s.offset(block.Rbrace)
+	s.edits = append(s.edits, edit{at, at, "; " + statement, endOfBlock})
 }
 
 // addToEnd adds a declaration after the last line.

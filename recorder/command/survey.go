@@ -16,6 +16,7 @@ import (
 type survey struct {
 	functions  map[string][]*ast.FuncDecl
 	applyChans map[string]bool     // the fields and variables that are declared as channels of ApplyMsg
+	channels   map[string]bool     // those that are declared as channels of any type
 	comparedTo map[string][]string // for each constant, the fields that it's assigned to or compared with
 	outside    map[string]bool     // the names after a dot in the packages that aren't Raft
 }
@@ -24,7 +25,7 @@ type survey struct {
 func surveyPackages(packages []goPackage, files overlay) map[string]*survey {
 	surveys, outside := map[string]*survey{}, map[string]bool{}
 	for _, p := range packages {
-		v := &survey{map[string][]*ast.FuncDecl{}, map[string]bool{}, map[string][]string{}, outside}
+		v := &survey{map[string][]*ast.FuncDecl{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, outside}
 		surveys[p.Dir] = v
 		var trees []*ast.File
 		for _, name := range p.files {
@@ -69,13 +70,16 @@ func (v *survey) visit(n ast.Node) bool {
 	return true
 }
 
-// declare notes a name whose type or value is a channel of ApplyMsg.
+// declare notes a name whose type or value is a channel.
 func (v *survey) declare(name, typeOrValue ast.Expr) {
 	if call, ok := typeOrValue.(*ast.CallExpr); ok && lastName(call.Fun) == "make" && len(call.Args) > 0 {
 		typeOrValue = call.Args[0]
 	}
-	if channel, ok := typeOrValue.(*ast.ChanType); ok && strings.HasSuffix(types.ExprString(channel.Value), "ApplyMsg") {
-		v.applyChans[lastName(name)] = true
+	if channel, ok := typeOrValue.(*ast.ChanType); ok {
+		v.channels[lastName(name)] = true
+		if strings.HasSuffix(types.ExprString(channel.Value), "ApplyMsg") {
+			v.applyChans[lastName(name)] = true
+		}
 	}
 }
 

@@ -32,8 +32,9 @@ func Apply(applyCh, message interface{}, asksFirst bool) {
 	if s == nil || m.Kind() != reflect.Struct {
 		return
 	}
-	t.tryRecordState(s)
+	t.recordState(s)
 	t.recordService(s)
+	t.noteSend(s, applyCh, m)
 	s.service.update(func() { s.service.idle = false })
 	index, hasIndex := numberIn(m, commandIndexName)
 	valid := m.FieldByName("CommandValid")
@@ -60,7 +61,7 @@ func (t *recording) apply(s *server, index int, command reflect.Value) {
 		t.writeLocked("restore", line{}.number("n", s.n).number("index", index-1)) // Only now do we know.
 	}
 	s.offered, s.applied = nil, index
-	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))))
+	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))).at(s.sentAt))
 }
 
 func (t *recording) restore(s *server, index int) {
@@ -68,7 +69,7 @@ func (t *recording) restore(s *server, index int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	s.offered, s.applied = nil, index
-	t.writeLocked("restore", line{}.number("n", s.n).number("index", index))
+	t.writeLocked("restore", line{}.number("n", s.n).number("index", index).at(s.sentAt))
 }
 
 // CondInstalled is called when Raft has told its service whether to take a snapshot.
@@ -81,7 +82,7 @@ func CondInstalled(raft interface{}, taken bool) {
 	if s == nil {
 		return
 	}
-	t.tryRecordState(s)
+	t.recordState(s)
 	t.mu.Lock()
 	o := s.offered
 	s.offered = nil

@@ -32,13 +32,15 @@ type scalar struct {
 type flattener struct {
 	root      node
 	looks     int
-	size      int               // how many nodes the last look found
-	changes   map[string]string // the new JSON of each leaf, or "" if it's gone. The caller empties it.
-	only      map[string]bool   // the fields of the struct itself that may be read; nil for all
-	locks     bool              // whether to take the locks of each struct before reading it
-	blocked   bool              // whether the last look found a lock taken
-	longTexts bool              // whether texts stay whole
-	path      []uintptr         // the pointers that lead to the current node
+	size      int                   // how many nodes the last look found
+	changes   map[string]string     // the new JSON of each leaf, or "" if it's gone. The caller empties it.
+	only      map[string]bool       // the fields of the struct itself that may be read; nil for all
+	locks     bool                  // whether to take the locks of each struct before reading it
+	blocked   bool                  // whether the last look found a lock taken
+	longTexts bool                  // whether texts stay whole
+	path      []uintptr             // the pointers that lead to the current node
+	way       []location            // the variables and maps that lead to it
+	ways      map[string][]location // the same for each of the changes
 	shapes    map[reflect.Type]*shape
 }
 
@@ -65,6 +67,13 @@ func (f *flattener) visit(n *node, v reflect.Value, field string, depth int) {
 	n.look = f.looks
 	if depth > maxLeafDepth {
 		return
+	}
+	defer func(length int) { f.way = f.way[:length] }(len(f.way))
+	if v.CanAddr() {
+		f.way = append(f.way, locationOf(v))
+	}
+	if v.Kind() == reflect.Map {
+		f.way = append(f.way, contentOf(v))
 	}
 	switch kind := v.Kind(); {
 	case kind == reflect.Ptr && !v.IsNil() && !f.leadsHere(v.Pointer(), v.Type()):
@@ -176,14 +185,18 @@ func (n *node) child(name scalar, kind reflect.Kind) *node {
 func (f *flattener) setLeaf(n *node, value scalar, json string) {
 	f.prune(n, 0)
 	n.isLeaf, n.value = true, value
-	f.changes[n.pointer] = json
+	f.change(n, json)
+}
+
+func (f *flattener) change(n *node, json string) {
+	f.changes[n.pointer], f.ways[n.pointer] = json, append([]location{}, f.way...)
 }
 
 // prune forgets what a node was, except for the children that this look has found.
 func (f *flattener) prune(n *node, found int) {
 	if n.isLeaf {
 		n.isLeaf = false
-		f.changes[n.pointer] = ""
+		f.change(n, "")
 	}
 	if len(n.children) == found {
 		return
@@ -200,7 +213,7 @@ func (f *flattener) prune(n *node, found int) {
 func scalarOf(v reflect.Value) (scalar, bool) {
 	switch kind := v.Kind(); {
 	case isInt(v):
-		return scalar{number: loadInt(v)}, true
+		return scalar{number: integerOf(v)}, true
 	case kind == reflect.Uint32 && v.CanAddr():
 		return scalar{number: int64(atomic.LoadUint32((*uint32)(unsafe.Pointer(v.UnsafeAddr()))))}, true
 	case kind == reflect.Uint64 && v.CanAddr():

@@ -27,6 +27,7 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.endRPC(r, ok)
+	t.noteCause(r)
 	return ok
 }
 
@@ -55,7 +56,7 @@ func (t *recording) beginCall(clientEnd interface{}, method string, args interfa
 		return nil
 	}
 	if from != nil && !late {
-		t.tryRecordState(from)
+		t.recordState(from)
 		t.recordService(from)
 	}
 
@@ -97,6 +98,7 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 		r, s := t.inFlight[id], t.owners[in[0].Interface()]
 		if r != nil {
 			t.writeRPC(r, "recv", nil)
+			t.noteCause(r)
 		}
 		t.mu.Unlock()
 		if s != nil { // The goroutine may have inherited the caller's process.
@@ -104,14 +106,14 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 		}
 		out := handle.Call(in)
 		if s = t.owner(in[0].Interface()); s != nil {
-			t.tryRecordState(s)
+			t.recordState(s)
 			t.handled(s)
 		}
 		if r != nil {
 			t.mu.Lock()
 			defer t.mu.Unlock()
 			r.reply = string(t.appendValue(nil, in[2], 0))
-			t.writeRPC(r, "reply", line{}.json("is", r.reply))
+			t.writeRPC(r, "reply", line{}.json("is", r.reply).atEach(t.placesOfReply(in[2])))
 		}
 		return out
 	})

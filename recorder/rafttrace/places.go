@@ -60,6 +60,14 @@ func (l line) at(id int) line {
 	return l.number("at", id)
 }
 
+// atEach adds the places of several fields, if any is known.
+func (l line) atEach(places line) line {
+	if places == nil {
+		return l
+	}
+	return appendObject(l.key("at"), places)
+}
+
 // here returns the place at which the calling goroutine has left the student's code or the tests. Like all functions that return
 // a place, it may write lines to the trace, so the recording must be locked.
 func (t *recording) here() int {

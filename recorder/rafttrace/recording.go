@@ -7,7 +7,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"reflect"
 	"runtime"
 	"strconv"
 	"strings"
@@ -21,32 +20,31 @@ const maxTraceBytes = 64 << 20
 
 // A recording is the trace of one test.
 type recording struct {
-	mu               sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
-	file             *os.File
-	test             string
-	sharded          bool // whether the test is one of the controller or of the sharded store
-	began            time.Time
-	size             int
-	closed           bool
-	places           places
-	calls            int                     // how many RPCs have been recorded
-	callsAfterCrash  int                     // how many RPCs servers have sent after their crash
-	ends             map[interface{}]*end    // by name, and by the *ClientEnd itself
-	servers          map[interface{}]*server // the newest life of each server, by the name that the network knows
-	owners           map[interface{}]*server // the server of each applyCh (by address), persister, *Raft and service
-	numbers          map[interface{}]int     // each server's number in the trace, by its name
-	processes        map[*process]bool       // those of this test's servers
-	clients          map[interface{}]int     // the number of each clerk
-	operations       int                     // how many operations clients have begun
-	inFlight         map[int]*rpc            // by id
-	serviceCalls     map[int][]*rpc          // those of them that go to each server's service
-	series           map[string]*series      // by the fields of their line "call"
-	snapshots        map[snapshotKey]snapshotIndexes
-	cutOff           map[[2]int]bool                 // whether the link from a client to a server is down, as last written
-	links            map[[2]int]bool                 // whether the link from one server to another is up, as last written
-	entryIDs         map[string]int                  // the id of each log entry, by its JSON
-	entryIDsByMemory map[reflect.Type]map[string]int // the same ids by the entry's bytes in memory, which saves encoding it again
-	keepAlive        []interface{}                   // copies of these entries, so that the addresses in them aren't reused
+	mu              sync.Mutex // Held while writing a line or reading a server's fields. Never take another lock while holding it.
+	file            *os.File
+	test            string
+	sharded         bool // whether the test is one of the controller or of the sharded store
+	began           time.Time
+	size            int
+	closed          bool
+	places          places
+	calls           int                     // how many RPCs have been recorded
+	callsAfterCrash int                     // how many RPCs servers have sent after their crash
+	ends            map[interface{}]*end    // by name, and by the *ClientEnd itself
+	servers         map[interface{}]*server // the newest life of each server, by the name that the network knows
+	owners          map[interface{}]*server // the server of each applyCh (by address), persister, *Raft and service
+	numbers         map[interface{}]int     // each server's number in the trace, by its name
+	processes       map[*process]bool       // those of this test's servers
+	clients         map[interface{}]int     // the number of each clerk
+	operations      int                     // how many operations clients have begun
+	inFlight        map[int]*rpc            // by id
+	serviceCalls    map[int][]*rpc          // those of them that go to each server's service
+	series          map[string]*series      // by the fields of their line "call"
+	snapshots       map[snapshotKey]snapshotIndexes
+	cutOff          map[[2]int]bool // whether the link from a client to a server is down, as last written
+	links           map[[2]int]bool // whether the link from one server to another is up, as last written
+	entries         entries
+	memory
 }
 
 // current is the recording of the test that runs.
@@ -74,7 +72,7 @@ func Open() {
 		}
 	}
 	t := &recording{began: time.Now(), ends: map[interface{}]*end{}, servers: map[interface{}]*server{}, owners: map[interface{}]*server{},
-		links: map[[2]int]bool{}, entryIDs: map[string]int{}, entryIDsByMemory: map[reflect.Type]map[string]int{}}
+		links: map[[2]int]bool{}, entries: newEntries(), memory: newMemory()}
 	t.test, t.sharded = test, sharded
 	t.numbers, t.processes, t.clients, t.cutOff = map[interface{}]int{}, map[*process]bool{}, map[interface{}]int{}, map[[2]int]bool{}
 	t.inFlight, t.serviceCalls, t.series = map[int]*rpc{}, map[int][]*rpc{}, map[string]*series{}

@@ -16,10 +16,8 @@ type server struct {
 	offered      *offer
 	up           bool
 	process      *process
-	raft         reflect.Value // *Raft, once Make has returned it
-	locks        []lock
-	lastFields   map[string]string // its fields, as last written
-	lastGetState string            // the answer of GetState, as last written
+	sentAt       int    // the place that has sent the last message on its applyCh
+	lastGetState string // the answer of GetState, as last written
 }
 
 // A Setup tells how a server is started.
@@ -101,7 +99,7 @@ func (t *recording) boot(setup Setup) *server {
 		}
 	}
 	name := ends[setup.Me].name
-	s := &server{n: t.numbers[name], life: 1, group: setup.Group, up: true, lastFields: map[string]string{}}
+	s := &server{n: t.numbers[name], life: 1, group: setup.Group, up: true}
 	if earlier := t.servers[name]; earlier != nil {
 		earlier.up = false
 		s.life = earlier.life + 1
@@ -151,11 +149,9 @@ func Booted(persister, raft interface{}) {
 	s := t.owners[persister]
 	if s != nil {
 		t.owners[raft] = s
-		s.locks = locksOf(reflect.ValueOf(raft).Elem())
-		s.raft = reflect.ValueOf(raft)
 	}
 	t.mu.Unlock()
-	t.tryRecordState(s)
+	t.recordFirstState(s, raft)
 }
 
 // Crash is called when a server is taken from the network. Its goroutines may run on, but their messages are no longer recorded.

@@ -17,14 +17,14 @@ func Save(persister interface{}, state, snapshot []byte) {
 	if s == nil {
 		return
 	}
-	if !t.tryRecordState(s) {
-		t.recordState(s) // Its lock is held, most likely by whoever is saving.
-	}
+	t.recordSavedState(s)
 	l := line{}.number("n", s.n).number("size", len(state))
 	if snapshot != nil {
 		l = l.number("snapshot", len(snapshot))
 	}
-	t.write("save", l)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.writeLocked("save", l.at(t.here()))
 }
 
 // Start is called when a server has been given a command.
@@ -34,12 +34,13 @@ func Start(raft, command interface{}, index, term int, leads bool) {
 		return
 	}
 	if s := t.owner(raft); s != nil {
-		t.tryRecordState(s)
+		t.recordState(s)
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.releaseCallsTo(s.n)
 		text := t.appendValue(nil, reflect.ValueOf(command), 0)
-		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)))
+		t.writeLocked("start", line{}.number("n", s.n).number("index", index).number("term", term).json("command", string(text)).
+			at(t.placeOfReturn(reflect.ValueOf(raft))))
 	}
 }
 

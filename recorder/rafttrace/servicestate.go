@@ -32,7 +32,7 @@ const largeState = 2000
 func newService(setup Setup, hasSnapshot bool) *service {
 	// A service that has a snapshot is at no known index until it has read it.
 	v := &service{setup: setup, idle: !setup.HasRaft, due: !hasSnapshot, written: -1}
-	v.leaves = flattener{changes: map[string]string{}, shapes: map[reflect.Type]*shape{}, longTexts: setup.Serves == "controller"}
+	v.leaves = flattener{changes: map[string]string{}, ways: map[string][]location{}, shapes: map[reflect.Type]*shape{}, longTexts: setup.Serves == "controller"}
 	if !virtual {
 		// Other goroutines run meanwhile. What the service uses while it applies is safe to read under its locks; the rest may not be.
 		v.leaves.locks, v.leaves.only = true, map[string]bool{}
@@ -114,11 +114,12 @@ func (t *recording) recordService(s *server) {
 		l = l.boolean("restored", true)
 	}
 	l = append(l, describeChanges(v.leaves.changes)...)
-	v.leaves.changes = map[string]string{}
+	ways := v.leaves.ways
+	v.leaves.changes, v.leaves.ways = map[string]string{}, map[string][]location{}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if s.up {
-		t.writeLocked("service", l)
+		t.writeLocked("service", l.atEach(t.placesOfLeaves(ways)))
 	}
 }
 

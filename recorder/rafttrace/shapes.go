@@ -115,3 +115,8 @@ func constantName(of reflect.Type, field string, value int64) string {
 	}
 	return constants[constantKey{field: field, value: value}]
 }
+
+type lock interface {
+	TryLock() bool
+	Unlock()
+}

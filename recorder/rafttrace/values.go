@@ -7,54 +7,26 @@ import (
 	"reflect"
 	"sort"
 	"strconv"
-	"strings"
-	"sync/atomic"
 	"time"
-	"unsafe"
 )
 
-// isRecordable is false for types that hold no Raft state, such as channels, locks and timers.
-func isRecordable(t reflect.Type) bool {
-	switch t.Kind() {
-	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
-		return false
-	case reflect.Ptr, reflect.Slice, reflect.Array, reflect.Map:
-		return isRecordable(t.Elem())
-	case reflect.Struct:
-		switch t.PkgPath() {
-		case "sync", "time", "math/rand", "log", "os", "testing", "context", "bytes", "bufio":
-			return false
-		}
-		return t.Name() != "ClientEnd" && t.Name() != "Persister"
-	}
-	return true
-}
-
-// loadInt reads a number that other goroutines may write by sync/atomic.
-func loadInt(v reflect.Value) int64 {
-	if v.CanAddr() {
-		switch v.Type().Size() {
-		case 4:
-			return int64(atomic.LoadInt32((*int32)(unsafe.Pointer(v.UnsafeAddr()))))
-		case 8:
-			return atomic.LoadInt64((*int64)(unsafe.Pointer(v.UnsafeAddr())))
-		}
-	}
-	return v.Int()
-}
+// maxValueDepth ends maps and slices that contain themselves. A command must fit, because commands are compared as a whole.
+const maxValueDepth = 32
 
 // appendValue appends a value as JSON. It may write entries to the trace first, so the recording must be locked.
 func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
-	if !v.IsValid() || depth > 8 {
+	if !v.IsValid() || depth > maxValueDepth {
 		return append(b, "null"...)
 	}
 	switch v.Kind() {
-	case reflect.Ptr, reflect.Interface:
+	case reflect.Interface:
 		return t.appendValue(b, v.Elem(), depth+1)
+	case reflect.Ptr:
+		return t.appendTarget(b, v, depth)
 	case reflect.Bool:
 		return strconv.AppendBool(b, v.Bool())
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
-		n := loadInt(v)
+		n := integerOf(v)
 		if v.Type() == reflect.TypeOf(time.Duration(0)) {
 			return appendString(b, time.Duration(n).String())
 		}
@@ -63,10 +35,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		}
 		return strconv.AppendInt(b, n, 10)
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
-		if n := v.Uint(); n > 1<<53 {
+		n := uint64(integerOf(v))
+		if n > 1<<53 {
 			return appendString(b, strconv.FormatUint(n, 10))
 		}
-		return strconv.AppendUint(b, v.Uint(), 10)
+		return strconv.AppendUint(b, n, 10)
 	case reflect.Float32, reflect.Float64:
 		text, err := json.Marshal(v.Float())
 		if err != nil { // NaN
@@ -79,16 +52,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		return t.appendList(b, v, depth)
 	case reflect.Struct:
 		if v.Type().PkgPath() == "sync/atomic" && v.CanAddr() {
-			load := reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).MethodByName("Load")
-			if load.IsValid() {
-				return t.appendValue(b, load.Call(nil)[0], depth+1)
-			}
+			return t.appendValue(b, loadAtomic(v), depth+1)
 		}
 		fields := line{}
-		for i := 0; i < v.NumField(); i++ {
-			if f := v.Type().Field(i); isRecordable(f.Type) {
-				fields = fields.json(f.Name, string(t.appendValue(nil, v.Field(i), depth+1)))
-			}
+		for _, f := range recordableFields(v.Type()) {
+			fields = t.appendValue(fields.key(f.Name), v.Field(f.Index[0]), depth+1)
 		}
 		return appendObject(b, fields)
 	case reflect.Map:
@@ -96,7 +64,11 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 		texts := map[string]string{}
 		keys := []string{}
 		for _, k := range v.MapKeys() {
-			key := strings.Trim(string(t.appendValue(nil, k, depth+1)), `"`)
+			key := string(t.appendValue(nil, k, depth+1))
+			if key[0] != '"' {
+				key = string(appendQuoted(nil, key))
+			}
+			key = key[1 : len(key)-1]
 			keys = append(keys, key)
 			texts[key] = string(t.appendValue(nil, v.MapIndex(k), depth+1))
 		}
@@ -109,12 +81,25 @@ func (t *recording) appendValue(b []byte, v reflect.Value, depth int) []byte {
 	return append(b, "null"...)
 }
 
-func (t *recording) appendList(b []byte, v reflect.Value, depth int) []byte {
-	element := v.Type().Elem()
-	for element.Kind() == reflect.Ptr {
-		element = element.Elem()
+// appendTarget follows a pointer, unless that leads to the Raft or round in a circle.
+func (t *recording) appendTarget(b []byte, pointer reflect.Value, depth int) []byte {
+	if pointer.IsNil() || !isRecordable(pointer.Type()) {
+		return append(b, "null"...)
 	}
-	switch element.Kind() {
+	at := locationOf(pointer.Elem())
+	for _, earlier := range t.visiting {
+		if earlier == at {
+			return append(b, "null"...)
+		}
+	}
+	t.visiting = append(t.visiting, at)
+	b = t.appendValue(b, pointer.Elem(), depth+1)
+	t.visiting = t.visiting[:len(t.visiting)-1]
+	return b
+}
+
+func (t *recording) appendList(b []byte, v reflect.Value, depth int) []byte {
+	switch target(v.Type().Elem()).Kind() {
 	case reflect.Uint8:
 		return append(strconv.AppendInt(append(b, `{"bytes":`...), int64(v.Len()), 10), '}')
 	case reflect.Struct, reflect.Interface, reflect.String:
