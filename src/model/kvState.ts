@@ -17,6 +17,14 @@ export interface OpResult {
   readonly job?: JobResult;
   /** freezeShard: the shard, and what is in it. */
   readonly shard?: { readonly id: ShardId; readonly kv: KvState };
+  /**
+   * A recorded answer may say less. value: an append doesn't tell what was there, a refused cas only that it was something else, and
+   * a get not whether the key is empty or missing. answer: the request has failed, and had no effect. outcome: it may have run, or run yet.
+   */
+  readonly lacks?: 'value' | 'answer' | 'outcome';
+  /** In a recording: the program's name for what went wrong, and the version that a get has read. */
+  readonly error?: string;
+  readonly version?: number;
 }
 
 /**

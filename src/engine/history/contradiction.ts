@@ -2,20 +2,21 @@
 // always may be, a write only in so far as it may then have happened at any time or never, and all that was over by some
 // moment if the key may have held anything then.
 import { kvModel } from './kvModel.ts';
+import type { Value } from './kvValues.ts';
 import { type Budget, type Call, linearize, OPEN } from './linearize.ts';
 
 /**
  * The smallest part found of one key's illegal calls that no order explains, and the writes that its answers speak of.
- * `reached`: how far the search for an order has come. The search for the part has a budget of its own.
+ * `first`: what the key held at first. `reached`: how far the search for an order has come. The search for the part has a budget of its own.
  */
-export function smallestPiece(calls: readonly Call[], reached: number, budget: number): readonly Call[] {
+export function smallestPiece(calls: readonly Call[], first: Value, reached: number, budget: number): readonly Call[] {
   const spare: Budget = { left: budget };
-  const prefix = shortestPrefix(calls, reached, spare);
-  const { piece, start } = latestSuffix(prefix, spare);
+  const prefix = shortestPrefix(calls, first, reached, spare);
+  const { piece, start } = latestSuffix(prefix, first, spare);
   return withSources(weaken(piece, start, spare), prefix);
 }
 
-function isIllegal(calls: readonly Call[], start: null | undefined, spare: Budget): boolean {
+function isIllegal(calls: readonly Call[], start: Value, spare: Budget): boolean {
   if (spare.left <= 0) return false;
   // No single question may use up what is left for the others.
   const share: Budget = { left: spare.left >> 2 };
@@ -42,7 +43,7 @@ function least(low: number, high: number, holds: (n: number) => boolean): number
 }
 
 /** What had happened when the contradiction was complete: later answers are as if not given yet, later calls gone. */
-function shortestPrefix(calls: readonly Call[], reached: number, spare: Budget): readonly Call[] {
+function shortestPrefix(calls: readonly Call[], start: Value, reached: number, spare: Budget): readonly Call[] {
   const returns = calls
     .map((c) => c.returned)
     .filter((step) => step !== OPEN)
@@ -50,27 +51,27 @@ function shortestPrefix(calls: readonly Call[], reached: number, spare: Budget):
   const upTo = (end: number): Call[] =>
     calls.filter((c) => c.called < end).flatMap((c) => (c.returned > end ? unanswered(c) : c));
   const first = Math.max(0, returns.indexOf(reached));
-  const place = least(first, returns.length - 1, (n) => isIllegal(upTo(returns[n] as number), null, spare));
+  const place = least(first, returns.length - 1, (n) => isIllegal(upTo(returns[n] as number), start, spare));
   return upTo(returns[place] as number);
 }
 
 /**
  * The part after the latest moment from which it contradicts itself, whatever the key held then (`start` undefined): without
  * what was over by then, and with what was under way as if it had not been answered. If there is no such moment all of it,
- * beginning with no value.
+ * beginning with `first`.
  */
-function latestSuffix(calls: readonly Call[], spare: Budget): { piece: readonly Call[]; start: null | undefined } {
+function latestSuffix(calls: readonly Call[], first: Value, spare: Budget): { piece: readonly Call[]; start: Value } {
   const from = (place: number): Call[] => {
     const { called } = calls[place] as Call;
     return calls.flatMap((c, i) => (i >= place ? c : c.returned > called ? unanswered(c) : []));
   };
   const { length } = calls;
   const back = least(1, length + 1, (n) => n > length || isIllegal(from(length - n), undefined, spare));
-  return back > length ? { piece: calls, start: null } : { piece: from(length - back), start: undefined };
+  return back > length ? { piece: calls, start: first } : { piece: from(length - back), start: undefined };
 }
 
 /** Takes away, in ever smaller groups, what the contradiction does not need. */
-function weaken(calls: readonly Call[], start: null | undefined, spare: Budget): readonly Call[] {
+function weaken(calls: readonly Call[], start: Value, spare: Budget): readonly Call[] {
   let piece = calls;
   for (let size = Math.max(1, calls.length >> 1); size >= 1; size >>= 1) {
     let from = 0;

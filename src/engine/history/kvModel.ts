@@ -9,7 +9,7 @@ const REFUSED = -1;
 
 /**
  * The model of one key under the given calls, beginning with a value; undefined: with any. Answers of gets, appends and cas
- * tell the value that was there; a put tells nothing. A call without an answer does what its op does, but only where somebody
+ * tell the value that was there, unless they lack it; a put tells nothing. A call without an answer does what its op does, but only where somebody
  * can have noticed: where nobody has, it is as if it had not taken effect. A key that versioned puts write has a model of its
  * own.
  */
@@ -19,9 +19,14 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
   const answers = calls.map((call) => (call.returned === OPEN ? null : call.operation.result));
   const values = createValues();
   const { UNKNOWN, UNSEEN } = values;
+  /** Answered calls that depend on the value, and don't tell it. */
+  const blind = ops.map((op, i) => op.type !== 'get' && answers[i]?.lacks === 'value');
+  const isAnyBlind = blind.includes(true);
+  // A cas that was refused may have found a value that nobody else has seen.
+  const isUnseenFelt = ops.some((op, i) => op.type === 'cas' && blind[i]);
   const seen = ops.map((op, i) => {
     const answer = answers[i] ?? null;
-    return answer === null || op.type === 'put' ? -1 : values.place(answer.value);
+    return answer === null || op.type === 'put' || blind[i] ? -1 : values.place(answer.value);
   });
   // Looked up once, though the search tries a call many times.
   const written = ops.map(({ type, value }) => (type === 'get' || type === 'append' ? -1 : values.place(value)));
@@ -52,6 +57,8 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
 
   function answered(state: number, call: number, op: KvOp, result: OpResult): number {
     if (op.type === 'put') return become(written[call] as number);
+    if (blind[call] && op.type === 'append') return append(state, call, op.value);
+    if (blind[call]) return values.at(state) === op.expected ? REFUSED : state;
     const from = told(state, call);
     if (from < 0) return REFUSED;
     if (op.type === 'append') return append(from, call, op.value);
@@ -73,25 +80,25 @@ export function kvModel(calls: readonly Call[], start: Value, withHints = true):
     const answer = answers[call];
     if (answer) return answered(state, call, op, answer);
     const next = unanswered(state, call, op);
-    return next === UNSEEN ? REFUSED : next;
+    return next === UNSEEN && !isUnseenFelt ? REFUSED : next;
   }
 
   function hints(): Hints {
-    const once = start === undefined ? null : standingOnce(ops, written, values);
+    const once = start === undefined ? null : standingOnce(ops, [values.place(start), ...written], values);
     const open = ops.map((_, call) => call).filter((call) => answers[call] === null && ops[call]?.type !== 'put');
     return {
       seen: (call) => seen[call] as number,
       isOnce: (state) => once?.(state) ?? false,
       isRead: (call) => ops[call]?.type === 'get' || (ops[call]?.type === 'cas' && answers[call]?.ok === false),
       isUnseen: (call) => ops[call]?.type === 'put' && answers[call] !== null && step(UNSEEN, call) === UNSEEN,
-      isSpent: (state) => state !== UNKNOWN && open.every((call) => step(state, call) < 0),
+      isSpent: (state) => state !== UNKNOWN && !isAnyBlind && open.every((call) => step(state, call) < 0),
     };
   }
 
   return { init: start === undefined ? UNKNOWN : values.place(start), step, hints: withHints ? hints() : null };
 }
 
-/** Tells whether at most one call can lead to a value, so that once gone it does not come back. `written`: each call's value, or -1. */
+/** Tells whether at most one call can lead to a value, so that once gone it does not come back. `written`: the first value, and each call's or -1. */
 function standingOnce(ops: readonly KvOp[], written: readonly number[], values: Values): (state: number) => boolean {
   const writes = new Map<number, number>();
   for (const state of written) writes.set(state, (writes.get(state) ?? 0) + 1);

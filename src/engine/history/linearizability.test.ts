@@ -61,7 +61,8 @@ function bruteForce(left: readonly StoreOperation[], state: string | null = null
     const next = apply(state, o.op);
     const { result } = o;
     if (o.returnedStep !== null && o.op.type !== 'put') {
-      if (result?.ok !== next.result.ok || result.value !== next.result.value) return false;
+      if (result?.ok !== next.result.ok) return false;
+      if (result.value !== next.result.value && (o.op.type === 'get' || result.lacks !== 'value')) return false;
     }
     return bruteForce(
       left.filter((other) => other !== o),
@@ -118,6 +119,33 @@ const smallHistory = fc
       };
     });
   });
+
+describe('answers that say less, as in recordings', () => {
+  const blind = (o: StoreOperation): StoreOperation =>
+    o.result && (o.op.type === 'append' || (o.op.type === 'cas' && !o.result.ok))
+      ? { ...o, result: { ok: o.result.ok, value: null, lacks: 'value' } }
+      : o;
+
+  it('are judged as by trying every order', () => {
+    const agrees = (drawn: StoreOperation[]) => {
+      const operations = drawn.map(blind);
+      return (judgeHistory(operations).verdict === 'linearizable') === bruteForce(operations);
+    };
+    fc.assert(fc.property(smallHistory, agrees), { seed: 1, numRuns: 4000 });
+  });
+
+  it('leave a long history linearizable', () => {
+    const operations = legalHistory({ seed: 3, operations: 2000, clients: 5, keys: 2 }).map(blind);
+    expect(judgeHistory(operations).verdict).toBe('linearizable');
+  });
+
+  it('let a value that nobody has read explain a refused cas', () => {
+    const refused: Seen = ['c2', 'cas', '1>2', 5, 6, { ok: false, value: null, lacks: 'value' }];
+    const put: Seen = ['c1', 'put', '1', 1, 2];
+    expect(judgeHistory(history(put, refused)).verdict).toBe('illegal');
+    expect(judgeHistory(history(put, ['c1', 'put', '7', 3, null], refused)).verdict).toBe('linearizable');
+  });
+});
 
 describe('linearizability', () => {
   it('holds when a read sees the write before it', () => {

@@ -38,7 +38,8 @@ export function judgeHistory(operations: readonly Operation[], budget = SEARCH_B
   const orders: KeyOrder[] = [];
   let undecided: string | null = null;
   for (const [key, calls] of callsByKey(operations)) {
-    const result = linearize(calls, kvModel(calls, null), remaining);
+    const start = startOf(calls);
+    const result = linearize(calls, kvModel(calls, start), remaining);
     if (result.found) {
       orders.push({ key, order: result.order.map((i) => (calls[i] as Call).offset) });
     } else if (result.found === null) {
@@ -46,7 +47,7 @@ export function judgeHistory(operations: readonly Operation[], budget = SEARCH_B
       undecided = key; // another key may still be decided, and an illegal one decides all
       remaining.left = budget >> 2;
     } else {
-      const piece = smallestPiece(calls, result.reached, budget >> 2).map((c) => c.operation);
+      const piece = smallestPiece(calls, start, result.reached, budget >> 2).map((c) => c.operation);
       return { verdict: 'illegal', key, longest: longestOrder(calls, budget >> 4), piece };
     }
   }
@@ -54,20 +55,26 @@ export function judgeHistory(operations: readonly Operation[], budget = SEARCH_B
   return { verdict: 'unknown', key: undecided, budget };
 }
 
+/** What a key holds at first. Where reads don't tell a missing key from an empty one, it's empty. */
+function startOf(calls: readonly Call[]): string | null {
+  return calls.some(({ operation }) => operation.op.type === 'get' && operation.result?.lacks === 'value') ? '' : null;
+}
+
 /** The longest order that a search finds which takes no short cuts, for they skip what cannot lead to the end. */
 function longestOrder(calls: readonly Call[], budget: number): StoreOperation[] {
-  const result = linearize(calls, kvModel(calls, null, false), { left: budget });
+  const result = linearize(calls, kvModel(calls, startOf(calls), false), { left: budget });
   const order = result.found ? result.order : result.longest;
   return order.map((i) => (calls[i] as Call).operation);
 }
 
-/** The calls of each key, in the order in which they were called. Reads that were not answered say nothing and are left out. */
+/** The calls of each key, in the order in which they were called. Reads that were not answered say nothing and are left out, like failures. */
 function callsByKey(operations: readonly Operation[]): Map<string, Call[]> {
   const keys = new Map<string, Call[]>();
   operations.forEach((operation, offset) => {
     if (!isStoreOperation(operation)) return;
-    const { op, calledStep, returnedStep } = operation;
-    if (returnedStep === null && op.type === 'get') return;
+    const { op, calledStep, result } = operation;
+    const returnedStep = result?.lacks === 'outcome' ? null : operation.returnedStep;
+    if (returnedStep === null ? op.type === 'get' : result?.lacks === 'answer') return;
     const returned = returnedStep === null ? OPEN : Math.max(returnedStep, calledStep + 1);
     const call: Call = { operation, offset, called: calledStep, returned };
     const calls = keys.get(op.key);

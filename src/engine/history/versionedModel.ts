@@ -47,9 +47,14 @@ function next(state: State, op: KvOp, answer: OpResult | null): State | null {
   const { value, version } = state;
   if (op.type === 'vput') return putVersion(state, op, answer);
   if (op.type === 'put') return { value: op.value, version };
-  const told = answer === null ? value : answer.value;
+  const isBlind = op.type !== 'get' && answer?.lacks === 'value';
+  if (isBlind && op.type === 'cas') return value === op.expected ? null : state;
+  const told = answer === null || isBlind ? value : answer.value;
   if (value !== undefined && told !== value) return null;
-  if (op.type === 'get') return { value: told, version };
+  if (op.type === 'get') {
+    const read = answer?.version ?? version;
+    return version === undefined || read === version ? { value: told, version: read } : null;
+  }
   if (op.type === 'append') return { value: told === undefined ? undefined : (told ?? '') + op.value, version };
   const isSwapped = answer === null || answer.ok;
   if (told !== undefined && isSwapped !== (told === op.expected)) return null;
