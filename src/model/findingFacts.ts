@@ -3,9 +3,10 @@
 import type { Coded } from './coded.ts';
 import type { LogIndex, NodeId, Term, Tick } from './ids.ts';
 import type { Entry } from './raft.ts';
+import type { ServiceLogicFacts } from './serviceFacts.ts';
 
 /** Findings with one code count as one, seen several times. */
-export type FindingFacts = ElectionFacts | LogFacts | ServiceFacts;
+export type FindingFacts = ElectionFacts | LogFacts | ServiceFacts | ServiceLogicFacts;
 
 interface InTerm {
   node: NodeId;

@@ -13,6 +13,7 @@ import {
   type ShardKvState,
   type ShardOp,
 } from './shard.ts';
+import type { ShardConfig } from './shardConfig.ts';
 
 /**
  * What a log entry asks of the machine (the labs' Op; the paper says "command", a word this project keeps for the user).
@@ -52,8 +53,16 @@ export interface UnknownOp {
   readonly type: 'untold';
 }
 
+/** What a recorded client asks of a controller that hands shards over itself (6.5840 of 2025): to go over to this configuration. */
+export interface ChangeOp {
+  readonly type: 'change';
+  readonly config: ShardConfig;
+  readonly clientId: NodeId;
+  readonly requestId: number;
+}
+
 /** What a clerk can ask: of the store, of the shard controller, or, when it hands shards over, of their groups. */
-export type ClientOp = KvOp | ControlOp | AdminOp;
+export type ClientOp = KvOp | ControlOp | AdminOp | ChangeOp;
 
 /** Everything a log entry can carry. */
 export type Op = ClientOp | NoOp | ConfigOp | ValueOp | UnknownOp | ShardOp | JobOp;
@@ -134,6 +143,7 @@ export function opBytes(op: Op): number {
     case 'recover':
       return controlBytes(op);
     case 'reconfigure':
+    case 'change':
       return 1 + configBytes(op.config);
     case 'installShard':
       return 17 + op.from.length + kvBytes(op.kv);

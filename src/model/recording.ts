@@ -10,6 +10,7 @@ import type { LogIndex, NodeId, StepIndex, Tick } from './ids.ts';
 import type { InvariantId } from './invariants.ts';
 import type { RecordingLimit } from './recordingLimits.ts';
 import type { RuleId } from './rule.ts';
+import type { ServiceLack, ServiceRule } from './serviceFacts.ts';
 
 /** The files that can be opened. `notes`: lines that a program printed, without any state. */
 export type RecordingFormat = 'trace' | 'etcd' | 'lab-page' | 'raft-viz' | 'notes';
@@ -183,8 +184,8 @@ export type Lack =
   | 'no-case';
 
 export interface Unchecked {
-  readonly rule: RecordingRule;
-  readonly code: Lack;
+  readonly rule: RecordingRule | ServiceRule;
+  readonly code: Lack | ServiceLack;
 }
 
 /**
@@ -231,8 +232,8 @@ export interface RecordingInfo {
   /** null: no test has failed. */
   readonly explanation: Explanation | null;
   readonly outcome: Outcome;
-  /** Every rule is in one of these two lists. A rule is checked if it was applied to at least one case. */
-  readonly checked: readonly RecordingRule[];
+  /** Every rule of Raft, and of the service if there is one, is in one of these two lists. A rule is checked if it was applied to at least one case. */
+  readonly checked: readonly Unchecked['rule'][];
   readonly unchecked: readonly Unchecked[];
   readonly remarks: readonly Remark[];
   /** Which run of the file this is, from 1, and the line at which it begins. */

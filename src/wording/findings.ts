@@ -5,6 +5,7 @@ import { majority } from '../model/quorum.ts';
 import type { Finding } from '../model/recording.ts';
 import { opText } from './op.ts';
 import { listed, secondsText, sentences } from './richText.ts';
+import { SERVICE_FINDINGS } from './serviceFindings.ts';
 
 type Code = FindingFacts['code'];
 type FactsOf<C extends Code> = Extract<FindingFacts, { readonly code: C }>;
@@ -136,6 +137,7 @@ const FINDINGS: { readonly [C in Code]: { readonly title: string; readonly detai
   },
 
   // ---- the service
+  ...SERVICE_FINDINGS,
   'two-commands-applied': {
     title: 'Two commands applied at one index',
     detail: ({ node, index, logIndex, value, first }) =>

@@ -57,6 +57,8 @@ export function opText(op: Asked): string {
       return 'recover';
     case 'reconfigure':
       return `config ${op.config.num}`;
+    case 'change':
+      return `change to config ${op.config.num}`;
     case 'freezeShard':
       return `freeze shard ${op.shard} (config ${op.num})`;
     case 'installShard':
@@ -158,6 +160,7 @@ export function opShort(op: Op): string {
     case 'recover':
       return opText(op);
     case 'reconfigure':
+    case 'change':
       return `#${op.config.num}`;
     case 'freezeShard':
       return `*s${op.shard}`;
@@ -265,6 +268,10 @@ export function configInResult({ config, value }: OpResult): ShardConfig | null 
 /** An answer in one or two words: the value read, `none`, `ok`, what a cas found instead, or why a vput wasn't done. */
 export function resultText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'wrong group';
+  if (result.error !== undefined && op.type !== 'get') return wordText(result.error);
+  if (result.lacks === 'outcome' || result.lacks === 'answer')
+    return wordText(result.error ?? (result.lacks === 'answer' ? 'failed' : 'unknown'));
+  if (result.lacks === 'value' && !result.ok) return 'no';
   if (result.job) return jobResultText(result.job);
   const config = configInResult(result);
   if (config) return `config ${configText(config)}`;
@@ -287,6 +294,9 @@ const REFUSALS: { readonly [R in Refusal]: string } = {
 /** A label for an op's answer, shown after the op: `returns 1`, `finds no such key`, `changes nothing, because the value is 3`. */
 export function outcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'isn’t executed, because the group doesn’t serve its shard';
+  if (result.lacks === 'outcome') return 'ends without a result, so it may have been executed';
+  if (result.lacks === 'answer') return 'fails, and changes nothing';
+  if (result.lacks === 'value' && !result.ok) return 'changes nothing, because the value is another';
   if (result.job) return `returns: ${jobResultText(result.job)}`;
   const config = configInResult(result);
   if (config) return `returns configuration ${configText(config)}`;

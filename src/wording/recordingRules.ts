@@ -1,11 +1,15 @@
 // The rules that a recording is checked against: which were checked, and why the others weren't.
 
 import type { Violation } from '../model/ghost.ts';
-import { type Lack, type Outcome, RECORDING_RULES, type RecordingRule, type Unchecked } from '../model/recording.ts';
+import type { Outcome, Unchecked } from '../model/recording.ts';
 import { plural } from './richText.ts';
+import { SERVICE_LACK_TEXTS, SERVICE_RULE_NAMES } from './serviceFindings.ts';
 import { violationText } from './violation.ts';
 
-export const RULE_NAMES: Readonly<Record<RecordingRule, string>> = {
+type Rule = Unchecked['rule'];
+
+export const RULE_NAMES: Readonly<Record<Rule, string>> = {
+  ...SERVICE_RULE_NAMES,
   'one-leader': 'one leader per term',
   'one-vote': 'one vote per term',
   'term-kept': 'terms survive a restart',
@@ -23,7 +27,8 @@ export const RULE_NAMES: Readonly<Record<RecordingRule, string>> = {
   linearizable: 'clients get linearizable answers',
 };
 
-const LACK_TEXTS: Readonly<Record<Lack, string>> = {
+const LACK_TEXTS: Readonly<Record<Unchecked['code'], string>> = {
+  ...SERVICE_LACK_TEXTS,
   'no-state': 'The file has only printed lines, or what a test did.',
   'no-terms': 'Some requests have no term that can be read.',
   'no-votes': 'The servers’ terms and votes are missing, or no message confirms them.',
@@ -38,13 +43,13 @@ const LACK_TEXTS: Readonly<Record<Lack, string>> = {
   'no-case': 'The recording has no such case.',
 };
 
-const namesOf = (rules: readonly RecordingRule[]): string => rules.map((rule) => RULE_NAMES[rule]).join('; ');
+const namesOf = (rules: readonly Rule[]): string => rules.map((rule) => RULE_NAMES[rule]).join('; ');
 
-export function checkedCount(checked: readonly RecordingRule[]): string {
-  return `${checked.length} of ${RECORDING_RULES.length} rules were checked`;
+export function checkedCount(checked: readonly Rule[], unchecked: readonly Unchecked[]): string {
+  return `${checked.length} of ${checked.length + unchecked.length} rules were checked`;
 }
 
-export function checkedText(checked: readonly RecordingRule[]): string {
+export function checkedText(checked: readonly Rule[]): string {
   return checked.length === 0 ? 'No rule could be checked.' : `Checked: ${namesOf(checked)}.`;
 }
 

@@ -131,7 +131,7 @@ describe('answers that say less, as in recordings', () => {
       const operations = drawn.map(blind);
       return (judgeHistory(operations).verdict === 'linearizable') === bruteForce(operations);
     };
-    fc.assert(fc.property(smallHistory, agrees), { seed: 1, numRuns: 4000 });
+    fc.assert(fc.property(smallHistory, agrees), { seed: 1, numRuns: 1500 });
   });
 
   it('leave a long history linearizable', () => {

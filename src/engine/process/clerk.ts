@@ -55,7 +55,7 @@ function begin(node: ClerkNode, ctx: ProcessContext, op: ClientOp, via: NodeId |
     operation,
     via,
   });
-  if (ctx.setup.handover === 'clerk' && !isKvOp(op) && !isShardOp(op)) {
+  if (ctx.setup.handover === 'clerk' && !isKvOp(op) && !isShardOp(op) && op.type !== 'change') {
     continueReconfiguration(node, ctx, place, beginReconfiguration(op, ctx.setup.shards));
   } else askFor(node, ctx, op, place, groupFor(node, ctx, op), via, null);
 }

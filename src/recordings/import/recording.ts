@@ -58,8 +58,10 @@ export interface RecordedMessage {
   readonly place: CodePlace | undefined;
   /** Of a reply, the lines that set its fields. Raft's fields have the paper's names. */
   readonly places: PlacesByField | undefined;
-  /** It's no message of Raft, but of a client or service: the author's fields, and the operation that it belongs to. */
-  readonly service: { readonly is: Fields; readonly operation: RecordedOperation | null } | undefined;
+  /** It's no message of Raft, but of a client or service: the author's fields, its operation, and how many equal calls were left out before it. */
+  readonly service:
+    | { readonly is: Fields; readonly repeats: number; readonly operation: RecordedOperation | null }
+    | undefined;
 }
 
 /** What a client asked, and what came of it. `is`: the fields of the lines `op` and `done` (docs/trace.md). */
@@ -141,6 +143,8 @@ export type RecordedAction =
       readonly index: LogIndex;
       readonly set: Fields;
       readonly gone: readonly string[];
+      /** They come from a snapshot. */
+      readonly isRestored: boolean;
       readonly places: PlacesByField | undefined;
     }
   /** The server gave its state to the disk. */

@@ -39,8 +39,9 @@ export function createServiceTeller(
         return;
       }
       case 'service': {
-        const { t, n, index, set, gone, at } = line;
-        tape.add(t, { kind: 'service', node: serverId(n), index, set, gone: gone ?? [], places: places.byField(at) });
+        const { t, n, index, set, gone, restored, at } = line;
+        const leaves = { set, gone: gone ?? [], places: places.byField(at) };
+        tape.add(t, { kind: 'service', node: serverId(n), index, isRestored: restored === true, ...leaves });
         return;
       }
       case 'request': {
@@ -49,6 +50,7 @@ export function createServiceTeller(
         const answers = calls.get(line.answers ?? '') ?? null;
         const service = {
           is: line.args,
+          repeats: line.repeats ?? 0,
           operation: operations.get(line.op ?? '') ?? answers?.service?.operation ?? null,
         };
         const told = { from, to, kind: 'Other', name: line.m, told: {}, answers, service } as const;

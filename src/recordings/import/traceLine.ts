@@ -44,6 +44,7 @@ export type TraceLine<Server = number> = {
       readonly to: Server | null;
       readonly toClient: string | null;
       readonly op: CallId | null;
+      readonly repeats: number | null;
     })
   | { readonly e: 'op'; readonly id: CallId; readonly client: string; readonly is: Fields }
   | { readonly e: 'done'; readonly id: CallId; readonly result: string; readonly is: Fields }
@@ -53,6 +54,7 @@ export type TraceLine<Server = number> = {
       readonly index: number;
       readonly set: Fields;
       readonly gone: readonly string[] | null;
+      readonly restored: boolean | null;
     }
   | { readonly e: 'stacks'; readonly why: string | null; readonly goroutines: readonly unknown[] }
   | { readonly e: 'clientLink'; readonly client: string; readonly to: Server; readonly up: boolean }
@@ -139,10 +141,11 @@ const FIELDS: Readonly<Record<TraceLine['e'], Readonly<Record<string, Read>>>> =
     to: optional(server),
     toClient: optional(server),
     op: optional(id),
+    repeats: lenient(countOf),
   },
   op: { id, client: server, is: struct },
   done: { id, result: text },
-  service: { n: server, index: int, set: struct, gone: optional(texts) },
+  service: { n: server, index: int, set: struct, gone: optional(texts), restored: lenient(truthOf) },
   stacks: { why: optional(text), goroutines: list },
   clientLink: { client: server, to: server, up: truthOf },
   recv: { id },

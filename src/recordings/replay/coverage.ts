@@ -4,7 +4,7 @@ import type { Case } from './case.ts';
 import { areLogsNumbered } from './logChecks.ts';
 
 export interface Coverage {
-  readonly checked: readonly RecordingRule[];
+  readonly checked: readonly Unchecked['rule'][];
   readonly unchecked: readonly Unchecked[];
 }
 

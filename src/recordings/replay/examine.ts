@@ -82,8 +82,9 @@ function* examineRun(read: UnreadRun, run: number, corrections: Corrections): Ge
 /** These mean that events of the run went unchecked. */
 const LOSSES: readonly Remark['code'][] = ['damaged-lines', 'no-term'];
 
-function outcomeOf({ verdict, isCut, remarks }: Recording, { findings, checked }: Judged): Outcome {
+function outcomeOf({ verdict, isCut, remarks }: Recording, { findings, checked, unchecked }: Judged): Outcome {
   if (verdict?.passed === false || findings.some(({ kind }) => kind === 'rule')) return 'fail';
   if (checked.length === 0) return 'unchecked';
+  if (unchecked.some(({ code }) => code === 'undecided')) return 'part';
   return isCut || remarks.some(({ code }) => LOSSES.includes(code)) ? 'part' : 'ok';
 }

@@ -2,6 +2,7 @@
 // The recorded program's decisions are compared with our own rules.
 import type { Finding, RecordingRule } from '../../model/recording.ts';
 import type { RecordedGroup, Recording } from '../import/recording.ts';
+import { judgeServices } from '../services/checks.ts';
 import type { Case, Check } from './case.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
 import { electionChecks } from './electionChecks.ts';
@@ -88,8 +89,9 @@ export function* judge(recording: Recording): Generator<number, Judged> {
     follow(moment);
     before = after;
   }
-  const findings = firstOfEach(seen.filter(({ isSure }) => isSure()).map(({ finding }) => finding));
-  return { findings, ...coverageOf(shared, applied) };
+  const services = judgeServices(recording);
+  const ofRaft = seen.filter(({ isSure }) => isSure()).map(({ finding }) => finding);
+  return { findings: firstOfEach([...ofRaft, ...services.findings]), ...services.cover(coverageOf(shared, applied)) };
 }
 
 /** What the checks of all groups share. */

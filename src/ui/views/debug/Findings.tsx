@@ -106,7 +106,7 @@ function Runs({ recording: { runs = [], run } }: { readonly recording: Recording
 function Coverage({ recording: { checked, unchecked: others } }: { readonly recording: RecordingInfo }) {
   return (
     <details className="fields findings-checked" open={checked.length === 0}>
-      <summary>{checkedCount(checked)}</summary>
+      <summary>{checkedCount(checked, others)}</summary>
       {[checkedText(checked), ...uncheckedTexts(others)].map((text) => (
         <p key={text} className="muted">
           {text}
