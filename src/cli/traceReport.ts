@@ -88,7 +88,7 @@ function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string): s
 function coverageLines({ outcome, checked, unchecked }: RecordingInfo): string[] {
   if (outcome !== 'fail' || checked.length <= 1) return [checkedText(checked), ...uncheckedTexts(unchecked)];
   const lacking = unchecked.filter(({ code }) => code !== 'no-case' && code !== 'no-clients');
-  return [`${checkedCount(checked)}. --json lists them.`, ...uncheckedTexts(lacking)];
+  return [`${checkedCount(checked, unchecked)}. --json lists them.`, ...uncheckedTexts(lacking)];
 }
 
 const seconds = (at: number) => `${(at / 1000).toFixed(1)} s`;
