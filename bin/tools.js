@@ -2,6 +2,7 @@
 export const TOOLS = {
   serve: 'serves the page on this machine',
   open: 'shows a scenario, a recording or a link in the page',
+  record: 'records the tests of your MIT lab with many seeds, and says what is wrong',
   recorder: 'writes raft-trace.go, which records the Raft of your MIT lab',
   trace: 'says what is wrong in a recording of your own Raft',
   scenario: 'runs a scenario, or many seeds of it',

@@ -194,6 +194,8 @@ func (t *recording) describeStack(s stack, g *goroutine, lock int, holds []strin
 	}
 	if server := g.server(); server != nil {
 		l = l.number("n", server.n)
+	} else if g.process != nil && g.process.operation != nil {
+		l = l.number("client", g.process.operation.client)
 	}
 	l = l.text("waits", s.waits)
 	if s.waits == "lock" && lock != 0 {

@@ -1,6 +1,10 @@
-// Where the files of the installed package are.
-import { dirname, join } from 'node:path';
+// Where the files of the package are, whether it's installed or a clone of the repository.
+import { basename, dirname, join } from 'node:path';
 import { programFile } from './program.ts';
 
-/** `path` is from the package's root. The programs are in dist/cli. */
-export const packageFile = (path: string): string => join(dirname(programFile()), '..', '..', path);
+/** The package has its programs in dist/cli. In the repository, scripts/run.mjs puts a program into .cache. */
+export const isInRepository = (): boolean => basename(dirname(programFile())) === '.cache';
+
+/** `path` is from the package's root. */
+export const packageFile = (path: string): string =>
+  join(dirname(programFile()), isInRepository() ? '..' : '../..', path);
