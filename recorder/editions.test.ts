@@ -24,7 +24,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 const newLab = (edition: Edition) => dirname(makeLab(mkdtempSync(join(root, 'lab-')), edition));
 
 function record(folder: string, ...options: string[]) {
-  const env = { ...process.env, TMPDIR: temporary, GOPROXY: 'off' };
+  const env = { ...process.env, TMPDIR: temporary, GOPROXY: 'off', GOTOOLCHAIN: 'local' };
   const { status, stdout, stderr } = spawnSync(recorder, options, { cwd: folder, env, encoding: 'utf8' });
   expect(readdirSync(temporary)).toEqual([]);
   return { status, said: stdout + stderr };
@@ -121,12 +121,6 @@ describe('the recorder finds the packages', () => {
 
   /** Each makes a lab, and returns the folder of its Raft. */
   const LAYOUTS: Record<string, () => string> = {
-    'of a clone with any name, whose imports are plain, relative or have a prefix': () => {
-      const src = newLab(2018);
-      change(join(src, 'raft', 'make.go'), '"labrpc"', '"kvdb/labrpc"');
-      change(join(src, 'raft', 'cluster.go'), '"labgob"', '"../labgob"');
-      return join(move(src, join(dirname(src), 'My Raft (copy)')), 'raft');
-    },
     'in the vendor folder of a GOPATH': () => {
       const src = newLab(2018);
       for (const name of ['labrpc', 'labgob']) move(join(src, name), join(src, 'raft', 'vendor', name));
@@ -142,6 +136,24 @@ describe('the recorder finds the packages', () => {
       return join(src, 'raft');
     },
   };
+
+  // All in one lab, because Go compiles the recorder's library again for each name of a module.
+  it('of a clone with any name, imports of all kinds and a go.mod that does not fit, and names its files in errors', () => {
+    const src = newLab(2018);
+    change(join(src, 'raft', 'make.go'), '"labrpc"', '"kvdb/labrpc"');
+    change(join(src, 'raft', 'cluster.go'), '"labgob"', '"../labgob"');
+    write(join(src, 'go.mod'), 'module mine\ngo 1.99\n');
+    write(join(src, 'raft', 'new.go'), 'package raft\nfunc init() { for range 3 {} }\n');
+    const lab = join(move(src, join(dirname(src), 'My Raft (copy)')), 'raft');
+    recordWell(lab, '-fast', '1', '-run', 'AgreementB');
+    expectGoodTrace(trace(lab, 'TestAgreementB'));
+
+    write(join(lab, 'half.go'), 'package raft\nimport "labrpc"\nvar half labrpc.Half\n');
+    expect(record(lab, '-fast', '1')).toMatchObject({
+      status: 2,
+      said: expect.stringMatching(/^half\.go:3:\d+: .*Half[\s\S]*your code doesn't compile yet/m),
+    });
+  });
 
   it.each(Object.entries(LAYOUTS))('%s', (_, make) => {
     const lab = make();
@@ -167,15 +179,6 @@ describe('the recorder says what to do', () => {
     expect(record(dirname(newLab(2025)))).toMatchObject({
       status: 2,
       said: expect.stringMatching(/^ {2}cd src\/raft1$/m),
-    });
-  });
-
-  it('if a file whose imports it has changed does not compile', () => {
-    const lab = join(newLab(2018), 'raft');
-    write(join(lab, 'half.go'), 'package raft\nimport "labrpc"\nvar half labrpc.Half\n');
-    expect(record(lab, '-fast', '1')).toMatchObject({
-      status: 2,
-      said: expect.stringMatching(/^half\.go:3:\d+: .*Half[\s\S]*your code doesn't compile yet/m),
     });
   });
 

@@ -857,12 +857,12 @@ func inventModule(root string, compiler toolchain) overlay {
 		}
 		return ""
 	}
-	// Without a go.mod, Go compiles the language of 1.21. Later ones give each iteration of a loop its own variables.
-	language := compiler.minor()
-	if language > 21 {
-		language = 21
+	goMod := filepath.Join(root, "go.mod")
+	own, _ := ioutil.ReadFile(goMod)
+	if len(prefixes) == 1 {
+		own = nil // No package is imported by a module's name, so the lab is meant to be compiled without it.
 	}
-	files := overlay{filepath.Join(root, "go.mod"): []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", module, language))}
+	files := overlay{goMod: inventGoMod(module, own, compiler)}
 	for file, s := range sources {
 		for _, spec := range s.tree.Imports {
 			if folder := folderOf(importPath(spec), file); folder != "" && path.Join(module, folder) != importPath(spec) {
@@ -874,6 +874,21 @@ func inventModule(root string, compiler toolchain) overlay {
 		}
 	}
 	return files
+}
+
+var languageLine = regexp.MustCompile(`(?m)^go 1\.(\d+)`)
+var headLines = regexp.MustCompile(`(?m)^(module|go|toolchain) .*`)
+
+// inventGoMod keeps what it can of the lab's own go.mod, which may have the wrong name or ask for a newer Go, or be missing.
+func inventGoMod(module string, own []byte, compiler toolchain) []byte {
+	language := 21 // Go's default without a go.mod. Later versions give each iteration of a loop its own variables.
+	if m := languageLine.FindSubmatch(own); m != nil {
+		language, _ = strconv.Atoi(string(m[1]))
+	}
+	if language > compiler.minor() {
+		language = compiler.minor()
+	}
+	return []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n%s", module, language, headLines.ReplaceAll(own, nil)))
 }
 
 // folderHint returns lines that say which folders have tests of a lab, or nothing if this is one.
@@ -5889,6 +5904,9 @@ func WithNotes(to io.Writer) io.Writer {
 }
 
 func (n noteWriter) Write(b []byte) (int, error) {
+	if currentProcess().isKilled() { // It can't be stopped here, because it may hold the lock of package log.
+		return len(b), nil
+	}
 	if t := currentRecording(); t != nil {
 		if text := strings.TrimSpace(string(b)); text != "" {
 			if len(text) > 300 {

@@ -29,6 +29,9 @@ func WithNotes(to io.Writer) io.Writer {
 }
 
 func (n noteWriter) Write(b []byte) (int, error) {
+	if currentProcess().isKilled() { // It can't be stopped here, because it may hold the lock of package log.
+		return len(b), nil
+	}
 	if t := currentRecording(); t != nil {
 		if text := strings.TrimSpace(string(b)); text != "" {
 			if len(text) > 300 {
