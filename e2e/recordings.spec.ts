@@ -1,4 +1,5 @@
 // Files that users drop on the page.
+import { SEND, SOURCE, traceInto } from '../src/cli/source.fixture.ts';
 import { linesOf, smallRun } from '../src/recordings/import/trace.fixture.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -19,4 +20,25 @@ test('a file with several runs shows the one that fails, what was checked, and t
   await expect(page.getByText('Line 1 is no known event, and was left out.')).toBeVisible();
   await page.getByText('11 of 15 rules were checked').click();
   await expect(page.getByText(/^Not checked: terms survive a restart/)).toBeVisible();
+});
+
+test('a finding shows its lines of code once the page has the file, and notices a change', async ({ playground }) => {
+  const { page } = playground;
+  const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.goto('./');
+  await playground.area('Debug my Raft');
+  await page.locator('.debug-drop input').setInputFiles(file('a.ndjson', traceInto('raft/raft.go')));
+  const code = page.locator('.code-lines').first();
+  await expect(code).toContainText('raft/raft.go:5 in Raft.apply: n2 sent it on applyCh');
+  await code.getByLabel('choose raft/raft.go').setInputFiles(file('raft.go', SOURCE.replace('<- m', '<- other')));
+  await expect(code).toContainText('This line has changed since the recording.');
+
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'raft.go'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, SOURCE);
+  await expect(code.locator('mark')).toHaveText([SEND, 'rf.apply(rf.next())']);
+  const kept = await page.evaluate(() => JSON.stringify([location.href, localStorage, sessionStorage, history.state]));
+  expect(kept).not.toContain('applyCh');
 });

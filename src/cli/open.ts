@@ -2,6 +2,7 @@
 import { packageCommand, runProgram, UsageError } from './program.ts';
 import { FIRST_PORT, readPageArguments, showPage } from './showPage.ts';
 import { whatToShow } from './whatToShow.ts';
+import { withSources } from './withSources.ts';
 
 const USAGE = `${packageCommand()} open FILE|LINK [--port N] [--no-open]
 
@@ -18,6 +19,7 @@ await runProgram(USAGE, async (words) => {
   const { names, port, opensBrowser } = readPageArguments(words, USAGE);
   const [name] = names;
   if (name === undefined || names.length > 1) throw new UsageError(`Name one file or link.\n\n${USAGE}`);
-  await showPage(await whatToShow(name), port, opensBrowser ?? true);
+  const shown = await whatToShow(name);
+  await showPage('recording' in shown ? withSources(shown.recording) : shown, port, opensBrowser ?? true);
   return 0;
 });

@@ -80,3 +80,15 @@ it('leads to a long link from a short address', async () => {
   expect(headers.location).toBe(`/#${link}`);
   expect(headers['access-control-allow-origin']).toBeUndefined();
 });
+
+it('gives source files only to the page itself, and only those that it was given', async () => {
+  const one = await start({ recording, sources: () => ({ 'raft/raft.go': 'package raft' }) });
+  const path = `/opened/${new URL(one.address).searchParams.get('file')}/sources`;
+  const reply = await fetch(new URL(path, one.address));
+  expect(await reply.json()).toEqual({ 'raft/raft.go': 'package raft' });
+  expect(reply.headers.get('access-control-allow-origin')).toBeNull();
+  expect(reply.headers.get('cache-control')).toBe('no-store');
+  expect((await ask(one, path, 'other.test')).statusCode).toBe(403);
+  for (const other of ['/opened/0/sources', `${path}/raft/raft.go`])
+    expect((await ask(one, other)).statusCode).toBe(404);
+});

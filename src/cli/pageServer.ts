@@ -25,7 +25,13 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** What the page shows first: a link (what follows `#`), or the recording in a file. */
-export type Shown = { readonly link: string } | { readonly recording: string };
+export type Shown = { readonly link: string } | ShownRecording;
+
+export interface ShownRecording {
+  readonly recording: string;
+  /** The texts of the source files that go with it, by their names. A request can't ask for others. */
+  readonly sources?: () => Readonly<Record<string, string>>;
+}
 
 export interface PageServer {
   readonly server: Server;
@@ -49,6 +55,7 @@ export async function servePage(folder: string, firstPort: number, shown: Shown 
     if (!isForThisMachine(request)) refuse(response, 403, `This server answers only to ${HOST} and localhost.`);
     else if (request.method !== 'GET' && request.method !== 'HEAD') refuse(response, 405, 'Files can only be read.');
     else if (shown && path === `/opened/${secret}`) sendShown(response, shown);
+    else if (shown && 'recording' in shown && path === `/opened/${secret}/sources`) sendSources(response, shown);
     else if (file) sendPageFile(response, file);
     else refuse(response, 404, 'There is no such file.');
   });
@@ -92,9 +99,18 @@ function sendPageFile(response: ServerResponse, file: string): void {
 }
 
 /** The user's own data: no other origin may read it, and a recording that is HTML never becomes a page. */
-function sendShown(response: ServerResponse, shown: Shown): void {
+function keepPrivate(response: ServerResponse): void {
   response.setHeader('Cache-Control', 'no-store');
   response.setHeader('Cross-Origin-Resource-Policy', 'same-origin');
+}
+
+function sendSources(response: ServerResponse, { sources }: ShownRecording): void {
+  keepPrivate(response);
+  response.writeHead(200, { 'Content-Type': 'application/json' }).end(JSON.stringify(sources?.() ?? {}));
+}
+
+function sendShown(response: ServerResponse, shown: Shown): void {
+  keepPrivate(response);
   if ('link' in shown) response.writeHead(302, { Location: `/#${shown.link}` }).end();
   else {
     send(response, shown.recording, {

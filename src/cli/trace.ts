@@ -1,15 +1,13 @@
 // `npm run -s trace`: says what is wrong in a recording of somebody's Raft.
 
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { printable, printableJson } from '../files/printable.ts';
-import type { RecordingInfo } from '../model/recording.ts';
 import { UnreadableFile } from '../recordings/import/importer.ts';
-import { open } from '../recordings/import/open.ts';
-import { examineEach } from '../recordings/replay/examine.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
 import { runProgram, UsageError } from './program.ts';
+import { readRuns } from './readRuns.ts';
 import { createFolderReport, recordingsIn } from './traceFolder.ts';
 import { runJson } from './traceJson.ts';
 import { EXIT_STATUS, runLines } from './traceReport.ts';
@@ -23,56 +21,6 @@ FOLDER  all recordings in it (*.ndjson, *.jsonl, also with .gz). Each problem is
 
 Exit status: 0 if nothing is wrong, 1 if a rule of Raft was broken or the test failed, 2 if a file can't be read or is incomplete,
 or if no rule could be checked.`;
-
-/** Bytes read at once. */
-const PIECE = 1 << 20;
-/** Large files take a while. */
-const LARGE = 20 * PIECE;
-
-/** Says on the terminal how far it is, if somebody is watching. */
-function createProgress(size: number): (share: number) => void {
-  if (size < LARGE || !process.stderr.isTTY) return () => {};
-  let last = '';
-  return (share) => {
-    const text = share >= 1 ? '' : `${Math.floor(share * 100)} %`;
-    if (text !== last) process.stderr.write(`\r${text.padEnd(5)}${share >= 1 ? '\r' : ''}`);
-    last = text;
-  };
-}
-
-function readRuns(path: string): RecordingInfo[] {
-  const opening = open(basename(path));
-  const file = openFile(path);
-  try {
-    const size = statSync(path).size;
-    const progress = createProgress(size);
-    const buffer = new Uint8Array(PIECE);
-    let done = 0;
-    for (let count = readSync(file, buffer); count > 0; count = readSync(file, buffer)) {
-      // A copy, because the buffer is used again.
-      opening.push(buffer.slice(0, count));
-      done += count;
-      progress((done / size) * 0.5);
-    }
-    const runs: RecordingInfo[] = [];
-    const work = examineEach(opening, {}, ({ info }) => runs.push(info));
-    let next = work.next();
-    for (; !next.done; next = work.next()) progress(0.5 + next.value * 0.5);
-    progress(1);
-    return runs;
-  } finally {
-    closeSync(file);
-  }
-}
-
-function openFile(path: string): number {
-  try {
-    if (statSync(path).isFile()) return openSync(path, 'r');
-  } catch {
-    throw new UsageError(`${path}: there is no such file, or it can’t be read.`);
-  }
-  throw new UsageError(`${path} is neither a file nor a folder.`);
-}
 
 /** Prints what is found in a file, and returns its exit status; null: it can't be read. */
 function check(path: string, json: boolean, linesOf = runLines): number | null {

@@ -11,6 +11,8 @@ import {
 import { cantTellText, FAILURE_TEXTS, reasonDetail, reasonTitle, ruledOutText } from '../wording/failures.ts';
 import { CUT_FILE, remarkText } from '../wording/recordingFile.ts';
 import { checkedCount, checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
+import { codeLines } from './codeReport.ts';
+import { type FindSource, sourceNear } from './labSource.ts';
 
 export const EXIT_STATUS: Readonly<Record<Outcome, number>> = { ok: 0, fail: 1, part: 2, unchecked: 2 };
 
@@ -33,10 +35,10 @@ export function runHeading(path: string, info: RecordingInfo, runs: number): str
 }
 
 /** The lines contain the user's text as it is. */
-export function runLines(path: string, info: RecordingInfo, runs: number): string[] {
+export function runLines(path: string, info: RecordingInfo, runs: number, find = sourceNear(path)): string[] {
   const lines = [
-    ...(info.explanation ? explanationLines(info, info.explanation) : []),
-    ...findingLines(info),
+    ...(info.explanation ? explanationLines(info, info.explanation, find) : []),
+    ...findingLines(info, find),
     ...(info.isCut ? [CUT_FILE] : []),
     ...info.remarks.map(remarkText),
     ...coverageLines(info),
@@ -44,7 +46,7 @@ export function runLines(path: string, info: RecordingInfo, runs: number): strin
   return [runHeading(path, info, runs), ...lines.map((line) => `     ${line}`)];
 }
 
-function explanationLines(info: RecordingInfo, explanation: Explanation): string[] {
+function explanationLines(info: RecordingInfo, explanation: Explanation, find: FindSource): string[] {
   const { message, failure, cause, signs } = explanation;
   const meaning = FAILURE_TEXTS[failure];
   const said = failure === 'hang' && info.verdict?.isHang ? 'The recorder ended the test' : 'The test said';
@@ -52,9 +54,11 @@ function explanationLines(info: RecordingInfo, explanation: Explanation): string
   return [
     message === null ? 'The recording doesn’t have the test’s message.' : `${said}: ${message.replaceAll('\n', ' ')}`,
     ...(meaning ? [`  ${meaning}`] : []),
-    ...(cause ? reasonLines(info, cause, isClue(cause) ? 'likely cause' : `likely cause, ${kindOf(info, cause)}`) : []),
+    ...(cause
+      ? reasonLines(info, cause, isClue(cause) ? 'likely cause' : `likely cause, ${kindOf(info, cause)}`, find)
+      : []),
     ...(cause ? [] : [cantTellText(explanation, info)]),
-    ...signs.flatMap((sign) => reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign))),
+    ...signs.flatMap((sign) => reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign), find)),
     ...(ruledOut ? [`Ruled out: ${ruledOut}`] : []),
   ];
 }
@@ -64,7 +68,7 @@ function kindOf({ firstWrong }: RecordingInfo, { kind, facts }: Reason): string 
 }
 
 /** Those that the explanation hasn't told. Beside a cause, they are kept short. */
-function findingLines(info: RecordingInfo): string[] {
+function findingLines(info: RecordingInfo, find: FindSource): string[] {
   const { explanation } = info;
   const others = otherFindings(info);
   const inFull = explanation?.cause
@@ -73,15 +77,16 @@ function findingLines(info: RecordingInfo): string[] {
         ({ kind }, i) => i < MOST_IN_FULL || (!explanation && kind === 'hint') || others[i] === info.firstWrong,
       );
   return others.flatMap((one) =>
-    reasonLines(info, one, kindOf(info, one)).slice(0, inFull.includes(one) ? undefined : 1),
+    reasonLines(info, one, kindOf(info, one), find).slice(0, inFull.includes(one) ? undefined : 1),
   );
 }
 
-function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string): string[] {
+function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string, find: FindSource): string[] {
   const { at, step } = reason;
   const when = untold.includes('times') ? `step ${step}` : `${seconds(at)}, step ${step}`;
   const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
-  return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, `  ${reasonDetail(reason)}`];
+  const details = [reasonDetail(reason), ...codeLines(reason, find)];
+  return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, ...details.map((line) => `  ${line}`)];
 }
 
 /** Where something is wrong, only what the recording lacks is worth its lines. */

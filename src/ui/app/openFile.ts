@@ -1,4 +1,5 @@
 // Opens a file of any kind, chosen in the page or dropped on it: saved work, a scenario, a user's tests or a recording.
+import { pageStore } from '../store/store.ts';
 import { openRecording, showStart } from './openRecording.ts';
 
 export async function openFile(file: File): Promise<void> {
@@ -16,9 +17,27 @@ export async function openFile(file: File): Promise<void> {
 export function watchDrops(): void {
   addEventListener('dragover', (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault());
   addEventListener('drop', (event) => {
-    const [file] = event.dataTransfer?.files ?? [];
-    if (!file) return;
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
     event.preventDefault();
-    void openFile(file);
+    // Only while the event lasts can a browser tell which of them are folders.
+    const entries = [...(event.dataTransfer?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? []);
+    void openDropped(
+      files,
+      entries.filter(({ isDirectory }) => isDirectory),
+    );
   });
+}
+
+/** Go files and folders are the source of a recording. Without a recording, they get the message of an unknown file. */
+async function openDropped(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<void> {
+  const isSource = ({ name }: File) => name.endsWith('.go') || folders.some((folder) => folder.name === name);
+  const file = files.find((one) => !isSource(one)) ?? (pageStore.getState().recording ? undefined : files[0]);
+  const opened = file && openFile(file);
+  if (files.some(isSource)) {
+    const { addSources, addSourceFolders } = await import('../sideRuns/sourceFiles.ts');
+    addSources(files);
+    await addSourceFolders(folders);
+  }
+  await opened;
 }

@@ -1,5 +1,6 @@
 // The recording that `raft-playground open FILE` hands to the page (src/cli/pageServer.ts).
 import { notify } from '../session/notices.ts';
+import { takeSourcesFrom } from '../sideRuns/sourceFiles.ts';
 import { pageStore } from '../store/store.ts';
 import { openFile } from './openFile.ts';
 import { showStart } from './openRecording.ts';
@@ -7,7 +8,10 @@ import { showStart } from './openRecording.ts';
 /** `secret`: what the address has after `?file=`. */
 export async function openServedFile(secret: string): Promise<void> {
   const file = await fetchFile(secret).catch(() => null);
-  if (file) return openFile(file);
+  if (file) {
+    takeSourcesFrom(`./opened/${encodeURIComponent(secret)}/sources`);
+    return openFile(file);
+  }
   showStart(true);
   notify(pageStore, {
     tone: 'warning',

@@ -12,6 +12,7 @@ import {
   type RecordingInfo,
 } from '../../../model/recording.ts';
 import { count } from '../../../wording/amounts.ts';
+import { deedText, placeText } from '../../../wording/codePlace.ts';
 import { reasonDetail, reasonTitle } from '../../../wording/failures.ts';
 import { findingTitle } from '../../../wording/findings.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
@@ -121,7 +122,8 @@ function findingsText(recording: RecordingInfo): string {
   const { title, explanation } = recording;
   const line = (reason: Reason) => {
     const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
-    return `${secondsText(reason.at)} s, step ${countText(reason.step)}: ${reasonTitle(reason)}${often}. ${reasonDetail(reason)}`;
+    const code = reason.code.map((pointer) => `\n  ${placeText(pointer.place)}: ${deedText(pointer)}`).join('');
+    return `${secondsText(reason.at)} s, step ${countText(reason.step)}: ${reasonTitle(reason)}${often}. ${reasonDetail(reason)}${code}`;
   };
   const said = explanation?.message ? [`The test failed: ${explanation.message}`] : [];
   return [title, ...said, ...[...explainedBy(explanation), ...otherFindings(recording)].map(line)].join('\n');

@@ -6,6 +6,7 @@ import { session } from '../../session/pageSession.ts';
 import { selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
+import { CodeLines } from './CodeLines.tsx';
 
 export function ReasonList({ reasons }: { readonly reasons: readonly Reason[] }) {
   if (reasons.length === 0) return null;
@@ -36,18 +37,22 @@ function ReasonButton({ first }: { readonly first: Reason }) {
   const next = places[(here + 1) % places.length] ?? first;
   const often = here < 0 || places.length === 1 ? `${times} times` : `${here + 1} of ${times}. Next…`;
   return (
-    <button
-      type="button"
-      className={`finding ${first.kind}`}
-      aria-current={here < 0 ? undefined : 'step'}
-      onClick={() => void show(next)}
-    >
-      <time>{secondsText(shown.at)} s</time>
-      <span>
-        <b>{reasonTitle(first)}</b>
-        {times > 1 && <span className="faint"> · {often}</span>}
-        <p>{reasonDetail(shown)}</p>
-      </span>
-    </button>
+    <>
+      {' '}
+      <button
+        type="button"
+        className={`finding ${first.kind}`}
+        aria-current={here < 0 ? undefined : 'step'}
+        onClick={() => void show(next)}
+      >
+        <time>{secondsText(shown.at)} s</time>
+        <span>
+          <b>{reasonTitle(first)}</b>
+          {times > 1 && <span className="faint"> · {often}</span>}
+          <p>{reasonDetail(shown)}</p>
+        </span>
+      </button>
+      <CodeLines reason={shown} isCurrent={here >= 0} />
+    </>
   );
 }

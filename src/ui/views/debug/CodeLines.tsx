@@ -1,0 +1,146 @@
+// The lines of the user's program that a finding points to, with their text if the page has been given the files.
+import { type ChangeEvent, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { printable } from '../../../files/printable.ts';
+import { excerpt } from '../../../files/sourceLines.ts';
+import type { CodePlace, CodePointer } from '../../../model/codePlace.ts';
+import type { Reason } from '../../../model/recording.ts';
+import { CHANGED_LINE, deedText, fileAndLine, movedText, placeText } from '../../../wording/codePlace.ts';
+import { countText } from '../../../wording/timeText.ts';
+import { session } from '../../session/pageSession.ts';
+import { addSources, findSourceLine, type ShownLine, sourceFiles } from '../../sideRuns/sourceFiles.ts';
+import './codeLines.css';
+
+/** The lines of the finding at which the page stands are open. They stay open when the user moves on. */
+export function CodeLines({ reason, isCurrent }: { readonly reason: Reason; readonly isCurrent: boolean }) {
+  const [isOpen, setOpen] = useState(isCurrent);
+  if (isCurrent && !isOpen) setOpen(true);
+  if (reason.code.length === 0) return null;
+  return (
+    <div className="code-lines">
+      {reason.code.map((pointer, i) => (
+        <Pointer
+          key={`${placeText(pointer.place)} ${deedText(pointer)} ${pointer.step}`}
+          pointer={pointer}
+          isEarlier={pointer.step !== reason.step}
+          isFirst={i === 0}
+          isOpen={isOpen}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** undefined: it's still being looked for. */
+function useSourceLine(place: CodePlace): ShownLine | null | undefined {
+  const files = useStore(sourceFiles);
+  const [known, setKnown] = useState<{ readonly place: CodePlace; readonly found: ShownLine | null }>();
+  useEffect(() => {
+    let isWanted = true;
+    void findSourceLine(files, place).then((found) => isWanted && setKnown({ place, found }));
+    return () => {
+      isWanted = false;
+    };
+  }, [files, place]);
+  return known && placeText(known.place) === placeText(place) ? known.found : undefined;
+}
+
+interface PointerProps {
+  readonly pointer: CodePointer;
+  readonly isEarlier: boolean;
+  readonly isFirst: boolean;
+  readonly isOpen: boolean;
+}
+
+function Pointer({ pointer, isEarlier, isFirst, isOpen }: PointerProps) {
+  const { place, step } = pointer;
+  const found = useSourceLine(place);
+  return (
+    <details open={isOpen && (isFirst || Boolean(found))}>
+      <summary>
+        <Place place={place} />: {deedText(pointer)}
+      </summary>
+      {found && <Excerpt place={place} found={found} around={isFirst ? 3 : 2} />}
+      {place.from && <Caller place={place.from} hasText />}
+      {isEarlier && (
+        <p>
+          <button type="button" className="code-lines-link" onClick={() => void session.seek({ step })}>
+            Go to step {countText(step)}
+          </button>
+        </p>
+      )}
+      {(found === null || found?.line === null) && <ChooseSource place={place} />}
+    </details>
+  );
+}
+
+function Place({ place }: { readonly place: CodePlace }) {
+  return (
+    <>
+      <code>{printable(fileAndLine(place))}</code>
+      {place.func && ` in ${printable(place.func)}`}
+    </>
+  );
+}
+
+/** Only the nearest caller has its text. */
+function Caller({ place, hasText }: { readonly place: CodePlace; readonly hasText: boolean }) {
+  const found = useSourceLine(place);
+  return (
+    <>
+      <p>
+        Called from <Place place={place} />
+      </p>
+      {hasText && found && <Excerpt place={place} found={found} around={1} />}
+      {place.from && <Caller place={place.from} hasText={false} />}
+    </>
+  );
+}
+
+interface ExcerptProps {
+  readonly place: CodePlace;
+  readonly found: ShownLine;
+  readonly around: number;
+}
+
+function Excerpt({ place, found: { source, line }, around }: ExcerptProps) {
+  if (line === null) return <p>{CHANGED_LINE}</p>;
+  return (
+    <>
+      <div className="code-excerpt" translate="no">
+        {excerpt(source.lines, line, around).map(({ number, text }) => {
+          const shown = printable(text.replaceAll('\t', ' '));
+          return (
+            <code key={number} data-line={number}>
+              {number === line ? <mark>{shown}</mark> : <span>{shown}</span>}
+            </code>
+          );
+        })}
+      </div>
+      {line !== place.line && <p>{movedText(line)}</p>}
+    </>
+  );
+}
+
+function take({ target }: ChangeEvent<HTMLInputElement>): void {
+  addSources([...(target.files ?? [])]);
+  target.value = '';
+}
+
+function ChooseSource({ place }: { readonly place: CodePlace }) {
+  return (
+    <p>
+      To see the code, drop or{' '}
+      <label className="code-lines-link">
+        choose {printable(place.file)}
+        <input type="file" className="unseen" multiple onChange={take} />
+      </label>{' '}
+      or{' '}
+      <label className="code-lines-link">
+        your lab’s folder
+        <input type="file" className="unseen" {...{ webkitdirectory: '' }} onChange={take} />
+      </label>
+      . It stays on your computer.
+    </p>
+  );
+}
