@@ -17,6 +17,7 @@ var (
 	clerkMethod     = regexp.MustCompile(`^\w*(Clerk|Client)\.(Get|Put|Append|PutAppend|Join|Leave|Move|Query)$`)
 	controllerCall  = regexp.MustCompile(`^ShardCtrler\.(InitConfig|InitController|ChangeConfigTo|Query)$`)
 	compactsLog     = regexp.MustCompile(`^Raft\.([A-Z]\w*)?(Snap[sS]hot|Compact|Trim|Truncate|Discard)`)
+	indexName       = regexp.MustCompile(`(?i)index|idx|applied`)
 	controllerName  = regexp.MustCompile(`ctrl|master|controller`)
 	stateFieldName  = regexp.MustCompile(`(?i)stat|stage|phase`)
 	firstOfSequence = regexp.MustCompile(`^(iota( [+-] \d)?|-?\d)$`)
@@ -35,18 +36,35 @@ func (s *source) serviceHook(v *survey, name string, f *ast.FuncDecl) string {
 	case name == "Raft.CondInstallSnapshot" && strings.Join(results, " ") == "bool":
 		return "defer rafttrace.Inside(self)(); taken := CALL; rafttrace.CondInstalled(self, taken); return taken"
 	case compactsLog.MatchString(name) && (name == "Raft.Snapshot" || v.outside[f.Name.Name] && v.functions["Snapshot"] == nil):
-		// Until 2020, students chose the name and the parameters of this method.
-		index, data := parameterOf(parameters, "int"), parameterOf(parameters, "[]byte")
-		if index == "nil" || data == "nil" || len(parameters) != 2 {
-			return ""
-		}
-		hook := fmt.Sprintf("defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, %s, %s); ", index, data)
-		if len(results) > 0 {
-			hook += "return "
-		}
-		return hook + "CALL"
+		return snapshotHook(f, parameters, len(results))
 	}
 	return ""
+}
+
+// snapshotHook returns the hook of the method by which a service hands over a snapshot. Until 2020, students chose its name and
+// its parameters.
+func snapshotHook(f *ast.FuncDecl, parameters []string, results int) string {
+	index, data := "nil", parameterOf(parameters, "[]byte")
+	if len(parameters) == 2 {
+		index = parameterOf(parameters, "int")
+	}
+	i := 0
+	for _, field := range f.Type.Params.List {
+		for _, name := range field.Names {
+			if index == "nil" && parameters[i] == "int" && indexName.MatchString(name.Name) {
+				index = "p" + strconv.Itoa(i)
+			}
+			i++
+		}
+	}
+	if index == "nil" || data == "nil" {
+		return ""
+	}
+	hook := fmt.Sprintf("defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, %s, %s); ", index, data)
+	if results > 0 {
+		hook += "return "
+	}
+	return hook + "CALL"
 }
 
 // typesOf returns the type of each parameter or result.

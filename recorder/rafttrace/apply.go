@@ -33,33 +33,40 @@ func Apply(applyCh, message interface{}, asksFirst bool) {
 		return
 	}
 	t.recordState(s)
-	t.recordService(s)
-	t.noteSend(s, applyCh, m)
-	s.service.update(func() { s.service.idle = false })
 	index, hasIndex := numberIn(m, commandIndexName)
 	valid := m.FieldByName("CommandValid")
 	isCommand := hasIndex && (valid.Kind() != reflect.Bool || valid.Bool()) && !m.IsZero() // A closed channel gives zero.
-	if at, isSnapshot := t.snapshotIn(s, m, isCommand); isSnapshot {
-		if asksFirst || at == unknownIndex {
-			t.mu.Lock()
-			s.offered = &offer{at}
-			t.mu.Unlock()
-			s.service.reach(unknownIndex, true)
-		} else {
-			t.restore(s, at)
-		}
-	} else if isCommand {
+	last, isSnapshot := t.snapshotIn(s, m, isCommand)
+	if isCommand && !isSnapshot && t.tookOffer(s, index) {
+		t.restore(s, index-1)
+	}
+	t.recordService(s)
+	s.service.update(func() { s.service.idle = false })
+	t.noteSend(s, applyCh, m)
+	switch {
+	case isSnapshot && (asksFirst || last == unknownIndex):
+		s.service.reach(unknownIndex, true)
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		s.offered = &offer{last}
+	case isSnapshot:
+		t.restore(s, last)
+	case isCommand:
 		t.apply(s, index, m.FieldByName("Command"))
 	}
+}
+
+// tookOffer says whether the next command's index shows that the service has taken the snapshot before it.
+func (t *recording) tookOffer(s *server, next int) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return s.offered != nil && next != s.applied+1 && (s.offered.index == unknownIndex || s.offered.index == next-1)
 }
 
 func (t *recording) apply(s *server, index int, command reflect.Value) {
 	s.service.reach(index, false)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if o := s.offered; o != nil && index != s.applied+1 && (o.index == unknownIndex || o.index == index-1) {
-		t.writeLocked("restore", line{}.number("n", s.n).number("index", index-1)) // Only now do we know.
-	}
 	s.offered, s.applied = nil, index
 	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))).at(s.sentAt))
 }
