@@ -2290,6 +2290,7 @@ var (
 	clerkMethod     = regexp.MustCompile(`^\w*(Clerk|Client)\.(Get|Put|Append|PutAppend|Join|Leave|Move|Query)$`)
 	controllerCall  = regexp.MustCompile(`^ShardCtrler\.(InitConfig|InitController|ChangeConfigTo|Query)$`)
 	compactsLog     = regexp.MustCompile(`^Raft\.([A-Z]\w*)?(Snap[sS]hot|Compact|Trim|Truncate|Discard)`)
+	indexName       = regexp.MustCompile(`(?i)index|idx|applied`)
 	controllerName  = regexp.MustCompile(`ctrl|master|controller`)
 	stateFieldName  = regexp.MustCompile(`(?i)stat|stage|phase`)
 	firstOfSequence = regexp.MustCompile(`^(iota( [+-] \d)?|-?\d)$`)
@@ -2308,18 +2309,35 @@ func (s *source) serviceHook(v *survey, name string, f *ast.FuncDecl) string {
 	case name == "Raft.CondInstallSnapshot" && strings.Join(results, " ") == "bool":
 		return "defer rafttrace.Inside(self)(); taken := CALL; rafttrace.CondInstalled(self, taken); return taken"
 	case compactsLog.MatchString(name) && (name == "Raft.Snapshot" || v.outside[f.Name.Name] && v.functions["Snapshot"] == nil):
-		// Until 2020, students chose the name and the parameters of this method.
-		index, data := parameterOf(parameters, "int"), parameterOf(parameters, "[]byte")
-		if index == "nil" || data == "nil" || len(parameters) != 2 {
-			return ""
-		}
-		hook := fmt.Sprintf("defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, %s, %s); ", index, data)
-		if len(results) > 0 {
-			hook += "return "
-		}
-		return hook + "CALL"
+		return snapshotHook(f, parameters, len(results))
 	}
 	return ""
+}
+
+// snapshotHook returns the hook of the method by which a service hands over a snapshot. Until 2020, students chose its name and
+// its parameters.
+func snapshotHook(f *ast.FuncDecl, parameters []string, results int) string {
+	index, data := "nil", parameterOf(parameters, "[]byte")
+	if len(parameters) == 2 {
+		index = parameterOf(parameters, "int")
+	}
+	i := 0
+	for _, field := range f.Type.Params.List {
+		for _, name := range field.Names {
+			if index == "nil" && parameters[i] == "int" && indexName.MatchString(name.Name) {
+				index = "p" + strconv.Itoa(i)
+			}
+			i++
+		}
+	}
+	if index == "nil" || data == "nil" {
+		return ""
+	}
+	hook := fmt.Sprintf("defer rafttrace.Inside(self)(); rafttrace.Snapshot(self, %s, %s); ", index, data)
+	if results > 0 {
+		hook += "return "
+	}
+	return hook + "CALL"
 }
 
 // typesOf returns the type of each parameter or result.
@@ -3420,33 +3438,40 @@ func Apply(applyCh, message interface{}, asksFirst bool) {
 		return
 	}
 	t.recordState(s)
-	t.recordService(s)
-	t.noteSend(s, applyCh, m)
-	s.service.update(func() { s.service.idle = false })
 	index, hasIndex := numberIn(m, commandIndexName)
 	valid := m.FieldByName("CommandValid")
 	isCommand := hasIndex && (valid.Kind() != reflect.Bool || valid.Bool()) && !m.IsZero() // A closed channel gives zero.
-	if at, isSnapshot := t.snapshotIn(s, m, isCommand); isSnapshot {
-		if asksFirst || at == unknownIndex {
-			t.mu.Lock()
-			s.offered = &offer{at}
-			t.mu.Unlock()
-			s.service.reach(unknownIndex, true)
-		} else {
-			t.restore(s, at)
-		}
-	} else if isCommand {
+	last, isSnapshot := t.snapshotIn(s, m, isCommand)
+	if isCommand && !isSnapshot && t.tookOffer(s, index) {
+		t.restore(s, index-1)
+	}
+	t.recordService(s)
+	s.service.update(func() { s.service.idle = false })
+	t.noteSend(s, applyCh, m)
+	switch {
+	case isSnapshot && (asksFirst || last == unknownIndex):
+		s.service.reach(unknownIndex, true)
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		s.offered = &offer{last}
+	case isSnapshot:
+		t.restore(s, last)
+	case isCommand:
 		t.apply(s, index, m.FieldByName("Command"))
 	}
+}
+
+// tookOffer says whether the next command's index shows that the service has taken the snapshot before it.
+func (t *recording) tookOffer(s *server, next int) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return s.offered != nil && next != s.applied+1 && (s.offered.index == unknownIndex || s.offered.index == next-1)
 }
 
 func (t *recording) apply(s *server, index int, command reflect.Value) {
 	s.service.reach(index, false)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if o := s.offered; o != nil && index != s.applied+1 && (o.index == unknownIndex || o.index == index-1) {
-		t.writeLocked("restore", line{}.number("n", s.n).number("index", index-1)) // Only now do we know.
-	}
 	s.offered, s.applied = nil, index
 	t.writeLocked("apply", line{}.number("n", s.n).number("index", index).json("command", string(t.appendValue(nil, command, 0))).at(s.sentAt))
 }
@@ -4471,6 +4496,7 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // An operation is one call of a clerk's method by the test.
@@ -4497,9 +4523,12 @@ func Operation(clerk interface{}, method string, arguments ...interface{}) (done
 		return func(...interface{}) {}
 	}
 	shard := line{}
-	if len(arguments) > 0 && ShardOf != nil && t.sharded && outer == nil {
+	if len(arguments) > 0 && outer == nil {
 		if key, ok := arguments[0].(string); ok {
-			shard = shard.number("shard", ShardOf(key))
+			t.pace()
+			if ShardOf != nil && t.sharded {
+				shard = shard.number("shard", ShardOf(key))
+			}
 		}
 	}
 	t.mu.Lock()
@@ -4529,6 +4558,30 @@ func Operation(clerk interface{}, method string, arguments ...interface{}) (done
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.writeLocked("done", append(line{}.number("id", p.operation.id), t.describeResults(method, results)...))
+	}
+}
+
+const (
+	operationTime = 20 * time.Millisecond // The labs' test of speed allows 33 ms.
+	freeTime      = 100 * operationTime   // so many operations may come at any speed
+	roundTime     = 5 * operationTime
+)
+
+// pace slows clients down to one operation for each operationTime, on virtual time. Computing takes no time there, so a test that
+// writes for 15 seconds would grow a log that takes minutes to save again and again. Clients that had to wait go on together, at
+// the start of a round, so that their operations still overlap.
+func (t *recording) pace() {
+	t.mu.Lock()
+	now := time.Since(t.began)
+	if t.busyUntil < now {
+		t.busyUntil = now
+	}
+	t.busyUntil += operationTime
+	wait := (t.busyUntil - freeTime).Truncate(roundTime) - now
+	applies := virtual && t.hasRaft
+	t.mu.Unlock()
+	if applies && wait > 0 {
+		time.Sleep(wait)
 	}
 }
 
@@ -6206,6 +6259,8 @@ type recording struct {
 	processes       map[*process]bool       // those of this test's servers
 	clients         map[interface{}]int     // the number of each clerk
 	operations      int                     // how many operations clients have begun
+	busyUntil       time.Duration           // when these would have ended at the pace that virtual time allows
+	hasRaft         bool                    // whether any server has one
 	inFlight        map[int]*rpc            // by id
 	serviceCalls    map[int][]*rpc          // those of them that go to each server's service
 	series          map[string]*series      // by the fields of their line "call"
@@ -6551,6 +6606,7 @@ func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 	if s == nil {
 		s = t.boot(Setup{Me: me, Peers: peers, HasRaft: true})
 	}
+	t.hasRaft = true
 	t.owners[persister] = s
 	t.owners[reflect.ValueOf(applyCh).Pointer()] = s
 }

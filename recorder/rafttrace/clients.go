@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // An operation is one call of a clerk's method by the test.
@@ -33,9 +34,12 @@ func Operation(clerk interface{}, method string, arguments ...interface{}) (done
 		return func(...interface{}) {}
 	}
 	shard := line{}
-	if len(arguments) > 0 && ShardOf != nil && t.sharded && outer == nil {
+	if len(arguments) > 0 && outer == nil {
 		if key, ok := arguments[0].(string); ok {
-			shard = shard.number("shard", ShardOf(key))
+			t.pace()
+			if ShardOf != nil && t.sharded {
+				shard = shard.number("shard", ShardOf(key))
+			}
 		}
 	}
 	t.mu.Lock()
@@ -65,6 +69,30 @@ func Operation(clerk interface{}, method string, arguments ...interface{}) (done
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.writeLocked("done", append(line{}.number("id", p.operation.id), t.describeResults(method, results)...))
+	}
+}
+
+const (
+	operationTime = 20 * time.Millisecond // The labs' test of speed allows 33 ms.
+	freeTime      = 100 * operationTime   // so many operations may come at any speed
+	roundTime     = 5 * operationTime
+)
+
+// pace slows clients down to one operation for each operationTime, on virtual time. Computing takes no time there, so a test that
+// writes for 15 seconds would grow a log that takes minutes to save again and again. Clients that had to wait go on together, at
+// the start of a round, so that their operations still overlap.
+func (t *recording) pace() {
+	t.mu.Lock()
+	now := time.Since(t.began)
+	if t.busyUntil < now {
+		t.busyUntil = now
+	}
+	t.busyUntil += operationTime
+	wait := (t.busyUntil - freeTime).Truncate(roundTime) - now
+	applies := virtual && t.hasRaft
+	t.mu.Unlock()
+	if applies && wait > 0 {
+		time.Sleep(wait)
 	}
 }
 

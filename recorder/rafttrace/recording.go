@@ -37,6 +37,8 @@ type recording struct {
 	processes       map[*process]bool       // those of this test's servers
 	clients         map[interface{}]int     // the number of each clerk
 	operations      int                     // how many operations clients have begun
+	busyUntil       time.Duration           // when these would have ended at the pace that virtual time allows
+	hasRaft         bool                    // whether any server has one
 	inFlight        map[int]*rpc            // by id
 	serviceCalls    map[int][]*rpc          // those of them that go to each server's service
 	series          map[string]*series      // by the fields of their line "call"

@@ -80,6 +80,7 @@ func Boot(peers interface{}, me int, persister, applyCh interface{}) {
 	if s == nil {
 		s = t.boot(Setup{Me: me, Peers: peers, HasRaft: true})
 	}
+	t.hasRaft = true
 	t.owners[persister] = s
 	t.owners[reflect.ValueOf(applyCh).Pointer()] = s
 }
