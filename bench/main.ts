@@ -20,6 +20,7 @@ const MODULES = {
   link: () => import('./link.ts'),
   importers: () => import('./importers.ts'),
   recording: () => import('./recording.ts'),
+  recorder: () => import('./recorder.ts'),
   labs: () => import('./labs.ts'),
   mapreduce: () => import('./mapreduce.ts'),
 };

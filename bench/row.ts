@@ -1,7 +1,7 @@
 // One line of the benchmark, and how it is judged.
 import { existsSync, readFileSync } from 'node:fs';
 
-/** Something that is measured. A unit that ends in `/s` is better the more there is of it; of all others less is better. */
+/** Something that is measured. Of a speed (a unit that ends in `/s`) or a gain, more is better. Of all others less is. */
 export interface Row {
   readonly name: string;
   /** A guard against getting worse: about 1.5 times the cost that docs/performance.md lists. */
@@ -9,6 +9,8 @@ export interface Row {
   readonly unit: string;
   /** Measured in a thread of its own, as the page's engine runs: the rows before it would have warmed it up for other work. */
   readonly isAlone?: true;
+  /** It says how many times faster something is than its rival. */
+  readonly isGain?: true;
   /** Measures, in `unit`. */
   run(): number | Promise<number>;
 }
@@ -25,7 +27,7 @@ function calibrated({ unit }: Row, measured: number, probe: number): number {
 
 /** A line as it is printed. The calibrated figure is judged, so that a budget holds on a slow machine, too. */
 export function tell(row: Row, measured: number, probe: number): string[] {
-  const isSpeed = row.unit.endsWith('/s');
+  const isSpeed = row.isGain || row.unit.endsWith('/s');
   const figure = calibrated(row, measured, probe);
   const isWithin = isSpeed ? figure >= row.budget : figure <= row.budget;
   return [

@@ -1,6 +1,6 @@
 // Records our own small Raft with the real Go, in labs of every edition, and opens the traces as the page does.
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
@@ -14,6 +14,7 @@ import { examine } from '../src/recordings/replay/examine.ts';
 import type { runOwnRaft } from '../src/ui/workers/ownRaft.ts';
 import { readProgram, runTest, type TestRun } from '../src/userCode/wasi/program.ts';
 import type { OwnRaftRequest } from '../src/userCode/wasi/protocol.ts';
+import { makeFaultyLab } from './faultyLab.ts';
 import { type Bug, type Edition, makeLab } from './lab.ts';
 
 const RECORDER = join(import.meta.dirname, 'raft-trace.go');
@@ -23,10 +24,10 @@ afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true });
 });
 
-function newLab(edition: Edition, bug?: Bug): string {
+function newLab(edition: Edition, bug?: Bug, make = makeLab): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-'));
   folders.push(folder);
-  return makeLab(folder, edition, bug);
+  return make(folder, edition, bug);
 }
 
 function record(lab: string, ...options: string[]) {
@@ -98,16 +99,18 @@ describe('on virtual time', () => {
   };
 
   beforeAll(() => {
-    lab = newLab(2025, 'append-cuts-log');
-    appendFileSync(join(lab, 'raft_test.go'), PANIC);
+    lab = newLab(2025, 'append-cuts-log', makeFaultyLab);
     const { code, said } = record(lab, '-fast', '100', '-run', 'UnreliableC');
     expect(code).toBe(1);
     search = said;
     seed = Number(/Seed (\d+) fails every time/.exec(said)?.[1]);
   });
 
-  it('the recorder stops at the first seed that fails, and the command that it prints repeats that run', () => {
+  it('the recorder keeps each seed, stops at the first that fails, and the command that it prints repeats that run', () => {
     expect(search.match(/^seed .*/gm)).toHaveLength(seed);
+    expect(
+      readdirSync(join(lab, 'raft-traces'), { recursive: true }).filter((name) => /json$/.test(`${name}`)),
+    ).toHaveLength(seed);
     const first = trace(lab, 'TestUnreliableC');
     const { verdict, firstWrong } = infoOf(first);
     expect(verdict?.passed).toBe(false);
@@ -119,7 +122,7 @@ describe('on virtual time', () => {
     expect(first.equals(trace(lab, 'TestUnreliableC'))).toBe(true);
   });
 
-  it('the tests run in WebAssembly as they do natively, byte for byte, also when they fail or panic', async () => {
+  it('the tests run in WebAssembly as they do natively, byte for byte, also when they fail, panic or hang', async () => {
     expect(record(lab, '-wasm')).toMatchObject({ code: 0 });
     const file = join(lab, 'raft-traces', 'raft.wasm');
     const program = readProgram(new Uint8Array(readFileSync(file)));
@@ -128,9 +131,10 @@ describe('on virtual time', () => {
       runTest(program, 'TestSnapshotD', 3),
       runTest(program, 'TestPanic', 1),
       runTest(program, 'TestUnreliableC', seed),
+      runTest(program, 'TestForgotten', 2),
     ];
-    expect(runs.map(({ verdict }) => verdict)).toEqual(['pass', 'fail', 'fail']);
-    expect(runs[1]?.said.join('\n')).toMatch(/index out of range[\s\S]*TestPanic\n[^\n]*raft_test\.go:\d+$/m);
+    expect(runs.map(({ verdict }) => verdict)).toEqual(['pass', 'fail', 'fail', 'fail']);
+    expect(runs[1]?.said.join('\n')).toMatch(/index out of range[\s\S]*afterChoosingIndex\n[^\n]*faults\.go:\d+$/m);
     for (const run of runs) {
       const native = natively(run.test, run.seed);
       expect([run.test, native.code]).toEqual([run.test, run.verdict === 'pass' ? 0 : 1]);
@@ -158,15 +162,6 @@ describe('on virtual time', () => {
     expect(tally(file).compacted).toBeGreaterThan(0);
   });
 });
-
-/** A test with a mistake of its own. */
-const PANIC = `
-func TestPanic(t *testing.T) {
-	c := makeCluster(t, 3, true, false)
-	c.leader()
-	c.servers[3].Kill()
-}
-`;
 
 type Search = Omit<OwnRaftRequest, 'file'>;
 

@@ -77,6 +77,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 	}
 	used, surveys := map[string]bool{}, surveyPackages(packages, files)
 	for _, p := range packages {
+		started := files.startedFunctions(p)
 		for _, name := range p.files {
 			original := filepath.Join(p.Dir, name)
 			s, err := parse(original, files.read(original))
@@ -92,7 +93,7 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			s.traceAssignments(surveys[p.Dir])
 			s.keepTimersInProcess()
 			s.traceFailures()
-			s.watchGoroutines(o)
+			s.watchGoroutines(o, started)
 			if p.killable {
 				s.stopLoopsWhenKilled()
 			}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"path/filepath"
 	"regexp"
 	"strings"
 )
@@ -79,32 +80,42 @@ func usesChannel(statement ast.Stmt) bool {
 	return false
 }
 
-// goroutineBodies visits the functions that this file starts with go, as far as they are in it.
-func (s *source) goroutineBodies(visit func(body *ast.BlockStmt)) {
-	started := map[string]bool{}
+var goStatement = regexp.MustCompile(`(?m)^\s*go (?:[\w.]+\.)?(\w+)\(`)
+
+// startedFunctions returns the names of the functions that a package starts with go.
+func (files overlay) startedFunctions(p goPackage) map[string]bool {
+	names := map[string]bool{}
+	for _, name := range p.files {
+		for _, m := range goStatement.FindAllSubmatch(files.read(filepath.Join(p.Dir, name)), -1) {
+			names[string(m[1])] = true
+		}
+	}
+	return names
+}
+
+// goroutineBodies returns the bodies of the functions in this file with which a goroutine begins.
+func (s *source) goroutineBodies(started map[string]bool) (bodies []*ast.BlockStmt) {
 	ast.Inspect(s.tree, func(n ast.Node) bool {
-		if statement, ok := n.(*ast.GoStmt); ok {
-			switch f := statement.Call.Fun.(type) {
-			case *ast.FuncLit:
-				visit(f.Body)
-			case *ast.SelectorExpr:
-				started[f.Sel.Name] = true
-			case *ast.Ident:
-				started[f.Name] = true
+		switch n := n.(type) {
+		case *ast.GoStmt:
+			if f, ok := n.Call.Fun.(*ast.FuncLit); ok {
+				bodies = append(bodies, f.Body)
+			}
+		case *ast.FuncDecl:
+			if n.Body != nil && started[n.Name.Name] {
+				bodies = append(bodies, n.Body)
 			}
 		}
 		return true
 	})
-	for _, d := range s.tree.Decls {
-		if f, ok := d.(*ast.FuncDecl); ok && f.Body != nil && started[f.Name.Name] {
-			visit(f.Body)
-		}
-	}
+	return bodies
 }
 
 // traceWaits notes who takes which lock, and when a goroutine begins to wait.
-func (s *source) traceWaits() {
-	s.goroutineBodies(func(body *ast.BlockStmt) { s.insert(body.Lbrace+1, " rafttrace.Waiting(0); ") })
+func (s *source) traceWaits(started map[string]bool) {
+	for _, body := range s.goroutineBodies(started) {
+		s.insert(body.Lbrace+1, " rafttrace.Waiting(0); ")
+	}
 	s.statements(func(statement ast.Stmt, start token.Pos) {
 		line := s.files.Position(statement.Pos()).Line
 		switch method, name := s.calledMethod(statement); {
@@ -125,9 +136,11 @@ func (s *source) traceWaits() {
 }
 
 // addPauses lets a goroutine pause where its order with others matters. A reply is always followed by one of these places.
-func (s *source) addPauses() {
+func (s *source) addPauses(started map[string]bool) {
 	pause := func() string { return fmt.Sprintf("rafttrace.Pause(%d)", newSite()) }
-	s.goroutineBodies(func(body *ast.BlockStmt) { s.insert(body.Lbrace+1, " "+pause()+"; ") })
+	for _, body := range s.goroutineBodies(started) {
+		s.insert(body.Lbrace+1, " "+pause()+"; ")
+	}
 	s.statements(func(statement ast.Stmt, start token.Pos) {
 		switch _, name := s.calledMethod(statement); {
 		case name == "Lock" || name == "RLock" || name == "Wait" || usesChannel(statement):
@@ -159,17 +172,17 @@ func (s *source) slowDownSpinning() {
 }
 
 // watchGoroutines makes all edits of this file that the options call for.
-func (s *source) watchGoroutines(o options) {
+func (s *source) watchGoroutines(o options, started map[string]bool) {
 	if s.isLibrary() {
 		return
 	}
 	if o.virtual() {
 		s.slowDownSpinning()
 		if !s.isTest() {
-			s.addPauses()
+			s.addPauses(started)
 		}
 	}
 	if !o.race { // The recorder's own lock would order the goroutines, and so hide data races.
-		s.traceWaits()
+		s.traceWaits(started)
 	}
 }

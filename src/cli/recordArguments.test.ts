@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { readRecordArguments } from './recordArguments.ts';
+
+const read = (line: string, hasVirtualTime = true) => readRecordArguments(line.split(' '), hasVirtualTime);
+
+it.each([
+  ['-run 3B', '-fast=100 -seed=1 -run=3B'],
+  ['--run=3B --fast 5 -seed=7 --no-pauses', '-fast=5 -seed=7 -run=3B -pauses=false'],
+  ['--for 1m30s -gcflags -N', '-fast=1000000000 -seed=1 -gcflags=-N'],
+  ['-race -count 3', '-count=3 -timeout=120s -race'],
+  ['-fast 0 -timeout 9s', '-count=1 -timeout=120s -timeout=9s'],
+])('record %s runs the recorder with %s', (line, options) => {
+  expect(read(line).options.join(' ')).toBe(options);
+});
+
+it('reads the options that are its own', () => {
+  const own = { folder: 'src/raft', budget: 90_000, port: 0, opensBrowser: false, json: true, out: 'x' };
+  expect(read('src/raft --for 1m30s -port 0 --no-open -json -o x')).toMatchObject(own);
+  expect(read('-run A', false).isVirtual).toBe(false);
+});
+
+it.each([
+  ['--for 5', /a time such as/],
+  ['--for 5mx', /a time such as/],
+  ['-fast many', /--fast needs a whole number/],
+  ['-fast 3 -race', /virtual time/],
+  ['-rn 3B', /no option -rn/],
+  ['-run', /needs a value/],
+  ['-race=yes', /true or false/],
+  ['raft 3B', /only one folder/],
+])('refuses %s', (line, message) => {
+  expect(() => read(line)).toThrow(message);
+});
