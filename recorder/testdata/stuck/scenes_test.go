@@ -73,7 +73,13 @@ func stay(t *testing.T, c *cluster) {
 
 func idle(t *testing.T) { stay(t, scene(t, 3)) }
 
-func idleWithFew(t *testing.T) { stay(t, scene(t, 3, 0)) }
+func idleWithFew(t *testing.T) {
+	c := scene(t, 3)
+	leader := c.leader()
+	time.Sleep(time.Second)
+	c.connect((leader+1)%3, false)
+	stay(t, c)
+}
 
 // catchUp brings back a server that has missed many entries. Its higher term makes the others elect anew.
 func catchUp(t *testing.T) {

@@ -3,7 +3,7 @@ import type { Clue } from '../../model/clue.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
 import type { RecordedMessage } from '../import/recording.ts';
 import { pointerOfMessage } from '../replay/pointers.ts';
-import { cause, gapsOf, groupsOf, median, replyBy, sending, symptom } from './clue.ts';
+import { carriedBy, cause, gapsOf, groupsOf, median, replyBy, sending, symptom } from './clue.ts';
 import type { Course, Tenure } from './course.ts';
 
 /** In ms. The labs allow ten heartbeats a second, so no timeout that works is shorter. */
@@ -20,8 +20,11 @@ interface Challenge {
 
 /** The time between two heartbeats to a follower that answers; null: there are none. */
 export function usualGap({ leaderships }: Course): Tick | null {
-  const answered = leaderships.map(({ requests }) => requests.filter(({ answer }) => answer !== null));
-  return median(answered.flatMap(gapsOf).filter((gap) => gap > HEARTBEAT / 5));
+  const beats = leaderships.map(({ requests }) => requests.filter((one) => one.answer && carriedBy(one) === 0));
+  const gaps = beats.flatMap(gapsOf).filter((gap) => gap > HEARTBEAT / 5);
+  // The longer half has those in which the leader was held up, or sent entries.
+  const middle = median(gaps) ?? 0;
+  return median(gaps.filter((gap) => gap <= middle));
 }
 
 /** The leader has sent a follower nothing from `since` to `until`. Tells if a request without a reply was holding it up. */
@@ -91,8 +94,8 @@ export function whyLeadersChange(course: Course, from: Tick, least: number): Clu
   const [most] = groupsOf(challenges, ({ challenger }) => challenger.node);
   if (!most || challenges.length < least) return causes;
   const { challenger } = most[0];
-  const sent = challenges.flatMap(({ leader, challenger: { peers } }) =>
-    leader.requests.filter(({ to, sentAt }) => sentAt >= from && peers.includes(to)),
+  const sent = challenges.flatMap(({ leader }) =>
+    leader.requests.filter(({ to, sentAt }) => sentAt >= from && leader.peers.includes(to)),
   );
   const facts = {
     code: 'leaders-change',
