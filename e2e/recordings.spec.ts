@@ -42,3 +42,18 @@ test('a finding shows its lines of code once the page has the file, and notices 
   const kept = await page.evaluate(() => JSON.stringify([location.href, localStorage, sessionStorage, history.state]));
   expect(kept).not.toContain('applyCh');
 });
+
+test('a failed test opens at its cause, although no rule is broken', async ({ playground }) => {
+  const { page } = playground;
+  // n1 stands against a leader that has sent nothing for half a second.
+  const trace = smallRun().wait(500).elect(1, 2, [2, 0], { index: 1, term: 1 });
+  trace.verdict(false, 'S1 failed to hear', '    test_test.go:9: term changed too often', '--- FAIL: TestSmall');
+  await page.goto('./');
+  await playground.area('Debug my Raft');
+  const buffer = Buffer.from(linesOf(trace.lines));
+  await page.locator('.debug-drop input').setInputFiles({ name: 'a.ndjson', mimeType: 'text/plain', buffer });
+  await expect(page.getByRole('heading', { name: 'The test failed' })).toBeVisible();
+  await expect(page.locator('.failed-test q')).toHaveText('term changed too often');
+  await expect(page.getByRole('button', { name: /Heartbeats are too rare/ })).toHaveAttribute('aria-current', 'step');
+  await expect(page.getByText('No broken rule found')).toBeHidden();
+});

@@ -58,7 +58,11 @@ const BUGS: Readonly<Record<string, Planted>> = {
     cause: 'no-election',
     func: 'elect',
   },
-  'own-vote-missing': { scene: 'agreeWithFew', after: [['votes := 1', 'if BUG { votes = 0 }']], cause: 'votes-not-counted' },
+  'own-vote-missing': {
+    scene: 'agreeWithFew',
+    after: [['votes := 1', 'if BUG { votes = 0 }']],
+    cause: 'votes-not-counted',
+  },
   'rare-heartbeats': {
     scene: 'idle',
     after: [[SENDING_TO_ALL, 'if BUG { rf.heartbeatTime = time.Now().Add(7 * heartbeat) }']],
@@ -73,7 +77,12 @@ const BUGS: Readonly<Record<string, Planted>> = {
   },
   'heartbeat-keeps-timer': {
     scene: 'idle',
-    after: [['func (rf *Raft) hear(term int) bool {', 'if at := rf.electionTime; BUG { defer func() { rf.electionTime = at }() }']],
+    after: [
+      [
+        'func (rf *Raft) hear(term int) bool {',
+        'if at := rf.electionTime; BUG { defer func() { rf.electionTime = at }() }',
+      ],
+    ],
     cause: 'timer-not-reset',
     func: 'AppendEntries',
   },
@@ -101,7 +110,12 @@ const BUGS: Readonly<Record<string, Planted>> = {
   },
   'snapshots-not-sent': {
     scene: 'catchUp',
-    after: [[SENDING_TO_ALL, 'for i, next := range rf.nextIndex { if BUG && next <= rf.log[0].Index { rf.nextIndex[i] = rf.log[0].Index + 1 } }']],
+    after: [
+      [
+        SENDING_TO_ALL,
+        'for i, next := range rf.nextIndex { if BUG && next <= rf.log[0].Index { rf.nextIndex[i] = rf.log[0].Index + 1 } }',
+      ],
+    ],
     cause: 'needs-snapshot',
     func: 'sendEntries',
   },
@@ -111,7 +125,12 @@ const BUGS: Readonly<Record<string, Planted>> = {
     cause: 'snapshot-sent-again',
     func: 'sendSnapshot',
   },
-  'own-copy-missing': { scene: 'agreeWithFew', after: [[COUNTING, 'if BUG { count = 0 }']], cause: 'not-committed', func: 'hasUpTo' },
+  'own-copy-missing': {
+    scene: 'agreeWithFew',
+    after: [[COUNTING, 'if BUG { count = 0 }']],
+    cause: 'not-committed',
+    func: 'hasUpTo',
+  },
   'heartbeat-commits-nothing': {
     scene: 'agree',
     after: [['reply.Success = true', 'if BUG && len(args.Entries) == 0 { return }']],
@@ -132,7 +151,12 @@ const BUGS: Readonly<Record<string, Planted>> = {
   },
   'returns-with-lock': {
     scene: 'agree',
-    after: [['if rf.state != Leader || rf.currentTerm != args.Term {\n\t\treturn\n\t}', 'if BUG { go func() { rf.mu.Lock() }() }']],
+    after: [
+      [
+        'if rf.state != Leader || rf.currentTerm != args.Term {\n\t\treturn\n\t}',
+        'if BUG { go func() { rf.mu.Lock() }() }',
+      ],
+    ],
     cause: 'lock-held',
     func: 'sendEntries',
   },
@@ -144,7 +168,12 @@ const BUGS: Readonly<Record<string, Planted>> = {
   },
   'adds-no-op': {
     scene: 'firstIndex',
-    after: [['rf.state = Leader\n', 'if BUG { rf.log = append(rf.log, Entry{rf.last().Index + 1, rf.currentTerm, nil}); rf.persist() }']],
+    after: [
+      [
+        'rf.state = Leader\n',
+        'if BUG { rf.log = append(rf.log, Entry{rf.last().Index + 1, rf.currentTerm, nil}); rf.persist() }',
+      ],
+    ],
     cause: 'own-entry',
     func: 'lead',
   },
@@ -187,11 +216,12 @@ function failedRun(bug: string): Uint8Array {
   throw new Error(`${SEEDS} seeds have passed with ${bug}`);
 }
 
-it.each(Object.entries(BUGS))('the explanation names the cause of a failure with the bug %s', (bug, { cause, func }) => {
-  const trace = failedRun(bug);
-  if (process.env.KEEP) require('node:fs').writeFileSync(`${process.env.KEEP}/${bug}.ndjson`, trace);
-  const explanation = runsOf(trace)[0]?.explanation;
-  expect(explanation?.cause?.facts.code).toBe(cause);
-  expect(explanation?.step).toBeGreaterThan(0);
-  if (func) expect(explanation?.cause?.code.map(({ place }) => place.func)).toContain(`Raft.${func}`);
-});
+it.each(Object.entries(BUGS))(
+  'the explanation names the cause of a failure with the bug %s',
+  (bug, { cause, func }) => {
+    const explanation = runsOf(failedRun(bug))[0]?.explanation;
+    expect(explanation?.cause?.facts.code).toBe(cause);
+    expect(explanation?.step).toBeGreaterThan(0);
+    if (func) expect(explanation?.cause?.code.map(({ place }) => place.func)).toContain(`Raft.${func}`);
+  },
+);

@@ -87,6 +87,8 @@ export type WaitingClue = Coded<{
   /** `loop`: the goroutine of the service that should receive, and the function in which it began. */
   'apply-blocked': { node: NodeId; index: LogIndex; span: Tick; loop: (Waiter & { readonly began: string }) | null };
   'no-answer': { node: NodeId; request: string; sender: NodeId; span: Tick; handler: Waiter | null };
+  /** `waiter` was called by the test. */
+  'test-waits': { waiter: Waiter; span: Tick };
   'calls-again': { node: NodeId; request: string; times: number; span: Tick; replies: readonly Replies[] };
   /** Of `count` operations that never returned, the oldest. `quiet`: for so long, its client has sent nothing. */
   'never-returned': {

@@ -5,6 +5,7 @@ export type Failure =
   | 'no-leader'
   | 'terms-change'
   | 'not-completed'
+  | 'not-stopped'
   | 'hang'
   | 'two-leaders'
   | 'leader-in-minority'

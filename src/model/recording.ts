@@ -114,10 +114,22 @@ export function explainedBy(explanation: Explanation | null): Reason[] {
   return explanation ? [...(explanation.cause ? [explanation.cause] : []), ...explanation.signs] : [];
 }
 
+/** The hints that clues tell in more detail. */
+const RESTATES: Readonly<Partial<Record<Clue['facts']['code'], FindingFacts['code']>>> = {
+  'asks-the-same': 'refused-again-and-again',
+  'needs-snapshot': 'refused-again-and-again',
+  'votes-not-counted': 'won-without-leading',
+  'lock-cycle': 'never-answered',
+  'lock-held': 'never-answered',
+  'no-answer': 'never-answered',
+};
+
 /** The findings that the explanation doesn't tell. */
 export function otherFindings({ findings, explanation }: Pick<RecordingInfo, 'findings' | 'explanation'>): Finding[] {
-  const told = explainedBy(explanation).filter((reason) => !isClue(reason));
-  return findings.filter(({ facts }) => !told.some((reason) => reason.facts.code === facts.code));
+  const told = explainedBy(explanation).map((reason) =>
+    isClue(reason) ? RESTATES[reason.facts.code] : reason.facts.code,
+  );
+  return findings.filter(({ facts }) => !told.includes(facts.code));
 }
 
 /** Why a file can't be opened. Lines count from 1. */

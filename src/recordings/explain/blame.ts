@@ -26,6 +26,19 @@ const EFFECTS: Readonly<Partial<Record<FindingFacts['code'], readonly Effect[]>>
   'won-without-leading': [],
   'refused-again-and-again': [],
   'never-answered': [],
+  // ---- the services
+  'answers-contradict': ['shows', 'answers'],
+  'replicas-differ': ['answers'],
+  'request-applied-twice': ['answers'],
+  'answered-before-applied': ['answers'],
+  'write-dropped': ['answers'],
+  'snapshot-loses-data': ['answers'],
+  'snapshot-loses-sessions': ['answers'],
+  'shard-served-by-wrong-group': ['answers'],
+  'shard-lost-write': ['answers'],
+  'config-skipped': ['answers'],
+  'move-never-ends': ['service'],
+  'refused-put-took-effect': ['answers'],
 };
 
 /** Most rules of Raft are there to keep the logs the same. */

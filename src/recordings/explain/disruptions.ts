@@ -12,6 +12,9 @@ const HEARTBEAT = 100;
 /** In ms. A server that stands so soon after an election or a repair can't know of the leader yet. */
 const UNAWARE = 50;
 
+/** In ms. The labs' network lets a call to a disconnected server fail within this time. */
+const LONGEST_CALL = 7000;
+
 /** A server has stood against a leader that it could reach. */
 interface Challenge {
   readonly leader: Tenure;
@@ -29,12 +32,18 @@ export function usualGap({ leaderships }: Course): Tick | null {
 
 /** The leader has sent a follower nothing from `since` to `until`. Tells if a request without a reply was holding it up. */
 export function stalledBy(course: Course, leader: Tenure, follower: NodeId, since: Tick, until: Tick): Clue | null {
-  const before = leader.requests.filter(({ sentAt }) => sentAt <= until);
+  // The call may be from an earlier term in which it led.
+  const born = course.servers.get(leader.node)?.booted.step ?? 0;
+  const before = course.leaderships
+    .flatMap(({ node, step, requests }) => (node === leader.node && step > born && step <= leader.step ? requests : []))
+    .filter(({ sentAt }) => sentAt <= until);
   const isOpen = (request?: RecordedMessage) =>
-    request && !replyBy(request, until) && until - request.sentAt > HEARTBEAT;
+    request && !replyBy(request, until) && until - request.sentAt > HEARTBEAT && since - request.sentAt < LONGEST_CALL;
   const open = [before.findLast(({ to }) => to === follower), before.at(-1)].find(isOpen);
   const [gap, usual] = [until - since, usualGap(course)];
   if (!open || gap < 2 * (usual ?? HEARTBEAT)) return null;
+  // A leader that has sent to this follower since wasn't waiting for that call.
+  if (before.some(({ to, sentAt }) => to === follower && sentAt > open.sentAt + HEARTBEAT / 2)) return null;
   const { node } = leader;
   const facts = { code: 'waits-for-lost-rpc', node, follower, absent: open.to, gap, usual } as const;
   return cause(facts, sending(open), [node, follower], [pointerOfMessage(open)]);

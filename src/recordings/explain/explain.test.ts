@@ -15,7 +15,8 @@ const locking = (lock: number, ...frames: number[]) => ({ waits: 'lock', lock, f
 /** A leader that goes on for three seconds. `each` is called ten times a second. */
 function running(trace: TraceWriter, each: (i: number) => void = () => {}, prev = 1): TraceWriter {
   repeat(30, (i) => {
-    for (const to of [1, 2]) trace.reply(trace.append(0, to, { term: 1, prev, prevTerm: 1, commit: prev }), { Term: 1, Success: true });
+    for (const to of [1, 2])
+      trace.reply(trace.append(0, to, { term: 1, prev, prevTerm: 1, commit: prev }), { Term: 1, Success: true });
     each(i);
     trace.wait(100);
   });
@@ -49,7 +50,11 @@ describe('a hang is explained by', () => {
       { ...locking(1, at('KV.applyLoop')), ...holding(2, at('Raft.applier')) },
     ];
     const { cause, signs } = hung(locking(2, at('Raft.Snapshot')), one, other);
-    expect(cause?.facts).toMatchObject({ code: 'lock-cycle', cycle: ['Raft.Start', 'KV.applyLoop'], blocked: ['Raft.Snapshot'] });
+    expect(cause?.facts).toMatchObject({
+      code: 'lock-cycle',
+      cycle: ['Raft.Start', 'KV.applyLoop'],
+      blocked: ['Raft.Snapshot'],
+    });
     expect([cause?.code.map(({ did }) => did), signs]).toEqual([['waits', 'locked', 'waits', 'locked'], []]);
   });
 
@@ -57,13 +62,19 @@ describe('a hang is explained by', () => {
     const caller = { n: 1, waits: 'call', frames: [at('KV.move')], ...holding(2, at('KV.move'), 10) };
     const ended = { waits: 'ended', frames: [], ...holding(1, at('Raft.Snapshot')) };
     const explanation = hung({ ...locking(2, at('KV.Get')), n: 1 }, caller, locking(1, at('Raft.Start')), ended);
-    expect(told(explanation)).toMatch(/^cause: A lock is never released.* Raft\.Snapshot took.* raft\/raft\.go:20 raft\/raft\.go:30$/);
+    expect(told(explanation)).toMatch(
+      /^cause: A lock is never released.* Raft\.Snapshot took.* raft\/raft\.go:20 raft\/raft\.go:30$/,
+    );
   });
 
   it('no lock that was taken just now', () => {
     const trace = running(smallRun());
     const since = Number(trace.lines.at(-1)?.t) + 90_000;
-    stacks(trace, { ...locking(1, at('KV.Get')), since }, { waits: 'sleep', frames: [], ...holding(1, at('Raft.Start'), since) });
+    stacks(
+      trace,
+      { ...locking(1, at('KV.Get')), since },
+      { waits: 'sleep', frames: [], ...holding(1, at('Raft.Start'), since) },
+    );
     expect(explained(trace, HANG)).toMatchObject({ cause: null, ruledOut: expect.arrayContaining(['deadlock']) });
   });
 
@@ -73,28 +84,57 @@ describe('a hang is explained by', () => {
     trace.state(0, { log: { '@': `1-${y}` } }).save(0);
     for (const to of [1, 2]) {
       const id = trace.append(0, to, { term: 1, prev: 1, prevTerm: 1, log: `${y}`, commit: 1 });
-      trace.state(to, { log: { '@': `1-${y}` } }).save(to).reply(id, { Term: 1, Success: true });
+      trace
+        .state(to, { log: { '@': `1-${y}` } })
+        .save(to)
+        .reply(id, { Term: 1, Success: true });
     }
     trace.state(0, { commitIndex: 2 });
-    running(trace, (i) => {
-      if (i === 0) for (const n of [1, 2]) trace.state(n, { commitIndex: 2 }).add({ e: 'apply', n, index: 2, command: 'y' });
-      answer(ask(trace, `m${i}`, { from: 0, to: 1, m: 'KV.Move', at: at('KV.move') }), `m${i}`, '');
-    }, 2);
-    stacks(trace, { waits: 'send', frames: [at('Raft.applier')] }, { waits: 'call', frames: [at('KV.move'), at('KV.applyLoop')] });
+    running(
+      trace,
+      (i) => {
+        if (i === 0)
+          for (const n of [1, 2]) trace.state(n, { commitIndex: 2 }).add({ e: 'apply', n, index: 2, command: 'y' });
+        answer(ask(trace, `m${i}`, { from: 0, to: 1, m: 'KV.Move', at: at('KV.move') }), `m${i}`, '');
+      },
+      2,
+    );
+    stacks(
+      trace,
+      { waits: 'send', frames: [at('Raft.applier')] },
+      { waits: 'call', frames: [at('KV.move'), at('KV.applyLoop')] },
+    );
     const explanation = explained(trace, HANG);
-    expect(told(explanation)).toMatch(/^cause: The service has stopped reading.* entry 2 .*KV\.applyLoop is busy: KV\.move waits for the reply.* kv\/server\.go:60 /);
-    expect(explanation.signs[0]?.facts).toMatchObject({ code: 'calls-again', times: 30, replies: [{ fields: [['Err', '""']] }] });
+    expect(told(explanation)).toMatch(
+      /^cause: The service has stopped reading.* entry 2 .*KV\.applyLoop is busy: KV\.move waits for the reply.* kv\/server\.go:60 /,
+    );
+    expect(explanation.signs[0]?.facts).toMatchObject({
+      code: 'calls-again',
+      times: 30,
+      replies: [{ fields: [['Err', '""']] }],
+    });
   });
 
   it('a handler that nobody wakes', () => {
     const trace = running(ask(get(smallRun(), 1), 'a', { client: 0, op: 1 }));
     const explanation = explained(stacks(trace, { waits: 'receive', frames: [at('KV.Get')] }), HANG);
-    expect(told(explanation)).toMatch(/^cause: A server doesn’t answer.* KV\.Get waits to receive.* kv\/server\.go:50$/);
+    expect(told(explanation)).toMatch(
+      /^cause: A server doesn’t answer.* KV\.Get waits to receive.* kv\/server\.go:50$/,
+    );
+  });
+
+  it('a call from the test that sends to nobody', () => {
+    const trace = running(smallRun()).add({ e: 'place', id: 99, file: 'kv/kv_test.go', line: 1, func: 'TestShutdown' });
+    expect(told(explained(stacks(trace, { n: null, waits: 'send', frames: [at('KV.Get'), 99] }), HANG))).toMatch(
+      /^cause: A call from the test doesn’t return.* KV\.Get waits to send.* kv\/server\.go:50$/,
+    );
   });
 
   it('what the servers keep answering, if nothing else', () => {
     const trace = get(smallRun(), 1);
-    running(trace, (i) => answer(ask(trace, `a${i}`, { client: 0, op: 1, to: i % 3 }), `a${i}`, i % 3 ? 'ErrWrongLeader' : 'ErrWrongGroup'));
+    running(trace, (i) =>
+      answer(ask(trace, `a${i}`, { client: 0, op: 1, to: i % 3 }), `a${i}`, i % 3 ? 'ErrWrongLeader' : 'ErrWrongGroup'),
+    );
     expect(told(explained(trace, HANG))).toMatch(
       /^sign: An operation never returns.* get of key “k”\. The last replies: Err ErrWrongGroup \(10\); Err ErrWrongLeader \(20\)\. kv\/server\.go:50$/,
     );
@@ -102,7 +142,11 @@ describe('a hang is explained by', () => {
 });
 
 /** A client's commands go through the log. `before` runs ahead of each phase. */
-function commands(count: number, before: (trace: TraceWriter, phase: string) => unknown = () => {}, resend = false): TraceWriter {
+function commands(
+  count: number,
+  before: (trace: TraceWriter, phase: string) => unknown = () => {},
+  resend = false,
+): TraceWriter {
   const trace = new TraceWriter().elect(0, 1, [1]);
   repeat(count, (i) => {
     const [index, entry] = [i + 1, trace.entry(1, i)];
@@ -124,7 +168,10 @@ function commands(count: number, before: (trace: TraceWriter, phase: string) => 
 
 describe('too much is explained by', () => {
   it.each([
-    ['send', /^cause: New entries wait for the next heartbeat.* 5 operations is 1\d\d ms: 101 ms until the leader sends/],
+    [
+      'send',
+      /^cause: New entries wait for the next heartbeat.* 5 operations is 1\d\d ms: 101 ms until the leader sends/,
+    ],
     ['apply', /^cause: Committed entries are applied late.* 101 ms until it’s applied.* raft\/raft\.go:10$/],
   ])('the phase that takes the time: %s', (slow, text) => {
     const trace = commands(5, (one, phase) => phase === slow && one.wait(100));
@@ -146,26 +193,41 @@ describe('too much is explained by', () => {
   it('who doesn’t shorten the log', () => {
     const why = (trace: TraceWriter) => told(explained(trace, 'logs were not trimmed'));
     expect(why(commands(9))).toMatch(/^cause: A server takes no snapshot\. n0 still has all 9 entries/);
-    expect(why(commands(9).add({ e: 'snapshot', n: 0, index: 8 }))).toMatch(/^cause: A snapshot doesn’t shorten the log\. n0.* index 8/);
+    expect(why(commands(9).add({ e: 'snapshot', n: 0, index: 8 }))).toMatch(
+      /^cause: A snapshot doesn’t shorten the log\. n0.* index 8/,
+    );
   });
 
   it('the fields that fill a snapshot', () => {
     const set = { '/kv/a': 1, '/replies/1': 1, '/replies/2': 1, '/replies/3': 1 };
     const trace = smallRun().add({ e: 'service', n: 1, index: 1, set, at: { replies: at('KV.applyLoop') } });
-    expect(told(explained(trace, 'snapshot too large'))).toMatch(/^sign: .* n1’s service has 3 values in replies and 1 value in kv.* kv\/server\.go:40$/);
+    expect(told(explained(trace, 'snapshot too large'))).toMatch(
+      /^sign: .* n1’s service has 3 values in replies and 1 value in kv.* kv\/server\.go:40$/,
+    );
   });
 });
 
 describe('a crash points to the program’s own lines', () => {
   it('in a panic', () => {
-    const said = ['panic: boom', 'panic', '\t/usr/lib/go/src/runtime/panic.go:7', '6.824/raft.(*Raft).ticker.func1()', '\traft/raft.go:12'];
+    const said = [
+      'panic: boom',
+      'panic',
+      '\t/usr/lib/go/src/runtime/panic.go:7',
+      '6.824/raft.(*Raft).ticker.func1()',
+      '\traft/raft.go:12',
+    ];
     expect(explained(smallRun(), 'panic: boom', { said }).cause?.code).toMatchObject([
       { did: 'failed', place: { file: 'raft/raft.go', line: 12, func: 'Raft.ticker' } },
     ]);
   });
 
   it('in a data race', () => {
-    const said = ['WARNING: DATA RACE', 'Write by goroutine 7:', '  6.824/raft.(*Raft).Start()', '      raft/raft.go:12'];
+    const said = [
+      'WARNING: DATA RACE',
+      'Write by goroutine 7:',
+      '  6.824/raft.(*Raft).Start()',
+      '      raft/raft.go:12',
+    ];
     expect(told(explained(smallRun(), 'DATA RACE: write at raft.go:12, read at raft.go:40', { said }))).toMatch(
       /^cause: A data race.* raft\/raft\.go:12 raft\/raft\.go:40$/,
     );
@@ -190,7 +252,9 @@ describe('a broken rule is the cause', () => {
   });
 
   it('unless it only shows what the test has said', () => {
-    const trace = smallRun().add({ e: 'apply', n: 2, index: 2, command: 'y' }).add({ e: 'apply', n: 1, index: 2, command: 'z' });
+    const trace = smallRun()
+      .add({ e: 'apply', n: 2, index: 2, command: 'y' })
+      .add({ e: 'apply', n: 1, index: 2, command: 'z' });
     const { signs } = explained(trace, DIFFER);
     expect(signs.map(({ facts }) => facts.code)).toEqual(['two-commands-applied']);
   });

@@ -13,7 +13,7 @@ import { ownEntry } from './commits.ts';
 import { type Course, courseOf, type Mark } from './course.ts';
 import { crashClues } from './crash.ts';
 import { lateFirstHeartbeat, whyLeadersChange } from './disruptions.ts';
-import { lockClues, withApplyLoop } from './goroutines.ts';
+import { lockClues, testWaits, withApplyLoop } from './goroutines.ts';
 import { entriesSentAgain, flood, largestState, whyLogIsLong } from './load.ts';
 import { whySlow } from './speed.ts';
 import { whyStuck } from './standstill.ts';
@@ -99,7 +99,9 @@ const INQUIRIES: Readonly<Record<Failure, (run: Run) => Inquiry>> = {
   'no-agreement': (run) => orElse(stuck(run), () => wrongIndex(run)),
   'no-leader': stuck,
   'not-completed': stuck,
-  hang: stuck,
+  'not-stopped': stuck,
+  // A test that is ended at its deadline may just be slow.
+  hang: (run) => orElse(stuck(run), () => (isMoving(run) ? slow(run) : { causes: [] })),
   'terms-change': (run) => ({
     causes: run.rafts.flatMap((course) => [...whyLeadersChange(course, 0, 1), ...lateFirstHeartbeat(course)]),
   }),
@@ -131,7 +133,10 @@ const INQUIRIES: Readonly<Record<Failure, (run: Run) => Inquiry>> = {
   panic: (run) => ({ causes: crashClues(run.verdict, false, run.end) }),
   'data-race': (run) => ({ causes: crashClues(run.verdict, true, run.end) }),
   // Whatever the test wanted, a cluster that stands still may be why. Only a deadlock surely is.
-  unknown: (run) => ({ ...stuck(run), causes: locksIn(run), signs: stuck(run).causes }),
+  unknown: (run) => {
+    const inquiry = stuck(run);
+    return { ...inquiry, causes: locksIn(run), signs: inquiry.causes };
+  },
 };
 
 /** The second is asked only if the first has nothing to show. */
@@ -177,6 +182,9 @@ function slow(run: Run): Inquiry {
   return { causes: isRetrying ? [...changes, ...time] : [...time, ...changes] };
 }
 
+const isMoving = ({ calls, end }: Run) =>
+  calls.operations.some(({ at, operation }) => at > end.at - WINDOW && operation.end);
+
 const locksIn = ({ stacks, recording }: Run): Clue[] => (stacks ? lockClues(stacks, recording.steps) : []);
 
 const STAGES = ['election', 'replication', 'commit', 'apply'] as const;
@@ -207,7 +215,7 @@ function stuck(run: Run): Inquiry {
     ...STAGES.filter((stage) => !isUnclear && judged.length > 0 && judged.every(({ clear }) => clear?.includes(stage))),
   ];
   if (isUnclear) return { causes: locks, signs: [...silent, ...raft, ...service], ruledOut };
-  const causes = [...locks, ...silent, ...raft, ...service, ...flooding];
+  const causes = [...locks, ...silent, ...raft, ...service, ...testWaits(stacks, recording.steps), ...flooding];
   return { causes, signs: reasonsOf(false), ruledOut };
 }
 

@@ -28,6 +28,14 @@ const ROUNDS = 8;
 const isRefused = ({ told, answer }: RecordedMessage) =>
   answer?.told.success === false && (answer.told.term ?? 0) <= (told.term ?? 0);
 
+/** Heartbeats don't end a row of refusals: some leaders send them from a place that always fits. */
+function refusalsIn(requests: readonly RecordedMessage[]): RecordedMessage[] {
+  const taken = requests.findLastIndex((request) => request.answer?.told.success === true && carriedBy(request) > 0);
+  const refused = requests.slice(taken + 1).filter(isRefused);
+  const answered = requests.findLast(({ answer }) => answer !== null);
+  return (answered?.sentAt ?? 0) - (refused.at(-1)?.sentAt ?? 0) < LONG ? refused : [];
+}
+
 /** The first of the leader's entries up to `last` that the follower lacks; null: it has all. */
 function firstLacking(leader: Server, follower: Server, last: LogIndex): LogIndex | null {
   if (lastEntry(follower).index < leader.log.base) return lastEntry(follower).index + 1;
@@ -59,8 +67,7 @@ export function whyBehind(course: Course, tenure: Tenure, from: Tick, hasLogs: b
       (request) =>
         request.to === follower.id && request.sentAt >= since && connected.some(({ id }) => id === request.from),
     );
-    const taken = requests.findLastIndex(({ answer }) => answer?.told.success === true);
-    const refused = requests.slice(taken + 1).filter(isRefused);
+    const refused = refusalsIn(requests);
     const pair = { node: leader.id, follower: follower.id };
     const lag: Lag = { course, tenure, leader, follower, pair, index, span: end.at - since, requests, refused };
     return silence(lag) ?? snapshots(lag) ?? refusals(lag) ?? acceptances(lag) ?? behind(lag);

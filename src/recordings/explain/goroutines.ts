@@ -5,7 +5,7 @@ import type { Waiter } from '../../model/clueFacts.ts';
 import type { CodePlace, CodePointer, Goroutine, Stacks } from '../../model/codePlace.ts';
 import type { NodeId, Tick } from '../../model/ids.ts';
 import type { RecordedStep } from '../import/recording.ts';
-import { cause, groupsOf, LONG } from './clue.ts';
+import { cause, groupsOf, LONG, symptom } from './clue.ts';
 import type { Mark } from './course.ts';
 
 /** Many programs wrap their locks in methods that print something. */
@@ -114,6 +114,26 @@ function clueOf(
   const own =
     waits === 'send' || waits === 'call' ? [pointerTo(holder, mark), taken] : [taken, pointerTo(holder, mark)];
   return cause(facts, mark, nodes, [...own, others[0] && pointerTo(others[0], mark)]);
+}
+
+const isOfTester = ({ file }: CodePlace) => /(_test|(^|\/)(test|config|kvtest))\.go$|^tester1\//.test(file);
+
+/** A goroutine of the test has called the program, and has long been waiting there for something other than a lock or a server. */
+export function testWaits(stacks: Stacks | undefined, steps: readonly RecordedStep[]): Clue[] {
+  const [first] = (stacks?.goroutines ?? [])
+    .filter(({ waits, since, frames }) => {
+      const isCalled = frames.some(isOfTester) && !frames.slice(0, 1).every(isOfTester);
+      return (
+        isCalled && /send|receive|select|cond|group/.test(waits) && since !== null && (stacks?.at ?? 0) - since >= LONG
+      );
+    })
+    .sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
+  if (!stacks || !first) return [];
+  const mark = markAt(steps, first.since ?? 0);
+  const facts = { code: 'test-waits', waiter: waiterOf(first), span: stacks.at - (first.since ?? 0) } as const;
+  // Whoever receives may be waiting for something that has good reasons not to happen.
+  const make = first.waits === 'send' ? cause : symptom;
+  return [make(facts, mark, first.node === null ? [] : [first.node], [pointerTo(first, mark)])];
 }
 
 /** The goroutine that handles a request on a server: the one that has waited longest. */

@@ -12,7 +12,12 @@ const cut = (trace: TraceWriter, n: number) => {
 const stand = (trace: TraceWriter, n: number, term: number) =>
   trace.state(n, { currentTerm: term, votedFor: n, state: 'Candidate' }).save(n);
 
-const ballot = (n: number, term: number, last = 0) => ({ Term: term, CandidateId: n, LastLogIndex: last, LastLogTerm: last });
+const ballot = (n: number, term: number, last = 0) => ({
+  Term: term,
+  CandidateId: n,
+  LastLogIndex: last,
+  LastLogTerm: last,
+});
 
 let lost = 1_000_000;
 const lose = (trace: TraceWriter, from: number, to: number, m: string, args: TraceObject) =>
@@ -23,7 +28,10 @@ function beat(trace: TraceWriter, followers = [1, 2], args: { prev?: number; com
   const { prev = 1, commit = 1, term = 1 } = args;
   repeat(30, () => {
     for (const to of followers)
-      trace.reply(trace.append(0, to, { term, prev, prevTerm: Math.min(prev, 1), commit }), { Term: term, Success: true });
+      trace.reply(trace.append(0, to, { term, prev, prevTerm: Math.min(prev, 1), commit }), {
+        Term: term,
+        Success: true,
+      });
     trace.wait(100);
   });
   return trace;
@@ -55,7 +63,8 @@ describe('without a leader, the explanation names', () => {
     const trace = cut(new TraceWriter(), 2);
     repeat(6, (i) => {
       stand(stand(trace.wait(300), 0, i + 1), 1, i + 1);
-      for (const n of [0, 1]) trace.reply(trace.call(n, 1 - n, 'RequestVote', ballot(n, i + 1)), { Term: i + 1, VoteGranted: false });
+      for (const n of [0, 1])
+        trace.reply(trace.call(n, 1 - n, 'RequestVote', ballot(n, i + 1)), { Term: i + 1, VoteGranted: false });
     });
     const explanation = explained(trace, NO_LEADER);
     expect(told(explanation)).toMatch(/^cause: The votes are split.* In 6 of 6 terms.* after 312 ms/);
@@ -66,7 +75,10 @@ describe('without a leader, the explanation names', () => {
     const trace = cut(smallRun(), 0);
     repeat(6, (i) => {
       const id = stand(trace.wait(300), 1, i + 2).call(1, 2, 'RequestVote', ballot(1, i + 2, 1));
-      trace.state(2, { currentTerm: i + 2 }).save(2).reply(id, { Term: i + 2, VoteGranted: false });
+      trace
+        .state(2, { currentTerm: i + 2 })
+        .save(2)
+        .reply(id, { Term: i + 2, VoteGranted: false });
     });
     expect(explained(trace, NO_LEADER).cause).toMatchObject({ facts: { node: 'n2', candidate: 'n1' } });
   });
@@ -89,7 +101,9 @@ describe('without a leader, the explanation names', () => {
       stand(trace.wait(300), 0, i + 1);
       for (const to of [1, 2]) lose(trace, 0, to, 'RequestVote', ballot(0, i + 1));
     });
-    expect(told(explained(trace, NO_LEADER))).toMatch(/^sign: Elections without a winner.* 6 elections.* 12 not answered/);
+    expect(told(explained(trace, NO_LEADER))).toMatch(
+      /^sign: Elections without a winner.* 6 elections.* 12 not answered/,
+    );
   });
 
   it('nothing if the test lets no majority talk', () => {
@@ -110,12 +124,16 @@ describe('when the term changes, the explanation names', () => {
   it('a follower that has just heard the leader', () => {
     const trace = beat(smallRun());
     trace.reply(trace.append(0, 1, { term: 1, prev: 1, prevTerm: 1, commit: 1 }), { Term: 1, Success: true });
-    expect(told(explained(trace.wait(20).elect(1, 2, [2, 0], last), CHANGED))).toMatch(/^cause: A follower stands.* only 2\d ms/);
+    expect(told(explained(trace.wait(20).elect(1, 2, [2, 0], last), CHANGED))).toMatch(
+      /^cause: A follower stands.* only 2\d ms/,
+    );
   });
 
   it('a leader that has been silent', () => {
     const trace = beat(smallRun()).wait(400).elect(1, 2, [2, 0], last);
-    expect(told(explained(trace, CHANGED))).toMatch(/^cause: Heartbeats are too rare.* n0 sent n1 nothing for 5\d\d ms/);
+    expect(told(explained(trace, CHANGED))).toMatch(
+      /^cause: Heartbeats are too rare.* n0 sent n1 nothing for 5\d\d ms/,
+    );
   });
 
   it('no cause if the heartbeats were lost', () => {
@@ -135,26 +153,47 @@ describe('with a leader, the explanation names', () => {
   it('a follower that it has forgotten', () => {
     const { trace } = second(1);
     trace.state(0, { commitIndex: 2 });
-    expect(told(explained(beat(trace, [1], { prev: 2 }), NO_AGREEMENT))).toMatch(/^cause: The leader has stopped sending.* n0 sent n2 nothing/);
+    expect(told(explained(beat(trace, [1], { prev: 2 }), NO_AGREEMENT))).toMatch(
+      /^cause: The leader has stopped sending.* n0 sent n2 nothing/,
+    );
+  });
+
+  it('refusals of the same request, between heartbeats that always fit', () => {
+    const { trace, y } = second(1);
+    repeat(20, () => {
+      for (const to of [1, 2]) trace.reply(trace.wait(50).append(0, to, { term: 1 }), { Term: 1, Success: true });
+      trace.reply(trace.append(0, 2, { term: 1, prev: 2, prevTerm: 1, log: `${y}` }), { Term: 1, Success: false });
+    });
+    expect(told(explained(trace, NO_AGREEMENT))).toMatch(
+      /^cause: The leader asks for the same place.* n2 refused 20 requests/,
+    );
   });
 
   it('an entry that is never sent', () => {
-    expect(told(explained(beat(second().trace), NO_AGREEMENT))).toMatch(/^cause: The leader doesn’t send an entry\. n1 lacks n0’s entry 2/);
+    expect(told(explained(beat(second().trace), NO_AGREEMENT))).toMatch(
+      /^cause: The leader doesn’t send an entry\. n1 lacks n0’s entry 2/,
+    );
   });
 
   it('a follower that doesn’t keep what it accepts', () => {
     const { trace, y } = second();
     repeat(15, () => {
       for (const to of [1, 2])
-        trace.reply(trace.wait(50).append(0, to, { term: 1, prev: 1, prevTerm: 1, log: `${y}`, commit: 1 }), { Term: 1, Success: true });
+        trace.reply(trace.wait(50).append(0, to, { term: 1, prev: 1, prevTerm: 1, log: `${y}`, commit: 1 }), {
+          Term: 1,
+          Success: true,
+        });
     });
-    expect(explained(trace, NO_AGREEMENT).cause).toMatchObject({ facts: { code: expect.stringMatching(/not-kept|without-storing/) } });
+    expect(explained(trace, NO_AGREEMENT).cause).toMatchObject({
+      facts: { code: expect.stringMatching(/not-kept|without-storing/) },
+    });
   });
 
   it('only the follower, if the requests to it are lost', () => {
     const { trace } = second();
     repeat(15, () => {
-      for (const to of [1, 2]) lose(trace.wait(50), 0, to, 'AppendEntries', { Term: 1, PrevLogIndex: 1, PrevLogTerm: 1 });
+      for (const to of [1, 2])
+        lose(trace.wait(50), 0, to, 'AppendEntries', { Term: 1, PrevLogIndex: 1, PrevLogTerm: 1 });
     });
     expect(told(explained(trace, NO_AGREEMENT))).toMatch(/^sign: A follower doesn’t catch up.* no reply to 15/);
   });
@@ -177,12 +216,19 @@ describe('with a leader, the explanation names', () => {
     for (const n of [0, 1, 2]) trace.state(n, { commitIndex: 2 });
     for (const n of [0, 1]) trace.add({ e: 'apply', n, index: 2, command: 'y' });
     cut(beat(trace, [1, 2], { prev: 2, commit: 2 }), 2).add({ e: 'crash', n: 2 });
-    expect(told(explained(trace, NO_AGREEMENT))).toMatch(/^cause: Committed entries aren’t applied\. n2 .* after index 1/);
+    expect(told(explained(trace, NO_AGREEMENT))).toMatch(
+      /^cause: Committed entries aren’t applied\. n2 .* after index 1/,
+    );
   });
 
   it('nothing if all is well, and then opens at the failure', () => {
     const trace = beat(smallRun());
     const ruledOut = ['election', 'replication', 'commit', 'apply'];
-    expect(explained(trace, NO_AGREEMENT)).toMatchObject({ cause: null, signs: [], ruledOut, step: trace.open().steps.length });
+    expect(explained(trace, NO_AGREEMENT)).toMatchObject({
+      cause: null,
+      signs: [],
+      ruledOut,
+      step: trace.open().steps.length,
+    });
   });
 });

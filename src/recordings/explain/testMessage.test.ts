@@ -4,15 +4,57 @@ import { testMessage } from './testMessage.ts';
 const FAIL = '--- FAIL: TestX (1.00s)';
 
 it.each([
-  [['Test (2B): agreement despite failure ...', 'n1 Failed to send', '    config.go:609: one(4) failed to reach agreement', FAIL], 'one(4) failed to reach agreement', 'no-agreement'],
-  [['    test_test.go:382: history is not linearizable', 'S1 expected a reply', FAIL], 'history is not linearizable', 'not-linearizable'],
-  [['    x_test.go:3: starting', 'Fatal: expected one leader, got none', '        /src/raft1/test.go:12', FAIL], 'expected one leader, got none', 'no-leader'],
-  [['2009/11/10 23:00:35 1: log map[1:7]', '2009/11/10 23:00:35 apply error: commit index=3 server=1 5 != server=0 9', 'exit status 1', 'FAIL\t6.5840/raft\t1s'], 'apply error: commit index=3 server=1 5 != server=0 9', 'commands-differ'],
-  [['apply error: server 0 apply out of order, expected index 2, got 4'], 'apply error: server 0 apply out of order, expected index 2, got 4', 'out-of-order'],
+  [
+    [
+      'Test (2B): agreement despite failure ...',
+      'n1 Failed to send',
+      '    config.go:609: one(4) failed to reach agreement',
+      FAIL,
+    ],
+    'one(4) failed to reach agreement',
+    'no-agreement',
+  ],
+  [
+    ['    test_test.go:382: history is not linearizable', 'S1 expected a reply', FAIL],
+    'history is not linearizable',
+    'not-linearizable',
+  ],
+  [
+    ['    x_test.go:3: starting', 'Fatal: expected one leader, got none', '        /src/raft1/test.go:12', FAIL],
+    'expected one leader, got none',
+    'no-leader',
+  ],
+  [
+    [
+      '2009/11/10 23:00:35 1: log map[1:7]',
+      '2009/11/10 23:00:35 apply error: commit index=3 server=1 5 != server=0 9',
+      'exit status 1',
+      'FAIL\t6.5840/raft\t1s',
+    ],
+    'apply error: commit index=3 server=1 5 != server=0 9',
+    'commands-differ',
+  ],
+  [
+    ['apply error: server 0 apply out of order, expected index 2, got 4'],
+    'apply error: server 0 apply out of order, expected index 2, got 4',
+    'out-of-order',
+  ],
   [['    test_test.go:1: expected index 2, got 3', FAIL], 'expected index 2, got 3', 'wrong-index'],
-  [['WARNING: DATA RACE', 'Write at 0x00 by goroutine 7:', '    testing.go:1399: race detected during execution of test'], 'WARNING: DATA RACE', 'data-race'],
+  [
+    [
+      'WARNING: DATA RACE',
+      'Write at 0x00 by goroutine 7:',
+      '    testing.go:1399: race detected during execution of test',
+    ],
+    'WARNING: DATA RACE',
+    'data-race',
+  ],
   [['panic: test timed out after 10m0s', 'running tests:'], 'panic: test timed out after 10m0s', 'hang'],
-  [['panic: runtime error: index out of range [3]', '\traft/raft.go:12'], 'panic: runtime error: index out of range [3]', 'panic'],
+  [
+    ['panic: runtime error: index out of range [3]', '\traft/raft.go:12'],
+    'panic: runtime error: index out of range [3]',
+    'panic',
+  ],
   [['    my_test.go:9: the moon is too small', 'S2 failed to vote', FAIL], 'the moon is too small', 'unknown'],
   [['S2 has an error', '2009/11/10 23:00:35 can’t decode'], 'can’t decode', 'unknown'],
   [['Test (2A): election after network failure ...', 'S2 failed to vote', FAIL], null, 'unknown'],

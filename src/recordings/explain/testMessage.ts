@@ -24,7 +24,9 @@ const MESSAGES: readonly (readonly [Failure, RegExp])[] = [
   ['not-linearizable', /history is not linearizable/],
   ['too-slow', /Operations completed too slowly|too few ops|few gets finished/],
   ['too-long', /test took longer than/],
-  ['not-completed', /(did not|didn't) (complete|finish|recover)|^Didn't recover|expected \d+ completions with/],
+  ['not-completed', /(did not|didn't) (complete|finish|recover)|^Didn't recover|expected \d+ completions/],
+  ['not-completed', /(join|leave)(Groups)? failed/i],
+  ['not-stopped', /didn't stop after shutdown/],
   ['rpcs-to-elect', /RPCs \(\d+\) to elect/],
   ['rpcs-when-idle', /too many RPCs \(\d+\) for 1 second/],
   ['rpcs-to-agree', /too many RPCs/],
@@ -35,9 +37,14 @@ const MESSAGES: readonly (readonly [Failure, RegExp])[] = [
   ['wrong-configuration', /^wanted \d+ groups|^missing group|-> invalid group|too much larger than min|non-minimal/],
   ['wrong-configuration', /^(Num|Shards|Groups|len\(Groups\)) wrong|Groups is wrong|^wrong servers for gid/],
   ['wrong-configuration', /^expected shard \d+ on gid|should increase Config\.Num|wrong num \d+|a member (of|after)/],
+  ['wrong-configuration', /^too many shards|but shouldn't have|^Static wrong|^JoinBalance failed/],
   ['wrong-value', /get wrong value|(missing|duplicate|wrong order for) element|^Get\(.*\): expected/],
   ['wrong-value', /^(Get )?wrong (value|version|error)|^(Get( value)?|Put) err|wrong expecting|Wrong number of puts/i],
   ['wrong-value', /to fail with Err|happen more than once|two clients acquired|puts on server|never returned ErrMaybe/],
+  [
+    'wrong-value',
+    /^error: (new value|nv|old|incorrect len) |^\d+: (Get .* err|(get|put) failed)|^Put (failed|.* err) /,
+  ],
 ];
 
 const kindOf = (message: string): Failure => MESSAGES.find(([, words]) => words.test(message))?.[0] ?? 'unknown';

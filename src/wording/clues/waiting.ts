@@ -110,6 +110,11 @@ export const WAITING_CLUES: ClueTexts<WaitingClue> = {
           'Check who should wake it, also when the leader has changed, or the entry was applied first.',
       ),
   },
+  'test-waits': {
+    title: 'A call from the test doesn’t return',
+    detail: ({ waiter, span: time }) =>
+      `For ${span(time)}, ${doing(waiter)}. Check who should end that wait, also after a shutdown or a change of leader.`,
+  },
   'calls-again': {
     title: 'A server repeats a request for ever',
     detail: ({ node, request, times, span: time, replies }) =>
