@@ -38,7 +38,6 @@ function ReasonButton({ first }: { readonly first: Reason }) {
   const often = here < 0 || places.length === 1 ? `${times} times` : `${here + 1} of ${times}. Next…`;
   return (
     <>
-      {' '}
       <button
         type="button"
         className={`finding ${first.kind}`}
