@@ -159,10 +159,10 @@ describe('with a leader, the explanation names', () => {
   });
 
   it('refusals of the same request, between heartbeats that always fit', () => {
-    const { trace, y } = second(1);
+    const { trace } = second(1);
     repeat(20, () => {
       for (const to of [1, 2]) trace.reply(trace.wait(50).append(0, to, { term: 1 }), { Term: 1, Success: true });
-      trace.reply(trace.append(0, 2, { term: 1, prev: 2, prevTerm: 1, log: `${y}` }), { Term: 1, Success: false });
+      trace.reply(trace.append(0, 2, { term: 1, prev: 2, prevTerm: 1 }), { Term: 1, Success: false });
     });
     expect(told(explained(trace, NO_AGREEMENT))).toMatch(
       /^cause: The leader asks for the same place.* n2 refused 20 requests/,
