@@ -153,6 +153,8 @@ export type Remark =
       readonly line: number;
     }
   | { readonly code: 'cut-line' | 'full' | 'time-goes-back'; readonly line: number }
+  /** empty-entries: entries of the logs are written as null. counts-from-zero: the program's first entry has the index 0. */
+  | { readonly code: 'empty-entries' | 'counts-from-zero' }
   /** The run seems to take only so many µs. */
   | { readonly code: 'time-unit'; readonly us: number }
   /** Of each server the name in the file, and the one that it has here. */
@@ -163,16 +165,25 @@ export type Remark =
 export const RECORDING_RULES = [
   'one-leader',
   'one-vote',
+  'terms',
   'term-kept',
   'vote-up-to-date',
+  'vote-given',
   'election-majority',
   'vote-saved',
   'entries-saved',
+  'restored',
   'log-matching',
+  'requests',
   'append',
+  'append-taken',
+  'progress',
+  'snapshots',
   'commit-current-term',
   'commit-majority',
+  'follower-commit',
   'leader-completeness',
+  'start-index',
   'same-commands',
   'apply-in-order',
   'linearizable',
@@ -188,7 +199,9 @@ export type Lack =
   | 'no-logs'
   | 'no-commands'
   | 'no-commit-index'
+  | 'no-progress'
   | 'no-saves'
+  | 'no-replies'
   | 'no-applied'
   | 'no-members'
   | 'no-clients'

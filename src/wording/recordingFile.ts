@@ -97,6 +97,10 @@ export function remarkText(remark: Remark): string {
       return `The recording reached its maximum size in line ${remark.line}. The rest of the run wasn’t checked.`;
     case 'time-goes-back':
       return `The time goes back in line ${remark.line}. The lines were checked in the order of the file. If you joined several files, sort their lines by time.`;
+    case 'empty-entries':
+      return 'The logs couldn’t be checked, because their entries are written as null. If an older raft-trace.go wrote the file, record it again.';
+    case 'counts-from-zero':
+      return 'The program counts its log from 0. Here the first entry is entry 1, as it is for the service.';
     case 'time-unit':
       return `The whole run takes only ${grouped(remark.us)} microseconds. If “t” is in milliseconds, multiply it by 1,000: its unit is the microsecond.`;
     case 'renamed':

@@ -1,7 +1,8 @@
 // Holds a server's own fields against what it sends. A message says of its sender's term, vote, commit index and log what the right
 // field must say, too, so that a wrong one is found out, whatever it is called.
-import { argsOf, type Chosen, ENTRY, methodKinds, SERVER, type Tally } from './fields.ts';
+import { argsOf, type Chosen, methodKinds, SERVER, type Tally } from './fields.ts';
 import { candidates } from './names.ts';
+import { createNumberingEvidence, NO_SHIFT, type Numbering, type Shift } from './numbering.ts';
 import type { MessageKind } from './recording.ts';
 import type { TraceLine } from './traceLine.ts';
 import {
@@ -16,14 +17,6 @@ import {
   valueAt,
 } from './values.ts';
 
-/**
- * How the places in a log are numbered. entry: each entry has its index in `field`. base: the first one's is that of `field` (null: 0)
- * plus `plus`.
- */
-export type Numbering =
-  | { readonly by: 'entry'; readonly field: string }
-  | { readonly by: 'base'; readonly field: string | null; readonly plus: 0 | 1 };
-
 /** What the messages say. */
 export interface Weighed {
   /** By meaning and field: `currentTerm=term`. */
@@ -32,23 +25,7 @@ export interface Weighed {
   readonly roles: ReadonlyMap<string, { leader: number; candidate: number }>;
   /** null: logs can't be read. */
   readonly numbering: Numbering | null;
-  /** The log of a server that starts has an entry in it that stands for the place before the first. */
-  readonly hasDummy: boolean;
-}
-
-/** The place of an entry in a list, from 0, counted from its end, where new ones are; or -1. */
-export function placeIn(runs: readonly EntryRun[], entry: number): number {
-  let after = 0;
-  let found = -1;
-  for (const [first, last] of runs) {
-    if (entry >= first && entry <= last) found = after + entry - first;
-    after += last - first + 1;
-  }
-  return found;
-}
-
-function lengthOf(runs: readonly EntryRun[]): number {
-  return runs.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  readonly shift: Shift;
 }
 
 /** Looks at all lines. Pauses every few thousand. */
@@ -71,10 +48,17 @@ export function* weigh(
     'nextIndex',
     'role',
   ].map(fieldsFor) as [string[], string[], string[], string[], string[], string[]];
-  const numberings = numberingsOf(shapes);
+  const numbering = createNumberingEvidence(entries, shapes);
+  const snapshotFields = fieldsFor('snapshotIndex');
   const kinds = methodKinds(shapes);
   const servers = new Map<number, Fields>();
-  let hasDummy = null as boolean | null;
+  /** The last look at each server that had a log. */
+  const looks = new Map<number, { fields: Fields; log: readonly EntryRun[] }>();
+  /** What is -1 at first, so that it counts from 0. `service`: the service is given an index 0. */
+  const fromZero = { log: false, snapshot: false, service: false };
+  let lowestCommit = Number.POSITIVE_INFINITY;
+  let firstCommit: number | undefined;
+  let lowestPrev = Number.POSITIVE_INFINITY;
 
   const tally = (what: string, agrees: boolean) => {
     const counts = tallies.get(what) ?? { agreed: 0, differed: 0 };
@@ -98,6 +82,8 @@ export function* weigh(
       roles.set(key, counts);
     }
     if (kind === 'RequestVote') for (const field of votes) tally(`votedFor=${field}`, intAt(own, field) === meOf(from));
+    const included = intAt(args, chosen.lastIncludedIndex);
+    if (included !== undefined) numbering.snapshot(included);
     if (kind !== 'AppendEntries') return;
     const commit = intAt(args, chosen.leaderCommit);
     if (commit !== undefined) {
@@ -105,74 +91,54 @@ export function* weigh(
     }
     const prev = intAt(args, chosen.prevLogIndex);
     if (prev === undefined) return;
+    lowestPrev = Math.min(lowestPrev, prev);
     for (const field of nexts) {
       const next = intsAt(own, field)?.get(meOf(to));
       if (next !== undefined) tally(`nextIndex=${field}`, next === prev + 1);
     }
     const [sent] = entriesAt(args, chosen.entries) ?? [];
     if (!sent) return;
+    if (prev === -1) fromZero.log = true;
     for (const field of logs) {
       const log = entriesAt(own, field);
-      const place = log ? placeIn(log, sent[0]) : -1;
-      tally(`log=${field}`, place >= 0);
-      if (place < 0) continue;
-      for (const { numbering, counts } of numberings) {
-        const index =
-          numbering.by === 'entry' ? intAt(entries[sent[0]], numbering.field) : firstIn(own, numbering) + place;
-        if (index === prev + 1) counts.agreed++;
-        else counts.differed++;
-      }
+      const isThere = log?.some(([first, last]) => sent[0] >= first && sent[0] <= last) === true;
+      tally(`log=${field}`, isThere);
+      if (log && isThere) numbering.sends(own, log, sent[0], prev + 1);
     }
+  }
+
+  function see({ n, is }: TraceLine & { e: 'state' }): void {
+    const own = Object.assign(servers.get(n) ?? (Object.create(null) as Fields), is);
+    servers.set(n, own);
+    lowestCommit = Math.min(lowestCommit, intAt(is, commits[0]) ?? lowestCommit);
+    if (!looks.has(n)) firstCommit ??= intAt(is, commits[0]);
+    if (intAt(is, snapshotFields[0]) === -1) fromZero.snapshot = true;
+    const log = entriesAt(own, logs[0]);
+    const before = looks.get(n) ?? null;
+    if (!log || (log === before?.log && snapshotFields.every((field) => valueAt(is, field) === undefined))) return;
+    numbering.see(own, log, before);
+    looks.set(n, { fields: { ...own }, log });
   }
 
   for (const [i, line] of lines.entries()) {
     if (i % 4096 === 4095) yield i / lines.length;
-    if (line.e === 'boot') servers.set(line.n, Object.create(null) as Fields);
-    if (line.e === 'state') {
-      const own = servers.get(line.n) ?? (Object.create(null) as Fields);
-      servers.set(line.n, Object.assign(own, line.is));
-      // The first look at a new server: its log is empty, so whatever is in it stands for "nothing yet".
-      const first = hasDummy === null ? entriesAt(own, logs[0]) : undefined;
-      if (first) hasDummy = lengthOf(first) > 0;
+    if (line.e === 'boot') {
+      servers.set(line.n, Object.create(null) as Fields);
+      looks.delete(line.n);
     }
+    if (line.e === 'state') see(line);
     if (line.e === 'call') hear(line, kinds.get(line.m));
+    if (line.e === 'snapshot' || line.e === 'restore') numbering.snapshot(line.index ?? -2);
+    if (line.e === 'start' && line.index === 0) fromZero.service = true;
   }
-  const hasSnapshots = lines.some(({ e }) => e === 'snapshot' || e === 'restore');
+  // The labs' services count from 1 whatever the log does. Then everything is shown as they count.
+  const isShifted = fromZero.log && !fromZero.service && !numbering.startsWithPlaceholder();
+  const isAhead = firstCommit === 1 && lowestCommit === 1 && lowestPrev === 0;
+  const shift: Shift = { log: 1, commit: lowestCommit === -1 ? 1 : 0, snapshot: fromZero.snapshot ? 1 : 0 };
   return {
     tallies,
     roles,
-    numbering: bestNumbering(numberings, hasDummy === true, hasSnapshots),
-    hasDummy: hasDummy === true,
+    numbering: numbering.best(),
+    shift: isShifted ? shift : { ...NO_SHIFT, commit: isAhead ? -1 : 0 },
   };
-}
-
-interface Guess {
-  readonly numbering: Numbering;
-  readonly counts: Tally;
-}
-
-function numberingsOf(shapes: Shapes): Guess[] {
-  const entry = candidates('entry', 'index', shapes.get(ENTRY) ?? new Map());
-  const bases = [null, ...candidates('server', 'snapshotIndex', shapes.get(SERVER) ?? new Map())];
-  const all: Numbering[] = [
-    ...entry.map((field) => ({ by: 'entry' as const, field })),
-    ...bases.flatMap((field) => ([0, 1] as const).map((plus) => ({ by: 'base' as const, field, plus }))),
-  ];
-  return all.map((numbering) => ({ numbering, counts: { agreed: 0, differed: 0 } }));
-}
-
-/** The index of the first place of a log. */
-export function firstIn(server: Fields, { field, plus }: Numbering & { by: 'base' }): number {
-  return (field === null ? 0 : (intAt(server, field) ?? 0)) + plus;
-}
-
-/** The numbering that nearly always fits. Of several that do the first: where no log was ever cut, many do. */
-function bestNumbering(guesses: readonly Guess[], hasDummy: boolean, hasSnapshots: boolean): Numbering | null {
-  const share = ({ counts }: Guess) => counts.agreed / (counts.agreed + counts.differed);
-  const tried = guesses.filter(({ counts }) => counts.agreed > 0);
-  const best = tried.reduce<Guess | null>((a, b) => (a === null || share(b) > share(a) + 0.01 ? b : a), null);
-  if (best) return share(best) >= 0.9 ? best.numbering : null;
-  const isUntried = guesses.every(({ counts }) => counts.agreed + counts.differed === 0);
-  // After a snapshot, an entry's place in the log no longer tells its index.
-  return isUntried && !hasSnapshots ? { by: 'base', field: null, plus: hasDummy ? 0 : 1 } : null;
 }

@@ -70,7 +70,8 @@ export function changeOf(
     added.push(entryOf(entry, keep + added.length + 1));
     rest.skip(1);
   }
-  const isSame = added.length === 0 && now.base === old.base && lastIndex(old) === keep;
+  const isSame =
+    added.length === 0 && now.base === old.base && now.baseTerm === old.baseTerm && lastIndex(old) === keep;
   return isSame ? null : { base: now.base, baseTerm: now.baseTerm, keep, added };
 }
 

@@ -49,13 +49,14 @@ const RULES = {
     ],
     log: [
       { has: /log|entr/, not: /snap|apply|chan|msg/, types: LIST },
-      { has: /./, not: /snap|apply|chan|msg/, types: LIST },
+      { has: /./, not: /snap|apply|chan|msg|peer/, types: LIST },
     ],
     commitIndex: [
       { has: new RegExp(`^commit(ed|ted)?${PLACE}?$`), types: INT },
       { has: new RegExp(`commit.*${PLACE}`), types: INT },
       { has: /commit/, types: INT },
     ],
+    lastApplied: [{ has: /appl(ied|y)/, not: /term|time|snap|count/, types: INT }],
     nextIndex: [{ has: /next/, types: INTS }],
     matchIndex: [{ has: /match/, types: INTS }],
     snapshotIndex: [
@@ -88,12 +89,13 @@ const RULES = {
     lastLogIndex: [
       { has: new RegExp(`last.*${PLACE}`), types: INT },
       { has: new RegExp(PLACE), types: INT },
+      { has: /loglen(gth)?$/, types: INT },
     ],
     lastLogTerm: [
       { has: /last.*i?term/, types: INT },
       { has: /log.*term/, types: INT },
     ],
-    preVote: [{ has: /prevote|ispre/, types: BOOL }],
+    preVote: [{ has: /prevote|ispre|^pre$/, types: BOOL }],
   },
   RequestVoteReply: {
     term: TERM,
@@ -106,7 +108,7 @@ const RULES = {
     term: TERM,
     prevLogIndex: [
       { has: new RegExp(`^(pre|per|prv|last).*${PLACE}$`), types: INT },
-      { has: /^(prev|pre)(log)?$/, types: INT },
+      { has: /^(prev|pre)(log)?$|^prefixlen(gth)?$/, types: INT },
     ],
     prevLogTerm: [{ has: /^(pre|per|prv|last).*i?term$/, types: INT }],
     entries: [
@@ -152,6 +154,8 @@ export function candidates(struct: Struct, meaning: string, shape: Shape): strin
   const found: { path: string; rank: number }[] = [];
   for (const [path, types] of shape) {
     const parts = path.split('.');
+    // What lies behind a pointer back to the Raft is only a copy.
+    if (parts.slice(struct === 'server' ? 1 : 0, -1).some((part) => /^(rf|raft)$/i.test(part))) continue;
     const name = plain(parts.at(-1) ?? '');
     // A list in a struct of its own is what that struct is called: `log.data`.
     const outer = types.has('list') && parts.length > 1 ? plain(parts[0] ?? '') : name;

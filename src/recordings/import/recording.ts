@@ -131,6 +131,8 @@ export type RecordedAction =
       readonly node: NodeId;
       readonly is: RecordedChange;
       readonly isSeen: boolean;
+      /** Its own field. The picture goes by the applied commands instead. */
+      readonly lastApplied?: LogIndex;
       /** The lines that set the fields in `is`. */
       readonly places?: PlacesByField | undefined;
     }
@@ -147,8 +149,8 @@ export type RecordedAction =
       readonly isRestored: boolean;
       readonly places: PlacesByField | undefined;
     }
-  /** The server gave its state to the disk. */
-  | { readonly kind: 'saved'; readonly node: NodeId; readonly bytes: number }
+  /** The server gave its state to the disk. With `snapshotBytes`, it has also replaced its snapshot, and by none if that is 0. */
+  | { readonly kind: 'saved'; readonly node: NodeId; readonly bytes: number; readonly snapshotBytes?: number }
   | { readonly kind: 'applied'; readonly node: NodeId; readonly index: LogIndex; readonly value: string }
   /** It handed the service a snapshot that another server had sent. */
   | { readonly kind: 'restored'; readonly node: NodeId; readonly index: LogIndex | null }

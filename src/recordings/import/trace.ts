@@ -7,10 +7,12 @@ import { opBytes } from '../../model/kv.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Remark } from '../../model/recording.ts';
 import { type Cast, serverId } from './cast.ts';
-import { firstIn, type Weighed } from './evidence.ts';
+import type { Weighed } from './evidence.ts';
 import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
-import { changeOf, type HeldLog, NOTHING_HELD, withoutFirst } from './heldLog.ts';
+import { changeOf, type HeldLog, NOTHING_HELD } from './heldLog.ts';
 import { addLine, noLines } from './importer.ts';
+import { replyFields, requestFields } from './messageFields.ts';
+import { heldLogOf, type LogReading, type Shift, shifted } from './numbering.ts';
 import { createUnanswered } from './oneWay.ts';
 import { type Places, placesByMeaning } from './places.ts';
 import type { MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
@@ -18,7 +20,7 @@ import { createRoles } from './roles.ts';
 import { createServiceTeller } from './serviceLines.ts';
 import type { Tape } from './tape.ts';
 import type { CallId, TraceLine } from './traceLine.ts';
-import { boolAt, entriesAt, type Fields, intAt, intsAt, isFields, textOfValue, valueAt } from './values.ts';
+import { boolAt, type Fields, intAt, intsAt, isFields, textOfValue, valueAt } from './values.ts';
 
 const numberOf = (id: NodeId) => Number(id.slice(1));
 
@@ -29,6 +31,8 @@ interface Server {
   places: PlacesByField | undefined;
   log: HeldLog;
   told: RecordedChange;
+  isSeen: boolean;
+  lastApplied: LogIndex;
   /** Its commit index by the messages, for servers whose own can't be read. */
   committed: LogIndex | undefined;
   /** The same for its term: the highest that it has sent. */
@@ -40,6 +44,8 @@ const newServer = (): Server => ({
   places: undefined,
   log: NOTHING_HELD,
   told: {},
+  isSeen: false,
+  lastApplied: 0,
   committed: undefined,
   term: undefined,
 });
@@ -65,6 +71,10 @@ interface Told {
 export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): Generator<number, Told> {
   const { entries, cast, places, kinds, chosen, weighed } = understood;
   const own = chosen(SERVER);
+  const { numbering, shift } = weighed;
+  const reading: LogReading = { entries, numbering, shift, server: own, entry: chosen(ENTRY) };
+  /** The index of each server's last snapshot. */
+  const snapshots = new Map<number, LogIndex>();
   let hasGaps = false;
   const entryOf = createEntries(entries, chosen(ENTRY), () => {
     hasGaps = true;
@@ -89,23 +99,6 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     return fresh;
   };
 
-  /** What a server holds, by its fields; null: its log can't be read. */
-  function logOf({ fields }: Server): HeldLog | null {
-    const runs = entriesAt(fields, own.log);
-    const { numbering, hasDummy } = weighed;
-    if (!runs || !numbering || chosen(ENTRY).term === null) return null;
-    const [head] = runs[0] ?? [];
-    const first = numbering.by === 'base' ? firstIn(fields, numbering) : intAt(entries[head ?? -1], numbering.field);
-    if (first === undefined) return runs.length === 0 ? { ...NOTHING_HELD, base: baseOf(fields) } : null;
-    const isDummy = hasDummy && runs.length > 0;
-    const baseTerm = isDummy
-      ? (intAt(entries[head ?? -1], chosen(ENTRY).term) ?? 0)
-      : (intAt(fields, own.snapshotTerm) ?? 0);
-    return isDummy ? { base: first, baseTerm, runs: withoutFirst(runs) } : { base: first - 1, baseTerm, runs };
-  }
-
-  const baseOf = (fields: Fields) => intAt(fields, own.snapshotIndex) ?? 0;
-
   /** The state as it is now, as far as it differs from what has been told before. */
   function news(n: number, server: Server): RecordedChange | null {
     const { fields, told } = server;
@@ -116,14 +109,14 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     if (vote !== undefined && vote !== told.votedFor) is.votedFor = vote;
     const role = roles.by(n, fields, term);
     if (role !== undefined && role !== told.role) is.role = role;
-    const commit = own.commitIndex ? intAt(fields, own.commitIndex) : server.committed;
+    const commit = own.commitIndex ? shifted(intAt(fields, own.commitIndex), shift.commit) : server.committed;
     if (commit !== undefined && commit !== told.commitIndex) is.commitIndex = commit;
     for (const meaning of ['nextIndex', 'matchIndex'] as const) {
-      const now = perServer(intsAt(fields, own[meaning]), n, cast);
+      const now = perServer(intsAt(fields, own[meaning]), n, cast, meaning, shift);
       if (now && JSON.stringify(now) !== JSON.stringify(told[meaning])) is[meaning] = now;
     }
     Object.assign(told, is);
-    const log = logOf(server);
+    const log = heldLogOf(fields, snapshots.get(n) ?? 0, reading);
     const change = log && changeOf(server.log, log, entryOf);
     if (log && change) {
       server.log = log;
@@ -134,9 +127,18 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
 
   function look(us: number, n: number, isSeen: boolean): void {
     const server = serverOf(n);
-    const is = news(n, server);
-    const set = is && isSeen && placesByMeaning(Object.keys(is), own, server.places);
-    if (is) tape.add(us, { kind: 'state', node: serverId(n), is, isSeen, ...(set && { places: set }) });
+    const lastApplied = shifted(intAt(server.fields, own.lastApplied), shift.commit);
+    const hasFallen = (lastApplied ?? 0) < server.lastApplied;
+    server.lastApplied = lastApplied ?? 0;
+    // The applied commands tell when it rises, so that is no step of its own.
+    const is = news(n, server) ?? (hasFallen ? {} : null);
+    if (!is) return;
+    const meanings = [...Object.keys(is), ...(hasFallen || !server.isSeen ? ['lastApplied'] : [])];
+    if (is.log) meanings.push('snapshotIndex', 'snapshotTerm');
+    const set = isSeen && placesByMeaning(meanings, own, server.places);
+    server.isSeen ||= isSeen;
+    const more = { ...(set && { places: set }), ...(lastApplied !== undefined && { lastApplied }) };
+    tape.add(us, { kind: 'state', node: serverId(n), is, isSeen, ...more });
   }
 
   /** A server without a field for its term sends a message. A PreVote is about a term that hasn't begun. */
@@ -151,7 +153,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     const fields = chosen(argsOf(m));
     const isTrial = boolAt(args, fields.preVote) === true;
     const kind = isTrial ? 'PreVote' : (kinds.get(m) ?? 'Other');
-    const told = requestFields(args, fields, entryOf);
+    const told = requestFields(args, fields, shift, entryOf);
     if (kind === 'Other') addLine(foreign, line);
     else if (told.term === undefined) addLine(termless, line);
     const isNews = roles.spoke(from, kind, told.term);
@@ -202,7 +204,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     if (askedKind === 'AppendEntries') roles.followed(n, asked.term);
     const kind = replyKind(askedKind);
     const fields = chosen(replyOf(method));
-    const told = replyFields(is, fields, asked);
+    const told = replyFields(is, fields, shift, asked);
     sendsTerm(us, n, kind, told);
     if (!own.commitIndex && asked.leaderCommit !== undefined && told.matchIndex !== undefined) {
       const server = serverOf(n);
@@ -291,7 +293,13 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
         break;
       }
       case 'save':
-        tape.add(t, { kind: 'saved', node: serverId(line.n), bytes: (line.size ?? 0) + (line.snapshot ?? 0), place });
+        tape.add(t, {
+          kind: 'saved',
+          node: serverId(line.n),
+          bytes: (line.size ?? 0) + (line.snapshot ?? 0),
+          place,
+          ...(line.snapshot !== null && { snapshotBytes: line.snapshot }),
+        });
         break;
       case 'says':
         tape.add(t, { kind: 'asked', node: serverId(line.n), term: line.term, leads: line.leader });
@@ -311,9 +319,11 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
         });
         break;
       case 'snapshot':
+        snapshots.set(line.n, Math.max(line.index, snapshots.get(line.n) ?? 0));
         tape.add(t, { kind: 'compacted', node: serverId(line.n), index: line.index, bytes: line.size ?? 0 });
         break;
       case 'restore':
+        snapshots.set(line.n, Math.max(line.index ?? 0, snapshots.get(line.n) ?? 0));
         tape.add(t, { kind: 'restored', node: serverId(line.n), index: line.index, place });
         break;
       case 'note':
@@ -343,12 +353,15 @@ function perServer(
   numbers: ReadonlyMap<number, LogIndex> | undefined,
   n: number,
   cast: Cast,
+  meaning: 'nextIndex' | 'matchIndex',
+  shift: Shift,
 ): Record<NodeId, LogIndex> | undefined {
   if (!numbers) return undefined;
   const known: Record<NodeId, LogIndex> = {};
   for (const [me, index] of numbers) {
     const peer = cast.peerOf(n, me);
-    if (peer !== null) known[peer] = index;
+    // Where the first entry is entry 0, a matchIndex of 0 may still mean "none".
+    if (peer !== null) known[peer] = meaning === 'matchIndex' && index === 0 ? 0 : index + shift.log;
   }
   return known;
 }
@@ -384,52 +397,6 @@ function without(entry: unknown, { term, index }: Chosen): unknown {
 
 function opOf(command: unknown): Op {
   return command === null || command === undefined ? { type: 'noop' } : { type: 'value', value: textOfValue(command) };
-}
-
-function requestFields(
-  args: Fields,
-  fields: Chosen,
-  entryOf: (entry: number, index: LogIndex) => Entry,
-): RecordedFields {
-  const prevLogIndex = intAt(args, fields.prevLogIndex);
-  const runs = entriesAt(args, fields.entries);
-  const entries: Entry[] = [];
-  if (runs && prevLogIndex !== undefined) {
-    for (const [first, last] of runs) {
-      for (let entry = first; entry <= last; entry++) entries.push(entryOf(entry, prevLogIndex + entries.length + 1));
-    }
-  }
-  return known({
-    term: intAt(args, fields.term),
-    lastLogIndex: intAt(args, fields.lastLogIndex),
-    lastLogTerm: intAt(args, fields.lastLogTerm),
-    prevLogIndex,
-    prevLogTerm: intAt(args, fields.prevLogTerm),
-    entries: runs && prevLogIndex !== undefined ? entries : undefined,
-    count: runs?.reduce((sum, [first, last]) => sum + last - first + 1, 0),
-    leaderCommit: intAt(args, fields.leaderCommit),
-    lastIncludedIndex: intAt(args, fields.lastIncludedIndex),
-    lastIncludedTerm: intAt(args, fields.lastIncludedTerm),
-  });
-}
-
-function replyFields(is: Fields, fields: Chosen, asked: RecordedFields): RecordedFields {
-  const success = boolAt(is, fields.success);
-  const { prevLogIndex, entries } = asked;
-  const isWhole = success === true && prevLogIndex !== undefined && entries !== undefined;
-  return known({
-    term: intAt(is, fields.term),
-    voteGranted: boolAt(is, fields.voteGranted),
-    success,
-    matchIndex: isWhole ? prevLogIndex + entries.length : undefined,
-    conflictIndex: intAt(is, fields.conflictIndex),
-    conflictTerm: intAt(is, fields.conflictTerm),
-  });
-}
-
-/** Without the fields that aren't known. */
-function known(told: RecordedFields): RecordedFields {
-  return Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
 }
 
 export function replyKind(kind: MessageKind): MessageKind {

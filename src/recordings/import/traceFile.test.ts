@@ -75,11 +75,16 @@ describe('the result', () => {
     const [info] = infosOf(CLEAN);
     expect(info?.unchecked).toEqual([
       { rule: 'term-kept', code: 'no-case' },
+      { rule: 'vote-given', code: 'no-case' },
+      { rule: 'restored', code: 'no-case' },
+      { rule: 'append-taken', code: 'no-case' },
+      { rule: 'progress', code: 'no-progress' },
+      { rule: 'snapshots', code: 'no-case' },
       { rule: 'leader-completeness', code: 'no-case' },
       { rule: 'apply-in-order', code: 'no-case' },
       { rule: 'linearizable', code: 'no-clients' },
     ]);
-    expect(info?.checked).toHaveLength(RECORDING_RULES.length - 4);
+    expect(info?.checked).toHaveLength(RECORDING_RULES.length - 9);
   });
 
   it('isn’t ok if nothing could be checked', () => {

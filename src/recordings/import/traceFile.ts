@@ -168,6 +168,8 @@ export function createTraceImporter(): Importer {
       const fields = understand(shapes, corrections, weighed.tallies);
       const chosen = chosenIn(fields);
       const untold = untoldBy(chosen, weighed, lines);
+      if (weighed.shift.log === 1) remarks.push({ code: 'counts-from-zero' });
+      if (untold.includes('logs') && Object.values(entries).includes(null)) remarks.push({ code: 'empty-entries' });
       if (now === null) untold.push('times');
       const isOldExport = header.seed !== undefined && header.go === undefined && header.by === undefined;
       const lacksMembers = isOldExport && hidesMembers(lines, entries, all.length);

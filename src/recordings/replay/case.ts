@@ -16,17 +16,24 @@ export interface Moment {
   readonly isLast: boolean;
 }
 
-/** A finding without its moment. `code`: by default, the line that made the step. A line that isn't known is null. */
-export type Claim = Pick<Finding, 'facts' | 'nodes'> &
-  Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>> & { readonly code?: readonly (CodePointer | null)[] };
+/** A finding without its moment. */
+export interface Claim
+  extends Pick<Finding, 'facts' | 'nodes'>,
+    Partial<Pick<Finding, 'rule' | 'invariant' | 'index'>> {
+  /** By default, the line that made the step. Lines that aren't known are left out. */
+  readonly code?: readonly (CodePointer | null | undefined)[];
+  /** It follows from a wrong decision. If that is found in the same step, it comes first. */
+  readonly isConsequence?: true;
+}
+
+/** So often something doesn't happen by a missing line. */
+export const OFTEN = 3;
 
 /** What the checks of one group share. */
 export interface Case {
   readonly recording: Recording;
   /** Those of the group. */
   readonly servers: readonly NodeId[];
-  /** The line that last set a field of Figure 2 in a server, before the step under judgement. */
-  readonly lastSet: (node: NodeId, field: string) => CodePointer | null;
   /** Whether a field of the servers was understood, and messages confirm it. */
   readonly trusts: (meaning: string) => boolean;
   /**

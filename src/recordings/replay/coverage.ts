@@ -1,7 +1,6 @@
 // Which rules were checked in a recording, and what it lacks for the others.
 import { type Lack, RECORDING_RULES, type RecordingRule, type Unchecked } from '../../model/recording.ts';
 import type { Case } from './case.ts';
-import { areLogsNumbered } from './logChecks.ts';
 
 export interface Coverage {
   readonly checked: readonly Unchecked['rule'][];
@@ -12,16 +11,25 @@ export interface Coverage {
 const OBSTACLES: Readonly<Record<RecordingRule, readonly Lack[]>> = {
   'one-leader': ['no-state', 'no-terms'],
   'one-vote': ['no-state', 'no-terms'],
+  terms: ['no-state', 'no-replies', 'no-terms', 'no-votes', 'gaps'],
   'term-kept': ['no-state', 'no-terms'],
   'vote-up-to-date': ['no-state', 'no-logs'],
+  'vote-given': ['no-state', 'no-replies', 'no-terms', 'gaps'],
   'election-majority': ['no-state', 'no-members', 'no-terms', 'gaps'],
   'vote-saved': ['no-state', 'no-saves', 'no-votes', 'gaps'],
   'entries-saved': ['no-state', 'no-saves', 'no-logs', 'gaps'],
+  restored: ['no-state', 'no-saves', 'no-votes', 'gaps'],
   'log-matching': ['no-state', 'no-commands'],
+  requests: ['no-state', 'no-replies', 'no-logs', 'gaps'],
   append: ['no-state', 'no-logs'],
+  'append-taken': ['no-state', 'no-replies', 'no-logs', 'gaps'],
+  progress: ['no-state', 'no-replies', 'no-logs', 'no-progress', 'gaps'],
+  snapshots: ['no-state', 'no-replies', 'no-logs', 'gaps'],
   'commit-current-term': ['no-state', 'no-logs', 'no-commit-index'],
   'commit-majority': ['no-state', 'no-members', 'no-logs', 'no-commit-index', 'gaps'],
+  'follower-commit': ['no-state', 'no-replies', 'no-commit-index', 'gaps'],
   'leader-completeness': ['no-state', 'no-logs', 'no-applied'],
+  'start-index': ['no-state'],
   'same-commands': ['no-state', 'no-applied'],
   'apply-in-order': ['no-state', 'no-applied', 'gaps'],
   linearizable: ['no-clients'],
@@ -42,6 +50,8 @@ export function coverageOf(
     'no-logs': !trusts('log') || !trusts('currentTerm') || !isNumbered,
     'no-commands': untold.includes('entries') || !isNumbered,
     'no-commit-index': !trusts('commitIndex'),
+    'no-progress': !trusts('nextIndex'),
+    'no-replies': format !== 'trace',
     'no-saves': !has('saved'),
     'no-applied': !has('applied', 'committed'),
     'no-members': format !== 'trace' || untold.includes('members'),
@@ -50,8 +60,16 @@ export function coverageOf(
     'no-case': false,
   };
   const unchecked = RECORDING_RULES.flatMap((rule) => {
-    const code = OBSTACLES[rule].find((lack) => lacks[lack]) ?? (applied.has(rule) ? null : 'no-case');
+    // Snapshots can be checked without the servers' terms.
+    const isExcused = (lack: Lack) => lack === 'no-logs' && rule === 'snapshots' && applied.has(rule);
+    const code =
+      OBSTACLES[rule].find((lack) => lacks[lack] && !isExcused(lack)) ?? (applied.has(rule) ? null : 'no-case');
     return code === null ? [] : [{ rule, code }];
   });
   return { checked: RECORDING_RULES.filter((rule) => !unchecked.some((one) => one.rule === rule)), unchecked };
+}
+
+/** Whether applied commands are at their indexes in the logs. Without any, only a log that was never cut is trusted. */
+export function areLogsNumbered({ yes, no }: Case['fits'], hasSnapshots: boolean): boolean {
+  return no * 20 <= yes && (yes > 0 || !hasSnapshots);
 }

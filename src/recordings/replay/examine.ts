@@ -80,7 +80,7 @@ function* examineRun(read: UnreadRun, run: number, corrections: Corrections): Ge
 }
 
 /** These mean that events of the run went unchecked. */
-const LOSSES: readonly Remark['code'][] = ['damaged-lines', 'no-term'];
+const LOSSES: readonly Remark['code'][] = ['damaged-lines', 'no-term', 'empty-entries'];
 
 function outcomeOf({ verdict, isCut, remarks }: Recording, { findings, checked, unchecked }: Judged): Outcome {
   if (verdict?.passed === false || findings.some(({ kind }) => kind === 'rule')) return 'fail';

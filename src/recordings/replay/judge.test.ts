@@ -89,8 +89,10 @@ describe('a small recording', () => {
   it('with a vote that a restart has wiped out', () => {
     const trace = smallRun().elect(1, 2, [2], entry);
     trace.add({ e: 'crash', n: 2 }).boot(2, 2).vote(0, 2, 2, entry);
-    expect(found(trace)[0]).toMatchObject({ title: 'Voted twice in one term', rule: 'persistBeforeReply' });
-    expect(found(trace)[0]?.detail).toContain('It restarted in between');
+    const [cause, vote] = found(trace);
+    expect(cause).toMatchObject({ title: 'Saved state not restored', nodes: ['n2'] });
+    expect(vote).toMatchObject({ title: 'Voted twice in one term', rule: 'persistBeforeReply' });
+    expect(vote?.detail).toContain('It restarted in between');
   });
 
   it('with two leaders in a term', () => {

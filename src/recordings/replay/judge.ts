@@ -3,19 +3,18 @@
 import type { Finding, RecordingRule } from '../../model/recording.ts';
 import type { RecordedGroup, Recording } from '../import/recording.ts';
 import { judgeServices } from '../services/checks.ts';
-import type { Case, Check } from './case.ts';
+import { type Case, type Check, OFTEN } from './case.ts';
+import { raftChecks } from './checks/raftChecks.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
-import { electionChecks } from './electionChecks.ts';
 import { concerns, groupsIn } from './groups.ts';
-import { logChecks } from './logChecks.ts';
 import { createMajorities } from './majorities.ts';
-import { createAssignments, pointerOf } from './pointers.ts';
+import { pointerOf } from './pointers.ts';
 import { recordedRun } from './recordedRun.ts';
-import { serviceChecks } from './serviceChecks.ts';
 
 interface Sighting {
   readonly finding: Finding;
   readonly isSure: () => boolean;
+  readonly isConsequence: boolean;
 }
 
 /** Of so many cases in which something had to happen first, how many lacked it. */
@@ -23,9 +22,6 @@ interface Habit {
   cases: number;
   lacking: number;
 }
-
-/** So often something doesn't happen by a missing line. */
-const OFTEN = 3;
 
 /** Steps between two reports of progress. */
 const PORTION = 4096;
@@ -42,19 +38,22 @@ export function* judge(recording: Recording): Generator<number, Judged> {
   const times = new Map<string, number>();
   const say =
     (kind: Finding['kind']): Case['broken'] =>
-    ({ step, told }, { rule = null, invariant = null, index = null, ...claim }, isSure = () => true) => {
-      const code = (claim.code ?? [pointerOf({ step, told })]).filter((pointer) => pointer !== null);
+    (
+      { step, told },
+      { rule = null, invariant = null, index = null, isConsequence = false, ...claim },
+      isSure = () => true,
+    ) => {
+      const code = (claim.code ?? [pointerOf({ step, told })]).flatMap((pointer) => pointer ?? []);
       seen.push({
         finding: { kind, rule, invariant, index, ...claim, code, step, at: told.at, times: 1, later: [] },
         isSure,
+        isConsequence,
       });
     };
   const [broken, hint] = [say('rule'), say('hint')];
   const applied = new Set<RecordingRule>();
-  const { follow, lastSet } = createAssignments();
   const shared: Shared = {
     checked: (rule) => void applied.add(rule),
-    lastSet,
     recording,
     trusts: (meaning) => isTrusted(recording, meaning),
     broken,
@@ -78,7 +77,7 @@ export function* judge(recording: Recording): Generator<number, Judged> {
   };
   const checks = groupsIn(recording)
     .filter(({ hasRaft }) => hasRaft)
-    .map((group) => raftChecks(shared, group));
+    .map((group) => groupChecks(shared, group));
   const source = recordedRun(recording);
   let before = source.start;
   for (const [i, told] of recording.steps.entries()) {
@@ -86,11 +85,13 @@ export function* judge(recording: Recording): Generator<number, Judged> {
     const { world: after } = source.step(before);
     const moment = { step: i + 1, told, before, after, isLast: i + 1 === recording.steps.length };
     for (const check of checks) check(moment);
-    follow(moment);
     before = after;
   }
   const services = judgeServices(recording);
-  const ofRaft = seen.filter(({ isSure }) => isSure()).map(({ finding }) => finding);
+  const ofRaft = seen
+    .filter(({ isSure }) => isSure())
+    .sort((a, b) => Number(a.isConsequence) - Number(b.isConsequence))
+    .map(({ finding }) => finding);
   return { findings: firstOfEach([...ofRaft, ...services.findings]), ...services.cover(coverageOf(shared, applied)) };
 }
 
@@ -98,19 +99,19 @@ export function* judge(recording: Recording): Generator<number, Judged> {
 type Shared = Omit<Case, 'servers' | 'lacksMajority'>;
 
 /** Raft's checks of one group, as one that is given the steps of all groups. */
-function raftChecks(shared: Shared, { servers, size }: RecordedGroup): Check {
+function groupChecks(shared: Shared, { servers, size }: RecordedGroup): Check {
   const members = new Set(servers);
   const neverStarted = Array.from({ length: size - servers.length }, (_, i) => `?${i}`);
   const majorities = createMajorities([...servers, ...neverStarted]);
   const own: Case = { ...shared, servers, lacksMajority: majorities.lacks };
   const lastStep = shared.recording.steps.findLastIndex((step) => concerns(step, members)) + 1;
-  const newChecks = () => [electionChecks(own), logChecks(own), serviceChecks(own)];
-  let checks = newChecks();
+  let check = raftChecks(own);
   return (moment) => {
     if (!concerns(moment.told, members)) return;
     majorities.follow(moment.told);
-    if (moment.told.kind === 'recovered') checks = newChecks();
-    for (const check of checks) check(moment.step === lastStep ? { ...moment, isLast: true } : moment);
+    const isRecovery = moment.told.kind === 'recovered';
+    check(isRecovery || moment.step === lastStep ? { ...moment, isLast: true } : moment);
+    if (isRecovery) check = raftChecks(own);
   };
 }
 
@@ -119,9 +120,12 @@ const isHabit = ({ cases, lacking }: Habit) => lacking >= OFTEN && lacking > 0.6
 /** So many places of a broken rule are kept. */
 const MOST_PLACES = 200;
 
+/** A hint says nothing new if the same was also a broken rule. */
 function firstOfEach(findings: readonly Finding[]): Finding[] {
   const all = new Map<string, Finding[]>();
-  for (const finding of [...findings].sort((a, b) => a.step - b.step)) {
+  const broken = new Set(findings.filter(({ kind }) => kind === 'rule').map(({ facts }) => facts.code));
+  for (const finding of findings.toSorted((a, b) => a.step - b.step)) {
+    if (finding.kind === 'hint' && broken.has(finding.facts.code)) continue;
     const known = all.get(finding.facts.code);
     if (known) known.push(finding);
     else all.set(finding.facts.code, [finding]);

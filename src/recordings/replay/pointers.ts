@@ -44,22 +44,3 @@ export function pointerOf({ step, told }: Told, field?: string): CodePointer | n
       return null;
   }
 }
-
-export interface Assignments {
-  /** Call it with every step, after the checks. */
-  readonly follow: (moment: Told) => void;
-  /** The line that last set a field of Figure 2 in a server, before the step under judgement. */
-  readonly lastSet: (node: NodeId, field: string) => CodePointer | null;
-}
-
-export function createAssignments(): Assignments {
-  const last = new Map<string, CodePointer | null>();
-  return {
-    follow(moment) {
-      const { told } = moment;
-      if (told.kind !== 'state' || !told.places) return;
-      for (const field in told.is) last.set(`${told.node} ${field}`, pointerOf(moment, field));
-    },
-    lastSet: (node, field) => last.get(`${node} ${field}`) ?? null,
-  };
-}

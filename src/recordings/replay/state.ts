@@ -98,6 +98,7 @@ export function changed(scene: Scene, id: NodeId, is: RecordedChange): void {
     raft.commitIndex = is.commitIndex;
     noteCommit(scene, node, was);
   }
+  if (is.log) raft.commitIndex = Math.max(raft.commitIndex, raft.log.base);
   if (!tells.saves) save(node);
 }
 
@@ -233,7 +234,8 @@ export function snapshot(scene: Scene, told: RecordedAction & { kind: 'restored'
   const place = { node: id, lastIncludedIndex: index, lastIncludedTerm };
   if (told.kind === 'restored') {
     raft.lastApplied = Math.max(index, raft.log.base);
-    raft.commitIndex = Math.max(raft.commitIndex, raft.lastApplied);
+    // With CondInstallSnapshot the log is replaced only afterwards, and its old entries aren't committed.
+    raft.commitIndex = Math.max(raft.commitIndex, scene.tells.logs ? raft.log.base : index);
     const leader = memory[id]?.leader;
     if (!leader || !scene.tells.logs) return; // without a leader, it's from its own disk
     const kept = Math.max(0, lastIndex(raft.log) - index);

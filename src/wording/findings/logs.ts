@@ -1,0 +1,81 @@
+// Findings about the entries that a follower takes, refuses and deletes.
+import type { LogFacts } from '../../model/findingFacts.ts';
+import { opText } from '../op.ts';
+import { sentences } from '../richText.ts';
+import { entries, type FactsOf, type Texts } from './texts.ts';
+
+export const LOG_TEXTS: Texts<LogFacts> = {
+  'two-commands-in-one-place': {
+    title: 'Two commands in one place',
+    detail: ({ node, term, index, op, other, otherOp }) =>
+      `Entry ${index} of term ${term} is ${opText(otherOp)} on ${other}, and ${opText(op)} on ${node}. An index and a term must name one entry (§5.3).`,
+  },
+  'taken-from-old-leader': {
+    title: 'Entries taken from an old leader',
+    detail: ({ node, term, from, to, leader, leaderTerm }) =>
+      `${node} was in term ${term}, but took ${entries(from, to)} from ${leader}, which still led term ${leaderTerm}. It should have refused (§5.1).`,
+  },
+  'taken-despite-conflict': {
+    title: 'Entries taken although the logs differ',
+    detail: ({ node, from, to, leader, prevLogIndex, prevLogTerm, ownTerm }) =>
+      `${node} took ${entries(from, to)} from ${leader}, although its own entry ${prevLogIndex} is from term ${ownTerm} and the leader’s from term ${prevLogTerm}. It should have refused (§5.3).`,
+  },
+  'accepted-without-match': {
+    title: 'Accepted although the logs don’t match',
+    detail: ({ node, leader, prevLogIndex, prevLogTerm, ownTerm, end }) =>
+      sentences(
+        `${node} accepted an AppendEntries from ${leader} that follows entry ${prevLogIndex} from term ${prevLogTerm}.`,
+        ownTerm === null ? `Its own log ends at ${end}.` : `Its own entry ${prevLogIndex} is from term ${ownTerm}.`,
+        'It has to refuse that, even in a heartbeat, or the leader counts copies that don’t exist (§5.3).',
+      ),
+  },
+  'confirmed-without-storing': {
+    title: 'Entries confirmed but not stored',
+    detail: ({ node, leader, from, to }) =>
+      `${node} answered ${leader} with success, but hasn’t put ${entries(from, to)} in its log. Success tells the leader that the follower has all that the request covers (§5.3).`,
+  },
+  'append-refused': {
+    title: 'Entries wrongly refused',
+    detail: ({ node, leader, term, prevLogIndex, prevLogTerm }) =>
+      sentences(
+        `${node} refused new entries from ${leader}, the leader of term ${term}.`,
+        prevLogIndex === 0
+          ? 'They begin the log, so there is nothing to compare.'
+          : `They follow entry ${prevLogIndex} from term ${prevLogTerm}, which it has.`,
+        'It should have taken them (§5.3).',
+      ),
+  },
+  'entry-misplaced': {
+    title: 'Entry stored at the wrong index',
+    detail: ({ node, leader, index, sentIndex }) =>
+      `${node} stored at index ${index} what ${leader} had sent as entry ${sentIndex}. The entries of a request go right after prevLogIndex, and those that the log already has aren’t added again (§5.3).`,
+  },
+  'conflict-kept': {
+    title: 'Entries after a conflict not deleted',
+    detail: ({ node, index, term, termBefore }) =>
+      `${node} replaced entry ${index - 1} with one from term ${termBefore}, but kept its old entry ${index} from term ${term}. With a conflicting entry, all that follow it have to go (§5.3).`,
+  },
+  'leader-changed-log': {
+    title: 'Leader changed its own log',
+    detail: ({ node, term, from, to }) =>
+      `${node}, the leader of term ${term}, changed ${entries(from, to)} of its own log. A leader only adds entries (§5.3).`,
+  },
+  'deleted-without-conflict': {
+    title: 'Entries deleted without a conflict',
+    detail: (facts) =>
+      sentences(
+        deletion(facts),
+        facts.request?.isOvertaken ? 'A newer message had overtaken that one.' : null,
+        `Nothing in the leader’s log contradicts ${entries(facts.from, facts.to)}, and only entries that conflict may go (§5.3).`,
+      ),
+  },
+};
+
+function deletion({ node, term, from, to, entryTerm, request }: FactsOf<'deleted-without-conflict'>): string {
+  const gone = entries(from, to);
+  if (entryTerm !== term) return `${node} deleted ${gone}, although it had confirmed or committed entry ${from}.`;
+  if (!request) return `${node} deleted ${gone} of the current term ${term}.`;
+  return request.end === null
+    ? `${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader}.`
+    : `${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader} that only went up to entry ${request.end}.`;
+}
