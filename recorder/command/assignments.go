@@ -77,6 +77,8 @@ func (s *source) reportsOf(n ast.Stmt) string {
 		for _, x := range n.Lhs {
 			if !s.dependsOnOther(x, n.Lhs) {
 				calls = append(calls, s.reportOf(x))
+			} else if list := outermostList(x); list != nil && !s.dependsOnOther(list, n.Lhs) {
+				calls = append(calls, s.reportOfElement(list, "nil"))
 			}
 		}
 	case *ast.IncDecStmt:
@@ -110,6 +112,16 @@ func (s *source) dependsOnOther(x ast.Expr, all []ast.Expr) (depends bool) {
 		return true
 	})
 	return depends
+}
+
+// outermostList returns a.b for a.b[i].c[j], and nil if x has no index.
+func outermostList(x ast.Expr) (list ast.Expr) {
+	for ; x != nil; x = outerPart(x) {
+		if element, ok := x.(*ast.IndexExpr); ok {
+			list = element.X
+		}
+	}
+	return list
 }
 
 // reportOf returns the call that reports an assignment to x, or "".

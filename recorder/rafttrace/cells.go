@@ -323,7 +323,9 @@ func (c *cell) appendJSON(b []byte) []byte {
 	}
 	if inner != nil {
 		for _, p := range inner.parts {
-			fields = p.appendJSON(fields.key(p.name))
+			if p.target() != nil || p.text != "" { // A second pointer to the log would look like an empty log.
+				fields = p.appendJSON(fields.key(p.name))
+			}
 		}
 	}
 	return appendObject(b, fields)

@@ -54,16 +54,17 @@ function read({ root, folder }: Lab, file: string): SourceFile | null {
   });
 }
 
-/** Looks in the labs around a trace and around a folder, by default the one where the user is. */
-export function sourceNear(trace: string, folder = process.env.INIT_CWD ?? process.cwd()): FindSource {
+/** Looks in the labs around these folders. */
+export function sourceIn(folders: readonly string[]): FindSource {
   return (place) => {
-    const labs = [dirname(resolve(trace)), resolve(folder)].flatMap((start) => labAround(start) ?? []);
-    return findLine(
-      place,
-      labs.flatMap((lab) => read(lab, place.file) ?? []),
-    );
+    const labs = folders.flatMap((folder) => labAround(resolve(folder)) ?? []);
+    const files = labs.flatMap((lab) => read(lab, place.file) ?? []);
+    return findLine(place, files);
   };
 }
+
+/** Looks around a trace, and where the user is. `npm run` has left that folder. */
+export const sourceNear = (trace: string): FindSource => sourceIn([dirname(trace), process.env.INIT_CWD ?? '.']);
 
 const withCallers = (place: CodePlace | null): CodePlace[] => (place ? [place, ...withCallers(place.from)] : []);
 

@@ -6,12 +6,14 @@ import { join, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { printable } from '../files/printable.ts';
 import { createJudges, workAsJudge } from './judges.ts';
+import { sourceIn } from './labSource.ts';
 import { isInRepository, packageFile } from './packageFile.ts';
 import { asCalled, packageCommand, runProgram, UsageError } from './program.ts';
 import { type RecordArguments, readRecordArguments, USAGE } from './recordArguments.ts';
 import { runRecorder } from './recorderProcess.ts';
 import { createRecordReport, type RecordReport } from './recordReport.ts';
 import { showPage } from './showPage.ts';
+import { withSources } from './withSources.ts';
 
 /** Where the user is. `npm run` has gone to the repository's root. */
 const HERE = (process.env.npm_lifecycle_event === 'record' && process.env.INIT_CWD) || process.cwd();
@@ -110,7 +112,7 @@ async function main(words: readonly string[]): Promise<number> {
   const isWatched = process.stdout.isTTY && !args.json && !wasInterrupted;
   if (failed.file && (args.opensBrowser ?? isWatched)) {
     if (isInRepository()) buildPage();
-    await showPage({ recording: failed.file }, args.port, true);
+    await showPage(withSources(failed.file, sourceIn([lab])), args.port, true);
   }
   return status;
 }

@@ -1,11 +1,12 @@
 // What `record` keeps and prints of the runs.
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { printable, printableJson } from '../files/printable.ts';
 import type { Outcome, RecordingInfo } from '../model/recording.ts';
 import { checkedText } from '../wording/recordingRules.ts';
 import { count } from '../wording/richText.ts';
 import type { Judgement } from './judges.ts';
+import { type FindSource, sourceIn } from './labSource.ts';
 import { UsageError } from './program.ts';
 import type { RecordArguments } from './recordArguments.ts';
 import type { RecordedRun } from './recorderProcess.ts';
@@ -37,8 +38,8 @@ function newsOf(outcome: Outcome, judgement: Judgement | null): string[] {
   return outcome === 'ok' ? hints : [outcome, ...hints];
 }
 
-function linesOf(run: RecordedRun, judgement: Judgement | null, file: string): string[] {
-  if (judgement !== null && typeof judgement !== 'string') return runLines(file, judgement, 1);
+function linesOf(run: RecordedRun, judgement: Judgement | null, file: string, find: FindSource): string[] {
+  if (judgement !== null && typeof judgement !== 'string') return runLines(file, judgement, 1, find);
   const hasFailed = run.verdict === 'fail';
   const details = [...(hasFailed ? run.said : []), judgement ?? 'Nothing was recorded, because it used no network.'];
   const heading = hasFailed ? `FAIL ${run.test}: ${run.message}` : `none ${run.test}: no rule could be checked`;
@@ -60,13 +61,18 @@ function keep(trace: string, file: string): void {
 const PROGRESS_EVERY = process.stderr.isTTY ? 100 : 15_000;
 
 /** It keeps the first trace of each test in `out`, and each one that it prints. `here`: what printed paths start from. */
-export function createRecordReport({ json, isVirtual }: RecordArguments, out: string, here: string): RecordReport {
+export function createRecordReport(
+  { json, isVirtual, folder }: RecordArguments,
+  out: string,
+  here: string,
+): RecordReport {
   const [tests, told] = [new Set<string>(), new Set<string>()];
   const [began, round] = [performance.now(), isVirtual ? 'seed' : 'round'];
   const outcomes: Record<Outcome, number> = { ok: 0, fail: 0, part: 0, unchecked: 0 };
   let [runs, firstSeed, lastSeed, shownAt] = [0, 0, 0, began];
   let failed: FailedRun | null = null;
   const checked = new Set<RecordingInfo['checked'][number]>();
+  const find = sourceIn([resolve(here, folder)]);
   const shortened = (path: string) => (relative(here, path).startsWith('..') ? path : relative(here, path) || '.');
   const tally = () => {
     const seeds = firstSeed === lastSeed ? `${round} ${lastSeed}` : `${round}s ${firstSeed} to ${lastSeed}`;
@@ -102,7 +108,7 @@ export function createRecordReport({ json, isVirtual }: RecordArguments, out: st
       if (json) {
         const about = info ? runJson(info) : { message, ...(judgement === null ? {} : { problem: judgement }) };
         print([printableJson({ file: name, ok: outcome === 'ok', test, [round]: seed, ...about, outcome })]);
-      } else if (news.length > 0) print(linesOf(run, judgement, name ?? test).map(printable));
+      } else if (news.length > 0) print(linesOf(run, judgement, name ?? test, find).map(printable));
       if (!failed && performance.now() - shownAt >= PROGRESS_EVERY) {
         shownAt = performance.now();
         progress(`${tally()} ...`);

@@ -13,14 +13,14 @@ function runsOf(recording: string): RecordingInfo[] {
   }
 }
 
-/** The recording is judged only if the page asks for the files, and they are read as they are then. `lab`: a folder of the lab. */
-export function withSources(recording: string, lab?: string): ShownRecording {
+/** The recording is judged only if the page asks for the files, and they are read as they are then. */
+export function withSources(recording: string, find = sourceNear(recording)): ShownRecording {
   let runs: RecordingInfo[] | undefined;
   return {
     recording,
     sources() {
       runs ??= runsOf(recording);
-      return sourcesOfFindings(runs, sourceNear(recording, lab));
+      return sourcesOfFindings(runs, find);
     },
   };
 }
