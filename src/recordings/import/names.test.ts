@@ -52,14 +52,14 @@ describe('the name of a field', () => {
       'AppendEntries',
       'prevLogTerm',
       { Term: 'int', PrevLogIndex: 'int' },
-      ['PrevLogTerm', 'PervLogTerm', 'PrevLogIterm'],
+      ['PrevLogTerm', 'PervLogTerm', 'PrevLogIterm', 'TermBeforeEntries'],
       'int',
     ],
     [
       'AppendEntries',
       'prevLogIndex',
       { Term: 'int', PrevLogTerm: 'int' },
-      ['PrevLogIndex', 'PrevLogIdx', 'PreLogIndex', 'PrevIndex'],
+      ['PrevLogIndex', 'PrevLogIdx', 'PreLogIndex', 'PrevIndex', 'IndexBeforeEntries'],
       'int',
     ],
     [

@@ -58,7 +58,7 @@ const RULES = {
     ],
     lastApplied: [{ has: /appl(ied|y)/, not: /term|time|snap|count/, types: INT }],
     nextIndex: [{ has: /next/, types: INTS }],
-    matchIndex: [{ has: /match/, types: INTS }],
+    matchIndex: [{ has: /match|replicated/, types: INTS }],
     snapshotIndex: [
       ...SNAPSHOT_INDEX,
       { has: new RegExp(`^(base|first|start|log|trim).*${PLACE}?$`), not: /time|term/, types: INT },
@@ -109,8 +109,9 @@ const RULES = {
     prevLogIndex: [
       { has: new RegExp(`^(pre|per|prv|last).*${PLACE}$`), types: INT },
       { has: /^(prev|pre)(log)?$|^prefixlen(gth)?$/, types: INT },
+      { has: new RegExp(`${PLACE}(before|preced)`), types: INT },
     ],
-    prevLogTerm: [{ has: /^(pre|per|prv|last).*i?term$/, types: INT }],
+    prevLogTerm: [{ has: /^(pre|per|prv|last).*i?term$|term(before|preced)/, types: INT }],
     entries: [
       { has: /entr|log/, types: LIST },
       { has: /./, types: LIST },
