@@ -31,6 +31,17 @@ export function CodeLines({ reason, isCurrent }: { readonly reason: Reason; read
   );
 }
 
+/** For the finding's title, which is in sight when its lines aren't. */
+export function FirstLine({ reason: { code } }: { readonly reason: Reason }) {
+  if (!code[0]) return null;
+  return (
+    <span className="muted">
+      {' · '}
+      <code className="code-place">{printable(fileAndLine(code[0].place))}</code>
+    </span>
+  );
+}
+
 /** undefined: it's still being looked for. */
 function useSourceLine(place: CodePlace): ShownLine | null | undefined {
   const files = useStore(sourceFiles);

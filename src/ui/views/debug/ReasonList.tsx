@@ -6,7 +6,7 @@ import { session } from '../../session/pageSession.ts';
 import { selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { select } from '../../store/view.ts';
-import { CodeLines } from './CodeLines.tsx';
+import { CodeLines, FirstLine } from './CodeLines.tsx';
 
 export function ReasonList({ reasons }: { readonly reasons: readonly Reason[] }) {
   if (reasons.length === 0) return null;
@@ -47,6 +47,7 @@ function ReasonButton({ first }: { readonly first: Reason }) {
         <time>{secondsText(shown.at)} s</time>
         <span>
           <b>{reasonTitle(first)}</b>
+          <FirstLine reason={shown} />
           {times > 1 && <span className="faint"> · {often}</span>}
           <p>{reasonDetail(shown)}</p>
         </span>
