@@ -48,9 +48,18 @@ export type Contradiction = Coded<{
   'text-missing': { write: Asked };
 }>;
 
+/** One request is sent again and again. `answer`: what the leader last said to it; null: nothing. */
+export interface Repeats {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly name: string;
+  readonly times: number;
+  readonly answer: string | null;
+}
+
 /** What the groups of a move that never ends are doing about it. */
 export type Standstill = Coded<{
-  /** No request goes between them since `since`. `last`: the last one, and whether its sender has crashed or been deposed since. */
+  /** No request about the shards goes between them any more. `since`: when the move began. `last`: the last one since then. */
   silence: {
     since: Tick;
     last: { readonly from: NodeId; readonly name: string; readonly at: Tick } | null;
@@ -58,8 +67,7 @@ export type Standstill = Coded<{
     restarted: readonly GroupId[];
     deposed: readonly GroupId[];
   };
-  /** One request is sent again and again. `answer`: what the leader last said to it; null: nothing. */
-  repeats: { from: NodeId; to: NodeId; name: string; times: number; answer: string | null };
+  repeats: Repeats;
 }>;
 
 export type ServiceLogicFacts = Coded<{
@@ -98,7 +106,7 @@ export type ServiceLogicFacts = Coded<{
   /** `field`: the table of sessions. `again`: the write that is applied twice because of it. */
   'snapshot-loses-sessions': { node: NodeId; index: LogIndex; field: string | null; again: Asked | null };
   /**
-   * `why`. not-owner: by its own configuration `num`, `other` owns the shard. handed-over: `other` had got the shard from it.
+   * `why`. not-owner: by its own configuration `num`, `other` owns the shard. handed-over: it had frozen the shard, or `other` had got it.
    * not-arrived: `other` had it last. `lost`: the write that the clients miss because of it; null: it did no harm.
    */
   'shard-served-by-wrong-group': {
@@ -130,7 +138,7 @@ export type ServiceLogicFacts = Coded<{
     newest: number;
     states: readonly (Held & { readonly group: GroupId })[];
     standstill: Standstill;
-    stalled: { readonly node: NodeId; readonly index: LogIndex; readonly since: Tick } | null;
+    stalled: { readonly node: NodeId; readonly index: LogIndex; readonly since: Tick; readonly repeats: Repeats | null } | null;
     waiting: Asked;
     waited: Tick;
   };

@@ -5,6 +5,7 @@ import type {
   Asked,
   Contradiction,
   Held,
+  Repeats,
   ServiceLack,
   ServiceLogicFacts,
   ServiceRule,
@@ -114,7 +115,7 @@ export const SERVICE_FINDINGS: {
     detail: ({ node, group, from, to, shards }) =>
       to < from
         ? `${node} of group ${group} went back from configuration ${from} to ${to}. A group may only apply the next one, also when an old entry is repeated.`
-        : `${node} of group ${group} went from configuration ${from} straight to ${to}. In between, the group gets or loses ${shardsText(shards)}. It has to take the configurations one by one.`,
+        : `${node} of group ${group} went from configuration ${from} straight to ${to}. In between, the group gets or loses ${shardsText(shards)}. Unless it then fetches each shard from the group that had it last, it has to take the configurations one by one.`,
   },
   'move-never-ends': {
     title: 'A shard’s move never ends',
@@ -129,7 +130,8 @@ export const SERVICE_FINDINGS: {
         states.length > 0 && `At the end, ${listed(states.map(stateText))}.`,
         standstillText(standstill),
         stalled &&
-          `Meanwhile ${stalled.node} applies nothing: its service has been busy with entry ${stalled.index} since ${seconds(stalled.since)}.`,
+          `Besides, ${stalled.node} applies nothing more: its service has been busy with entry ${stalled.index} since ${seconds(stalled.since)}.`,
+        stalled?.repeats && repeatsText(stalled.repeats),
         newest > num && `The controller is at configuration ${newest}.`,
         `${requestText(waiting)} has waited for ${seconds(waited)}.`,
       );
@@ -219,23 +221,24 @@ function wrongGroupText({
   if (why === 'not-owner')
     return `${deed}, although by its own configuration ${num}, ${shardText(shard)} belongs to ${other === 0 ? 'no group' : `group ${other}`}.`;
   return why === 'handed-over'
-    ? `${deed}, although it had already handed ${shardText(shard)} to group ${other}.`
+    ? `${deed}, although it had already begun to hand ${shardText(shard)} to group ${other}.`
     : `${deed}, although it hadn’t got ${shardText(shard)} from group ${other}, which had it last.`;
 }
 
+function repeatsText({ from, to, name, times, answer }: Repeats): string {
+  return answer === null
+    ? `${from} has sent ${name} ${count(times, 'time')}, and ${to} doesn’t answer.`
+    : `${from} has sent ${name} ${count(times, 'time')}, and ${to} keeps answering ${clip(answer, 100)}.`;
+}
+
 function standstillText(standstill: Standstill): string {
-  if (standstill.code === 'repeats') {
-    const { from, to, name, times, answer } = standstill;
-    return answer === null
-      ? `${from} has sent ${name} ${count(times, 'time')}, and ${to} doesn’t answer.`
-      : `${from} has sent ${name} ${count(times, 'time')}, and ${to} keeps answering ${clip(answer, 100)}.`;
-  }
+  if (standstill.code === 'repeats') return repeatsText(standstill);
   const { since, last, restarted, deposed } = standstill;
   const isInterrupted = restarted.length + deposed.length > 0;
   return sentences(
     last
-      ? `No request has gone between the two groups since ${last.from} sent ${last.name} at ${seconds(last.at)}.`
-      : `No request has gone between the two groups since the move began at ${seconds(since)}.`,
+      ? `Neither group has sent a request for it since ${last.from} sent ${last.name} at ${seconds(last.at)}.`
+      : `Neither group has sent a request for it since the move began at ${seconds(since)}.`,
     restarted.length > 0 && `${groupsTitle(restarted)} restarted during the move.`,
     deposed.length > 0 && `${groupsTitle(deposed)} got a new leader during the move.`,
     isInterrupted && 'Whoever leads has to take up an unfinished move again.',

@@ -39,6 +39,9 @@ export interface Commands {
 export const requestOf = (command: Command | null): Request | null =>
   command?.requests.length === 1 ? (command.requests[0] as Request) : null;
 
+/** Whether a command is the service's own, such as a shard that arrives: no client has asked for a key with it. */
+export const isOwn = (command: Command | null): boolean => command !== null && !command.requests.some(isOfStore);
+
 /** So many of the last requests that a server has got are compared with a command. */
 const RECENT = 64;
 

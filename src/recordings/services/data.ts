@@ -84,7 +84,7 @@ export function dataOf(looks: readonly Look[], requests: readonly Request[]): Da
 
 /** The table in which a service remembers what it has applied. */
 export interface Sessions {
-  readonly field: string;
+  readonly field: string | null;
   readonly has: (pointer: string) => boolean;
 }
 
@@ -107,7 +107,7 @@ export function sessionsOf(looks: readonly Look[], data: Data): Sessions | null 
   }
   const [best] = tally(votes);
   if (!best || best[1] < Math.min(writes, ENOUGH) / 2) return null;
-  const [, pattern] = readPattern(best[0]);
-  const field = pattern.slice(0, pattern.indexOf(null)).join('.');
+  const [position, pattern] = readPattern(best[0]);
+  const field = pattern.slice(0, position).findLast((name) => name !== null) ?? null;
   return { field, has: (pointer) => fits(pattern, segmentsOf(pointer)) };
 }

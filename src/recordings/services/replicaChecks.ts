@@ -179,7 +179,7 @@ function checkSessions({ has, field }: Sessions, looks: readonly Look[], { claim
     claims.push({
       kind: 'hint',
       step: look.step,
-      facts: { code: 'snapshot-loses-sessions', node, index, field: field || null, again: null },
+      facts: { code: 'snapshot-loses-sessions', node, index, field, again: null },
       nodes: [node],
       code: [pointerOfChange(source.changes.find(({ pointer }) => source.places?.[pointer]))],
     });

@@ -80,9 +80,9 @@ function lastReply(messages: readonly RecordedMessage[], client: NodeId, end: nu
   return arrived.findLast((reply) => !isRefusal(reply)) ?? arrived.at(-1) ?? null;
 }
 
-/** Whether a reply says that its server is the wrong one, by the names in the labs' handouts. */
-export function isRefusal({ service }: RecordedMessage): boolean {
-  const isWrong = (text: string) => /^(Err)?_?(wrong|not)_?(leader|group)$/i.test(text);
+/** Whether a reply says that its server is the wrong one, by the names in the labs' handouts. `what`: a leader or a group. */
+export function isRefusal({ service }: RecordedMessage, what = /leader|group/i): boolean {
+  const isWrong = (text: string) => /^(Err)?_?(wrong|not)_?(leader|group)$/i.test(text) && what.test(text);
   return Object.entries(service?.is ?? {}).some(([name, value]) => isWrong(value === true ? name : String(value)));
 }
 
@@ -142,8 +142,9 @@ const MOST_SHARDS = 256;
 /** A configuration as the labs define it, or as `done` has it. */
 export function configOf(value: unknown): ShardConfig | null {
   if (!isFields(value)) return null;
-  const [num, list] = [intAt(value, 'Num') ?? intAt(value, 'num'), value.Shards ?? value.shards];
-  const shards = numbersIn(list);
+  // Its number is its only one, whatever it's called.
+  const [num, ...others] = numbersIn(Object.values(value));
+  const shards = others.length > 0 ? [] : numbersIn(value.Shards ?? value.shards);
   if (num === undefined || num < 0 || shards.length === 0 || shards.length > MOST_SHARDS) return null;
   const owners = Object.fromEntries(shards.filter((gid) => gid > 0).map((gid) => [gid, []]));
   return { num, shards, groups: { ...owners, ...groupsIn(value.Groups ?? value.groups) } };

@@ -1,6 +1,7 @@
 // A shard is served by one group at a time, and takes all its writes along. Groups take the configurations in order.
 import type { GroupId } from '../../model/ids.ts';
 import type { ServiceLogicFacts } from '../../model/serviceFacts.ts';
+import { isOwn } from './commands.ts';
 import type { Data } from './data.ts';
 import { type Effect, effectsOf, lineageOf } from './effects.ts';
 import { lastBy, listsBy } from './lists.ts';
@@ -8,6 +9,7 @@ import { applicationOf, type Change, pointerOfChange } from './looks.ts';
 import { pointerOfDeed, pointerOfSent, type Report, type ServiceClaim } from './report.ts';
 import { asked, isOfStore, type StoreRequest } from './requests.ts';
 import { changedFor, type Shards } from './shards.ts';
+import { checkMoves } from './moveCheck.ts';
 import type { Study } from './study.ts';
 
 export function checkShards(study: Study, report: Report): void {
@@ -16,6 +18,8 @@ export function checkShards(study: Study, report: Report): void {
   const isChecked = data !== null && !recording.hasGaps && effectsOf(study, data).length > 0;
   report.rules.set('shard-owner', isChecked ? null : recording.hasGaps ? 'gaps' : data ? 'no-entries' : 'no-data');
   if (isChecked) checkOwners(study, data, report);
+  report.rules.set('moves-end', shards && !recording.hasGaps ? null : shards ? 'gaps' : 'no-shards');
+  if (shards && !recording.hasGaps) checkMoves(study, shards, report);
   // Where clients store the configurations as values, the groups follow none.
   if (!requests.some(({ op }) => op.type === 'vput')) {
     report.rules.set('configs-in-order', shards?.numPointer ? null : shards ? 'no-configs' : 'no-shards');
@@ -23,8 +27,12 @@ export function checkShards(study: Study, report: Report): void {
   }
 }
 
-/** A group may leave out a configuration that changes nothing for it. */
+/**
+ * A group may leave out a configuration that changes nothing for it. Some designs leave out others, too, and fetch each shard from whoever
+ * had it last. So it's a hint, unless something then goes wrong with one of those shards.
+ */
 function checkOrder({ looks }: Study, { numPointer, configAt }: Shards, { claims }: Report): void {
+  const harms = [...claims];
   for (const look of looks.all) {
     const change = look.command && look.changes.find(({ pointer }) => pointer === numPointer);
     const [from, to] = [change?.before, change?.after];
@@ -39,8 +47,10 @@ function checkOrder({ looks }: Study, { numPointer, configAt }: Shards, { claims
     const isLikeLast = between.every((one) => one && last && one.shards.every((gid, s) => gid === last.shards[s]));
     if (to > from && (missed.length === 0 || isLikeLast)) continue;
     const shards = [...new Set(missed)].sort((a, b) => a - b);
+    const isHarm = ({ kind, step: later, facts }: ServiceClaim) =>
+      kind === 'rule' && later >= step && (to < from || shards.some((shard) => shardsIn(facts).includes(shard)));
     claims.push({
-      kind: 'rule',
+      kind: harms.some(isHarm) ? 'rule' : 'hint',
       step,
       facts: { code: 'config-skipped', node, group, from, to, shards },
       nodes: [node],
@@ -48,6 +58,11 @@ function checkOrder({ looks }: Study, { numPointer, configAt }: Shards, { claims
       code: [pointerOfChange(change), pointerOfDeed(look.command?.proposed, 'proposed')],
     });
   }
+}
+
+function shardsIn(facts: ServiceLogicFacts): readonly (number | null)[] {
+  if (facts.code === 'move-never-ends') return facts.shards;
+  return 'shard' in facts ? [facts.shard] : [];
 }
 
 /**
@@ -98,7 +113,7 @@ function checkOwners(study: Study, data: Data, { claims }: Report): void {
       !look.command?.requests.includes(effect.write) &&
       after === effect.change.after;
     if (effect.write.result?.ok && gidOf(effect.write) === effect.look.group) continue;
-    if (data.changes.get(op.key)?.some((change) => isPassedOn(change) && change.look.command?.requests.length === 0))
+    if (data.changes.get(op.key)?.some((change) => isPassedOn(change) && isOwn(change.look.command)))
       continue;
     const { step, node, index } = effect.look;
     claims.push({ kind: 'hint', step, facts, nodes: [node], index, code: [pointerOfChange(effect.change)] });
@@ -142,13 +157,12 @@ function blame(
       one.look.group === gid &&
       one.look.step < step &&
       one.after !== undefined &&
-      one.look.command?.requests.length === 0;
+      isOwn(one.look.command);
     const last = data.changes.get(key)?.findLast(isArrival);
     return last && data.changes.get(key)?.find((one) => one.look.command === last.look.command);
   };
   const [theirs, ours] = [arrivalIn(look.group, look.step), arrivalIn(group, server.step)];
   const hasMoved = ours !== undefined && ours.look.step > (theirs?.look.step ?? 0);
-  if (group === look.group && !hasMoved) return null;
   const byWriter = (facts: WrongGroup): ServiceClaim => ({
     kind: 'rule',
     step: look.step,
@@ -170,9 +184,19 @@ function blame(
   if (first) return byWriter(first);
   if (second) return byReader(second);
   const both = { code: 'shard-served-by-wrong-group', shard, num: null, lost: asked(write) } as const;
+  if (group === look.group && !hasMoved) {
+    const isElsewhere = ({ look: one, after }: Change) =>
+      one.group !== group && isOwn(one.command) && after !== undefined && one.step > look.step && one.step < server.step;
+    const other = data.changes.get(key)?.findLast(isElsewhere)?.look.group;
+    const served = { ...both, node: server.node, group, served: asked(next), why: 'handed-over' } as const;
+    return other === undefined ? null : byReader({ ...served, other });
+  }
   if (!hasMoved)
     return byReader({ ...both, node: server.node, group, served: asked(next), why: 'not-arrived', other: look.group });
-  if (ours.look.step < look.step)
+  const statuses = study.shards?.statuses;
+  const status = statuses && shard !== null ? study.looks.changeAt(look.node, statuses.pointerOf(shard), look.step) : undefined;
+  const isFrozen = status !== undefined && isOwn(status.look.command) && !statuses?.serving.has(status.after) && status.look !== theirs?.look;
+  if (ours.look.step < look.step || isFrozen)
     return byWriter({
       ...both,
       node: look.node,

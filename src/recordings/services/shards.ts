@@ -1,10 +1,10 @@
 // The configurations of a sharded store, and what each group holds about them. Only the names that the labs prescribe are used: a
-// configuration has `Num`, `Shards` and `Groups`.
+// configuration has `Shards`, `Groups` and one number.
 import type { GroupId, NodeId, ShardId, StepIndex } from '../../model/ids.ts';
 import type { ShardConfig } from '../../model/shardConfig.ts';
 import type { RecordedGroup, Recording } from '../import/recording.ts';
 import { isFields } from '../import/values.ts';
-import { parsed, requestOf } from './commands.ts';
+import { isOwn, parsed, requestOf } from './commands.ts';
 import { type Data, patternText, readPattern } from './data.ts';
 import { lastBy, listsBy, tally } from './lists.ts';
 import { type Change, type Look, type Looks, segmentsOf } from './looks.ts';
@@ -19,7 +19,7 @@ export interface KnownConfig {
 /** The leaves in which a service keeps a state for each shard. */
 export interface Statuses {
   readonly pointerOf: (shard: ShardId) => string;
-  /** The values with which it serves the shard, and those with which it has nothing to do with it. Undefined: no leaf. */
+  /** The value with which it mostly serves the shard, and those with which it has nothing to do with it. Undefined: no leaf. */
   readonly serving: ReadonlySet<unknown>;
   readonly idle: ReadonlySet<unknown>;
 }
@@ -64,6 +64,7 @@ export function shardsOf(known: Known): Shards | null {
   const served = ofStore.flatMap((look): Served[] => {
     const request = requestOf(look.command);
     if (!request || !isWrite(request) || request.shard === null || request.server !== look.node) return [];
+    if (look.command?.call !== request.accepted?.answers) return [];
     return data?.effectOf(look, request) ? [{ look, shard: request.shard }] : [];
   });
   const numPointer = numPointerIn(ofStore, served, looks, configAt);
@@ -108,6 +109,8 @@ const nonEmpty = (config: ShardConfig | null) =>
 /** Whether a leaf tells the owner of a shard in one of a list of configurations: `/configs/3/Shards/5`. */
 export const isListedOwner = (pointer: string): boolean => /\/\d+\/Shards\/\d+$/.test(pointer);
 
+const structOf = (pointer: string) => pointer.slice(0, pointer.lastIndexOf('/'));
+
 function listedConfigs({ changes }: Look): Set<string> {
   const owners = changes.filter(({ pointer, after }) => after !== undefined && isListedOwner(pointer));
   return new Set(owners.map(({ pointer }) => pointer.replace(/\/Shards\/\d+$/, '')));
@@ -119,7 +122,8 @@ function configUnder(prefix: string, { node, step, changes }: Look, looks: Looks
   while (leaf(`Shards/${Shards.length}`) !== undefined) Shards.push(leaf(`Shards/${Shards.length}`));
   const inGroups = changes.filter(({ pointer }) => pointer.startsWith(`${prefix}/Groups/`));
   const gids = inGroups.map(({ pointer }) => pointer.slice(`${prefix}/Groups/`.length).split('/')[0]);
-  return configOf({ Num: leaf('Num'), Shards, Groups: Object.fromEntries(gids.map((gid) => [gid, []])) });
+  const num = changes.find(({ pointer, after }) => typeof after === 'number' && structOf(pointer) === prefix)?.after;
+  return configOf({ num, Shards, Groups: Object.fromEntries(gids.map((gid) => [gid, []])) });
 }
 
 /**
@@ -137,7 +141,7 @@ function storedConfigs(requests: readonly Request[]): KnownConfig[] {
   return stored.filter(({ key }) => key === inForce);
 }
 
-/** Of the writes that were served, so many must fit a leaf before it's believed. The others may be the program's bug. */
+/** So many changes of a leaf must be the same on all replicas. The others may be the program's bug. */
 const MOST = 0.8;
 
 /**
@@ -150,7 +154,11 @@ function numPointerIn(
   looks: Looks,
   configAt: Shards['configAt'],
 ): string | null {
-  const changes = ofStore.flatMap((look) => look.changes.filter(({ pointer }) => /^\D*\/Num$/.test(pointer)));
+  const isNum = ({ look, pointer, after }: Change) =>
+    typeof after === 'number' &&
+    !/\/\d+(\/|$)/.test(pointer) &&
+    looks.changeAt(look.node, `${structOf(pointer)}/Shards/0`, look.step) !== undefined;
+  const changes = ofStore.flatMap((look) => look.changes.filter(isNum));
   const byEntry = listsBy(
     ofStore.filter(({ command }) => command !== null),
     ({ command }) => command,
@@ -163,7 +171,7 @@ function numPointerIn(
     if (byEntries.length === 0 || byEntries.filter(isSameEverywhere).length < MOST * byEntries.length) return [];
     const owned = served.filter(({ look, shard }) => configAt(numAt(pointer, look))?.shards[shard] === look.group);
     const highest = all.reduce((most, { after }) => Math.max(most, Number(after) || 0), 0);
-    return owned.length >= MOST * served.length ? [{ pointer, owned: owned.length, highest }] : [];
+    return owned.length >= served.length / 2 ? [{ pointer, owned: owned.length, highest }] : [];
   });
   return scored.sort((a, b) => b.owned - a.owned || b.highest - a.highest)[0]?.pointer ?? null;
 }
@@ -178,7 +186,7 @@ function statusesIn(
   looks: Looks,
   { count, configOfServer }: Pick<Shards, 'count' | 'configOfServer'>,
 ): Statuses | null {
-  const moved = ofStore.flatMap((look) => (look.command?.requests.length === 0 ? look.changes : []));
+  const moved = ofStore.flatMap((look) => (isOwn(look.command) ? look.changes : []));
   const byPattern = listsBy(moved, ({ pointer }) => {
     const segments = segmentsOf(pointer);
     const numbers = segments.filter((one) => /^-?\d+$/.test(one));
@@ -192,16 +200,16 @@ function statusesIn(
     const pointerOf = (shard: ShardId) => `/${pattern.map((one, i) => (i === position ? shard : one)).join('/')}`;
     const valueIn = ({ node, step }: Look, shard: ShardId) => looks.changeAt(node, pointerOf(shard), step)?.after;
     const whileServing = tally(served.map(({ look, shard }) => valueIn(look, shard)));
-    const serving = new Set(whileServing.filter(([, times]) => times >= served.length / 20).map(([value]) => value));
+    const serving = new Set(whileServing.slice(0, 1).map(([value]) => value));
     // A shard that a group has never owned shows how one looks that it has nothing to do with.
     const starts = [...listsBy(ofStore, ({ node }) => node).values()].map((own) => own[0] as Look);
     const idle = new Set(starts.flatMap((look) => Array.from({ length: count }, (_, shard) => valueIn(look, shard))));
     for (const { look, pointer, before, after } of changes) {
-      const isOwn = configOfServer(look.node, look.step)?.shards[Number(segmentsOf(pointer)[position])] === look.group;
-      if (!isOwn && !serving.has(before) && !idle.has(before)) idle.add(after);
+      const isOwner = configOfServer(look.node, look.step)?.shards[Number(segmentsOf(pointer)[position])] === look.group;
+      if (!isOwner && !serving.has(before) && !idle.has(before)) idle.add(after);
     }
     const others = new Set(changes.map(({ after }) => after).filter((value) => !serving.has(value)));
-    const isTelling = serving.size > 0 && serving.size <= 2 && others.size > 0;
+    const isTelling = (whileServing[0]?.[1] ?? 0) > served.length / 2 && others.size > 0;
     return isTelling
       ? [{ statuses: { pointerOf, serving, idle }, score: others.size * moved.length + changes.length }]
       : [];

@@ -153,7 +153,7 @@ function checkTwice(study: Study, data: Data, { claims }: Report): void {
       const applies = pointerOfChange(second.change);
       const repeats = pointerOfSent(second.look.command?.call);
       if (why === 'snapshot') {
-        const field = study.sessions?.field || null;
+        const field = study.sessions?.field ?? null;
         const facts = { code: 'snapshot-loses-sessions', node, index, field, again: asked(write) } as const;
         claims.push({ ...both, facts, code: [...snapshotLines(study, second), applies] });
       }
