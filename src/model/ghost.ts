@@ -1,4 +1,5 @@
 // History variables (ghost state): what the checks remember about the past of a run. The engine itself never reads them.
+
 import type { Breach } from './breach.ts';
 import type { CopyOf } from './copyOf.ts';
 import type { GroupId, LogIndex, NodeId, ShardId, StepIndex, Term, Tick } from './ids.ts';
@@ -6,6 +7,7 @@ import type { AttemptRecord } from './jobEvent.ts';
 import type { MachineState } from './kv.ts';
 import { at, emptyList, type List } from './list.ts';
 import type { Entry } from './raft.ts';
+import type { RecordedServices } from './recordedServices.ts';
 import type { ShardKvState } from './shard.ts';
 
 /** The first entry seen committed at an index by a leader, with that leader's term then (the "term of commitment"). */
@@ -130,6 +132,8 @@ export interface Ghost {
   readonly lostDisks: readonly NodeId[];
   /** What was committed before each recovery by force, the latest first. Servers that were left out still have it. */
   readonly beforeRecoveries: readonly List<Committed>[];
+  /** Only in a recording that has a service. */
+  readonly services?: RecordedServices;
 }
 
 /** Nearly every step makes a new ghost, and does it here: the checks read objects of one shape much faster. */
@@ -142,7 +146,7 @@ export function makeGhost(
   violations: Ghost['violations'],
   lostDisks: Ghost['lostDisks'],
   beforeRecoveries: Ghost['beforeRecoveries'],
-): CopyOf<Ghost> {
+): CopyOf<Ghost, 'services'> {
   return { groups, store, attempts, job, clients, violations, lostDisks, beforeRecoveries };
 }
 

@@ -118,7 +118,8 @@ export function groupMembers(world: Pick<World, 'nodes'>, group: GroupId): Serve
  * logs still holds: a group whose servers are all down owns what it owned.
  */
 export function groupMachine(world: Pick<World, 'nodes' | 'ghost'>, group: GroupId): MachineState | undefined {
-  const { store, groups } = world.ghost;
+  const { store, groups, services } = world.ghost;
+  if (services) return services.machines[group] ?? newestMachine(world, group);
   const furthest = store.furthest[group];
   if (furthest) return furthest.machine;
   const history = groups[group];

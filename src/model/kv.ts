@@ -46,6 +46,8 @@ export interface ConfigOp extends Configuration {
 export interface ValueOp {
   readonly type: 'value';
   readonly value: string;
+  /** In the log of a recorded service: the operation that it's for, or the words of a command of the service's own. */
+  readonly means?: ClientOp | string;
 }
 
 /** What stands in an entry of a recorded log whose contents the recording doesn't tell. */

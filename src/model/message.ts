@@ -55,8 +55,10 @@ export interface ForeignMessage {
   /** What a reply says; null: a request, or not known. */
   readonly verdict: boolean | null;
   readonly term: Term | null;
-  /** What else is known of it, by the paper's names. */
-  readonly fields: Readonly<Record<string, number>>;
+  /** What else is known of it, by the paper's names. A service's message has its author's. */
+  readonly fields: Readonly<Record<string, number | string>>;
+  /** What a client asks for with it. */
+  readonly op?: ClientOp;
 }
 
 /** Every message in the simulated network, and in a recorded one. */

@@ -1,4 +1,5 @@
 // The situation in words, derived from the world alone. The page shows it above the ring while the scenario has no caption.
+
 import { blockOf, type Director, failuresAsWritten } from '../model/director.ts';
 import { actingLeaders, clusterMembers, isEnough, leadersOf, partsOf } from '../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../model/ids.ts';
@@ -27,6 +28,7 @@ import { jobSituation } from './jobCaption.ts';
 import { leaderSituation } from './leaderCaption.ts';
 import { lostText } from './lostEntries.ts';
 import { progressWarnings } from './progress.ts';
+import { recordedShardSituation } from './recordedShards.ts';
 import { recoveredText } from './recovery.ts';
 import { count, listed, plural, secondsText, sentences } from './richText.ts';
 import { scriptProblemText } from './scriptProblem.ts';
@@ -74,7 +76,9 @@ export function situation(world: World, at: Tick, most = Number.POSITIVE_INFINIT
   const ofRuleOrJob = broken(world) ?? failed(world) ?? (world.job && jobSituation(world, at));
   if (ofRuleOrJob) return ofRuleOrJob;
   // With shards, clients retry all the time and each group has its own indexes, so the remarks below would be noise.
-  if (world.setup.shards > 0) return shardSituation(world);
+  const { services } = world.ghost;
+  if (world.setup.shards > 0) return services ? recordedShardSituation(world) : shardSituation(world);
+  if (services?.withoutRaft.length) return { title: 'This service runs without Raft.', detail: '' };
   const said = clusterSituation(world, at);
   let detail = sentences(recoveredText(world), said.detail, ...progressWarnings(world));
   for (const remark of [stuckRequest(world, at), repeatedRequest(world), committedText(world)]) {

@@ -18,6 +18,7 @@ export const RETRIED = {
 
 /** Whom a client asks, or why it pauses before it asks again. */
 export function askingText({ server, backingOff }: Pending): string {
+  if (server === '') return 'waits'; // a recording needn't tell a client's messages
   if (backingOff === null) return `asks ${server}`;
   if (backingOff === 'not-leader') return `refused, next ${server}`;
   return backingOff === 'no-owner' ? 'no owner' : `refused by ${server}`;

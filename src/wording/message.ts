@@ -4,7 +4,7 @@ import type { ClerkReply, ForeignMessage, Message } from '../model/message.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVote, RequestVoteReply } from '../model/raft.ts';
 import { keysText } from './groupWords.ts';
 import { jobMessageText, redirect } from './jobMessage.ts';
-import { clip, configInResult, configText, opPhrase, opText, wordText } from './op.ts';
+import { callWithin, clip, configInResult, configText, opPhrase, opText, wordText } from './op.ts';
 import { count, plural } from './richText.ts';
 
 /** How a message is shown. */
@@ -122,13 +122,14 @@ function logText({ lastLogIndex, lastLogTerm }: RequestVote | PreVote): string {
 }
 
 /** A recorded message, with what is known of it: `PreVote reply (no, term 3)`. */
-function foreign({ name, isHeartbeat, verdict, term, fields }: ForeignMessage): MessageText {
+function foreign({ name, isHeartbeat, verdict, term, fields, op }: ForeignMessage): MessageText {
+  if (op) return { short: callWithin(op, 13), detail: `${name} (${opPhrase(op)})` };
   const said = verdict === null ? [] : [verdict ? 'yes' : 'no'];
   const known = Object.entries({ ...(term !== null && { term }), ...fields }).map((field) => field.join(' '));
   const words = [...said, ...known];
   const call = isHeartbeat ? 'heartbeat' : clip(name.replace(/^Msg| reply$/g, ''), 13);
   const short = verdict === null ? call : `${call} ${verdict ? '✓' : '✗'}`;
-  return { short, detail: words.length === 0 ? name : `${name} (${words.join(', ')})` };
+  return { short, detail: words.length === 0 ? name : `${name} (${clip(words.join(', '), 120)})` };
 }
 
 const SHARD_VERDICTS = {

@@ -44,7 +44,7 @@ export function opText(op: Asked): string {
     case 'config':
       return `members ${membersText(op)}`;
     case 'value':
-      return wordText(op.value);
+      return typeof op.means === 'object' ? opText(op.means) : (op.means ?? wordText(op.value));
     case 'join':
       return `join ${joining(op).join(', ')}`;
     case 'leave':
@@ -152,7 +152,7 @@ export function opShort(op: Op): string {
     case 'config':
       return `{${membersText(op)}}`;
     case 'value':
-      return wordText(op.value);
+      return typeof op.means === 'object' ? opShort(op.means) : opText(op);
     case 'join':
     case 'leave':
     case 'move':
@@ -196,6 +196,8 @@ export function opShort(op: Op): string {
  */
 export function opCell(op: Op): string {
   switch (op.type) {
+    case 'value':
+      return typeof op.means === 'object' ? opCell(op.means) : opText(op);
     case 'put':
       return `${wordText(op.key)} = ${writtenText(op.value)}`;
     case 'append':
@@ -230,6 +232,8 @@ export function opCell(op: Op): string {
  * number's quotes, and then the middle: ops mostly differ at their ends.
  */
 export function opWithin(op: Op, most: number): string {
+  if (op.type === 'value' && typeof op.means === 'object') return opWithin(op.means, most);
+  if (op.type === 'value' && op.means !== undefined) return clip(opText(op), most);
   const whole = opCell(op);
   const close = whole.replace(/ (\+?=) /, '$1');
   const isConditional = op.type === 'cas' || (op.type === 'vput' && configIn(op.value) === null);
@@ -282,7 +286,7 @@ export function resultText(op: Pick<Op, 'type'>, result: OpResult): string {
 }
 
 function isChange({ type }: Pick<Op, 'type'>): boolean {
-  return type === 'join' || type === 'leave' || type === 'move' || type === 'recover';
+  return type === 'join' || type === 'leave' || type === 'move' || type === 'recover' || type === 'change';
 }
 
 const REFUSALS: { readonly [R in Refusal]: string } = {

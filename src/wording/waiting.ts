@@ -195,7 +195,8 @@ function readWait(world: World, server: ServerNode, client: NodeId, from: NodeId
 /** What a client's request is waiting for; null: it has none. */
 export function requestWait(world: World, clerk: ClerkNode, at: Tick): string | null {
   const { id, pending } = clerk;
-  if (!pending) return null;
+  // What a recorded client does next isn't known.
+  if (!pending || world.ghost.services) return null;
   const server = nodeOf(world, pending.server);
   const waiters = server?.kind === 'server' ? server.waiters : [];
   const waiter = waiters.find((one) => one.clerk === id && one.requestId === pending.op.requestId);
@@ -208,6 +209,7 @@ export function requestWait(world: World, clerk: ClerkNode, at: Tick): string | 
 
 /** What the first client is waiting for that does not get through to a leader; '' when all do. */
 export function stuckRequest(world: World, at: Tick): string {
+  if (world.ghost.services) return '';
   for (const clerk of clerksOf(world)) {
     const stuck = obstacle(world, clerk);
     if (stuck) return sentences(`${clerk.id} has no answer yet.`, stuck, retry(world, clerk, at));

@@ -1,10 +1,15 @@
 // Recorded messages as the page knows them: the paper's own where all of their fields are known, otherwise what is known of them.
+
 import type { ForeignMessage, Message } from '../../model/message.ts';
 import type { AppendEntries, RequestVote } from '../../model/raft.ts';
 import type { MessageKind, RecordedMessage } from '../import/recording.ts';
+import type { Labels } from './scene.ts';
 
-export function messageOf(recorded: RecordedMessage): Message {
-  return requestVote(recorded) ?? appendEntries(recorded) ?? reply(recorded) ?? foreign(recorded);
+export function messageOf(recorded: RecordedMessage, labels?: Labels): Message {
+  if (labels && recorded.service) return labels.message(recorded);
+  const append = appendEntries(recorded);
+  if (labels && append) return { ...append, entries: append.entries.map(labels.entry) };
+  return requestVote(recorded) ?? append ?? reply(recorded) ?? foreign(recorded);
 }
 
 /** The request, if every field that Raft decides by is known. */

@@ -1,8 +1,11 @@
 // Opens a recording as a run, with its whole course known, so that the timeline shows all of it.
+
 import { createTimeline, seek, type Timeline } from '../../engine/timeline/timeline.ts';
 import type { Corrections, RecordingInfo } from '../../model/recording.ts';
 import { portion } from '../import/importer.ts';
 import type { Opening } from '../import/open.ts';
+import { shownServices } from '../services/shown.ts';
+import { studyOf } from '../services/study.ts';
 import { examine } from './examine.ts';
 import { recordedRun } from './recordedRun.ts';
 
@@ -15,7 +18,8 @@ export function* openRun(
   corrections: Corrections,
 ): Generator<number, { readonly timeline: Timeline; readonly info: RecordingInfo }> {
   const { recording, info } = yield* portion(examine(opening, corrections), 0, 0.7);
-  const timeline = createTimeline(recordedRun(recording, info.findings));
+  const study = studyOf(recording);
+  const timeline = createTimeline(recordedRun(recording, info.findings, study ? shownServices(study) : undefined));
   const toTheEnd = () => {
     let asked = 0;
     return seek(timeline, { step: info.steps }, () => ++asked < ASKED);

@@ -1,4 +1,5 @@
 // A recording as a run: each of its steps turns one world into the next, so that the timeline treats it like a simulated one.
+
 import { latest, note, recordMessage } from '../../engine/base/recorder.ts';
 import { lastIndex, lastTerm, termAt } from '../../engine/raft/log.ts';
 import { startRaft } from '../../engine/raft/raft.ts';
@@ -6,13 +7,14 @@ import { PAPER } from '../../engine/raft/rules.ts';
 import type { RunSource } from '../../engine/timeline/source.ts';
 import { createWorld } from '../../engine/world/create.ts';
 import { beginDraft, closeDraft, type Draft, post } from '../../engine/world/draft.ts';
-import { linkId, NEVER, type NodeId } from '../../model/ids.ts';
+import { type LogIndex, linkId, NEVER, type NodeId, type Term } from '../../model/ids.ts';
 import type { Envelope, LossReason } from '../../model/message.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import { DEFAULT_SETUP, type Setup } from '../../model/setup.ts';
 import { linkRule, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import type { RecordedChange, RecordedMessage, RecordedStep, Recording } from '../import/recording.ts';
+import type { ShownServices } from '../services/shown.ts';
 import { processesIn } from './groups.ts';
 import { BY_TEST, isLastOfBurst, noteLinks } from './links.ts';
 import { appendEntries, messageOf, requestVote } from './messages.ts';
@@ -30,8 +32,12 @@ import {
   snapshot,
 } from './state.ts';
 
-/** `findings` show as events of their steps. */
-export function recordedRun(recording: Recording, findings: readonly Finding[] = []): RunSource {
+/** `findings` show as events of their steps. `services`: what the page shows of them; Raft's checks don't need it. */
+export function recordedRun(
+  recording: Recording,
+  findings: readonly Finding[] = [],
+  services?: ShownServices,
+): RunSource {
   const { steps } = recording;
   const found = new Map<number, Finding[]>();
   for (const finding of findings.flatMap((first) => [first, ...first.later]))
@@ -41,9 +47,10 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
     progress: steps.some((step) => step.kind === 'state' && step.is.matchIndex !== undefined),
     logs: !recording.untold.includes('logs'),
     places: placesOf(steps),
+    labels: services,
   };
   return {
-    start: startOf(recording),
+    start: startOf(recording, services),
     userCommands: [],
     nextAt: (world) => steps[world.step]?.at ?? NEVER,
     step(world) {
@@ -61,6 +68,7 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
         findings: found.get(draft.step) ?? [],
       };
       tell(scene, told, steps);
+      services?.tell(scene, told);
       const ghost = noteFindings(scene);
       const closed = closeDraft(draft);
       // Nobody has seen this world yet: it's completed, not copied.
@@ -78,16 +86,24 @@ export function recordedRun(recording: Recording, findings: readonly Finding[] =
 }
 
 /** The world before the first step: all servers are blank, and no timer is known. */
-function startOf(recording: Recording): World {
+function startOf(recording: Recording, services: ShownServices | undefined): World {
   const { title, servers } = recording;
   const processes = processesIn(recording);
-  const setup: Setup = { ...DEFAULT_SETUP, servers: servers.length, clerks: 0, processes, isRecorded: true };
+  const setup: Setup = {
+    ...DEFAULT_SETUP,
+    servers: servers.length,
+    clerks: 0,
+    ...services?.setup,
+    processes,
+    isRecorded: true,
+  };
   const world = createWorld({ version: 1, title, setup, script: [], userCommands: [] });
   const nodes = world.nodes.map((node) =>
     node.kind === 'server' ? { ...node, electionTimer: null, wakeAt: NEVER } : node,
   );
   const memory = Object.fromEntries(servers.map((id) => [id, NOTHING]));
-  return { ...world, nodes, memory, cuts: null } as RecordedWorld;
+  const blank = { ...world, nodes, memory, cuts: null } as RecordedWorld;
+  return services ? services.start(blank) : blank;
 }
 
 function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]): void {
@@ -132,7 +148,7 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'arrived':
       return arrived(scene, told.message);
     case 'state':
-      return changed(scene, told.node, withComingRole(told, steps, draft.step));
+      return changed(scene, told.node, labelledLog(tells, withComingRole(told, steps, draft.step)));
     case 'saved': {
       const node = openServer(draft, told.node);
       save(node);
@@ -147,10 +163,10 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
       const { raft } = node;
       const { index, value } = told;
       const own = entryApplied(raft, index, value);
-      const entry: Entry = own ?? { index, term: termAt(raft.log, index) ?? 0, op: { type: 'value', value }, bytes: 0 };
+      const entry: Entry = own ?? entryOf(tells, index, termAt(raft.log, index) ?? 0, value);
       raft.lastApplied = entry.index;
       raft.commitIndex = Math.max(raft.commitIndex, entry.index);
-      rememberCommitted(scene, raft, node.machine);
+      rememberCommitted(scene, node);
       draft.cause = causeFor(scene.memory[node.id]?.committed, entry.index);
       note(draft, { type: 'EntryApplied', node: node.id, entry, result: null, repeated: false });
       return;
@@ -161,7 +177,7 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'proposed': {
       const { node, term, value } = told;
       const index = indexProposed(tells, told);
-      const entry: Entry = { index, term, op: { type: 'value', value }, bytes: 0 };
+      const entry = entryOf(tells, index, term, value);
       note(draft, { type: 'EntryProposed', node, entry });
       remember(scene, node, { proposed: { event: latest(draft), first: index, last: index } });
       return;
@@ -178,6 +194,15 @@ function tell(scene: Scene, told: RecordedStep, steps: readonly RecordedStep[]):
     case 'committed':
       return;
   }
+}
+
+function entryOf({ labels }: Tells, index: LogIndex, term: Term, value: string): Entry {
+  const entry: Entry = { index, term, op: { type: 'value', value }, bytes: 0 };
+  return labels ? labels.entry(entry) : entry;
+}
+
+function labelledLog({ labels }: Tells, is: RecordedChange): RecordedChange {
+  return labels && is.log ? { ...is, log: { ...is.log, added: is.log.added.map(labels.entry) } } : is;
 }
 
 /** How many steps of other servers may come between two looks at a server that is in the middle of a change. */
@@ -206,7 +231,7 @@ function sent(scene: Scene, recorded: RecordedMessage): void {
   const { draft, memory } = scene;
   const { from, to, sentAt, n, arrivedAt, arrivedStep, answers, isUntold } = recorded;
   const sender = openServer(draft, from);
-  const message = messageOf(recorded);
+  const message = messageOf(recorded, scene.tells.labels);
   const own = memory[from] ?? NOTHING;
   const entries = message.type === 'AppendEntries' && message.term === sender.raft.currentTerm ? message.entries : [];
   const proposed = entries[0] && causeFor(own.proposed, entries[0].index, entries.at(-1)?.index);

@@ -1,10 +1,14 @@
 // A step of a recorded run while it is told: the world in the making, and what is remembered of each server.
+
 import { type Draft, openProcess } from '../../engine/world/draft.ts';
 import type { Command } from '../../model/command.ts';
 import type { Ghost } from '../../model/ghost.ts';
 import type { EventRef, LogIndex, NodeId, Term } from '../../model/ids.ts';
+import type { ForeignMessage } from '../../model/message.ts';
+import type { Entry } from '../../model/raft.ts';
 import type { Finding } from '../../model/recording.ts';
 import type { ServerNode, World } from '../../model/world.ts';
+import type { RecordedMessage } from '../import/recording.ts';
 
 /** An event that is about the entries from one index to another. It can't be the cause of what happens to other entries. */
 interface EntryEvent {
@@ -70,6 +74,14 @@ export interface Tells {
   readonly logs: boolean;
   /** The indexes at which logs have a command, by its term and its text: `3 x`. */
   readonly places: ReadonlyMap<string, ReadonlySet<LogIndex>>;
+  readonly labels: Labels | undefined;
+}
+
+/** The commands and messages of a service, so that they can be read. */
+export interface Labels {
+  /** The same entry, with what its command means. */
+  readonly entry: (entry: Entry) => Entry;
+  readonly message: (message: RecordedMessage) => ForeignMessage;
 }
 
 export function openServer(draft: Draft, id: NodeId): ServerNode {

@@ -14,11 +14,9 @@ import { BLANK, persistedOf, startRaft } from '../../engine/raft/raft.ts';
 import type { StepDownReason } from '../../model/event.ts';
 import { makeHistory } from '../../model/ghost.ts';
 import type { LogIndex, NodeId, Term } from '../../model/ids.ts';
-import type { MachineState } from '../../model/kv.ts';
 import { append as appendTo, emptyList } from '../../model/list.ts';
 import { majority, voteResult } from '../../model/quorum.ts';
 import type { Entry, Log, Progress, RaftState, Role } from '../../model/raft.ts';
-import { CLUSTER } from '../../model/setup.ts';
 import { type ServerNode, serversOf } from '../../model/world.ts';
 import type { LogChange, RecordedAction, RecordedChange } from '../import/recording.ts';
 import { NOTHING, openServer, remember, type Scene, type Tells } from './scene.ts';
@@ -173,13 +171,10 @@ function noteLog(
 }
 
 /** What is committed, as far as a server's log tells: pictures read it, as in a simulated run. */
-export function rememberCommitted(
-  scene: Scene,
-  { commitIndex, currentTerm, log }: RaftState,
-  machine: MachineState,
-): void {
+export function rememberCommitted(scene: Scene, { raft, machine, group }: ServerNode): void {
+  const { commitIndex, currentTerm, log } = raft;
   const { ghost, draft } = scene;
-  const history = ghost.groups[CLUSTER] ?? makeHistory(emptyList(), emptyList(), machine, emptyList(), {});
+  const history = ghost.groups[group] ?? makeHistory(emptyList(), emptyList(), machine, emptyList(), {});
   let { committed } = history;
   for (let index = committed.size + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index);
@@ -187,14 +182,16 @@ export function rememberCommitted(
     const known = { entry, commitTerm: currentTerm, step: draft.step, at: draft.now, repeated: false, digest: 0 };
     committed = appendTo(committed, known);
   }
-  if (committed !== history.committed) scene.ghost = { ...ghost, groups: { [CLUSTER]: { ...history, committed } } };
+  if (committed !== history.committed)
+    scene.ghost = { ...ghost, groups: { ...ghost.groups, [group]: { ...history, committed } } };
 }
 
-function noteCommit(scene: Scene, { id: node, raft, machine, incarnation }: ServerNode, was: RaftState): void {
+function noteCommit(scene: Scene, server: ServerNode, was: RaftState): void {
+  const { id: node, raft, incarnation } = server;
   const { draft, memory, findings } = scene;
   const { commitIndex: to, currentTerm, role, log, members } = raft;
   if (to <= was.commitIndex) return;
-  rememberCommitted(scene, raft, machine);
+  rememberCommitted(scene, server);
   const term = termAt(log, to);
   const voters = members.voters.length;
   const both = { node, from: was.commitIndex, to, currentTerm, voters };

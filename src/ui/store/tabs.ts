@@ -2,7 +2,7 @@
 import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
-type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'isRecorded'> & {
+type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'clerks' | 'isRecorded'> & {
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
   readonly untold?: readonly Missing[];
@@ -24,9 +24,9 @@ const always = () => true;
 const withServers = ({ servers }: Run) => servers > 0;
 const tells = ({ untold }: Run, what: Missing) => !untold?.includes(what);
 const withState = (run: Run) => withServers(run) && tells(run, 'state');
-/** The run of a recording has neither clients nor a scenario. */
+/** The run of a recording has no scenario, and clients only if they were recorded. */
 const isRecorded = (run: Run) => run.isRecorded === true;
-const withClients = (run: Run) => withServers(run) && !isRecorded(run);
+const withClients = (run: Run) => withServers(run) && (!isRecorded(run) || (run.clerks > 0 && !run.isContinued));
 
 /** In the order of the menu. */
 export const TABS = [
@@ -46,7 +46,7 @@ export const TABS = [
   { id: 'inspector', label: 'Inspector', about: 'What you have picked, and why', isPanel: true, hasContent: always },
   { id: 'events', label: 'Events', about: 'What has happened', isPanel: true, hasContent: always },
   { id: 'spacetime', label: 'Space-time', about: 'Messages over time', keywords: 'diagram', hasContent: always },
-  { id: 'clients', label: 'Clients', about: 'Send your own requests', hasContent: withClients },
+  { id: 'clients', label: 'Clients', about: 'Requests and their answers', keywords: 'send', hasContent: withClients },
   { id: 'shards', label: 'Shards', about: 'Which group has which keys', hasContent: ({ shards }) => shards > 0 },
   { id: 'mapreduce', label: 'MapReduce', about: 'Tasks, files and output', hasContent: ({ job }) => job !== null },
   { id: 'history', label: 'History', about: 'Are the answers linearizable?', hasContent: withClients },

@@ -1,6 +1,6 @@
 // The clients' side: call something, watch the calls, see what the machine holds.
 
-import { actingLeaders, leaderOf } from '../../../model/group.ts';
+import { actingLeaders, groupMachine, leaderOf } from '../../../model/group.ts';
 import type { GroupId } from '../../../model/ids.ts';
 import { countCompleted } from '../../../model/jobTable.ts';
 import { dataOf, type MachineState } from '../../../model/kv.ts';
@@ -19,15 +19,18 @@ import './clients.css';
 export default function Clients() {
   const world = useThrottled('tab', selectWorld);
   if (!world) return null;
+  const { services } = world.ghost;
   return (
     <div className="clients">
-      <div className="clients-head">
-        <CallForm world={world} />
-        {world.setup.shards > 0 ? <ControlForm world={world} /> : null}
-        <LoadForm world={world} />
-      </div>
+      {services ? null : (
+        <div className="clients-head">
+          <CallForm world={world} />
+          {world.setup.shards > 0 ? <ControlForm world={world} /> : null}
+          <LoadForm world={world} />
+        </div>
+      )}
       <History world={world} />
-      <Machines world={world} />
+      {services?.hasData === false ? null : <Machines world={world} />}
     </div>
   );
 }
@@ -38,7 +41,7 @@ export default function Clients() {
 function Machines({ world }: { readonly world: World }) {
   return (
     <div className="machines">
-      {groupIds(world.processes).map((gid) => (
+      {(world.ghost.services?.groups ?? groupIds(world.processes)).map((gid) => (
         <Machine key={gid} world={world} gid={gid} />
       ))}
     </div>
@@ -49,7 +52,10 @@ function Machine({ world, gid }: { readonly world: World; readonly gid: GroupId 
   const leader = leaderOf(world, gid);
   const server = leader ?? furthest(world, gid);
   if (!server) return null;
-  const { machine, raft } = server;
+  const { services } = world.ghost;
+  const machine = server.machine.kind === 'shardController' && services ? groupMachine(world, gid) : server.machine;
+  const applied = services ? (services.states[server.id]?.index ?? 0) : server.raft.lastApplied;
+  if (!machine) return null;
   return (
     <section className="machine" aria-label={nameOf(machine)}>
       <h3>
@@ -58,7 +64,11 @@ function Machine({ world, gid }: { readonly world: World; readonly gid: GroupId 
         <span className="muted">
           {' '}
           {leader ? `${actingLeaders(world, gid).includes(leader) ? '' : 'old '}leader, ` : ''}
-          {raft.lastApplied === 0 ? 'nothing applied yet' : `applied up to entry ${raft.lastApplied}`}
+          {services?.withoutRaft.includes(gid)
+            ? null
+            : applied === 0
+              ? 'nothing applied yet'
+              : `applied up to entry ${applied}`}
         </span>
       </h3>
       <Contents machine={machine} />

@@ -23,7 +23,7 @@ export function History({ world }: { readonly world: World }) {
   const selection = usePage(selectSelection);
   if (rows.length === 0) {
     const clerks = clerksOf(world);
-    const canSend = clerks.length > 0 && !clerks.some((clerk) => hasLoad(clerk, world.now));
+    const canSend = !world.ghost.services && clerks.length > 0 && !clerks.some((clerk) => hasLoad(clerk, world.now));
     return <p className="empty">No requests yet.{canSend ? ' Send one above, or start a load.' : null}</p>;
   }
   return (
@@ -128,7 +128,8 @@ export function callRows(world: Pick<World, 'operations' | 'nodes' | 'ghost'>, m
   const { size } = world.operations;
   for (let offset = size - 1; offset >= Math.max(0, size - most); offset--) {
     const operation = at(world.operations, offset);
-    if (operation) rows.push({ ...callRow(clerks, operation, offset), tries: triesOf(world, offset) });
+    if (operation)
+      rows.push({ ...callRow(clerks, operation, offset, !!world.ghost.services), tries: triesOf(world, offset) });
   }
   return rows;
 }
@@ -147,7 +148,12 @@ function queuedRows({ id, queue }: ClerkNode): CallRow[] {
   }));
 }
 
-function callRow(clerks: readonly ClerkNode[], operation: Operation, offset: number): Omit<CallRow, 'tries'> {
+function callRow(
+  clerks: readonly ClerkNode[],
+  operation: Operation,
+  offset: number,
+  isRecorded: boolean,
+): Omit<CallRow, 'tries'> {
   const { clerk: id, op, calledAt, returnedAt, result, server } = operation;
   const common = { offset, key: String(offset), clerk: id, op: opText(op), calledAt };
   if (returnedAt !== null) {
@@ -158,7 +164,12 @@ function callRow(clerks: readonly ClerkNode[], operation: Operation, offset: num
   if (clerk?.pending?.operation === offset) {
     return { ...common, state: 'waiting', text: askingText(clerk.pending), took: null };
   }
-  return { ...common, state: 'lost', text: `${id} crashed`, took: null };
+  return {
+    ...common,
+    state: 'lost',
+    text: clerk?.health === 'up' && isRecorded ? 'no answer' : `${id} crashed`,
+    took: null,
+  };
 }
 
 /** The figures of the clients' work so far. `median` of the answered calls looked at, in ms; null: none. */

@@ -68,7 +68,9 @@ function Story({ world }: { readonly world: World }) {
     const hasClients = clerksOf(world).length > 0;
     return (
       <p className="empty">
-        {hasClients ? 'No requests yet. Send some in the Clients tab.' : 'There’s no client in this run.'}
+        {hasClients
+          ? `No requests yet.${world.ghost.services ? '' : ' Send some in the Clients tab.'}`
+          : 'There’s no client in this run.'}
       </p>
     );
   }

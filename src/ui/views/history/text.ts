@@ -148,7 +148,7 @@ export function entryOf(world: Pick<World, 'nodes'>, { op }: Operation): EntryPl
     const { entries } = raft.log;
     for (let i = entries.size - 1; i >= 0; i--) {
       const entry = at(entries, i);
-      const held = entry?.op;
+      const held = entry?.op.type === 'value' && typeof entry.op.means === 'object' ? entry.op.means : entry?.op;
       if (entry && held && 'clientId' in held && held.requestId === op.requestId && held.clientId === op.clientId) {
         return { node: id, index: entry.index };
       }

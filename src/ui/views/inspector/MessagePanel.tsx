@@ -251,6 +251,7 @@ export function messageFacts(message: Message): Fact[] {
       ];
     case 'ForeignMessage':
       return [
+        ...(message.op ? [fact('asks for', opText(message.op))] : []),
         ...(message.term === null ? [] : [fact('term', message.term)]),
         ...(message.verdict === null ? [] : [fact('verdict', message.verdict ? 'yes' : 'no')]),
         ...Object.entries(message.fields).map(([name, value]) => fact(name, value)),

@@ -66,6 +66,7 @@ export function ClerkPanel(props: { readonly clerk: ClerkNode; readonly world: W
   const { clerk, world, before } = props;
   const old = before ? nodeOf(before, clerk.id) : undefined;
   const down = clerk.health === 'down';
+  const factsOf = world.ghost.services ? recordedClerkFacts : clerkFacts;
   return (
     <>
       <Head name={clerk.id} phrase={`client, ${clerkStanding(clerk)}`} />
@@ -73,7 +74,7 @@ export function ClerkPanel(props: { readonly clerk: ClerkNode; readonly world: W
         target={{ kind: 'node', id: clerk.id }}
         ids={['put', 'get', clerk.load ? 'load-stop' : 'load-start', down ? 'restart' : 'crash']}
       />
-      <FactList facts={clerkFacts(clerk)} before={old?.kind === 'clerk' && old !== clerk ? clerkFacts(old) : null} />
+      <FactList facts={factsOf(clerk)} before={old?.kind === 'clerk' && old !== clerk ? factsOf(old) : null} />
       <WaitsFor clerk={clerk} world={world} />
       <Countdowns node={clerk} />
     </>
@@ -90,7 +91,15 @@ function operationFacts(world: World, operation: Operation, offset: number): Fac
   const { op, calledAt, returnedAt, result, server } = operation;
   const tries = triesOf(world, offset);
   return [
-    fact('requestId', op.requestId, 'If the client repeats the request, the id stays the same and it runs only once'),
+    ...(world.ghost.services
+      ? []
+      : [
+          fact(
+            'requestId',
+            op.requestId,
+            'If the client repeats the request, the id stays the same and it runs only once',
+          ),
+        ]),
     fact('sent', `${secondsText(calledAt)} s`),
     fact(
       'answered',
@@ -134,6 +143,12 @@ function leadersFact(leaders: ClerkNode['leaders']): Fact {
     server,
   ]);
   return factOf('asks first', parts, `${about}, of each group`);
+}
+
+function recordedClerkFacts({ pending }: ClerkNode): Fact[] {
+  const asked =
+    pending && pending.attempts > 0 ? [fact('asked last', pending.server), fact('tries', pending.attempts)] : [];
+  return [fact('busy with', pending ? opText(pending.op) : 'nothing'), ...asked];
 }
 
 export function clerkFacts(clerk: ClerkNode): Fact[] {

@@ -16,6 +16,7 @@ import { LinkPanel } from './LinkPanel.tsx';
 import { MessagePanel } from './MessagePanel.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';
 import { MachinePart, ServerPanel } from './ServerPanel.tsx';
+import { ServicePart } from './ServicePart.tsx';
 import { Why, WhyCard } from './Why.tsx';
 import { decisionAbout, placeOf } from './why.ts';
 
@@ -28,14 +29,14 @@ interface Props {
 export function Selected({ selection, world, before }: Props) {
   const events = useThrottled('inspector', selectEvents);
   const playing = useThrottled('inspector', selectPlaying);
-  // No recording tells what its service has made of the log.
+  // A recorded service has a struct of its own.
   const hasMachine = !useThrottled('inspector', selectIsRecording);
   const explained = decisionAbout(events, selection, world);
   const node = selection.kind === 'node' ? nodeOf(world, selection.id) : undefined;
   const isStateless = useThrottled('inspector', selectIsStateless);
   /** The reader has asked why. That holds for the next selection, too, so that a chain of causes can be followed. */
   const [isAsking, setAsking] = useState(false);
-  if (isStateless && selection.kind === 'node')
+  if (isStateless && selection.kind === 'node' && !world.ghost.services)
     return <Head name={selection.id} phrase="Its state isn’t in this file." />;
   if (explained && selection.kind === 'event') {
     return (
@@ -64,6 +65,7 @@ export function Selected({ selection, world, before }: Props) {
     <>
       <SelectedHead selection={selection} world={world} before={before} />
       {explained ? <WhyCard event={explained} onOpen={() => setAsking(true)} /> : null}
+      {node?.kind === 'server' ? <ServicePart id={node.id} world={world} before={before} /> : null}
       {node?.kind === 'server' && hasMachine ? <MachinePart server={node} before={before} /> : null}
     </>
   );
@@ -75,6 +77,8 @@ function SelectedHead({ selection, world, before }: Props) {
     case 'node': {
       const node = nodeOf(world, selection.id);
       if (!node) return <p className="secondary">There’s no {selection.id} in this run.</p>;
+      if (node.kind === 'server' && world.ghost.services?.withoutRaft.includes(node.group))
+        return <Head name={node.id} phrase={node.health === 'down' ? 'crashed' : 'a server without Raft'} />;
       if (node.kind === 'server') return <ServerPanel server={node} world={world} before={before} />;
       if (node.kind === 'clerk') return <ClerkPanel clerk={node} world={world} before={before} />;
       return <JobPanel node={node} world={world} before={before} />;

@@ -130,7 +130,10 @@ function serverBefore(server: ServerNode, before: World | null): ServerNode | nu
 const lastIndex = (log: Log) => log.base + log.entries.size;
 
 /** For a crashed server, only what's on its disk. */
-export function serverFacts(server: ServerNode, setup: Pick<Setup, 'snapshot'> & { readonly window?: number }): Fact[] {
+export function serverFacts(
+  server: ServerNode,
+  setup: Pick<Setup, 'snapshot' | 'isRecorded'> & { readonly window?: number },
+): Fact[] {
   if (server.health === 'down') return persistedFacts(server.disk.durable, setup);
   const { raft } = server;
   const [currentTerm, votedFor, ...rest] = persistedFacts(raft, setup);
@@ -139,7 +142,7 @@ export function serverFacts(server: ServerNode, setup: Pick<Setup, 'snapshot'> &
     fact('commitIndex', raft.commitIndex, meaningOf('commitIndex')),
     fact('lastApplied', raft.lastApplied, meaningOf('lastApplied')),
     ...rest,
-    ...ownerFacts(server),
+    ...(setup.isRecorded ? [] : ownerFacts(server)),
     ...roleFacts(raft, setup.window ?? 1),
     ...diskFacts(server),
   ];

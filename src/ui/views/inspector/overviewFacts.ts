@@ -92,7 +92,11 @@ export function overviewTitle({ setup }: World): string {
 
 /** For each group, its leader and term. */
 function groupFacts(world: World): Fact[] {
-  return groupIds(world.processes).map((gid) => {
+  const { services } = world.ghost;
+  const gids = services
+    ? services.groups.filter((gid) => !services.withoutRaft.includes(gid))
+    : groupIds(world.processes);
+  return gids.map((gid) => {
     const [leader] = actingLeaders(world, gid);
     const said = leader ? `${leader.id} leads, term ${leader.raft.currentTerm}` : 'no leader';
     return fact(gid === CONTROLLER_GROUP ? 'controller' : `group ${gid}`, said);

@@ -139,6 +139,11 @@ export function opFacts(op: Op): Fact[] {
         fact('shard', op.shard, 'The new owner has it, so it’s deleted here'),
         fact('config', op.num, 'The configuration that moves it away'),
       ];
+    case 'value':
+      return [
+        fact('op', opText(op)),
+        ...(op.means === undefined ? [] : [fact('command', op.value, 'As it was recorded')]),
+      ];
     default:
       return [fact('op', opText(op)), ...writtenFacts(op)];
   }

@@ -62,7 +62,7 @@ export function clerkStanding({ health, pending, queue, load }: ClerkNode): stri
   const waiting = queue.length > 0 ? `, ${count(queue.length, 'more request')} queued` : '';
   if (pending) {
     const next = pending.backingOff === 'wrong-group' ? 'the shard controller' : pending.server;
-    const now = pending.backingOff ? `asks ${next} next` : `waiting for ${next}`;
+    const now = pending.backingOff ? `asks ${next} next` : `waiting for ${next || 'its answer'}`;
     return `${paused}${now}${waiting}`;
   }
   return `${paused}${load ? 'idle until its next request' : 'idle'}`;

@@ -235,7 +235,9 @@ export interface LogGroup {
 
 /** The servers by their groups, in order. */
 export function logGroups(world: Pick<World, 'nodes' | 'ghost' | 'setup'>): LogGroup[] {
-  const groups = [...new Set(serversOf(world).map(({ group }) => group))];
+  const { services } = world.ghost;
+  const all = [...new Set(serversOf(world).map(({ group }) => group))];
+  const groups = services ? services.groups.filter((group) => !services.withoutRaft.includes(group)) : all;
   return groups.map((group) => ({
     group,
     name: world.setup.shards === 0 ? null : group === CONTROLLER_GROUP ? 'Shard controller' : `Group ${group}`,

@@ -1,5 +1,6 @@
 // A column for each shard, a row for each group: filled where a group serves it, hatched where it is frozen, outlined where it is
 // awaited. Above them, what the newest configuration says. A shard on its way is a box between two rows.
+
 import { Power, RotateCcw } from 'lucide-react';
 import { type CSSProperties, type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
 import type { ControlCall } from '../../../model/command.ts';
@@ -9,6 +10,7 @@ import { NOBODY } from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { World } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
+import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
 import { controlCommand, groupCommand } from '../../actions/groupActions.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { session } from '../../session/pageSession.ts';
@@ -33,6 +35,9 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
   const { drag, handlers } = useShardDrag(config, clerk);
   const most = Math.max(1, ...rows.flatMap(({ cells }) => cells.map(({ cell }) => cell?.bytes ?? 0)));
   const flights = flightsIn(world);
+  // Nothing can be done to the past of another program.
+  const isRecorded = world.ghost.services !== undefined;
+  const handlersOf = (shard: ShardId) => (isRecorded ? undefined : handlers(shard));
   return (
     <div className="shards-scroll more-beside">
       <div className="shards-sheet" style={{ '--shards': config.shards.length } as CSSProperties}>
@@ -52,7 +57,7 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
                     aria-label={`Shard ${shard}, ${owner === NOBODY ? 'no owner' : `owned by group ${owner}`}${alarms.has(shard) ? ', a rule is broken' : ''}`}
                     onClick={() => onChoose(chosen === shard ? null : shard)}
                     onKeyDown={rove}
-                    {...handlers(shard)}
+                    {...handlersOf(shard)}
                   >
                     <b>{shard}</b>
                     <span>{owner === NOBODY ? '–' : owner}</span>
@@ -69,7 +74,7 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
                 style={inks(row.gid)}
                 data-group={row.gid}
               >
-                <RowHead row={row} clerk={clerk} config={config} />
+                <RowHead row={row} clerk={clerk} config={config} isRecorded={isRecorded} />
                 {row.cells.map(({ shard, cell }) => (
                   <Cell
                     key={shard}
@@ -77,9 +82,9 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
                     isIdle={row.idle !== null}
                     most={most}
                     isChosen={chosen === shard}
-                    move={chosen === shard ? moveTo(config, shard, row.gid, clerk) : null}
+                    move={chosen === shard && !isRecorded ? moveTo(config, shard, row.gid, clerk) : null}
                     onChoose={() => onChoose(chosen === shard ? null : shard)}
-                    handlers={handlers(shard)}
+                    handlers={handlersOf(shard)}
                   />
                 ))}
               </tr>
@@ -138,8 +143,8 @@ interface CellProps {
   /** null: the shard cannot be moved to this group, or is not the one that has been picked. */
   readonly move: Move | null;
   readonly onChoose: () => void;
-  /** Those of a shard that can be dragged. */
-  readonly handlers: ReturnType<ReturnType<typeof useShardDrag>['handlers']>;
+  /** Those of a shard that can be dragged. A recorded one has none. */
+  readonly handlers: ReturnType<ReturnType<typeof useShardDrag>['handlers']> | undefined;
 }
 
 /** How a shard is moved to a group. */
@@ -150,11 +155,15 @@ interface Move {
   readonly run: (() => void) | null;
 }
 
+function cellText({ phase, keys, bytes: size, status }: ShardCell, isIdle: boolean, isRecorded: boolean): string {
+  if (isRecorded)
+    return `${status ?? RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase].short}, ${count(keys, 'key')}`;
+  return `${isIdle && phase === 'serving' ? 'unavailable' : phase}, ${count(keys, 'key')}, ${bytes(size)}`;
+}
+
 /** The cell. */
 function Cell({ cell, isIdle, most, isChosen, move, onChoose, handlers }: CellProps) {
-  const text = cell
-    ? `${isIdle && cell.phase === 'serving' ? 'unavailable' : cell.phase}, ${count(cell.keys, 'key')}, ${bytes(cell.bytes)}`
-    : 'no data';
+  const text = cell ? cellText(cell, isIdle, handlers === undefined) : 'no data';
   return (
     <td className={isChosen ? 'chosen' : undefined} title={cell ? text : undefined}>
       <span className="unseen">{text}</span>
@@ -234,10 +243,11 @@ interface RowHeadProps {
   /** Through whom the shard controller is called; null: no clerk is up. */
   readonly clerk: NodeId | null;
   readonly config: ShardConfig;
+  readonly isRecorded: boolean;
 }
 
 /** The head of a row. */
-function RowHead({ row, clerk, config }: RowHeadProps) {
+function RowHead({ row, clerk, config, isRecorded }: RowHeadProps) {
   const { gid, num, leader, up, servers, isIn } = row;
   const isDead = up === 0;
   const ask = (call: ControlCall) => () => {
@@ -262,27 +272,29 @@ function RowHead({ row, clerk, config }: RowHeadProps) {
           </span>
         )}
       </div>
-      <div className="shards-row-acts">
-        <button
-          type="button"
-          className="button small quiet"
-          aria-disabled={clerk === null}
-          title={clerk === null ? 'Not available: no client is running.' : undefined}
-          aria-label={`${isIn ? 'Leave' : 'Join'} ${gid}`}
-          onClick={ask(change)}
-        >
-          {isIn ? 'Leave' : 'Join'}
-        </button>
-        <button
-          type="button"
-          className="button icon small quiet"
-          aria-label={`${isDead ? 'Restart' : 'Crash'} group ${gid}`}
-          title={`${isDead ? 'Restart' : 'Crash'} all servers of group ${gid}`}
-          onClick={() => void session.perform(groupCommand(isDead ? 'restart' : 'crash', gid))}
-        >
-          {isDead ? <RotateCcw aria-hidden="true" /> : <Power aria-hidden="true" />}
-        </button>
-      </div>
+      {isRecorded ? null : (
+        <div className="shards-row-acts">
+          <button
+            type="button"
+            className="button small quiet"
+            aria-disabled={clerk === null}
+            title={clerk === null ? 'Not available: no client is running.' : undefined}
+            aria-label={`${isIn ? 'Leave' : 'Join'} ${gid}`}
+            onClick={ask(change)}
+          >
+            {isIn ? 'Leave' : 'Join'}
+          </button>
+          <button
+            type="button"
+            className="button icon small quiet"
+            aria-label={`${isDead ? 'Restart' : 'Crash'} group ${gid}`}
+            title={`${isDead ? 'Restart' : 'Crash'} all servers of group ${gid}`}
+            onClick={() => void session.perform(groupCommand(isDead ? 'restart' : 'crash', gid))}
+          >
+            {isDead ? <RotateCcw aria-hidden="true" /> : <Power aria-hidden="true" />}
+          </button>
+        </div>
+      )}
     </th>
   );
 }

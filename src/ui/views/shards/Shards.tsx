@@ -1,4 +1,5 @@
 // The sharded store: which group has which shard, what is on its way, and how it came to that.
+
 import { type CSSProperties, useState } from 'react';
 import type { ControlCall } from '../../../model/command.ts';
 import { announcedConfig, configsOf, groupMachine, groupMembers, newestConfig } from '../../../model/group.ts';
@@ -10,6 +11,7 @@ import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
 import { IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
+import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
 import { listed } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
@@ -46,11 +48,12 @@ function Store({ world }: { readonly world: World }) {
   const alarms = shardAlarms(world);
   if (!newest) return null;
   const isUp = clerksOf(world).some(({ id, health }) => id === picked && health === 'up');
-  const clerk = isUp ? picked : adminOf(world);
+  const isRecorded = world.ghost.services !== undefined;
+  const clerk = isRecorded ? null : isUp ? picked : adminOf(world);
   return (
     <div className="shards">
       <div className="shards-main">
-        <Controls world={world} rows={rows} clerk={clerk} onClerk={setPicked} />
+        {isRecorded ? null : <Controls world={world} rows={rows} clerk={clerk} onClerk={setPicked} />}
         <ShardTable
           world={world}
           config={newest}
@@ -68,8 +71,10 @@ function Store({ world }: { readonly world: World }) {
         <div className="shards-below">
           {chosen === null ? (
             <>
-              <p className="faint">Click a shard to see its details, or drag it to another group.</p>
-              <Legend />
+              <p className="faint">
+                Click a shard to see its details{isRecorded ? '.' : ', or drag it to another group.'}
+              </p>
+              <Legend meanings={isRecorded ? RECORDED_LEGEND : LEGEND} />
             </>
           ) : (
             <ChosenShard rows={rows} config={newest} chosen={chosen} world={world} />
@@ -82,10 +87,10 @@ function Store({ world }: { readonly world: World }) {
 }
 
 /** What the patterns of the table mean. Each cell says it in words to a screen reader, so it is for the eye alone. */
-function Legend() {
+function Legend({ meanings }: { readonly meanings: readonly (readonly [string, string])[] }) {
   return (
     <p className="shards-legend" aria-hidden="true">
-      {LEGEND.map(([phase, meaning]) => (
+      {meanings.map(([phase, meaning]) => (
         <span key={phase}>
           <i className={`shard-cell ${phase}`}>
             <i className="shard-fill" />
@@ -103,6 +108,8 @@ const LEGEND = [
   ['arriving', 'awaited'],
   ['deleting', 'to be deleted'],
 ] as const;
+
+const RECORDED_LEGEND = Object.entries(RECORDED_PHASES).map(([phase, { short }]) => [phase, short] as const);
 
 // One shard in words: whose it is, where its data are, whose requests it remembers.
 
@@ -123,6 +130,7 @@ const PHASES = {
 /** The line below the table. */
 function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
   const owner = config.shards[chosen] ?? NOBODY;
+  const { services } = world.ghost;
   const having = rows.flatMap(({ gid, idle, cells }) => {
     const cell = cells[chosen]?.cell;
     return cell ? [{ gid, idle, cell, kv: kvOf(world, gid, chosen) }] : [];
@@ -134,21 +142,44 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
       {having.map(({ gid, idle, cell, kv }) => (
         <span key={gid}>
           {' '}
-          Group {gid} {idle !== null && cell.phase === 'serving' ? IDLE_WITH_SHARD[idle] : PHASES[cell.phase]}
-          {cell.phase === 'arriving' ? '.' : <Content cell={cell} kv={kv} />}
+          Group {gid}{' '}
+          {services
+            ? recordedText(cell)
+            : idle !== null && cell.phase === 'serving'
+              ? IDLE_WITH_SHARD[idle]
+              : PHASES[cell.phase]}
+          {(services ? !services.hasData : cell.phase === 'arriving') ? (
+            '.'
+          ) : (
+            <Content cell={cell} kv={kv} hasSize={!services} />
+          )}
         </span>
       ))}
     </p>
   );
 }
 
-/** What is in the shard, as the end of the sentence. */
-function Content({ cell, kv }: { readonly cell: ShardCell; readonly kv: KvState | undefined }) {
+function recordedText({ phase, status }: ShardCell): string {
+  const { said } = RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase];
+  return status === undefined ? said : `${said} (${status})`;
+}
+
+/** What is in the shard, as the end of the sentence. A recording has only the start of long values, so it tells no size. */
+function Content({
+  cell,
+  kv,
+  hasSize,
+}: {
+  readonly cell: ShardCell;
+  readonly kv: KvState | undefined;
+  readonly hasSize: boolean;
+}) {
   const keys = Object.keys(kv?.data ?? {}).sort();
   const clerks = Object.keys(kv?.sessions ?? {}).sort();
   return (
     <span className="muted">
-      : {count(cell.keys, 'key')}, {bytes(cell.bytes)}
+      : {count(cell.keys, 'key')}
+      {hasSize && `, ${bytes(cell.bytes)}`}
       {keys.length > 0 && (
         <>
           {' '}

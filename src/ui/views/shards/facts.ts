@@ -28,6 +28,8 @@ export interface ShardCell {
   readonly phase: Holding['phase'];
   readonly keys: number;
   readonly bytes: number;
+  /** A recorded program's own word for it. */
+  readonly status?: string;
 }
 
 /** A group in the table. */
@@ -54,13 +56,17 @@ export function ownersOf(config: ShardConfig): { readonly shard: ShardId; readon
 /** The groups of the store, in order. */
 export function groupRows(world: World): GroupRow[] {
   const { groups } = comingConfig(world);
-  return groupIds(world.processes).flatMap((gid) => {
+  const { services } = world.ghost;
+  return (services?.groups ?? groupIds(world.processes)).flatMap((gid) => {
     const machine = groupMachine(world, gid);
     if (machine?.kind !== 'shardKv') return [];
     const members = groupMembers(world, gid);
     const leader = actingLeaders(world, gid)[0] ?? null;
     const held = new Map(holdingsOf(world, gid).map((holding) => [holding.shard, holding]));
-    const cells = Array.from({ length: world.setup.shards }, (_, shard) => ({ shard, cell: cellOf(held.get(shard)) }));
+    const cells = Array.from({ length: world.setup.shards }, (_, shard) => ({
+      shard,
+      cell: cellOf(held.get(shard), services?.furthest[gid]?.statuses[shard]),
+    }));
     return {
       gid,
       num: machine.nums ? null : machine.config.num,
@@ -74,10 +80,10 @@ export function groupRows(world: World): GroupRow[] {
   });
 }
 
-function cellOf(holding: Holding | undefined): ShardCell | null {
+function cellOf(holding: Holding | undefined, status: string | undefined): ShardCell | null {
   if (!holding) return null;
   const { phase, kv } = holding;
-  return { phase, keys: Object.keys(kv.data).length, bytes: kvBytes(kv) };
+  return { phase, keys: Object.keys(kv.data).length, bytes: kvBytes(kv), ...(status !== undefined && { status }) };
 }
 
 /** The invariants that are about one shard. The key of a violation names it, after the group: `101/3`. */

@@ -17,7 +17,7 @@ import { groupName } from '../../../wording/groupWords.ts';
 import { holdingsOf } from '../../../wording/shardSummary.ts';
 import { type Point, round } from '../../figures/geometry.ts';
 import { showMenu } from '../../menu/showMenu.ts';
-import { GROUP_COLOURS, groupColor, groupLine, groupSoft } from '../../theme/groupColor.ts';
+import { GROUP_COLOURS, groupColor, groupHue, groupLine, groupSoft } from '../../theme/groupColor.ts';
 import { fitting } from './fitting.ts';
 import type { Box, Land, StageLayout } from './places.ts';
 import { isApart, sidesOf, type Wiring } from './sides.ts';
@@ -81,7 +81,7 @@ function SquareMark({ square: { shard, look, owner }, x, y, side }: SquareProps)
         width={round(side - 2 * inset)}
         height={round(side - 2 * inset)}
         rx={round(side * 0.22)}
-        fill={hatched ? `url(#hatching-${(owner - FIRST_GROUP) % GROUP_COLOURS})` : undefined}
+        fill={hatched ? `url(#hatching-${groupHue(owner) - 1})` : undefined}
       />
       {isNumbered(side) && (
         <text x={round(side / 2)} y={round(side / 2 + 0.5)} fontSize={round(side * 0.62)}>
@@ -148,7 +148,9 @@ export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & 
   const leader = actingLeaders(world, group)[0];
   const state = isLost
     ? [members.some(({ health }) => health === 'up') ? 'no majority' : 'down']
-    : [leader ? `term ${leader.raft.currentTerm}` : 'no leader'];
+    : world.ghost.services?.withoutRaft.includes(group)
+      ? []
+      : [leader ? `term ${leader.raft.currentTerm}` : 'no leader'];
   const isCutOff = serversOf(world).every(
     (other) => other.group === group || members.every(({ id }) => isApart(world, id, other.id)),
   );

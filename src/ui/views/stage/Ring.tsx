@@ -1,7 +1,7 @@
 // The picture: servers, clerks and messages at the instant shown, and the gestures that act on them.
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import { leadersOf, membersInUse } from '../../../model/group.ts';
-import type { NodeId } from '../../../model/ids.ts';
+import type { GroupId, NodeId } from '../../../model/ids.ts';
 import { isEqual } from '../../../model/isEqual.ts';
 import { messageId } from '../../../model/message.ts';
 import { groupIds, idsOfKind, memberIds } from '../../../model/processes.ts';
@@ -67,7 +67,8 @@ export function Ring({ world, width, height, unit, hasClerks, job }: RingProps &
   const isLesson = usePage(selectIsLesson);
   const about = usePage(selectAbout);
   const untold = usePage(selectMissing);
-  const ids = useMemo(() => idsOf(processes), [processes]);
+  const { clerks: someClerks, groups: someGroups, withoutRaft } = world.ghost.services ?? {};
+  const ids = useMemo(() => idsOf(processes, someGroups, someClerks), [processes, someGroups, someClerks]);
   const near = usePage(selectGroupInFocus);
   const wiring = useMemo(() => ({ setup, link, links, unplugged }), [setup, link, links, unplugged]);
   const clerks = useStable(!hasClerks ? [] : isSilent && isLesson ? clerksInLesson(world) : ids.clerks);
@@ -166,7 +167,7 @@ export function Ring({ world, width, height, unit, hasClerks, job }: RingProps &
                   dataKey={keys.get(server.group) ?? null}
                   badge={badgeText(server, place, leaders)}
                   stale={stale.has(server.id)}
-                  untold={untold}
+                  untold={withoutRaft?.includes(server.group) ? NO_STATE : untold}
                   alarmed={alarmed.has(server.id)}
                   selected={picked === server.id}
                   marked={marked.includes(server.id)}
@@ -207,6 +208,7 @@ export function Ring({ world, width, height, unit, hasClerks, job }: RingProps &
 }
 
 const WHOLE: readonly Side[] = [];
+const NO_STATE = ['state'] as const;
 
 /** The same object for as long as it holds the same, so that what is computed from it is kept. */
 function useStable<T>(value: T): T {
@@ -226,16 +228,20 @@ function areasOf(world: World, layout: StageLayout, sides: readonly Side[], abou
   return sets.map((side, i) => ({ side, look: i % 2 === 0 ? ('first' as const) : ('second' as const) }));
 }
 
-/** The processes, in order: servers by their groups, and clerks. */
-function idsOf(processes: World['processes']) {
-  const groups = groupIds(processes).map((group) => ({ group, ids: memberIds(processes, group) }));
+/** The processes, in order: servers by their groups, and clerks. A recording may have too many, and says which to show. */
+function idsOf(
+  processes: World['processes'],
+  gids: readonly GroupId[] = groupIds(processes),
+  clerks: readonly NodeId[] = idsOfKind(processes, 'clerk'),
+) {
+  const groups = gids.map((group) => ({ group, ids: memberIds(processes, group) }));
   const [coordinator = null] = idsOfKind(processes, 'coordinator');
   const [store = null] = idsOfKind(processes, 'store');
   const servers = groups.flatMap(({ ids }) => ids);
   return {
     servers,
     groups,
-    clerks: idsOfKind(processes, 'clerk'),
+    clerks,
     coordinator,
     workers: idsOfKind(processes, 'worker'),
     store,

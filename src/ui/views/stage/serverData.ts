@@ -64,15 +64,17 @@ export function shownKey(world: World, group: GroupId, named: readonly string[])
   const servers = serversOf(world).filter((server) => server.group === group);
   const [ahead] = servers.toSorted((a, b) => b.raft.lastApplied - a.raft.lastApplied);
   const { shards } = world.setup;
-  if (!ahead || (shards > 0 && group === CONTROLLER_GROUP)) return null;
+  const { services } = world.ghost;
+  if (!ahead || (shards > 0 && group === CONTROLLER_GROUP) || services?.hasData === false) return null;
   const { machine, raft } = ahead;
   if (machine.kind !== 'kv' && machine.kind !== 'shardKv') return null;
   const isHeld = (key: string) => servers.some((server) => valueIn(server.machine, key) !== null);
-  const isOurs = (key: string) => machine.kind === 'kv' || shardOf(key, shards) in machine.shards || isHeld(key);
+  const isOurs = (key: string) =>
+    machine.kind === 'kv' || (!services && shardOf(key, shards) in machine.shards) || isHeld(key);
   const recent = [...recentKeys(world.operations), ...recentKeys(raft.log.entries, raft.lastApplied - raft.log.base)];
   const wanted = named.find((key) => (recent.includes(key) && isOurs(key)) || isHeld(key));
   if (wanted !== undefined) return wanted;
-  const isBusy = clerksOf(world).some((clerk) => hasLoad(clerk, world.now));
+  const isBusy = services !== undefined || clerksOf(world).some((clerk) => hasLoad(clerk, world.now));
   const oldest = () => Object.keys(dataOf(machine))[0];
   return (isBusy ? oldest() : undefined) ?? recent.find(isHeld) ?? oldest() ?? recent.find(isOurs) ?? null;
 }
@@ -91,7 +93,7 @@ export function dataShown({ health, machine, raft }: ServerNode, key: string | n
   const end = Math.min(raft.lastApplied - raft.log.base, raft.log.entries.size);
   for (let offset = end - 1; offset >= Math.max(0, end - REACH); offset--) {
     const op = at(raft.log.entries, offset)?.op;
-    if (op?.type === 'value') return { key, value: op.value };
+    if (op?.type === 'value') return op.means === undefined ? { key, value: op.value } : null;
     // What came before an entry that a recording doesn't tell isn't the last value.
     if (op?.type === 'untold') break;
   }

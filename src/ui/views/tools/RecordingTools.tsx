@@ -10,6 +10,9 @@ import { usePage } from '../../store/store.ts';
 
 export function ContinueRecording() {
   const missing = missingState(usePage(selectMissing));
+  // Our servers can go on with the logs of one group, but not with another program's shards.
+  const isOneRaft = usePage(({ world }) => !world?.setup.shards && !world?.ghost.services?.withoutRaft.length);
+  if (!isOneRaft) return null;
   return (
     <div className="tools" role="toolbar" aria-label="Tools">
       {missing.length > 0 ? (
