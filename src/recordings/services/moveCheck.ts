@@ -48,7 +48,8 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
   const waiting = requests.filter(({ returnedAt, calledAt }) => returnedAt === null && at - calledAt >= PATIENCE);
   if (verdict?.passed !== false || waiting.length === 0) return;
   const furthest = new Map<GroupId, Look>();
-  for (const look of looks.all) if (look.index >= (furthest.get(look.group)?.index ?? 0)) furthest.set(look.group, look);
+  for (const look of looks.all)
+    if (look.index >= (furthest.get(look.group)?.index ?? 0)) furthest.set(look.group, look);
   const isOfShards = (node: NodeId) => groupOf(node)?.serves === 'shards';
   const traffic = steps.flatMap((step) => {
     if (step.kind !== 'sent' || !step.message.service || step.message.answers) return [];
@@ -57,15 +58,18 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
   });
   const end: End = { study, shards, at, furthest, traffic };
   const carried = waiting.flatMap((request) => carriedMove(end, request) ?? [])[0];
-  const move = carried?.move ?? (shards.numPointer === null && traffic.length === 0 ? undefined : firstMove(end, waiting));
+  const move =
+    carried?.move ?? (shards.numPointer === null && traffic.length === 0 ? undefined : firstMove(end, waiting));
   const groups = study.groups.filter(({ id }) => id === move?.from || id === move?.to);
   if (!move || groups.length < 2 || !groups.every((group) => isWorking(end, group))) return;
   const began = beginningOf(end, move);
   if (at - began.at < PATIENCE) return;
-  const about = carried?.calls ?? traffic.filter((message) => message.sentStep >= began.firstStep && isAbout(end, message, move));
+  const about =
+    carried?.calls ?? traffic.filter((message) => message.sentStep >= began.firstStep && isAbout(end, message, move));
   const repeats = repeatsIn(end, about);
   const stalled = stalledIn(end, groups);
-  const waiter = carried?.request ?? waiting.find(({ shard }) => move.shards.includes(shard ?? -1)) ?? (waiting[0] as Request);
+  const waiter =
+    carried?.request ?? waiting.find(({ shard }) => move.shards.includes(shard ?? -1)) ?? (waiting[0] as Request);
   const states = statesOf(end, move);
   const facts: ServiceLogicFacts = {
     code: 'move-never-ends',
@@ -73,7 +77,10 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
     newest: shards.configs.at(-1)?.config.num ?? move.num,
     states: states.map(({ group, pointer, value }) => ({ group, ...held(pointer, value) })),
     standstill: repeats ? { code: 'repeats', ...repeats.facts } : silenceOf(end, groups, began, about.at(-1)),
-    stalled: stalled && { ...stalled.facts, repeats: stalled.repeats?.facts.from === repeats?.facts.from ? null : (stalled.repeats?.facts ?? null) },
+    stalled: stalled && {
+      ...stalled.facts,
+      repeats: stalled.repeats?.facts.from === repeats?.facts.from ? null : (stalled.repeats?.facts ?? null),
+    },
     waiting: asked(waiter),
     waited: at - waiter.calledAt,
   };
@@ -84,7 +91,10 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
     step: repeats?.step ?? Math.max(began.step, about.at(-1)?.sentStep ?? 0),
     facts,
     nodes: repeats ? [repeats.facts.from, repeats.facts.to] : groups.flatMap(({ id }) => furthest.get(id)?.node ?? []),
-    code: [...(repeats ? [...repeats.code, ...set] : [set[0] ?? null, pointerOfSent(sender), ...set]), ...(stalled?.repeats?.code ?? [])],
+    code: [
+      ...(repeats ? [...repeats.code, ...set] : [set[0] ?? null, pointerOfSent(sender), ...set]),
+      ...(stalled?.repeats?.code ?? []),
+    ],
   });
 }
 
@@ -137,7 +147,9 @@ function carriedMove({ study, shards }: End, request: Request) {
   if (from === undefined || to === undefined) return null;
   const own = calls.filter((call) => call.name === calls.at(-1)?.name && shardsNamedIn(call).includes(shard));
   // A client that gets no answer may have been cut off by the test.
-  const isHeard = own.slice(-MOST_SERVERS).some(({ answer }) => answer?.arrivedAt != null && !isRefusal(answer, /leader/i));
+  const isHeard = own
+    .slice(-MOST_SERVERS)
+    .some(({ answer }) => answer?.arrivedAt != null && !isRefusal(answer, /leader/i));
   return isHeard ? { request, calls: own, move: { shards: [shard], from, to, num: op.config.num } } : null;
 }
 
@@ -158,9 +170,16 @@ function shardsNamedIn(message: RecordedMessage | undefined): number[] {
 function isAbout({ study }: End, message: RecordedMessage, { from, to, shards, num }: Move): boolean {
   const ends = [message.from, message.to].map((node) => study.groupOf(node)?.id);
   const named = shardsNamedIn(message);
-  const nums = Object.entries(message.service?.is ?? {}).filter(([name, value]) => /conf|cfg/i.test(name) && typeof value === 'number');
+  const nums = Object.entries(message.service?.is ?? {}).filter(
+    ([name, value]) => /conf|cfg/i.test(name) && typeof value === 'number',
+  );
   const isOfNum = nums.length === 0 || nums.some(([, value]) => value === num || value === num - 1);
-  return ends.includes(from) && ends.includes(to) && isOfNum && (named.length === 0 || named.some((one) => shards.includes(one)));
+  return (
+    ends.includes(from) &&
+    ends.includes(to) &&
+    isOfNum &&
+    (named.length === 0 || named.some((one) => shards.includes(one)))
+  );
 }
 
 /** Whether a group has had a running majority and a leader through the last seconds. Otherwise the move isn't to blame. */
@@ -220,7 +239,8 @@ function repeatsIn({ at }: End, messages: readonly RecordedMessage[]): Repeated 
   if (!last || at - last.sentAt > (last.answer || last.gaveUp ? LATELY : LONGEST_DELAY)) return null;
   const same = messages.filter(({ from, name }) => from === last.from && name === last.name);
   const recent = same.filter(({ sentAt }) => at - sentAt <= LONGEST_DELAY);
-  const told = recent.findLast(({ answer }) => answer && !isRefusal(answer, /leader/i)) ?? recent.findLast(({ answer }) => answer);
+  const told =
+    recent.findLast(({ answer }) => answer && !isRefusal(answer, /leader/i)) ?? recent.findLast(({ answer }) => answer);
   const answer = told?.answer ? answerText(told.answer) : null;
   const first = same.find((one) => one.answer && answerText(one.answer) === answer)?.answer ?? last;
   const times = same.reduce((sum, { service }) => sum + 1 + (service?.repeats ?? 0), 0);
@@ -237,7 +257,12 @@ function answerText({ service }: RecordedMessage): string {
   return `{${plain.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(', ')}}`;
 }
 
-function silenceOf({ study }: End, groups: readonly RecordedGroup[], began: Beginning, last: RecordedMessage | undefined): Standstill {
+function silenceOf(
+  { study }: End,
+  groups: readonly RecordedGroup[],
+  began: Beginning,
+  last: RecordedMessage | undefined,
+): Standstill {
   const { recording, groupOf } = study;
   const later = recording.steps.slice(began.firstStep);
   const whose = (test: (step: (typeof later)[number]) => boolean) =>

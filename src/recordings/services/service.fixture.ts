@@ -1,4 +1,4 @@
-// Small recordings of services for tests. They have no messages of Raft: an entry is proposed, and then applied.
+// Small recordings of services for tests. The first server of each group is elected. An entry is proposed, and then applied without any message.
 import type { Finding, RecordingInfo } from '../../model/recording.ts';
 import { runsOf } from '../import/examine.fixture.ts';
 import { linesOf, type TraceObject } from '../import/trace.fixture.ts';
@@ -41,6 +41,10 @@ export class ServiceWriter {
         this.boots.push({ e: 'boot', n: this.boots.length, of: 2, me, ...group });
         this.boot(this.boots.length - 1, 0, state);
       }
+      const [id, to] = [`vote ${this.boots.length}`, this.boots.length - 1];
+      const args = { Term: 1, CandidateId: 0, LastLogIndex: 0, LastLogTerm: 0 };
+      this.add({ e: 'call', id, from: to - 1, to, m: 'RequestVote', args }).add({ e: 'recv', id });
+      this.add({ e: 'reply', id, is: { Term: 1, VoteGranted: true } }).add({ e: 'back', id, ok: true });
     }
   }
 

@@ -6,10 +6,10 @@ import type { Data } from './data.ts';
 import { type Effect, effectsOf, lineageOf } from './effects.ts';
 import { lastBy, listsBy } from './lists.ts';
 import { applicationOf, type Change, pointerOfChange } from './looks.ts';
+import { checkMoves } from './moveCheck.ts';
 import { pointerOfDeed, pointerOfSent, type Report, type ServiceClaim } from './report.ts';
 import { asked, isOfStore, type StoreRequest } from './requests.ts';
 import { changedFor, type Shards } from './shards.ts';
-import { checkMoves } from './moveCheck.ts';
 import type { Study } from './study.ts';
 
 export function checkShards(study: Study, report: Report): void {
@@ -113,8 +113,7 @@ function checkOwners(study: Study, data: Data, { claims }: Report): void {
       !look.command?.requests.includes(effect.write) &&
       after === effect.change.after;
     if (effect.write.result?.ok && gidOf(effect.write) === effect.look.group) continue;
-    if (data.changes.get(op.key)?.some((change) => isPassedOn(change) && isOwn(change.look.command)))
-      continue;
+    if (data.changes.get(op.key)?.some((change) => isPassedOn(change) && isOwn(change.look.command))) continue;
     const { step, node, index } = effect.look;
     claims.push({ kind: 'hint', step, facts, nodes: [node], index, code: [pointerOfChange(effect.change)] });
     break;
@@ -154,10 +153,7 @@ function blame(
   if (!server || typeof group !== 'number') return null;
   const arrivalIn = (gid: GroupId, step: number) => {
     const isArrival = (one: Change) =>
-      one.look.group === gid &&
-      one.look.step < step &&
-      one.after !== undefined &&
-      isOwn(one.look.command);
+      one.look.group === gid && one.look.step < step && one.after !== undefined && isOwn(one.look.command);
     const last = data.changes.get(key)?.findLast(isArrival);
     return last && data.changes.get(key)?.find((one) => one.look.command === last.look.command);
   };
@@ -186,7 +182,11 @@ function blame(
   const both = { code: 'shard-served-by-wrong-group', shard, num: null, lost: asked(write) } as const;
   if (group === look.group && !hasMoved) {
     const isElsewhere = ({ look: one, after }: Change) =>
-      one.group !== group && isOwn(one.command) && after !== undefined && one.step > look.step && one.step < server.step;
+      one.group !== group &&
+      isOwn(one.command) &&
+      after !== undefined &&
+      one.step > look.step &&
+      one.step < server.step;
     const other = data.changes.get(key)?.findLast(isElsewhere)?.look.group;
     const served = { ...both, node: server.node, group, served: asked(next), why: 'handed-over' } as const;
     return other === undefined ? null : byReader({ ...served, other });
@@ -194,8 +194,13 @@ function blame(
   if (!hasMoved)
     return byReader({ ...both, node: server.node, group, served: asked(next), why: 'not-arrived', other: look.group });
   const statuses = study.shards?.statuses;
-  const status = statuses && shard !== null ? study.looks.changeAt(look.node, statuses.pointerOf(shard), look.step) : undefined;
-  const isFrozen = status !== undefined && isOwn(status.look.command) && !statuses?.serving.has(status.after) && status.look !== theirs?.look;
+  const status =
+    statuses && shard !== null ? study.looks.changeAt(look.node, statuses.pointerOf(shard), look.step) : undefined;
+  const isFrozen =
+    status !== undefined &&
+    isOwn(status.look.command) &&
+    !statuses?.serving.has(status.after) &&
+    status.look !== theirs?.look;
   if (ours.look.step < look.step || isFrozen)
     return byWriter({
       ...both,

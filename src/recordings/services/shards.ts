@@ -205,7 +205,8 @@ function statusesIn(
     const starts = [...listsBy(ofStore, ({ node }) => node).values()].map((own) => own[0] as Look);
     const idle = new Set(starts.flatMap((look) => Array.from({ length: count }, (_, shard) => valueIn(look, shard))));
     for (const { look, pointer, before, after } of changes) {
-      const isOwner = configOfServer(look.node, look.step)?.shards[Number(segmentsOf(pointer)[position])] === look.group;
+      const isOwner =
+        configOfServer(look.node, look.step)?.shards[Number(segmentsOf(pointer)[position])] === look.group;
       if (!isOwner && !serving.has(before) && !idle.has(before)) idle.add(after);
     }
     const others = new Set(changes.map(({ after }) => after).filter((value) => !serving.has(value)));

@@ -1,0 +1,242 @@
+import { describe, expect, it } from 'vitest';
+import { findingDetail } from '../../wording/findings.ts';
+import { runsOf } from '../import/examine.fixture.ts';
+import { linesOf, smallRun } from '../import/trace.fixture.ts';
+import { append, get, LINES, linesIn, put, ServiceWriter } from './service.fixture.ts';
+import { idAfterAppend, idOf } from './texts.ts';
+
+/** Client 1 has put x and appended to it: entries 1 and 2. */
+const store = () => new ServiceWriter().serve(0, put('x', 'a')).serve(0, append('x', 'b'));
+const SNAPSHOT = { '/db/x': 'ab', '/seen/7000001': 4 };
+
+/** Client 2 appends as entry 3, and the reply is lost. */
+function unheard() {
+  const trace = store();
+  const write = trace.begin(2, append('x', 'c'));
+  return { trace: trace.execute(0, write, 'append', false), write };
+}
+
+describe('the rules of the services', () => {
+  it('aren’t mentioned for a plain Raft', () => {
+    const [info] = runsOf(linesOf(smallRun().lines));
+    expect([...(info?.checked ?? []), ...(info?.unchecked ?? []).map(({ rule }) => rule)]).not.toContain(
+      'applied-once',
+    );
+  });
+
+  it('are checked without any field’s name', () => {
+    const { checked, findings } = store().serve(0, get('x')).judge();
+    expect(findings).toEqual([]);
+    expect(checked).toEqual(expect.arrayContaining(['replicas-agree', 'applied-once', 'answer-after-commit']));
+    expect(checked).not.toContain('shard-owner');
+  });
+
+  it('count as unchecked if the data isn’t found', () => {
+    const trace = new ServiceWriter();
+    const write = trace.begin(1, put('x', 'a'));
+    const call = trace.ask(write, 0);
+    trace
+      .applyAll(0, trace.propose(0, write.args), { '/blob': { bytes: 9 } })
+      .reply(call)
+      .done(write);
+    expect(trace.judge().unchecked).toContainEqual({ rule: 'applied-once', code: 'no-data' });
+    expect(trace.found()).toEqual([]);
+  });
+
+  it('compare a shortened text by its length and hash', () => {
+    // FNV-1a of "foobar" is a test vector of its authors.
+    expect(idOf('foo…6#bf9cf968')).toBe(idOf('foobar'));
+    expect(idAfterAppend(idOf('fö'), '€𝄞')).toBe(idOf('fö€𝄞'));
+    expect(idOf('fö€𝄞')).toMatch(/^10#/);
+  });
+});
+
+describe('a repeated request', () => {
+  it('may be in the log twice', () => {
+    const { trace, write } = unheard();
+    const call = trace.ask(write, 0);
+    expect(trace.applyAll(0, trace.propose(0, write.args), {}).reply(call).done(write).found()).toEqual([]);
+  });
+
+  it('may be answered from the session, without an entry', () => {
+    const { trace, write } = unheard();
+    expect(trace.reply(trace.ask(write, 1)).done(write).found()).toEqual([]);
+  });
+
+  it('must not take effect again, which is the cause of the wrong value', () => {
+    const { trace, write } = unheard();
+    trace.execute(0, write, 'append').done(write).serve(0, get('x'));
+    expect(trace.found()).toEqual(['rule request-applied-twice', 'rule answers-contradict']);
+    expect(trace.finding('request-applied-twice').facts).toMatchObject({
+      first: { index: 3 },
+      second: { index: 4 },
+      why: null,
+    });
+    expect(linesIn(trace.finding('answers-contradict'))).toEqual([LINES.data, LINES.propose]);
+  });
+
+  it('is the client’s fault if it has a new id', () => {
+    const { trace, write } = unheard();
+    const finding = trace
+      .execute(0, { ...write, args: { ...write.args, Seq: 99 } }, 'append')
+      .done(write)
+      .finding('request-applied-twice');
+    expect([finding.facts, linesIn(finding)[0]]).toMatchObject([{ why: 'new-id' }, LINES.send]);
+  });
+
+  it('isn’t mistaken for another request with the same value', () => {
+    expect(store().serve(0, append('x', 'b')).serve(0, append('x', 'b'), 2).found()).toEqual([]);
+  });
+});
+
+describe('the answer to a write', () => {
+  function waiting() {
+    const trace = store();
+    const write = trace.begin(2, append('x', 'c'));
+    return { trace, write, call: trace.ask(write, 0) };
+  }
+
+  it('must wait for the commit', () => {
+    const { trace, write, call } = waiting();
+    const entry = trace.propose(0, write.args);
+    trace.reply(call).done(write).applyAll(0, entry, { '/db/x': 'abc' });
+    expect(trace.found()).toEqual(['rule answered-before-applied']);
+    expect(linesIn(trace.finding('answered-before-applied'))).toEqual([LINES.reply, LINES.propose]);
+  });
+
+  it('needn’t wait until its own server has applied it', () => {
+    const { trace, write, call } = waiting();
+    const entry = trace.propose(0, write.args);
+    trace.apply(1, entry, { '/db/x': 'abc' }).reply(call).done(write).apply(0, entry, { '/db/x': 'abc' });
+    expect(trace.found()).toEqual([]);
+  });
+
+  it('must not be given for another entry at its index', () => {
+    const { trace, write, call } = waiting();
+    const { index } = trace.propose(0, write.args);
+    trace
+      .applyAll(1, trace.propose(1, { Kind: 'NoOp' }, index), {})
+      .reply(call)
+      .done(write);
+    expect(trace.finding('answered-before-applied').facts).toMatchObject({ index: 3, isReplaced: true });
+  });
+
+  it('must not be given without any entry', () => {
+    const { trace, write, call } = waiting();
+    trace.reply(call).done(write).serve(0, append('x', 'd'));
+    expect(trace.finding('answered-before-applied').facts).toMatchObject({ index: null });
+  });
+
+  it('must not be given if the entry has changed nothing', () => {
+    const { trace, write, call } = waiting();
+    trace.applyAll(0, trace.propose(0, write.args), {}).reply(call).done(write);
+    expect(trace.found()).toEqual(['rule write-dropped']);
+  });
+
+  it('is right for a put of the value that is there', () => {
+    expect(store().serve(0, put('x', 'ab')).found()).toEqual([]);
+  });
+
+  it('must not be ErrVersion if an earlier try has written', () => {
+    const ending = (end: object) => {
+      const trace = new ServiceWriter();
+      const write = trace.begin(1, { type: 'vput', key: 'x', value: 'a', version: 0 });
+      const call = trace.execute(0, write, 'vput', false).ask(write, 0);
+      return trace
+        .applyAll(0, trace.propose(0, write.args), {})
+        .reply(call)
+        .done(write, { ...end });
+    };
+    expect(ending({ result: 'unknown', error: 'ErrMaybe' }).found()).toEqual([]);
+    const finding = ending({ result: 'fail', error: 'ErrVersion' }).finding('refused-put-took-effect');
+    expect(findingDetail(finding)).toContain('has to return ErrMaybe');
+    expect(linesIn(finding)[0]).toBe(LINES.send);
+  });
+});
+
+describe('replicas', () => {
+  it('must make the same of an entry', () => {
+    const trace = store();
+    const write = trace.begin(1, append('x', 'c'));
+    const call = trace.ask(write, 0);
+    const entry = trace.propose(0, write.args);
+    trace.apply(0, entry, { '/db/x': 'abc' }).apply(1, entry, {}).reply(call).done(write);
+    expect(findingDetail(trace.finding('replicas-differ'))).toContain(
+      'After entry 3, db[x] is ab on n1, and abc on n0.',
+    );
+  });
+
+  it('may differ in what only a leader keeps', () => {
+    const trace = store();
+    const entry = trace.propose(0, { Kind: 'NoOp' });
+    trace.apply(0, entry, { '/waiting/x': 'ab', '/polled': 4 }).apply(1, entry, { '/polled': 2 });
+    expect(trace.serve(0, append('x', 'c')).found()).toEqual([]);
+  });
+
+  it('of the controller must compute the same owners', () => {
+    const trace = new ServiceWriter([{ group: 0, serves: 'controller' }]);
+    const entry = trace.propose(0, { Kind: 'Join' });
+    const config = (...owners: number[]) => ({
+      '/all/1/Num': 1,
+      '/all/1/Shards/0': owners[0],
+      '/all/1/Shards/1': owners[1],
+    });
+    trace.apply(0, entry, config(100, 101)).apply(1, entry, config(101, 100));
+    expect(trace.finding('replicas-differ').facts).toMatchObject({
+      isConfig: true,
+      own: { field: 'all[1].Shards[0]' },
+    });
+  });
+});
+
+describe('a snapshot', () => {
+  it('that has everything is fine', () => {
+    const info = store().restart(1, 2, SNAPSHOT).serve(0, append('x', 'c')).judge();
+    expect(info.findings).toEqual([]);
+    expect(info.checked).toContain('snapshot-complete');
+  });
+
+  it('may be newer than the entries that Raft hands over again', () => {
+    const trace = new ServiceWriter().serve(0, put('x', 'a'));
+    const entries = ['b', 'c'].map((value) => {
+      const write = trace.begin(1, append('x', value));
+      const call = trace.ask(write, 0);
+      const entry = trace.propose(0, write.args);
+      trace
+        .applyAll(0, entry, trace.effect(0, write, 'append'))
+        .reply(call)
+        .done(write);
+      return entry;
+    });
+    trace.restart(1, 0, { ...SNAPSHOT, '/db/x': 'abc' });
+    for (const entry of entries) trace.apply(1, entry, {});
+    expect(trace.serve(0, get('x')).found()).toEqual([]);
+  });
+
+  it('must have the data, even if all servers lose it alike', () => {
+    const old = { ...SNAPSHOT, '/db/x': 'a' };
+    const finding = store()
+      .restart(0, 2, old)
+      .restart(1, 2, old)
+      .serve(0, append('x', 'c'))
+      .finding('snapshot-loses-data');
+    expect(finding.facts).toMatchObject({ own: { value: 'ac' }, theirs: 'ab', since: 2 });
+    expect(linesIn(finding)[0]).toBe(LINES.restore);
+  });
+
+  it('without the sessions is a hint, until a request is applied twice', () => {
+    expect(store().restart(1, 2, { '/db/x': 'ab' }).serve(0, append('x', 'c')).found()).toEqual([
+      'hint snapshot-loses-sessions',
+    ]);
+    const { trace, write } = unheard();
+    for (const n of [0, 1]) trace.restart(n, 3, { '/db/x': 'abc' });
+    trace.execute(0, write, 'append').done(write);
+    expect(trace.found()).toEqual(['rule snapshot-loses-sessions', 'rule request-applied-twice']);
+    expect(findingDetail(trace.finding('snapshot-loses-sessions'))).toContain('must include seen');
+  });
+
+  it('may have dropped some sessions', () => {
+    const trace = store().serve(0, append('x', 'c'), 2);
+    expect(trace.restart(1, 3, { '/db/x': 'abc', '/seen/7000002': 5 }).serve(0, append('x', 'd')).found()).toEqual([]);
+  });
+});

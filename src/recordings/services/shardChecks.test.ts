@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { findingDetail } from '../../wording/findings.ts';
+import { LINES, linesIn } from './service.fixture.ts';
+import { A, appendX, B, GET_X, ShardsWriter } from './shards.fixture.ts';
+
+const moving = () => new ShardsWriter().beginMove();
+
+describe('a shard that moves', () => {
+  it('is fine with all its writes, whether or not the old copy is deleted', () => {
+    for (const trace of [moving().install('ab').remove(), moving().install('ab')]) {
+      const { findings, checked } = trace.serve(B, appendX('c')).serve(B, GET_X).verdict(true).judge();
+      expect(findings).toEqual([]);
+      expect(checked).toEqual(expect.arrayContaining(['shard-owner', 'configs-in-order', 'moves-end']));
+    }
+  });
+
+  it('may be served until it’s handed over', () => {
+    expect(moving().serve(A, appendX('c')).install('abc').serve(B, GET_X).found()).toEqual([]);
+  });
+
+  it('must not get a write at its old group that the new one never sees', () => {
+    const trace = moving().serve(A, appendX('c')).install('ab').serve(B, GET_X);
+    expect(trace.found()).toEqual(['rule shard-served-by-wrong-group', 'rule answers-contradict']);
+    const finding = trace.finding('shard-served-by-wrong-group');
+    expect(finding.facts).toMatchObject({ group: 100, why: 'not-owner', num: 2, other: 101 });
+    expect(linesIn(finding)).toEqual([LINES.data, LINES.reply]);
+  });
+
+  it('is only odd if the old group applies a write, and the client repeats it at the new one', () => {
+    const trace = moving();
+    const write = trace.begin(2, appendX('c'));
+    trace.execute(A, write, 'append', false).install('ab').execute(B, write, 'append').done(write);
+    expect(trace.serve(B, GET_X).found()).toEqual(['hint shard-served-by-wrong-group']);
+  });
+
+  it('must not be served before it has arrived', () => {
+    const { facts } = moving().serve(B, GET_X).finding('shard-served-by-wrong-group');
+    expect(facts).toMatchObject({ group: 101, why: 'not-arrived', other: 100 });
+  });
+
+  it('must not arrive as an old copy', () => {
+    const finding = moving().install('a').serve(B, GET_X).finding('shard-lost-write');
+    expect([findingDetail(finding), linesIn(finding)[0]]).toEqual([expect.stringContaining('append x b'), LINES.move]);
+  });
+
+  it('must take its sessions along', () => {
+    const trace = new ShardsWriter();
+    const write = trace.begin(2, appendX('c'));
+    trace.execute(A, write, 'append', false).beginMove().install('abc').execute(B, write, 'append').done(write);
+    expect(trace.finding('request-applied-twice').facts).toMatchObject({ why: 'moved' });
+  });
+});
+
+describe('a configuration', () => {
+  it('may be skipped if it changes nothing for the group', () => {
+    const trace = moving().install('ab').remove().announce(3).announce(4).announce(5);
+    expect(trace.reach(A, 3).reach(A, 5).found()).toEqual([]);
+  });
+
+  it('that moves a shard is a hint if it’s skipped, and a broken rule once the move hangs', () => {
+    const skipping = () => new ShardsWriter().announce(2).announce(3).reach(A, 3).reach(B, 2, { '/stand/0': 'Coming' });
+    expect(skipping().verdict(true).found()).toEqual(['hint config-skipped']);
+    expect(skipping().hang().found()).toEqual(['rule config-skipped', 'rule move-never-ends']);
+  });
+});
+
+describe('a move that never ends', () => {
+  it('is told with the fields of both groups, if nobody sends for it', () => {
+    const finding = moving().hang().finding('move-never-ends');
+    expect(findingDetail(finding)).toMatch(
+      /^Shard 0 has to move from group 100 to group 101 for configuration 2.*stand\[0\] is Going in group 100 and stand\[0\] is Coming in group 101\. Neither group has sent a request/,
+    );
+    expect(linesIn(finding)[0]).toBe(LINES.move);
+  });
+
+  it.each([
+    ['pushed', A, B],
+    ['pulled', B, A],
+  ])('is told with the answer that comes again and again, if it’s %s', (_, from, to) => {
+    const trace = moving().hang((one) =>
+      one.call(from, to, 'Hand', { Shards: [0], ConfigNum: 2 }, { Err: 'ErrLater' }),
+    );
+    const finding = trace.finding('move-never-ends');
+    expect(findingDetail(finding)).toContain(
+      `n${from} has sent Hand 8 times, and n${to} keeps answering {Err: "ErrLater"}.`,
+    );
+    expect(linesIn(finding)[0]).toBe(LINES.reply);
+  });
+
+  it('isn’t explained by requests for another shard', () => {
+    const trace = moving().hang((one) => one.call(A, B, 'Hand', { Shard: 1 }, { Err: 'ErrLater' }));
+    expect(trace.finding('move-never-ends').facts).toMatchObject({ standstill: { code: 'silence' } });
+  });
+
+  it('isn’t claimed while a group is down, when the move is over, or if the test passed', () => {
+    expect(moving().add({ e: 'crash', n: A }).hang().found()).toEqual([]);
+    expect(moving().install('ab').remove().hang().found()).toEqual([]);
+    const passed = moving();
+    passed.begin(2, GET_X);
+    expect(passed.wait(9000).add({ e: 'note', text: 'end' }).verdict(true).found()).toEqual([]);
+  });
+});
