@@ -11,8 +11,8 @@ export interface ServiceState {
 }
 
 export interface RecordedServices {
-  /** The fields that hold the clients' data were found. Otherwise the servers' machines are empty, and mean nothing. */
-  readonly hasData: boolean;
+  /** The field that holds the clients' data. null: none was found, so the servers' machines are empty, and mean nothing. */
+  readonly dataField: string | null;
   /** Groups whose server runs without Raft. */
   readonly withoutRaft: readonly GroupId[];
   /** Of the servers that run. */

@@ -381,18 +381,23 @@ function createEntries(
     const is = entries[number];
     const term: Term = intAt(is, fields.term) ?? 0;
     if (is === undefined) onMissing();
-    const op: Op =
-      is === undefined ? { type: 'untold' } : opOf(fields.command ? valueAt(is, fields.command) : without(is, fields));
+    const op: Op = is === undefined ? { type: 'untold' } : opOf(commandOf(is, fields));
     const entry = { index, term, op, bytes: 16 + opBytes(op) };
     places.set(index, entry);
     return entry;
   };
 }
 
-/** An entry's command, where no field is called so: all of it but its term and index. */
-function without(entry: unknown, { term, index }: Chosen): unknown {
+/**
+ * An entry's command. That of a service is a struct, and counts as a whole, though one of its fields may look like a command. Where no
+ * field is called so, it's all of the entry but its term and index.
+ */
+function commandOf(entry: unknown, { term, index, command }: Chosen): unknown {
+  if (command) return valueAt(entry, /^(.*?(?:command|cmd|\bop|operation))\./i.exec(command)?.[1] ?? command);
   if (!isFields(entry)) return entry;
-  return Object.fromEntries(Object.entries(entry).filter(([name]) => name !== term && name !== index));
+  const rest = Object.entries(entry).filter(([name]) => name !== term && name !== index);
+  const struct = rest.find(([name, value]) => isFields(value) && (rest.length === 1 || /^(command|cmd)$/i.test(name)));
+  return struct ? struct[1] : Object.fromEntries(rest);
 }
 
 function opOf(command: unknown): Op {

@@ -22,6 +22,8 @@ export function patternText(segments: readonly string[], position: number): stri
 export const readPattern = (text: string) => JSON.parse(text) as [number, Pattern];
 
 export interface Data {
+  /** The field of the service's struct that it's in. */
+  readonly field: string;
   /** The key whose value a leaf is; null: it's no data. */
   readonly keyOf: (pointer: string) => string | null;
   /** The changes of each key's value, on all servers, in the order of their steps. */
@@ -79,7 +81,7 @@ export function dataOf(looks: readonly Look[], requests: readonly Request[]): Da
   }
   const effectOf: Data['effectOf'] = (look, { op }) =>
     look.changes.find((change) => keyOf(change.pointer) === op.key && isResultOf(op, change));
-  return { keyOf, changes, effectOf };
+  return { field: pattern[0] ?? '', keyOf, changes, effectOf };
 }
 
 /** The table in which a service remembers what it has applied. */

@@ -45,6 +45,8 @@ export class ServiceWriter {
       const args = { Term: 1, CandidateId: 0, LastLogIndex: 0, LastLogTerm: 0 };
       this.add({ e: 'call', id, from: to - 1, to, m: 'RequestVote', args }).add({ e: 'recv', id });
       this.add({ e: 'reply', id, is: { Term: 1, VoteGranted: true } }).add({ e: 'back', id, ok: true });
+      const heartbeat = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: { '@': '' }, LeaderCommit: 0 };
+      this.add({ e: 'call', id: `${id} won`, from: to - 1, to, m: 'AppendEntries', args: heartbeat });
     }
   }
 

@@ -184,7 +184,7 @@ function statusesIn(
   ofStore: readonly Look[],
   served: readonly Served[],
   looks: Looks,
-  { count, configOfServer }: Pick<Shards, 'count' | 'configOfServer'>,
+  { count, configOfServer, configAt }: Pick<Shards, 'count' | 'configOfServer' | 'configAt'>,
 ): Statuses | null {
   const moved = ofStore.flatMap((look) => (isOwn(look.command) ? look.changes : []));
   const byPattern = listsBy(moved, ({ pointer }) => {
@@ -194,6 +194,13 @@ function statusesIn(
     const isOwner = segments.at(-2) === 'Shards' && position === segments.length - 1;
     return numbers.length === 1 && Number(numbers[0]) < count && !isOwner ? patternText(segments, position) : '';
   });
+  // The shards that a group has nothing to do with when it applies an entry of its own: it neither owns them nor has just owned them.
+  const apart = [...new Set(moved.map(({ look }) => look))].flatMap((look) => {
+    const config = configOfServer(look.node, look.step);
+    const isApart = (shard: ShardId) =>
+      [config, config && configAt(config.num - 1)].every((one) => one?.shards[shard] !== look.group);
+    return (config?.shards ?? []).flatMap((_, shard) => (isApart(shard) ? [{ look, shard }] : []));
+  });
   const scored = [...byPattern].flatMap(([text, changes]) => {
     if (text === '' || new Set(changes.map(({ after }) => after)).size > FEW || changes.every(isGrowth)) return [];
     const [position, pattern] = readPattern(text);
@@ -201,13 +208,17 @@ function statusesIn(
     const valueIn = ({ node, step }: Look, shard: ShardId) => looks.changeAt(node, pointerOf(shard), step)?.after;
     const whileServing = tally(served.map(({ look, shard }) => valueIn(look, shard)));
     const serving = new Set(whileServing.slice(0, 1).map(([value]) => value));
-    // A shard that a group has never owned shows how one looks that it has nothing to do with.
-    const starts = [...listsBy(ofStore, ({ node }) => node).values()].map((own) => own[0] as Look);
-    const idle = new Set(starts.flatMap((look) => Array.from({ length: count }, (_, shard) => valueIn(look, shard))));
+    const idle = new Set(
+      tally(apart.map(({ look, shard }) => valueIn(look, shard)))
+        .slice(0, 1)
+        .map(([value]) => value),
+    );
+    // A shard that was given away may end in another state than one that was never owned.
     for (const { look, pointer, before, after } of changes) {
       const isOwner =
         configOfServer(look.node, look.step)?.shards[Number(segmentsOf(pointer)[position])] === look.group;
-      if (!isOwner && !serving.has(before) && !idle.has(before)) idle.add(after);
+      const isDeleted = look.changes.some((one) => one.after === undefined && one.pointer !== pointer);
+      if ((!isOwner || isDeleted) && !serving.has(before) && !idle.has(before) && !serving.has(after)) idle.add(after);
     }
     const others = new Set(changes.map(({ after }) => after).filter((value) => !serving.has(value)));
     const isTelling = (whileServing[0]?.[1] ?? 0) > served.length / 2 && others.size > 0;

@@ -19,7 +19,7 @@ import type { Study } from './study.ts';
 import { shownText } from './texts.ts';
 
 export interface ShownServices extends Labels {
-  readonly setup: Pick<Setup, 'shards' | 'clerks'>;
+  readonly setup: Pick<Setup, 'shards'>;
   /** Completes the world before the first step. */
   readonly start: (world: World) => World;
   /** Call it with every step, after Raft's part of it. */
@@ -135,10 +135,10 @@ export function shownServices(study: Study): ShownServices {
 
   return {
     ...labelsOf(study),
-    setup: { shards: count, clerks: clerks.length },
+    setup: { shards: count },
     start(world) {
       const services: RecordedServices = {
-        hasData: study.data !== null,
+        dataField: study.data?.field ?? null,
         withoutRaft: groups.filter(({ hasRaft }) => !hasRaft).map(({ id }) => id),
         states: {},
         machines: isSharded ? Object.fromEntries(groups.map(({ id }) => [id, blankOf(id)])) : {},

@@ -2,7 +2,7 @@
 import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
 
-type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'clerks' | 'isRecorded'> & {
+type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'processes' | 'isRecorded'> & {
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
   readonly untold?: readonly Missing[];
@@ -26,7 +26,8 @@ const tells = ({ untold }: Run, what: Missing) => !untold?.includes(what);
 const withState = (run: Run) => withServers(run) && tells(run, 'state');
 /** The run of a recording has no scenario, and clients only if they were recorded. */
 const isRecorded = (run: Run) => run.isRecorded === true;
-const withClients = (run: Run) => withServers(run) && (!isRecorded(run) || (run.clerks > 0 && !run.isContinued));
+const hasClerks = ({ processes = [] }: Run) => processes.some(({ kind }) => kind === 'clerk');
+const withClients = (run: Run) => withServers(run) && (!isRecorded(run) || (hasClerks(run) && !run.isContinued));
 
 /** In the order of the menu. */
 export const TABS = [

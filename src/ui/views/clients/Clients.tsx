@@ -30,7 +30,7 @@ export default function Clients() {
         </div>
       )}
       <History world={world} />
-      {services?.hasData === false ? null : <Machines world={world} />}
+      {services?.dataField === null ? null : <Machines world={world} />}
     </div>
   );
 }

@@ -8,13 +8,16 @@ export function ServicePart(props: { readonly id: NodeId; readonly world: World;
   const { id, world, before } = props;
   const [state, old] = [world, before].map((one) => one?.ghost.services?.states[id]);
   if (!state) return null;
-  const facts = serviceFacts(state, old);
+  const isData = ({ label }: Fact) => Number(label === world.ghost.services?.dataField);
+  const facts = serviceFacts(state, old).sort((a, b) => isData(b) - isData(a));
   return (
     <Section title={state.index === 0 ? 'Its service' : `Its service after entry ${state.index}`}>
       {facts.length === 0 ? (
         <p className="secondary">Its fields are empty.</p>
       ) : (
-        <FactList facts={facts} before={old && old !== state ? serviceFacts(old, state) : null} />
+        <div className="service-fields">
+          <FactList facts={facts} before={old && old !== state ? serviceFacts(old, state) : null} />
+        </div>
       )}
     </Section>
   );
@@ -45,13 +48,15 @@ export function serviceFacts({ fields }: ServiceState, other?: ServiceState): Fa
   });
 }
 
-/** The owners of the shards and the servers of a group read better as one value each: `Shards 100 100 101`. */
+/** A configuration's lists read better as one value each: `Shards 100 100 101`, `Groups 100 101`. */
 function withListsJoined(parts: readonly [string, string][]): [string, string][] {
-  const joined = new Map<string, string>();
+  const joined = new Map<string, string[]>();
   for (const [way, value] of parts.toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))) {
-    const list = /^(.*\.(?:Shards|Groups\[\d+\]))\[\d+\]$/.exec(way)?.[1];
-    if (list === undefined) joined.set(way, value);
-    else joined.set(list, joined.has(list) ? `${joined.get(list)} ${value}` : value);
+    const [, shards] = /^(.*\.Shards)\[\d+\]$/.exec(way) ?? [];
+    const [, groups, gid = ''] = /^(.*\.Groups)\[(\d+)\]\[\d+\]$/.exec(way) ?? [];
+    const list = joined.get(shards ?? groups ?? way) ?? [];
+    if (groups === undefined || !list.includes(gid)) list.push(groups === undefined ? value : gid);
+    joined.set(shards ?? groups ?? way, list);
   }
-  return [...joined];
+  return [...joined].map(([way, values]) => [way, values.join(' ')]);
 }

@@ -148,7 +148,7 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
             : idle !== null && cell.phase === 'serving'
               ? IDLE_WITH_SHARD[idle]
               : PHASES[cell.phase]}
-          {(services ? !services.hasData : cell.phase === 'arriving') ? (
+          {(services ? services.dataField === null : cell.phase === 'arriving') ? (
             '.'
           ) : (
             <Content cell={cell} kv={kv} hasSize={!services} />

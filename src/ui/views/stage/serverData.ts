@@ -65,7 +65,7 @@ export function shownKey(world: World, group: GroupId, named: readonly string[])
   const [ahead] = servers.toSorted((a, b) => b.raft.lastApplied - a.raft.lastApplied);
   const { shards } = world.setup;
   const { services } = world.ghost;
-  if (!ahead || (shards > 0 && group === CONTROLLER_GROUP) || services?.hasData === false) return null;
+  if (!ahead || (shards > 0 && group === CONTROLLER_GROUP) || services?.dataField === null) return null;
   const { machine, raft } = ahead;
   if (machine.kind !== 'kv' && machine.kind !== 'shardKv') return null;
   const isHeld = (key: string) => servers.some((server) => valueIn(server.machine, key) !== null);
