@@ -1,6 +1,7 @@
 // A move of shards that never ends. It's looked for at the end of a run that didn't pass, and explained by what the groups still send.
 import type { CodePointer } from '../../model/codePlace.ts';
 import type { GroupId, NodeId, ShardId, StepIndex, Tick } from '../../model/ids.ts';
+import { isKvOp } from '../../model/kv.ts';
 import { majority } from '../../model/quorum.ts';
 import type { Repeats, ServiceLogicFacts, Standstill } from '../../model/serviceFacts.ts';
 import { NOBODY } from '../../model/shard.ts';
@@ -127,14 +128,20 @@ function unfinishedIn(end: End, gid: GroupId, num: number): Move[] {
   });
 }
 
-/** The move that takes a request's shard away from the group that has served it last. */
-function awaitedBy({ study, shards }: End, { shard }: Request): Move | null {
+/** The move that takes a request's shard away from the group that has served it last, unless its key has arrived. */
+function awaitedBy(end: End, { shard, op }: Request): Move | null {
+  const { study, shards } = end;
   const last = study.requests.findLast((one) => isOfStore(one) && one.shard === shard && one.result?.ok);
   const from = last?.server && study.groupOf(last.server)?.id;
   if (shard === null || !last?.accepted || typeof from !== 'number') return null;
-  const since = shards.configOfServer(last.accepted.from, last.accepted.sentStep)?.num ?? 0;
+  const step = last.accepted.sentStep;
+  const since = shards.configOfServer(last.accepted.from, step)?.num ?? 0;
   const next = shards.configs.find(({ config }) => config.num > since && config.shards[shard] !== from)?.config;
-  return next ? { shards: [shard], from, to: next.shards[shard] ?? NOBODY, num: next.num } : null;
+  if (!next) return null;
+  const to = next.shards[shard] ?? NOBODY;
+  const copies = (isKvOp(op) && study.data?.changes.get(op.key)) || [];
+  const hasArrived = copies.some(({ look, after }) => look.group === to && look.step > step && after !== undefined);
+  return hasArrived ? null : { shards: [shard], from, to, num: next.num };
 }
 
 /** Since 2025 a client carries the shards, one request after the other. */
