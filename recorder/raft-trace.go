@@ -659,6 +659,26 @@ func (s *source) takesMessage(call *ast.CallExpr, function, suffix string) bool 
 	return wanted == "testing" && len(call.Args) > 0 && strings.HasSuffix(function, "t.Fatal") && suffix == "f"
 }
 
+// ---- command/goroutineid.go
+
+// Gives the library a fast way to tell goroutines apart in real time, where Go's runtime isn't patched.
+
+// loadG is the assembly that returns the running goroutine's struct g, by processor. https://go.dev/doc/asm says where it is.
+var loadG = map[string]string{
+	"amd64": "MOVQ (TLS), AX\n\tMOVQ AX, ret+0(FP)",
+	"arm64": "MOVD g, R0\n\tMOVD R0, ret+0(FP)",
+}
+
+// addRunningGoroutine adds that function to this file's package. It can't be in rafttrace, because the assembler needs a folder
+// that exists.
+func (s *source) addRunningGoroutine(files overlay, compiler toolchain) {
+	if code, ok := loadG[compiler.GOARCH]; ok {
+		const noSplit = "4"
+		files.add(filepath.Join(filepath.Dir(s.path()), "rafttrace_goroutine.s"), []byte("TEXT ·rafttraceG(SB), "+noSplit+", $0-8\n\t"+code+"\n\tRET\n"))
+		s.addToEnd("func rafttraceG() rafttrace.G\nfunc init() { rafttrace.FindGoroutineID(rafttraceG) }")
+	}
+}
+
 // ---- command/hooks.go
 
 // Wraps functions of the lab so that they call the package rafttrace.
@@ -1244,6 +1264,8 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			}
 			if o.virtual() {
 				s.adaptToVirtualTime()
+			} else if p.Name == "labrpc" && s.declares("MakeNetwork") {
+				s.addRunningGoroutine(files, compiler)
 			}
 			if len(s.edits) > 0 {
 				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(library.importedBy(p)))
@@ -3141,7 +3163,7 @@ func (files overlay) addStandIn(standIn string, p goPackage, words *strings.Repl
 // The installed Go, and whether it can do what the options ask for.
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH, GOMODCACHE string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOARCH, GOMOD, GOPATH, GOMODCACHE string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()
@@ -5391,6 +5413,67 @@ func InSameProcess(f func()) func() {
 func StopIfKilled() {
 	if currentProcess().isKilled() {
 		select {}
+	}
+}
+`
+
+	libraryFiles["goroutineid.go"] = `// Tells goroutines apart. That is needed at every Lock, Unlock and assignment, so it has to be fast.
+
+package rafttrace
+
+import (
+	"bytes"
+	"runtime"
+	"strconv"
+	"unsafe"
+)
+
+// goroutineID returns the number that the calling goroutine has in stack traces. faketime.go and FindGoroutineID replace it.
+var goroutineID = idInStackTrace
+
+// idInStackTrace takes several microseconds, because Go formats the whole stack.
+func idInStackTrace() int64 {
+	var text [40]byte
+	id, _ := strconv.ParseInt(string(bytes.Fields(text[:runtime.Stack(text[:], false)])[1]), 10, 64)
+	return id
+}
+
+// A descriptor is the beginning of the runtime's struct g, which is longer than this in every version of Go.
+type descriptor [32]int64
+
+//go:norace
+//go:nocheckptr
+func wordOf(g unsafe.Pointer, i int) int64 { return (*descriptor)(g)[i] }
+
+// G points to such a struct.
+type G = unsafe.Pointer
+
+// FindGoroutineID is called while the program starts, with a function that returns the running goroutine's struct g. Where
+// that has the number depends on the version of Go. If not exactly one word fits in three goroutines, the slow way stays.
+func FindGoroutineID(running func() G) {
+	const tries = 3
+	var fits [len(descriptor{})]int
+	for i := 0; i < tries; i++ {
+		done := make(chan struct{})
+		go func() {
+			defer close(done)
+			id := idInStackTrace()
+			for word := range fits {
+				if wordOf(running(), word) == id {
+					fits[word]++
+				}
+			}
+		}()
+		<-done
+	}
+	var found []int
+	for word, times := range fits {
+		if times == tries {
+			found = append(found, word)
+		}
+	}
+	if len(found) == 1 {
+		goroutineID = func() int64 { return wordOf(running(), found[0]) }
 	}
 }
 `
@@ -7781,9 +7864,7 @@ func (l *Loop) Turn() {
 package rafttrace
 
 import (
-	"bytes"
 	"runtime"
-	"strconv"
 	"sync"
 	"time"
 	"unsafe"
@@ -7818,13 +7899,6 @@ var waits = struct {
 	allLocks   []*watchedLock  // in the order of their first use
 	sites      map[int]uintptr // the program counter of each statement that locks
 }{goroutines: map[int64]*goroutine{}, locks: map[unsafe.Pointer]*watchedLock{}, sites: map[int]uintptr{}}
-
-// goroutineID returns the number that the calling goroutine has in stack traces. faketime.go sets a faster function.
-var goroutineID = func() int64 {
-	var text [40]byte
-	id, _ := strconv.ParseInt(string(bytes.Fields(text[:runtime.Stack(text[:], false)])[1]), 10, 64)
-	return id
-}
 
 // arrive notes that the calling goroutine has come to a line. The caller holds the lock of waits.
 func arrive(id int64, line int) *goroutine {

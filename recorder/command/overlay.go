@@ -99,6 +99,8 @@ func (files overlay) addRecorder(packages []goPackage, compiler toolchain, o opt
 			}
 			if o.virtual() {
 				s.adaptToVirtualTime()
+			} else if p.Name == "labrpc" && s.declares("MakeNetwork") {
+				s.addRunningGoroutine(files, compiler)
 			}
 			if len(s.edits) > 0 {
 				s.insert(s.tree.Name.End(), "; import rafttrace "+strconv.Quote(library.importedBy(p)))

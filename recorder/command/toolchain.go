@@ -13,7 +13,7 @@ import (
 )
 
 // A toolchain holds the fields of `go env` that the recorder needs.
-type toolchain struct{ GOVERSION, GOROOT, GOOS, GOMOD, GOPATH, GOMODCACHE string }
+type toolchain struct{ GOVERSION, GOROOT, GOOS, GOARCH, GOMOD, GOPATH, GOMODCACHE string }
 
 func findToolchain() (c toolchain) {
 	text, err := exec.Command("go", "env", "-json").Output()

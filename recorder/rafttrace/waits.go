@@ -3,9 +3,7 @@
 package rafttrace
 
 import (
-	"bytes"
 	"runtime"
-	"strconv"
 	"sync"
 	"time"
 	"unsafe"
@@ -40,13 +38,6 @@ var waits = struct {
 	allLocks   []*watchedLock  // in the order of their first use
 	sites      map[int]uintptr // the program counter of each statement that locks
 }{goroutines: map[int64]*goroutine{}, locks: map[unsafe.Pointer]*watchedLock{}, sites: map[int]uintptr{}}
-
-// goroutineID returns the number that the calling goroutine has in stack traces. faketime.go sets a faster function.
-var goroutineID = func() int64 {
-	var text [40]byte
-	id, _ := strconv.ParseInt(string(bytes.Fields(text[:runtime.Stack(text[:], false)])[1]), 10, 64)
-	return id
-}
 
 // arrive notes that the calling goroutine has come to a line. The caller holds the lock of waits.
 func arrive(id int64, line int) *goroutine {
