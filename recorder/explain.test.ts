@@ -108,6 +108,17 @@ const BUGS: Readonly<Record<string, Planted>> = {
     cause: 'asks-the-same',
     func: 'sendEntries',
   },
+  'one-entry-at-a-time': {
+    scene: 'catchUp',
+    after: [
+      [
+        'entries := append([]Entry{}, rf.log[prev+1:]...)',
+        'if BUG && i == 0 && len(entries) > 1 { entries = entries[:1] }',
+      ],
+    ],
+    cause: 'catches-up-slowly',
+    func: 'sendEntries',
+  },
   'snapshots-not-sent': {
     scene: 'catchUp',
     after: [

@@ -47,6 +47,8 @@ export type ReplicationClue = Coded<{
   'sends-nothing': Pair & { gap: Tick };
   'asks-the-same': Pair & { prevLogIndex: LogIndex; times: number; conflictIndex: LogIndex | null };
   'backs-up-slowly': Pair & { from: LogIndex; to: LogIndex; rounds: number; span: Tick };
+  /** `most`: entries in one request. `end`: of the leader's log. */
+  'catches-up-slowly': Pair & { from: LogIndex; to: LogIndex; end: LogIndex; most: number; span: Tick };
   'needs-snapshot': Pair & { end: LogIndex; base: LogIndex; times: number };
   'snapshot-sent-again': Pair & { index: LogIndex; times: number; isTaken: boolean };
   'entries-not-sent': Pair & { index: LogIndex; requests: number; span: Tick };

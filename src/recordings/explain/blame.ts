@@ -5,47 +5,118 @@ import type { NodeId, Tick } from '../../model/ids.ts';
 import type { Finding } from '../../model/recording.ts';
 import type { RecordedStep } from '../import/recording.ts';
 
-/**
- * What a finding can lead to. A stage: the group gets stuck there. leaders: two of them, or one in a minority. logs: committed entries
- * get lost or changed. order: the service gets entries in the wrong order. index: Start names the wrong one. answers: clients get wrong
- * ones. service: it stands still. restart: the rest takes a restart of that server. shows: it's the failure itself, seen earlier.
- */
-export type Effect = Suspect | 'leaders' | 'logs' | 'order' | 'index' | 'answers' | 'service' | 'restart' | 'shows';
+/** What a finding can lead to. A `Suspect` is a stage at which its group may get stuck. */
+export type Effect =
+  | Suspect
+  /** Two leaders in a term, or one in a minority. */
+  | 'leaders'
+  /** Committed entries get lost or changed. */
+  | 'logs'
+  /** The service gets entries or snapshots in the wrong order. */
+  | 'order'
+  /** Start names a wrong index. */
+  | 'index'
+  /** Clients get wrong answers. */
+  | 'answers'
+  /** The service stands still. */
+  | 'service';
 
-const EFFECTS: Readonly<Partial<Record<FindingFacts['code'], readonly Effect[]>>> = {
+type Trait =
+  /** It has its effects only if its server restarts. */
+  | 'restart'
+  /** Its damage stays, and may hold up the group much later. */
+  | 'lasting'
+  /** It's the service's own mistake, whatever Raft has done. */
+  | 'logic'
+  /** It's no cause, but the failure itself. */
+  | 'shows';
+
+const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]>> = {
   'two-leaders': ['leaders', 'logs'],
   'leader-without-majority': ['leaders', 'logs'],
+  'old-votes-counted': ['leaders', 'logs'],
   'voted-twice': ['leaders', 'logs'],
   'term-forgotten': ['leaders', 'logs'],
+  'old-request-accepted': ['leaders', 'logs'],
+  'no-step-down': ['leaders', 'logs', 'election'],
+  'acts-without-leading': ['leaders', 'logs', 'election'],
+  'term-went-back': ['leaders', 'logs', 'election'],
+  'higher-term-ignored': ['leaders', 'logs', 'election'],
+  'leader-ignores-term': ['leaders', 'logs', 'election'],
   'vote-not-saved': ['leaders', 'logs', 'restart'],
+  'vote-refused': ['election'],
+  'term-not-told': ['election'],
+  'candidate-stays': ['election'],
+  'candidate-misdescribes-log': ['election', 'logs'],
   'entries-not-saved': ['logs', 'restart'],
-  'two-commands-applied': ['shows', 'logs'],
-  'two-commands-committed': ['shows', 'logs'],
-  'applied-out-of-order': ['order', 'logs'],
-  'not-linearizable': ['shows', 'answers'],
-  'won-without-leading': [],
-  'refused-again-and-again': [],
-  'never-answered': [],
-  // ---- the services
-  'answers-contradict': ['shows', 'answers'],
+  'own-entry-not-saved': ['logs', 'restart'],
+  'not-restored': ['logs', 'order', 'replication', 'election', 'lasting'],
+  'snapshot-erased': ['order', 'apply', 'lasting'],
+  'applier-behind-snapshot': ['order', 'apply', 'lasting'],
+  'accepted-without-match': ['logs', 'replication'],
+  'confirmed-without-storing': ['logs', 'replication'],
+  'wrong-prev-term': ['logs', 'replication'],
+  'match-too-high': ['logs', 'replication'],
+  'old-reply-counted': ['logs', 'replication'],
+  'deleted-without-conflict': ['logs', 'replication'],
+  'entry-misplaced': ['logs', 'replication', 'lasting'],
+  'conflict-kept': ['logs', 'replication', 'lasting'],
+  'tail-kept': ['logs', 'replication', 'lasting'],
+  'wrong-snapshot-term': ['logs', 'replication', 'lasting'],
+  'log-misfits-snapshot': ['logs', 'order', 'replication', 'lasting'],
+  'cut-past-snapshot': ['logs', 'order', 'replication', 'lasting'],
+  'old-snapshot-installed': ['logs', 'order'],
+  'applied-at-other-index': ['logs', 'order'],
+  'append-refused': ['replication'],
+  'next-rose': ['replication'],
+  'next-past-log': ['replication'],
+  'vote-for-older-log': ['logs'],
+  'two-commands-in-one-place': ['logs'],
+  'taken-from-old-leader': ['logs'],
+  'taken-despite-conflict': ['logs'],
+  'leader-changed-log': ['logs'],
+  'other-entries-sent': ['logs'],
+  'old-term-committed': ['logs'],
+  'committed-without-majority': ['logs'],
+  'committed-other-entry': ['logs'],
+  'commit-past-leader': ['logs'],
+  'commit-past-request': ['logs'],
+  'committed-entry-missing': ['logs'],
+  'tail-dropped': ['logs'],
+  'applied-before-commit': ['logs'],
+  'commit-went-back': ['order'],
+  'applied-out-of-order': ['order'],
+  'applied-again': ['order'],
+  'applied-behind-snapshot': ['order'],
+  'old-snapshot-applied': ['order'],
+  'start-index-taken': ['index'],
+  'start-index-wrong': ['index'],
+  'two-commands-applied': ['logs', 'shows'],
+  'two-commands-committed': ['logs', 'shows'],
+  'not-linearizable': ['answers', 'shows'],
+  'answers-contradict': ['answers', 'shows'],
   'replicas-differ': ['answers'],
   'request-applied-twice': ['answers'],
-  'answered-before-applied': ['answers'],
   'write-dropped': ['answers'],
   'snapshot-loses-data': ['answers'],
   'snapshot-loses-sessions': ['answers'],
-  'shard-served-by-wrong-group': ['answers'],
-  'shard-lost-write': ['answers'],
-  'config-skipped': ['answers'],
+  'answered-before-applied': ['answers', 'logic'],
+  'shard-served-by-wrong-group': ['answers', 'logic'],
+  'shard-lost-write': ['answers', 'logic'],
+  'config-skipped': ['answers', 'logic'],
+  'refused-put-took-effect': ['answers', 'logic'],
   'move-never-ends': ['service'],
-  'refused-put-took-effect': ['answers'],
+  'late-vote-for-leader': [],
+  'vote-cleared': [],
+  'won-without-leading': [],
+  'refused-again-and-again': [],
+  'never-answered': [],
 };
 
-/** Most rules of Raft are there to keep the logs the same. */
-const effectsOf = ({ kind, facts }: Finding): readonly Effect[] =>
-  EFFECTS[facts.code] ?? (kind === 'rule' ? ['logs'] : []);
-
-export const canCause = (finding: Finding, effect: Effect): boolean => effectsOf(finding).includes(effect);
+export function has({ facts }: Finding, effect: Effect | Trait): boolean {
+  const isExplained = facts.code === 'answers-contradict' && facts.why?.code === 'read-outside-log';
+  return effect === 'shows' && isExplained ? false : EFFECTS[facts.code].includes(effect);
+}
 
 /** The broken rules that can have had an effect, in the order of time. Those that only show it are left out. */
 export function rulesFor(findings: readonly Finding[], effect: Effect, steps: readonly RecordedStep[]): Finding[] {
@@ -54,9 +125,9 @@ export function rulesFor(findings: readonly Finding[], effect: Effect, steps: re
   return findings.filter(
     (first) =>
       first.kind === 'rule' &&
-      canCause(first, effect) &&
-      !canCause(first, 'shows') &&
-      (!canCause(first, 'restart') || [first, ...first.later].some(isRestarted)),
+      has(first, effect) &&
+      !has(first, 'shows') &&
+      (!has(first, 'restart') || [first, ...first.later].some(isRestarted)),
   );
 }
 
@@ -68,11 +139,12 @@ export function stallsOf(
   from: Tick,
 ): Finding[] {
   return findings.flatMap((first) => {
-    if (!canCause(first, stage)) return [];
+    if (!has(first, stage)) return [];
     const places = [first, ...first.later].filter((one) => one.nodes.some((id) => nodes.includes(id)));
     // Only the first places of a finding are kept.
     const place =
-      places.find(({ at }) => at >= from) ?? (first.times > first.later.length + 1 ? places.at(-1) : undefined);
+      places.find(({ at }) => at >= from || has(first, 'lasting')) ??
+      (first.times > first.later.length + 1 ? places.at(-1) : undefined);
     return place ? { ...place, times: first.times } : [];
   });
 }

@@ -6,7 +6,7 @@ import { type Explanation, type Finding, isClue, type LabVerdict, type Reason } 
 import type { Recording } from '../import/recording.ts';
 import { groupsIn } from '../replay/groups.ts';
 import type { Judged } from '../replay/judge.ts';
-import { canCause, type Effect, rulesFor, stallsOf } from './blame.ts';
+import { type Effect, has, rulesFor, stallsOf } from './blame.ts';
 import { type Calls, callsIn, endlessCalls, neverReturned, silentServer } from './calls.ts';
 import { calmFrom, LONG, WINDOW } from './clue.ts';
 import { ownEntry } from './commits.ts';
@@ -104,12 +104,13 @@ const INQUIRIES: Readonly<Record<Failure, (run: Run) => Inquiry>> = {
   hang: (run) => orElse(stuck(run), () => (isMoving(run) ? slow(run) : { causes: [] })),
   'terms-change': (run) => ({
     causes: run.rafts.flatMap((course) => [...whyLeadersChange(course, 0, 1), ...lateFirstHeartbeat(course)]),
+    signs: broken(run, 'election').causes,
   }),
   'two-leaders': (run) => broken(run, 'leaders'),
   'leader-in-minority': (run) => broken(run, 'leaders'),
   'done-in-minority': (run) => (run.calls.operations.length > 0 ? wrongAnswer(run) : broken(run, 'logs')),
   'commands-differ': (run) => {
-    const { causes, signs = [] } = broken(run, 'logs');
+    const { causes, signs } = broken(run, 'logs');
     // The test's message has said what they show.
     return { causes, signs: causes.length > 0 ? [] : signs };
   },
@@ -144,8 +145,11 @@ function orElse(first: Inquiry, second: () => Inquiry): Inquiry {
   return first.causes.length > 0 ? first : { ...first, ...second() };
 }
 
-function broken({ findings, recording }: Run, effect: Effect): Inquiry {
-  const signs = findings.filter((one) => canCause(one, effect) && canCause(one, 'shows'));
+function broken(
+  { findings, recording }: Run,
+  effect: Effect,
+): { readonly causes: Finding[]; readonly signs: Finding[] } {
+  const signs = findings.filter((one) => has(one, effect) && has(one, 'shows'));
   return { causes: rulesFor(findings, effect, recording.steps), signs };
 }
 
@@ -155,12 +159,12 @@ function wrongIndex({ findings, recording, rafts }: Run): Inquiry {
 
 /** A bug in Raft reaches the clients only if the services have got different commands, or in a wrong order. */
 function wrongAnswer(run: Run): Inquiry {
-  const service = broken(run, 'answers');
-  const raft = broken(run, 'logs');
-  const hasReached =
-    (raft.signs?.length ?? 0) > 0 || run.findings.some((one) => one.kind === 'rule' && canCause(one, 'order'));
-  const signs = [...(service.signs ?? []), ...(raft.signs ?? [])];
-  return { causes: [...(hasReached ? raft.causes : []), ...service.causes].sort((a, b) => a.step - b.step), signs };
+  const [service, logs] = [broken(run, 'answers'), broken(run, 'logs')];
+  const raft = [...(logs.signs.length > 0 ? logs.causes : []), ...broken(run, 'order').causes];
+  const [first] = service.causes;
+  const causes =
+    first && has(first, 'logic') ? service.causes : [...raft, ...service.causes].sort((a, b) => a.step - b.step);
+  return { causes, signs: [...service.signs, ...logs.signs] };
 }
 
 const requestsIn = ({ rafts, calls }: Run) => [...rafts.flatMap(({ requests }) => requests), ...calls.requests];
@@ -197,7 +201,7 @@ function stuck(run: Run): Inquiry {
   const isDeadlock = locks.some(({ facts }) => facts.code !== 'lock-held' || facts.holder.waits !== 'call');
   // All else follows from a server that has stopped.
   if (isDeadlock) return { causes: locks, signs: waiting.slice(-1) };
-  const service = [...findings.filter((one) => canCause(one, 'service')), ...endlessCalls(calls, courses), ...waiting];
+  const service = [...findings.filter((one) => has(one, 'service')), ...endlessCalls(calls, courses), ...waiting];
   const groups = rafts.map((course) => ({ course, ...stagesOf(run, course) }));
   const needed = neededBy(run, service);
   const reasonsOf = (isNeeded: boolean) =>
@@ -224,6 +228,20 @@ const waitsLongForLock =
   ({ waits, since }: Stacks['goroutines'][number]) =>
     waits === 'lock' && at - (since ?? 0) >= LONG / 2;
 
+/** These are about timers and pace. No wrong decision is behind them, so they come before the findings. */
+const PLAIN: readonly Clue['facts']['code'][] = [
+  'votes-asked-in-turn',
+  'votes-too-late',
+  'split-votes',
+  'heartbeats-too-rare',
+  'timer-not-reset',
+  'waits-for-lost-rpc',
+  'sends-nothing',
+  'backs-up-slowly',
+  'catches-up-slowly',
+  'apply-blocked',
+];
+
 /** What holds up a group, in the order of the stages. `clear`: the stages at which all is well; null: the group can't be judged. */
 function stagesOf(run: Run, course: Course): { reasons: Reason[]; clear: Suspect[] | null } {
   const { recording, failure, findings, hasLogs: logs, stacks } = run;
@@ -233,8 +251,13 @@ function stagesOf(run: Run, course: Course): { reasons: Reason[]; clear: Suspect
     const clues = (stages?.[stage] ?? []).map((clue) => withApplyLoop(clue, stacks));
     const nodes = stage === 'election' ? course.connected.map(({ id }) => id) : clues.flatMap((clue) => clue.nodes);
     const stalls = clues.length > 0 ? stallsOf(findings, stage, nodes, calmFrom(course)) : [];
-    // A finding and this clue say the same.
-    return [...stalls, ...clues.filter(({ facts }) => stalls.length === 0 || facts.code !== 'votes-refused')];
+    const isPlain = ({ facts }: Clue) => PLAIN.includes(facts.code);
+    const [rules, hints] = [stalls.filter(({ kind }) => kind === 'rule'), stalls.filter(({ kind }) => kind === 'hint')];
+    // A finding tells a wrong refusal with more detail.
+    const others = clues.filter(
+      (clue) => !isPlain(clue) && (rules.length === 0 || clue.facts.code !== 'votes-refused'),
+    );
+    return [...clues.filter(isPlain), ...rules, ...others, ...hints];
   });
   return { reasons, clear: stages && STAGES.filter((stage) => stages[stage]?.length === 0) };
 }

@@ -70,7 +70,7 @@ export function whyBehind(course: Course, tenure: Tenure, from: Tick, hasLogs: b
     const refused = refusalsIn(requests);
     const pair = { node: leader.id, follower: follower.id };
     const lag: Lag = { course, tenure, leader, follower, pair, index, span: end.at - since, requests, refused };
-    return silence(lag) ?? snapshots(lag) ?? refusals(lag) ?? acceptances(lag) ?? behind(lag);
+    return silence(lag) ?? snapshots(lag) ?? refusals(lag) ?? smallSteps(lag) ?? acceptances(lag) ?? behind(lag);
   });
 }
 
@@ -111,7 +111,11 @@ function refusals({ refused, pair, leader, follower }: Lag): Clue | null {
   const { base } = leader.log;
   const blamed = (request: RecordedMessage) => ({
     mark: sending(request.answer ?? request),
-    code: [leader.set.nextIndex, pointerOfMessage(last.answer ?? last, 'conflictIndex'), pointerOfMessage(last)],
+    code: [
+      leader.set.nextIndex,
+      pointerOfMessage(request.answer ?? request, 'conflictIndex'),
+      pointerOfMessage(request),
+    ],
   });
   if (same.filter(({ answer }) => answer?.arrivedAt !== null).length >= ROUNDS && prevLogIndex >= 0) {
     const { mark, code } = blamed(same[0] ?? last);
@@ -134,6 +138,19 @@ function refusals({ refused, pair, leader, follower }: Lag): Clue | null {
   return cause({ code: 'backs-up-slowly', ...pair, ...way }, mark, nodesOf(pair), code, way.from);
 }
 
+/** The follower does catch up, but each request brings it only a part of what it lacks. */
+function smallSteps({ requests, pair, leader, course, tenure }: Lag): Clue | null {
+  const taken = requests.filter((one) => one.told.term === tenure.term && carriedBy(one) > 0 && confirmedBy(one) > 0);
+  const parts = taken.filter((one) => carriedBy(one) < (reachedAt(leader.ends, one.sentAt - LONG / 10)?.index ?? 0));
+  const [first, last] = [parts[0], parts.at(-1)];
+  if (!first || !last || new Set(parts.map(carriedBy)).size < OFTEN || course.end.at - last.sentAt > OFTEN * LONG)
+    return null;
+  const most = parts.reduce((largest, { told }) => Math.max(largest, told.count ?? 0), 0);
+  const way = { from: first.told.prevLogIndex ?? 0, to: carriedBy(last), end: lastEntry(leader).index };
+  const facts = { code: 'catches-up-slowly', ...pair, ...way, most, span: course.end.at - first.sentAt } as const;
+  return cause(facts, sending(first), nodesOf(pair), [pointerOfMessage(first)], way.from + 1);
+}
+
 /** The follower says yes, and still lacks the entry. */
 function acceptances({ requests, refused, pair, index, span, tenure, leader }: Lag): Clue | null {
   const own = requests.filter(({ told }) => told.term === tenure.term);
@@ -142,6 +159,7 @@ function acceptances({ requests, refused, pair, index, span, tenure, leader }: L
   if (!first || accepted.length < OFTEN || refused.length > 0) return null;
   const has = (request: RecordedMessage) => (request.told.prevLogIndex ?? 0) < index && carriedBy(request) >= index;
   if (!own.some(has)) {
+    if (accepted.slice(-OFTEN).some((one) => carriedBy(one) > 0)) return null;
     const facts = { code: 'entries-not-sent', ...pair, index, requests: own.length, span } as const;
     const isBeyond = (first.told.prevLogIndex ?? 0) >= index;
     const code = [isBeyond ? pointerOfMessage(first.answer ?? first, 'success') : null, pointerOfMessage(first)];

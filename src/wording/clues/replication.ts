@@ -34,6 +34,11 @@ export const REPLICATION_CLUES: ClueTexts<ReplicationClue> = {
     detail: ({ node, follower, from, to, rounds, span: time }) =>
       `It took ${rounds} refusals by ${follower} and ${span(time)} to get from prevLogIndex ${from} to ${to}, and ${follower} still hadn’t caught up with ${node}. Let a refusal tell the leader where the conflicting term begins, or where the log ends (end of §5.3).`,
   },
+  'catches-up-slowly': {
+    title: 'The leader sends too few entries at a time',
+    detail: ({ node, follower, from, to, end, most, span: time }) =>
+      `${node} sent ${follower} at most ${count(most, 'entry', 'entries')} per request. In ${span(time)}, that got it from index ${from} to ${to}, of ${end}. Send all entries from nextIndex on (Figure 2).`,
+  },
   'needs-snapshot': {
     title: 'A follower needs a snapshot and gets none',
     detail: ({ node, follower, end, base, times }) =>
