@@ -55,5 +55,6 @@ test('a failed test opens at its cause, although no rule is broken', async ({ pl
   await expect(page.getByRole('heading', { name: 'The test failed' })).toBeVisible();
   await expect(page.locator('.failed-test q')).toHaveText('term changed too often');
   await expect(page.getByRole('button', { name: /Heartbeats are too rare/ })).toHaveAttribute('aria-current', 'step');
+  await expect(page.getByText('Heartbeats are too rare for the election timeout.', { exact: true })).toBeVisible();
   await expect(page.getByText('No broken rule found')).toBeHidden();
 });

@@ -23,7 +23,8 @@ export function recordingsIn(folder: string): string[] {
 function problemOf({ outcome, explanation, firstWrong, findings: [hint] }: RecordingInfo): string {
   const reason = explanation ? explanation.cause : firstWrong;
   if (reason) return reasonTitle(reason);
-  if (explanation) return `no known cause (${explanation.failure.replaceAll('-', ' ')})`;
+  if (explanation)
+    return `no known cause for “${explanation.message?.replaceAll(/\d+/g, 'N').split('\n')[0] ?? 'the failure'}”`;
   return hint && outcome === 'ok' ? `only a hint (${reasonTitle(hint)})` : OUTCOME_WORDS[outcome];
 }
 

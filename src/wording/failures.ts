@@ -12,7 +12,7 @@ export const FAILURE_TEXTS: Readonly<Record<Failure, string | null>> = {
   'terms-change': 'The term changed or differed, although the test had left the servers alone.',
   'not-completed': 'A client’s operation didn’t return in time, although enough servers were running.',
   'not-stopped': 'A call of Submit didn’t return when its server was shut down.',
-  hang: 'The test never came to its end.',
+  hang: null,
   'two-leaders': 'Two servers said that they lead the same term.',
   'leader-in-minority': 'A server said that it leads, although it can’t reach a majority.',
   'done-in-minority': 'A command was completed, although no majority could have it.',

@@ -103,7 +103,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'answered-before-applied': ['answers', 'logic'],
   'shard-served-by-wrong-group': ['answers', 'logic'],
   'shard-lost-write': ['answers', 'logic'],
-  'config-skipped': ['answers', 'logic'],
+  'config-skipped': ['answers', 'service', 'logic'],
   'refused-put-took-effect': ['answers', 'logic'],
   'move-never-ends': ['service'],
   'late-vote-for-leader': [],

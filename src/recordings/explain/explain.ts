@@ -201,7 +201,8 @@ function stuck(run: Run): Inquiry {
   const isDeadlock = locks.some(({ facts }) => facts.code !== 'lock-held' || facts.holder.waits !== 'call');
   // All else follows from a server that has stopped.
   if (isDeadlock) return { causes: locks, signs: waiting.slice(-1) };
-  const service = [...findings.filter((one) => has(one, 'service')), ...endlessCalls(calls, courses), ...waiting];
+  const stalls = waiting.length > 0 ? findings.filter((one) => has(one, 'service')) : [];
+  const service = [...stalls, ...endlessCalls(calls, courses), ...waiting];
   const groups = rafts.map((course) => ({ course, ...stagesOf(run, course) }));
   const needed = neededBy(run, service);
   const reasonsOf = (isNeeded: boolean) =>

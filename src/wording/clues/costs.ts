@@ -68,7 +68,7 @@ export const COST_CLUES: ClueTexts<CostClue> = {
       `Too many ${traffic === 'other' ? `calls of ${request}` : TRAFFIC_TEXTS[traffic].name}`,
     detail: ({ node, traffic, request, count: n, of, span: time, gap }) =>
       sentences(
-        `${countText(n)} of ${count(of, 'request')} in ${span(time)} were ${traffic === 'other' ? request : TRAFFIC_TEXTS[traffic].name}, most of all from ${node}.`,
+        `${countText(n)} of ${count(of, 'request')} in ${span(time)} were ${traffic === 'other' ? request : TRAFFIC_TEXTS[traffic].name}, above all from ${node}.`,
         gap > 0 ? `One server got one about every ${span(gap)}.` : 'One server got them without a pause.',
         traffic === 'other' ? 'Check why they are repeated, and pause between tries.' : TRAFFIC_TEXTS[traffic].advice,
       ),

@@ -81,7 +81,7 @@ export const WAITING_CLUES: ClueTexts<WaitingClue> = {
       sentences(
         time === null
           ? `On ${owner(node)}, ${named(takenIn)} has taken a lock.`
-          : `On ${owner(node)}, ${named(takenIn)} took a lock ${span(time)} before the end.`,
+          : `On ${owner(node)}, ${named(takenIn)} took a lock ${span(time)} before the test ended.`,
         holder.waits === 'ended'
           ? 'Its goroutine has ended without releasing it.'
           : `Its goroutine still holds it, and ${DOES[holder.waits]} in ${holder.func || 'another function'}.`,

@@ -14,7 +14,8 @@ export function FailedTest({ recording, explanation }: Props) {
   return (
     <>
       <p className="muted failed-test">
-        {message !== null && <q>{message}</q>} {FAILURE_TEXTS[failure]}
+        {message !== null && (recording.verdict?.isHang ? `The recorder ended it: ${message}.` : <q>{message}</q>)}{' '}
+        {FAILURE_TEXTS[failure]}
       </p>
       {cause ? (
         <>

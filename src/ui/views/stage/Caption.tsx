@@ -24,6 +24,7 @@ import { Sentences, showWhole } from '../../widgets/Sentences.tsx';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import type { Box, StageLayout } from './places.ts';
 import { replacedRules } from './serverFacts.ts';
+import { useClue } from './useClue.ts';
 import './caption.css';
 
 /** The instant shown in whole ms: a caption counts no fractions. */
@@ -47,16 +48,18 @@ function useHeadline(world: World): Headline {
   const tick = useThrottled('words', selectShownTick);
   const caption = scriptCaption(world);
   const finding = usePage(selectFinding);
+  const clue = useClue();
   const milestones = usePage(selectMilestones);
   const isStateless = usePage(selectIsStateless);
   return useMemo(() => {
     if (isStateless) return { caption: null, ...NO_STATE };
     if (caption !== null) return { caption, ...headline(caption) };
+    if (clue) return { caption, ...clue };
     if (finding) return { caption, title: `${findingTitle(finding.facts.code)}.`, detail: findingDetail(finding) };
     const seen = situation(world, tick, MOST_SENTENCES);
     const details = [seen.detail, vainTimeout(world, milestones, tick), scenarioNews(world, milestones, tick)];
     return { caption, ...seen, detail: details.filter(Boolean).join(' ') };
-  }, [world, tick, caption, finding, milestones, isStateless]);
+  }, [world, tick, caption, clue, finding, milestones, isStateless]);
 }
 
 interface CaptionProps {

@@ -1,0 +1,26 @@
+import { useEffect, useMemo, useState } from 'react';
+import { explainedBy, isClue } from '../../../model/recording.ts';
+import type { Situation } from '../../../wording/caption.ts';
+import type * as Words from '../../../wording/clues/clues.ts';
+import { type PageState, usePage } from '../../store/store.ts';
+
+const selectClue = ({ recording, continuedFrom, step }: PageState) => {
+  const reason = explainedBy((continuedFrom === null && recording?.explanation) || null).find(
+    (one) => one.step === step,
+  );
+  return reason && isClue(reason) ? reason : null;
+};
+
+/** What the explanation of a failed test says of the moment shown; null: nothing. Its sentences aren't a part of the first load. */
+export function useClue(): Situation | null {
+  const clue = usePage(selectClue);
+  const [words, setWords] = useState<typeof Words | null>(null);
+  useEffect(() => {
+    // If they don't load, the usual caption stays.
+    if (clue) import('../../../wording/clues/clues.ts').then(setWords, () => {});
+  }, [clue]);
+  return useMemo(
+    () => clue && words && { title: `${words.clueTitle(clue.facts)}.`, detail: words.clueDetail(clue.facts) },
+    [clue, words],
+  );
+}
