@@ -210,7 +210,10 @@ beforeAll(() => {
     }
     appendFileSync(join(lab, 'scenes_test.go'), `func ${testOf(bug)}(t *testing.T) { bug = "${bug}"; ${scene}(t) }\n`);
   }
-  execFileSync('go', ['run', join(import.meta.dirname, 'raft-trace.go'), '-wasm'], { cwd: lab, stdio: 'pipe' });
+  execFileSync('go', ['run', join(import.meta.dirname, 'raft-trace.go'), '-wasm', '-deadline=13s'], {
+    cwd: lab,
+    stdio: 'pipe',
+  });
   program = readProgram(new Uint8Array(readFileSync(join(lab, 'raft-traces', 'raft.wasm'))));
 });
 

@@ -236,8 +236,12 @@ describe('a crash points to the program’s own lines', () => {
 
 describe('a broken rule is the cause', () => {
   const DIFFER = 'apply error: commit index=1 server=2 y != server=0 x';
-  /** n2 votes for n1, although n1 says that its log is empty. */
-  const voted = () => smallRun().elect(1, 2, [2], { index: 0, term: 0 });
+  /** n2 votes for n1, which has lost its disk. */
+  const voted = () =>
+    smallRun()
+      .add({ e: 'boot', n: 1, life: 2, of: 3, lost: true })
+      .state(1, { currentTerm: 0, votedFor: -1, log: { '@': '1' }, commitIndex: 0, state: 'Follower' })
+      .elect(1, 2, [2]);
   const applied = (trace: TraceWriter) => trace.boot(2, 2).add({ e: 'apply', n: 2, index: 1, command: 'y' });
 
   it('of what it can lead to', () => {
