@@ -242,10 +242,9 @@ describe('a broken rule is the cause', () => {
       .add({ e: 'boot', n: 1, life: 2, of: 3, lost: true })
       .state(1, { currentTerm: 0, votedFor: -1, log: { '@': '1' }, commitIndex: 0, state: 'Follower' })
       .elect(1, 2, [2]);
-  const applied = (trace: TraceWriter) => trace.boot(2, 2).add({ e: 'apply', n: 2, index: 1, command: 'y' });
 
   it('of what it can lead to', () => {
-    expect(explained(applied(voted()), DIFFER).cause?.facts.code).toBe('vote-for-older-log');
+    expect(explained(voted(), DIFFER).cause?.facts.code).toBe('vote-for-older-log');
   });
 
   it('of nothing else, but the recording opens there', () => {
