@@ -135,6 +135,8 @@ func (s *source) traceWaits(started map[string]bool) {
 	})
 }
 
+var applyChannel = regexp.MustCompile(`(?i)(apply|commit)\w*$`)
+
 // addPauses lets a goroutine pause where its order with others matters. A reply is always followed by one of these places.
 func (s *source) addPauses(started map[string]bool) {
 	pause := func() string { return fmt.Sprintf("rafttrace.Pause(%d)", newSite()) }
@@ -142,6 +144,9 @@ func (s *source) addPauses(started map[string]bool) {
 		s.insert(body.Lbrace+1, " "+pause()+"; ")
 	}
 	s.statements(func(statement ast.Stmt, start token.Pos) {
+		if send, ok := statement.(*ast.SendStmt); ok && applyChannel.MatchString(s.text(send.Chan)) {
+			s.insert(send.End(), "; rafttrace.SlowApplier()")
+		}
 		switch _, name := s.calledMethod(statement); {
 		case name == "Lock" || name == "RLock" || name == "Wait" || usesChannel(statement):
 			s.insert(start, pause()+"; ")

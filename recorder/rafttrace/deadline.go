@@ -45,9 +45,10 @@ type stall struct {
 type watchdog struct {
 	sync.Mutex
 	stall
-	began      time.Time
-	hasClients bool // If it has, servers may start and apply commands forever without getting anywhere.
-	hasFailed  bool
+	began        time.Time
+	hasClients   bool // If it has, servers may start and apply commands forever without getting anywhere.
+	hasSnapshots bool
+	hasFailed    bool
 }
 
 var watch = watchdog{began: time.Now(), stall: stall{since: time.Now()}}
@@ -65,6 +66,9 @@ func (w *watchdog) saw(event string, l line) {
 		if w.hasClients {
 			return
 		}
+	case "snapshot":
+		w.hasSnapshots = true
+		return
 	case "call":
 		w.calls++
 		return

@@ -41,29 +41,54 @@ type pauseSite struct {
 // Only one goroutine runs at a time, and it's never preempted, so this needs no lock.
 var pauses struct {
 	strength
-	random    *rand.Rand
-	sites     []*pauseSite
-	calmUntil time.Time
+	random     *rand.Rand
+	sites      []*pauseSite
+	calmUntil  time.Time
+	quickUntil map[*process]time.Time // when a server's applier may be slow again
 }
 
 func startPauses() {
 	n, _ := strconv.ParseInt(seed, 10, 64)
 	pauses.random = rand.New(rand.NewSource(n + 2))
+	pauses.quickUntil = map[*process]time.Time{}
 	pauses.strength = strengths[(n+int64(len(strengths))-1)%int64(len(strengths))]
 	if tests := flag.Lookup("test.run"); tests != nil && measuresSpeed.MatchString(tests.Value.String()) {
 		pauses.strength = strengths[len(strengths)-1]
 	}
 }
 
-// Pause may hold up the calling goroutine. site is the number of the statement.
-func Pause(site int) {
+func mayPause() bool {
 	if !*pausesAreOn || currentRecording() == nil {
-		return
+		return false
 	}
 	if pauses.random == nil {
 		startPauses()
 	}
-	upTo := func(most time.Duration) time.Duration { return time.Duration(pauses.random.Float64() * float64(most)) }
+	return true
+}
+
+func upTo(most time.Duration) time.Duration {
+	return time.Duration(pauses.random.Float64() * float64(most))
+}
+
+// SlowApplier is called after a send to the service, which may take its time. Then a snapshot can arrive before the sender has
+// gone on. It happens only in Raft's own tests of snapshots: they allow for it, and those of the services may not.
+func SlowApplier() {
+	if !mayPause() || pauses.long == 0 || !watch.hasSnapshots || watch.hasClients {
+		return
+	}
+	if now := time.Now(); now.After(pauses.quickUntil[currentProcess()]) && pauses.random.Intn(4) == 0 {
+		pause := upTo(300 * time.Millisecond)
+		pauses.quickUntil[currentProcess()] = now.Add(upTo(10 * pause))
+		time.Sleep(pause)
+	}
+}
+
+// Pause may hold up the calling goroutine. site is the number of the statement.
+func Pause(site int) {
+	if !mayPause() {
+		return
+	}
 	for len(pauses.sites) <= site {
 		pauses.sites = append(pauses.sites, &pauseSite{pausesLong: pauses.random.Float64() < pauses.share})
 	}

@@ -62,7 +62,7 @@ func waitsFor(status string, frames []runtime.Frame) string {
 	switch {
 	case inside("(*ClientEnd).Call("):
 		return "call"
-	case strings.HasPrefix(status, "run") || inside("rafttrace.Pause(", "rafttrace.LoopIteration(", "rafttrace.(*Loop)."):
+	case strings.HasPrefix(status, "run") || inside("rafttrace.Pause(", "rafttrace.SlowApplier(", "rafttrace.LoopIteration(", "rafttrace.(*Loop)."):
 		return "running"
 	case inside("sync.(*Mutex).Lock(", "sync.(*RWMutex).Lock(", "sync.(*RWMutex).RLock("):
 		return "lock"

@@ -35,23 +35,34 @@ export interface Judges {
   readonly close: () => Promise<unknown>;
 }
 
-export function createJudges(count: number): Judges {
-  const threads = Array.from({ length: count }, () => {
-    const thread = { worker: new Worker(programFile()), waiting: [] as ((its: Judgement) => void)[], failure: '' };
+interface Thread {
+  readonly worker: Worker;
+  readonly waiting: ((judgement: Judgement) => void)[];
+}
+
+/** A new thread is slow until its code has been optimised, so it's only started when the others are this far behind. */
+const BACKLOG = 3;
+
+export function createJudges(most: number): Judges {
+  const threads = new Set<Thread>();
+  function start(): Thread {
+    const thread: Thread = { worker: new Worker(programFile()), waiting: [] };
     thread.worker.on('message', (judgement: Judgement) => thread.waiting.shift()?.(judgement));
     thread.worker.on('error', (error) => {
-      thread.failure = internalErrorText('a trace', String(error));
-      for (const answer of thread.waiting.splice(0)) answer(thread.failure);
+      threads.delete(thread);
+      for (const answer of thread.waiting) answer(internalErrorText('a trace', String(error)));
     });
+    threads.add(thread);
     return thread;
-  });
+  }
+  start();
   return {
     judge(path) {
-      const thread = threads.reduce((best, one) => (one.waiting.length < best.waiting.length ? one : best));
-      if (thread.failure) return Promise.resolve(thread.failure);
+      const [idlest] = [...threads].sort((a, b) => a.waiting.length - b.waiting.length);
+      const thread = idlest && (idlest.waiting.length < BACKLOG || threads.size >= most) ? idlest : start();
       thread.worker.postMessage(path);
       return new Promise((resolve) => thread.waiting.push(resolve));
     },
-    close: () => Promise.all(threads.map(({ worker }) => worker.terminate())),
+    close: () => Promise.all([...threads].map(({ worker }) => worker.terminate())),
   };
 }

@@ -24,8 +24,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 async function search(args: RecordArguments, lab: string, interrupted: AbortSignal): Promise<RecordReport | null> {
   const out = args.out === null ? join(lab, 'raft-traces') : resolve(HERE, args.out);
   const scratch = mkdtempSync(join(tmpdir(), 'raft-record-'));
-  // Judging a trace takes less time than recording it.
-  const judges = createJudges(Math.ceil(availableParallelism() / 2));
+  const judges = createJudges(availableParallelism());
   let report = null as RecordReport | null;
   /** Runs are reported in order, so that the same command always stops at the same one. */
   let goesOn = Promise.resolve(true);
@@ -36,7 +35,7 @@ async function search(args: RecordArguments, lab: string, interrupted: AbortSign
       interrupted,
       options: args.options,
       budget: args.budget,
-      window: 2 * availableParallelism(),
+      window: 3 * availableParallelism(),
       started() {
         report = createRecordReport(args, out, HERE);
       },
