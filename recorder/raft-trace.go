@@ -3356,6 +3356,8 @@ func (s *source) traceWaits(started map[string]bool) {
 	})
 }
 
+var applyChannel = regexp.MustCompile(`(?i)(apply|commit)\w*$`)
+
 // addPauses lets a goroutine pause where its order with others matters. A reply is always followed by one of these places.
 func (s *source) addPauses(started map[string]bool) {
 	pause := func() string { return fmt.Sprintf("rafttrace.Pause(%d)", newSite()) }
@@ -3363,6 +3365,9 @@ func (s *source) addPauses(started map[string]bool) {
 		s.insert(body.Lbrace+1, " "+pause()+"; ")
 	}
 	s.statements(func(statement ast.Stmt, start token.Pos) {
+		if send, ok := statement.(*ast.SendStmt); ok && applyChannel.MatchString(s.text(send.Chan)) {
+			s.insert(send.End(), "; rafttrace.SlowApplier()")
+		}
 		switch _, name := s.calledMethod(statement); {
 		case name == "Lock" || name == "RLock" || name == "Wait" || usesChannel(statement):
 			s.insert(start, pause()+"; ")
@@ -4946,9 +4951,10 @@ type stall struct {
 type watchdog struct {
 	sync.Mutex
 	stall
-	began      time.Time
-	hasClients bool // If it has, servers may start and apply commands forever without getting anywhere.
-	hasFailed  bool
+	began        time.Time
+	hasClients   bool // If it has, servers may start and apply commands forever without getting anywhere.
+	hasSnapshots bool
+	hasFailed    bool
 }
 
 var watch = watchdog{began: time.Now(), stall: stall{since: time.Now()}}
@@ -4966,6 +4972,9 @@ func (w *watchdog) saw(event string, l line) {
 		if w.hasClients {
 			return
 		}
+	case "snapshot":
+		w.hasSnapshots = true
+		return
 	case "call":
 		w.calls++
 		return
@@ -6125,29 +6134,54 @@ type pauseSite struct {
 // Only one goroutine runs at a time, and it's never preempted, so this needs no lock.
 var pauses struct {
 	strength
-	random    *rand.Rand
-	sites     []*pauseSite
-	calmUntil time.Time
+	random     *rand.Rand
+	sites      []*pauseSite
+	calmUntil  time.Time
+	quickUntil map[*process]time.Time // when a server's applier may be slow again
 }
 
 func startPauses() {
 	n, _ := strconv.ParseInt(seed, 10, 64)
 	pauses.random = rand.New(rand.NewSource(n + 2))
+	pauses.quickUntil = map[*process]time.Time{}
 	pauses.strength = strengths[(n+int64(len(strengths))-1)%int64(len(strengths))]
 	if tests := flag.Lookup("test.run"); tests != nil && measuresSpeed.MatchString(tests.Value.String()) {
 		pauses.strength = strengths[len(strengths)-1]
 	}
 }
 
-// Pause may hold up the calling goroutine. site is the number of the statement.
-func Pause(site int) {
+func mayPause() bool {
 	if !*pausesAreOn || currentRecording() == nil {
-		return
+		return false
 	}
 	if pauses.random == nil {
 		startPauses()
 	}
-	upTo := func(most time.Duration) time.Duration { return time.Duration(pauses.random.Float64() * float64(most)) }
+	return true
+}
+
+func upTo(most time.Duration) time.Duration {
+	return time.Duration(pauses.random.Float64() * float64(most))
+}
+
+// SlowApplier is called after a send to the service, which may take its time. Then a snapshot can arrive before the sender has
+// gone on. It happens only in Raft's own tests of snapshots: they allow for it, and those of the services may not.
+func SlowApplier() {
+	if !mayPause() || pauses.long == 0 || !watch.hasSnapshots || watch.hasClients {
+		return
+	}
+	if now := time.Now(); now.After(pauses.quickUntil[currentProcess()]) && pauses.random.Intn(4) == 0 {
+		pause := upTo(300 * time.Millisecond)
+		pauses.quickUntil[currentProcess()] = now.Add(upTo(10 * pause))
+		time.Sleep(pause)
+	}
+}
+
+// Pause may hold up the calling goroutine. site is the number of the statement.
+func Pause(site int) {
+	if !mayPause() {
+		return
+	}
 	for len(pauses.sites) <= site {
 		pauses.sites = append(pauses.sites, &pauseSite{pausesLong: pauses.random.Float64() < pauses.share})
 	}
@@ -7212,7 +7246,7 @@ func waitsFor(status string, frames []runtime.Frame) string {
 	switch {
 	case inside("(*ClientEnd).Call("):
 		return "call"
-	case strings.HasPrefix(status, "run") || inside("rafttrace.Pause(", "rafttrace.LoopIteration(", "rafttrace.(*Loop)."):
+	case strings.HasPrefix(status, "run") || inside("rafttrace.Pause(", "rafttrace.SlowApplier(", "rafttrace.LoopIteration(", "rafttrace.(*Loop)."):
 		return "running"
 	case inside("sync.(*Mutex).Lock(", "sync.(*RWMutex).Lock(", "sync.(*RWMutex).RLock("):
 		return "lock"

@@ -109,12 +109,13 @@ describe('on virtual time', () => {
   it('the recorder keeps each seed, stops at the first that fails, and the command that it prints repeats that run', () => {
     expect(search.match(/^seed .*/gm)).toHaveLength(seed);
     expect(
-      readdirSync(join(lab, 'raft-traces'), { recursive: true }).filter((name) => /json$/.test(`${name}`)),
+      readdirSync(join(lab, 'raft-traces'), { recursive: true }).filter((name) => `${name}`.endsWith('.ndjson')),
     ).toHaveLength(seed);
     const first = trace(lab, 'TestUnreliableC');
     const { verdict, firstWrong } = infoOf(first);
     expect(verdict?.passed).toBe(false);
-    expect(verdict?.said.join()).toContain('apply error');
+    // The seed decides who misses the deleted entry first: the tester, or the server's own applier.
+    expect(verdict?.message).toMatch(/^(apply error: |panic: runtime error: index out of range)/);
     expect(firstWrong?.facts.code).toBe('deleted-without-conflict');
     const command = /^ {2}go run \S+ (.*)$/m.exec(search)?.[1]?.split(' ') ?? [];
     expect(command).toContain(`${seed}`);
