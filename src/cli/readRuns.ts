@@ -2,6 +2,7 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { RecordingInfo } from '../model/recording.ts';
+import type { LogFile } from '../recordings/clusterLogs/logFile.ts';
 import { open } from '../recordings/import/open.ts';
 import { examineEach } from '../recordings/replay/examine.ts';
 import { UsageError } from './program.ts';
@@ -22,9 +23,9 @@ function createProgress(size: number): (share: number) => void {
   };
 }
 
-/** Throws a UsageError or an UnreadableFile. */
-export function readRuns(path: string): RecordingInfo[] {
-  const opening = open(basename(path));
+/** Throws a UsageError or an UnreadableFile. The log of a cluster has no runs, and is handed to `onLog`. */
+export function readRuns(path: string, onLog?: (log: LogFile) => void): RecordingInfo[] {
+  const opening = open(basename(path), path);
   const file = openFile(path);
   try {
     const size = statSync(path).size;
@@ -36,6 +37,12 @@ export function readRuns(path: string): RecordingInfo[] {
       opening.push(buffer.slice(0, count));
       done += count;
       progress((done / size) * 0.5);
+    }
+    const log = onLog && opening.clusterLog();
+    if (log) {
+      progress(1);
+      onLog(log);
+      return [];
     }
     const runs: RecordingInfo[] = [];
     const work = examineEach(opening, {}, ({ info }) => runs.push(info));

@@ -4,10 +4,12 @@ import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { printable, printableJson } from '../files/printable.ts';
+import type { LogFile } from '../recordings/clusterLogs/logFile.ts';
 import { UnreadableFile } from '../recordings/import/importer.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
 import { runProgram, UsageError } from './program.ts';
 import { readRuns } from './readRuns.ts';
+import { reportClusters } from './traceClusters.ts';
 import { createFolderReport, recordingsIn } from './traceFolder.ts';
 import { runJson } from './traceJson.ts';
 import { EXIT_STATUS, runLines } from './traceReport.ts';
@@ -16,16 +18,21 @@ const USAGE = `npm run -s trace -- FILE|FOLDER... [--json]
 
 FILE    a recording: a trace of the recorder (docs/trace.md), a state trace of etcd's Raft, the page that the labs' tester
         writes when a test fails, or RAFT-VIZ events. It may be compressed with gzip, and may have several runs.
+        Or the ordinary logs of etcd, Consul, Vault, Nomad or rqlite, which are read together (docs/cluster-logs.md).
 FOLDER  all recordings in it (*.ndjson, *.jsonl, also with .gz). Each problem is told once, and a summary counts them.
 --json  print one line of JSON per run
 
 Exit status: 0 if nothing is wrong, 1 if a rule of Raft was broken or the test failed, 2 if a file can't be read or is incomplete,
 or if no rule could be checked.`;
 
+/** The logs of clusters among the files, by their paths. They are read together, after all recordings. */
+const logs = new Map<string, LogFile>();
+
 /** Prints what is found in a file, and returns its exit status; null: it can't be read. */
 function check(path: string, json: boolean, linesOf = runLines): number | null {
   try {
-    const runs = readRuns(path);
+    const runs = readRuns(path, (log) => logs.set(path, log));
+    if (runs.length === 0) return 0;
     const lines = runs.flatMap((info) =>
       json
         ? printableJson({ file: path, ok: info.outcome === 'ok', ...runJson(info) })
@@ -69,7 +76,8 @@ function errorText(path: string, error: unknown): string {
 
 function main(words: readonly string[]): number {
   const { files, json } = readWords(words);
-  return Math.max(...files.map((path) => (isFolder(path) ? checkFolder(path, json) : (check(path, json) ?? 2))));
+  const statuses = files.map((path) => (isFolder(path) ? checkFolder(path, json) : (check(path, json) ?? 2)));
+  return Math.max(...statuses, logs.size > 0 ? reportClusters([...logs.values()], json) : 0);
 }
 
 function readWords(words: readonly string[]): { readonly files: readonly string[]; readonly json: boolean } {

@@ -26,7 +26,7 @@ import { why } from './timeline/why.ts';
 import { judge } from './world/conditions.ts';
 
 /** The requests that tools.ts answers. Most visits make none of them, so the page loads that file with the first one. */
-const TOOL_REQUESTS = ['read', 'open', 'trial', 'judge', 'export', 'compare', 'search'] as const;
+const TOOL_REQUESTS = ['read', 'open', 'excerpt', 'trial', 'judge', 'export', 'compare', 'search'] as const;
 
 export type ToolRequest = Extract<Request, { readonly type: (typeof TOOL_REQUESTS)[number] }>;
 export type RunRequest = Exclude<Request, ToolRequest>;

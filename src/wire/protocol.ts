@@ -1,5 +1,6 @@
 // The messages between the page and the engine's worker thread. The page keeps real time and says where the cursor should be.
 // The thread keeps virtual time and answers with what has changed. One request at a time, and every request gets one reply.
+import type { ClusterReport, LogExcerpt } from '../model/clusterLogs.ts';
 import type { Command } from '../model/command.ts';
 import type { Failure } from '../model/director.ts';
 import type { Event } from '../model/event.ts';
@@ -23,8 +24,17 @@ import type { RunSegment, SegmentRequest } from './segment.ts';
 export type Request =
   /** A new run. Everything before is forgotten. `data` is what the scenario's job needs beside the scenario. */
   | { readonly type: 'load'; readonly scenario: Scenario; readonly cursor: Cursor; readonly data?: JobData }
-  /** The next piece of a recording's file; the first one begins a new file. The run that is loaded stays as it is. */
-  | { readonly type: 'read'; readonly name: string; readonly piece: Uint8Array; readonly isFirst: boolean }
+  /** The next piece of a recording's file; the first one begins a new file. The run that is loaded stays as it is.
+   *  `joins`: the new file was dropped together with the one before. */
+  | {
+      readonly type: 'read';
+      readonly name: string;
+      readonly piece: Uint8Array;
+      readonly isFirst: boolean;
+      readonly joins?: boolean;
+    }
+  /** The lines around one in the cluster's logs that were opened last. */
+  | { readonly type: 'excerpt'; readonly file: string; readonly line: number }
   /**
    * The file is complete: its run takes the place of the one that is loaded. Works for about `budgetMs` and has to be asked again until the
    * reply is no longer `reading`. `cursor` null: where the first rule was broken, or else at the first hint, or
@@ -284,6 +294,9 @@ export type Reply =
   /** How much of a file has been dealt with, from 0 to 1, since it was complete. */
   | { readonly type: 'reading'; readonly share: number }
   | { readonly type: 'opened'; readonly info: RecordingInfo; readonly frame: FrameReply }
+  /** To `open`, if the files are the logs of a cluster. The run that is loaded stays as it is. */
+  | { readonly type: 'clusters'; readonly report: ClusterReport }
+  | { readonly type: 'excerpt'; readonly excerpt: LogExcerpt }
   | TrialReply
   | { readonly type: 'exported'; readonly text: string }
   | SearchReply

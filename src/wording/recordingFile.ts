@@ -46,7 +46,7 @@ export function problemText(name: string, problem: FileProblem): string {
         start === ''
           ? 'It has no text in it.'
           : `It begins with “${start.slice(0, 60)}${start.length > 60 ? '…' : ''}”.`;
-      return `${name} isn’t a recording that this page knows. ${begins} The page opens traces of the recorder, state traces of etcd’s Raft, the page that the labs’ tester writes when a test fails, RAFT-VIZ events, and lines that your program printed, each with a time and a server.`;
+      return `${name} isn’t a recording that this page knows. ${begins} The page opens traces of the recorder, state traces of etcd’s Raft, the page that the labs’ tester writes when a test fails, RAFT-VIZ events, logs of etcd and hashicorp/raft that tell of elections, and lines that your program printed, each with a time and a server.`;
     }
   }
 }

@@ -2,6 +2,7 @@
 import { hidesJson } from '../../files/decodeText.ts';
 import type { Corrections, FileProblem, Remark } from '../../model/recording.ts';
 import { RECORDING_LIMITS } from '../../model/recordingLimits.ts';
+import { type LogFile, pickLogLines } from '../clusterLogs/logFile.ts';
 import { createEtcdImporter, isEtcdEvent } from './etcd.ts';
 import { findEvents } from './findEvents.ts';
 import { addLine, type Imported, type Importer, type Lines, noLines, pastLimit, UnreadableFile } from './importer.ts';
@@ -22,6 +23,10 @@ export interface Opening {
   readonly push: (piece: Uint8Array) => void;
   /** Call it after the last piece. Returns at least one run, or throws an `UnreadableFile`. */
   readonly finish: () => readonly UnreadRun[];
+  /** Whether it has turned out to be a recording so far. */
+  readonly hasEvents: () => boolean;
+  /** Call it after the last piece. The ordinary log of a cluster has no runs; null: it's something else. Throws an `UnreadableFile`. */
+  readonly clusterLog: () => LogFile | null;
 }
 
 /** The formats whose events are JSON objects. */
@@ -48,8 +53,8 @@ interface Run {
   readonly line: number;
 }
 
-/** `name`: the file's, which is the title of a run that has none. */
-export function open(name: string): Opening {
+/** `name`: the file's, which is the title of a run that has none. `path`: what the lines of a cluster's log are cited by. */
+export function open(name: string, path = name): Opening {
   const runs: Run[] = [];
   /** The latest run of each format. */
   const latest = new Map<object, Run>();
@@ -57,6 +62,7 @@ export function open(name: string): Opening {
   /** All lines, as long as none was an event: the file may be a web page, or what a program printed. */
   let texts: string[] | null = [];
   let isPage = false;
+  const logLines = pickLogLines(path);
 
   function readEvent(event: Fields, line: number): void {
     const format = FORMATS.find(({ has }) => has(event));
@@ -86,16 +92,29 @@ export function open(name: string): Opening {
 
   const reader = readLines((text, line) => {
     texts?.push(text);
+    if (texts) logLines.line(text, line);
     isPage ||= runs.length === 0 && /^\s*<(!doctype|html)/i.test(text);
     if (hidesJson(text)) addLine(account.damaged, line);
     else if (!isPage) events.line(text, line);
   });
 
+  let ended: ReturnType<typeof reader.end> | undefined;
+  function end() {
+    ended ??= reader.end();
+    events.end();
+    return ended;
+  }
+
   return {
     push: reader.push,
+    hasEvents: () => !texts,
+    clusterLog() {
+      const { isCut } = end();
+      const streams = logLines.streams();
+      return texts && !isPage && streams.length > 0 ? { name: path, streams, texts, isCut } : null;
+    },
     finish() {
-      const { isCut, encoding } = reader.end();
-      events.end();
+      const { isCut, encoding } = end();
       const remarks: Remark[] = encoding ? [{ code: 'encoding', ...encoding }] : [];
       const whole = (run: Imported, line: number, lines: Account, isLast: boolean): Recording => ({
         ...withAccount(run, lines, remarks),

@@ -2,13 +2,14 @@
 import { pageStore } from '../store/store.ts';
 import { openRecording, showStart } from './openRecording.ts';
 
-export async function openFile(file: File): Promise<void> {
+/** `others` came with it, and count if they are logs of a cluster. */
+export async function openFile(file: File, others: readonly File[] = []): Promise<void> {
   const { isWorkFile, loadWorkFile } = await import('./savedWork.ts');
   if (await isWorkFile(file)) return loadWorkFile(file);
   const { isScenarioFile, openScenarioFile } = await import('./scenarioFile.ts');
   if (await isScenarioFile(file)) return openScenarioFile(file);
   const { isProgram, openProgram } = await import('../sideRuns/ownTests.ts');
-  if (!(await isProgram(file))) return openRecording(file);
+  if (!(await isProgram(file))) return openRecording(file, others);
   showStart(true);
   await openProgram(file);
 }
@@ -33,7 +34,12 @@ export function watchDrops(): void {
 async function openDropped(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<void> {
   const isSource = ({ name }: File) => name.endsWith('.go') || folders.some((folder) => folder.name === name);
   const file = files.find((one) => !isSource(one)) ?? (pageStore.getState().recording ? undefined : files[0]);
-  const opened = file && openFile(file);
+  const opened =
+    file &&
+    openFile(
+      file,
+      files.filter((one) => one !== file && !isSource(one)),
+    );
   if (files.some(isSource)) {
     const { addSources, addSourceFolders } = await import('../sideRuns/sourceFiles.ts');
     addSources(files);

@@ -1,4 +1,5 @@
 // Opens recordings of other people's Raft in a session: reads the file piece by piece, and shows its run.
+import type { LogExcerpt } from '../../model/clusterLogs.ts';
 import { CHOSEN_RUN, type Corrections } from '../../model/recording.ts';
 import type { Cursor } from '../../model/scenario.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
@@ -16,6 +17,8 @@ export interface OpenOptions {
   /** The moment to show; default: where the first rule was broken, or else at the first hint. */
   readonly cursor?: Cursor;
   readonly corrections?: Corrections;
+  /** Files that came with it. They count if they are logs of a cluster. */
+  readonly others?: readonly RecordingFile[];
 }
 
 /** Bytes that are sent to the engine at once. */
@@ -38,27 +41,33 @@ export function createRecordings(
   let latest = 0;
 
   /** Opens a file of any format that is known. Resolves when its run is shown, or when the user knows why it can't be. */
-  async function open(file: RecordingFile, { cursor, corrections = {} }: OpenOptions = {}): Promise<void> {
+  async function open(file: RecordingFile, { cursor, corrections = {}, others = [] }: OpenOptions = {}): Promise<void> {
     const mine = ++latest;
     setState({ notices: [] }); // those about the file before
     const isCurrent = () => mine === latest;
     const progress = (share: number) => setState({ opening: { name: file.name, share } });
     progress(0);
     let isRefused = false;
-    for (let from = 0; (from < file.size || from === 0) && !isRefused; from += PIECE) {
-      const piece = await read(file, from);
-      if (!isCurrent()) return;
-      if (!piece) return fail(`${file.name} can’t be read. It may have been changed or moved. Choose it again.`);
-      isRefused = await ask(
-        () => ({ type: 'read', name: file.name, piece, isFirst: from === 0 }),
-        (reply) => {
-          if (reply.type === 'reading' || !isCurrent()) return false;
-          stop(reply);
-          return true;
-        },
-      );
-      if (!isCurrent()) return;
-      progress((0.5 * Math.min(from + PIECE, file.size)) / Math.max(1, file.size));
+    const files = [file, ...others];
+    const size = files.reduce((sum, one) => sum + one.size, 0);
+    let sent = 0;
+    for (const one of files) {
+      for (let from = 0; (from < one.size || from === 0) && !isRefused; from += PIECE) {
+        const piece = await read(one, from);
+        if (!isCurrent()) return;
+        if (!piece) return fail(`${one.name} can’t be read. It may have been changed or moved. Choose it again.`);
+        sent += piece.length;
+        isRefused = await ask(
+          () => ({ type: 'read', name: one.name, piece, isFirst: from === 0, joins: one !== file }),
+          (reply) => {
+            if (reply.type === 'reading' || !isCurrent()) return false;
+            stop(reply);
+            return true;
+          },
+        );
+        if (!isCurrent()) return;
+        progress((0.5 * sent) / Math.max(1, size));
+      }
     }
     for (let isDone = isRefused; !isDone && isCurrent(); ) {
       isDone = await ask(
@@ -66,13 +75,17 @@ export function createRecordings(
         (reply) => {
           if (!isCurrent()) return true;
           if (reply.type === 'reading') progress(0.5 + 0.5 * reply.share);
-          else if (reply.type === 'opened') {
+          else if (reply.type === 'clusters') {
+            pause();
+            setState({ clusterLogs: reply.report, isAtDebugStart: true });
+          } else if (reply.type === 'opened') {
             shown = { file, corrections };
             pause();
             onOpened();
             setState((state) => ({
               ...freshRun(state, reply.frame, reply.info.title),
               recording: reply.info,
+              clusterLogs: null,
               continuedFrom: null,
             }));
           } else stop(reply);
@@ -108,6 +121,22 @@ export function createRecordings(
     const known = { ...shown.corrections, ...corrections, [CHOSEN_RUN]: `${getState().recording?.run ?? 1}` };
     await open(shown.file, { corrections: known, cursor: { step: continuedFrom?.step ?? step } });
   }
+
+  /** The lines around one in a cluster's log; null: the engine was restarted, and no longer has them. */
+  const logExcerpt = (file: string, line: number): Promise<LogExcerpt | null> =>
+    ask(
+      () => ({ type: 'excerpt', file, line }),
+      (reply) => {
+        if (reply.type === 'excerpt') return reply.excerpt;
+        notify(store, {
+          tone: 'warning',
+          title: 'Couldn’t show these lines',
+          detail: 'Open the logs again.',
+          action: null,
+        });
+        return null;
+      },
+    );
 
   /** Our own Raft goes on from the moment of the recording that is shown. */
   async function continueFromHere(): Promise<void> {
@@ -149,6 +178,7 @@ export function createRecordings(
     open,
     cancel,
     correctFields,
+    logExcerpt,
     continueFromHere,
     backToRecording,
     restore,

@@ -279,6 +279,7 @@ export function createSession({
     cancelOpening,
     restoreRecording: async (left: PageState) => recordings?.restore(left),
     correctFields: async (corrections: Corrections) => recordings?.correctFields(corrections),
+    logExcerpt: async (file: string, line: number) => (await recordings?.logExcerpt(file, line)) ?? null,
     continueFromHere: async () => recordings?.continueFromHere(),
     backToRecording: async () => recordings?.backToRecording(),
     /** Resolves when everything asked so far has been answered; null: it has. */

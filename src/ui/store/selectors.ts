@@ -50,6 +50,7 @@ export const selectFault = (state: PageState) => state.fault;
 export const selectIsAtDebugStart = ({ area, recording, isAtDebugStart }: PageState) =>
   area === 'debug' && (recording === null || isAtDebugStart);
 export const selectRecording = (state: PageState) => state.recording;
+export const selectClusterLogs = (state: PageState) => state.clusterLogs;
 export const selectContinuedFrom = (state: PageState) => state.continuedFrom;
 /** A recording is shown, not what our own Raft makes of it. Nothing comes after its end. */
 export const selectIsRecording = ({ recording, continuedFrom }: PageState) =>

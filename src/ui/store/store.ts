@@ -3,6 +3,7 @@ import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { subscribeWithSelector } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
+import type { ClusterReport } from '../../model/clusterLogs.ts';
 import type { Event } from '../../model/event.ts';
 import type { EventRef } from '../../model/ids.ts';
 import { type LogIndex, type MessageId, NEVER, type NodeId, type StepIndex, type Tick } from '../../model/ids.ts';
@@ -130,6 +131,8 @@ export interface PageState {
   readonly isAtDebugStart: boolean;
   /** The recording that is open; null: the run is a scenario's. */
   readonly recording: RecordingInfo | null;
+  /** The logs of a real cluster that the Debug area shows in place of a run. */
+  readonly clusterLogs: ClusterReport | null;
   /** The moment of the recording from which our own Raft has gone on; null: the recording itself is shown. */
   readonly continuedFrom: { readonly step: StepIndex; readonly at: Tick } | null;
   /** A file that is being read, and how much of that is done, from 0 to 1. */
@@ -199,6 +202,7 @@ export const createPageStore = () =>
         history: null,
         isAtDebugStart: false,
         recording: null,
+        clusterLogs: null,
         continuedFrom: null,
         opening: null,
         shownAt: 0,

@@ -1,13 +1,15 @@
 // The Debug area before a recording is open: how to record one's own Raft, and where to drop the file.
 import { ArrowLeft, FileUp } from 'lucide-react';
+import { useEffect } from 'react';
 import recorder from '../../../../recorder/raft-trace.go?url';
 import example from '../../../recordings/import/testdata/bug-vote-not-saved.ndjson.gz?url';
 import { openFile } from '../../app/openFile.ts';
 import { openRecording, showStart } from '../../app/openRecording.ts';
 import { useOwnTests } from '../../sideRuns/ownTests.ts';
-import { selectOpening, selectRecording } from '../../store/selectors.ts';
+import { selectClusterLogs, selectOpening, selectRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { copyText } from '../../widgets/copy.ts';
+import { ClusterLogs } from './ClusterLogs.tsx';
 import { OwnTests } from './OwnTests.tsx';
 import './debug.css';
 
@@ -17,6 +19,9 @@ export default function Debug() {
   const opening = usePage(selectOpening);
   const hasRecording = usePage(selectRecording) !== null;
   const program = useOwnTests();
+  const clusterLogs = usePage(selectClusterLogs);
+  useEffect(watchPastes, []);
+  if (clusterLogs && !opening) return <ClusterLogs report={clusterLogs} />;
   return (
     <main className="page-main debug">
       <div className="debug-column">
@@ -60,9 +65,23 @@ export default function Debug() {
           </button>
           . The page also opens etcd’s state traces, RAFT-VIZ files and the HTML page that a failed 2025 lab leaves.
         </p>
+        <p className="muted">
+          Running etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why there was an election.
+        </p>
       </div>
     </main>
   );
+}
+
+/** Logs are often copied from a terminal or an issue. A single line is more likely the command above. */
+function watchPastes(): () => void {
+  const paste = ({ clipboardData, target }: ClipboardEvent) => {
+    const text = clipboardData?.getData('text/plain') ?? '';
+    const isTyping = target instanceof Element && target.closest('input:not([type=file]), textarea, [contenteditable]');
+    if (!isTyping && text.trim().includes('\n')) void openRecording(new File([text], 'pasted text'));
+  };
+  document.addEventListener('paste', paste);
+  return () => document.removeEventListener('paste', paste);
 }
 
 async function openExample(): Promise<void> {
@@ -90,11 +109,12 @@ function FileField() {
       </span>
       <input
         type="file"
+        multiple
         className="unseen"
         // No `accept`: an iPhone would grey out files that end in .ndjson, an ending that it does not know.
         onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file) void openFile(file);
+          const [file, ...others] = target.files ?? [];
+          if (file) void openFile(file, others);
           target.value = '';
         }}
       />

@@ -1,0 +1,147 @@
+// The logs of real clusters (logs.fixture.ts), in the forms in which people have them.
+import { describe, expect, it } from 'vitest';
+import type { LoggedCluster } from '../../model/clusterLogs.ts';
+import { linesOf, smallRun } from '../import/trace.fixture.ts';
+import { DEEDS, HAPPENED, logsOf, openLines, readLogs } from './logs.fixture.ts';
+import { timeIn } from './logTime.ts';
+
+type Logs = readonly (readonly string[])[];
+
+const course = ({ elections, members }: LoggedCluster) =>
+  elections.map(({ term, leader, cause }) => [term, members.find(({ id }) => id === leader)?.name, cause]);
+
+/** Each line with its member and its time. A line without a time has that of the one before. */
+function stamped(logs: Logs) {
+  return logs.map((lines, i) => {
+    let ms = timeIn(lines.find((line) => timeIn(line)) ?? '')?.ms ?? 0;
+    return lines.map((line) => {
+      ms = Math.max(ms, timeIn(line)?.ms ?? ms);
+      return { line, ms, member: `m${i + 1}`, iso: new Date(ms).toISOString() };
+    });
+  });
+}
+
+type Stamped = ReturnType<typeof stamped>[number][number];
+
+const each = (wrap: (one: Stamped) => string) => (logs: Logs) => stamped(logs).map((lines) => lines.map(wrap));
+const merged = (wrap: (one: Stamped) => string) => (logs: Logs) => [
+  stamped(logs)
+    .flat()
+    .sort((a, b) => a.ms - b.ms)
+    .map(wrap),
+];
+const syslogTime = (iso: string) => `Dec ${iso.slice(8, 10)} ${iso.slice(11, 19)}`;
+
+const FORMS: Readonly<Record<string, (logs: Logs) => Logs>> = {
+  'as they were written': (logs) => logs,
+  'in another order': (logs) => logs.toReversed(),
+  'with clocks that are hours apart': (logs) =>
+    logs.map((lines, i) => lines.map((line) => line.replace(/([T ])06:/, `$1${['19', '02', '11'][i]}:`))),
+  'joined by cat': (logs) => [logs.flat()],
+  'with the newest line first': (logs) => logs.map((lines) => lines.toReversed()),
+  'rotated, with an overlap': (logs) =>
+    logs.flatMap((lines) => [lines.slice(lines.length / 2), lines.slice(0, lines.length / 2 + 5)]),
+  'from journalctl': merged(({ line, iso, member }) => `${syslogTime(iso)} ${member}.lan server[812]: ${line}`),
+  'from journalctl -o json': merged(({ line, ms, member }) =>
+    JSON.stringify({ __REALTIME_TIMESTAMP: `${Math.round(ms * 1000)}`, _HOSTNAME: member, _PID: '7', MESSAGE: line }),
+  ),
+  'from Docker’s json-file': each(({ line, iso }) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: iso })),
+  'from docker compose, in colour': merged(({ line, member }) => `\u001b[36m${member}-1  | \u001b[0m${line}\r`),
+  'from a node of Kubernetes': each(({ line, iso }) => `${iso} stderr F ${line}`),
+  'from kubectl': merged(({ line, iso, member }) => `[pod/${member}/server] ${iso} ${line}`),
+};
+
+describe.each(Object.entries(HAPPENED))('the logs of %s', (name, happened) => {
+  const logs = logsOf(name);
+  const [whole] = readLogs(logs) as [LoggedCluster];
+
+  function nearestTo(time: string | null): number {
+    const msOf = (text: string | null) => timeIn(text ?? '')?.ms ?? 0;
+    const distances = whole.elections.map((election) => Math.abs(msOf(election.time) - msOf(time)));
+    return distances.indexOf(Math.min(...distances));
+  }
+
+  /** The elections that have a cause, a term or a winner that isn't true. */
+  const wrongIn = (clusters: readonly LoggedCluster[]) =>
+    clusters
+      .flatMap(({ elections }) => elections)
+      .filter(({ term, firstTerm, leader, cause, time }) => {
+        const from = term ?? firstTerm;
+        const i = from === null ? nearestTo(time) : happened.findIndex(([, won]) => won >= from);
+        const [deed, won] = happened[i] ?? [];
+        const isKnown = whole.members.some(({ id }) => id === leader);
+        if (!deed || (term !== null && term !== won) || (isKnown && leader !== whole.elections[i]?.leader)) return true;
+        return cause !== 'unknown' && !DEEDS[deed].some((right) => right === cause);
+      });
+
+  it.each(Object.entries(FORMS))('show every election with its cause, %s', (_, form) => {
+    const clusters = readLogs(form(logs));
+    expect(clusters.map(course)).toEqual([happened.map(([deed, term, winner]) => [term, winner, DEEDS[deed][0]])]);
+    expect(clusters[0]?.remarks).toEqual([]);
+  });
+
+  it('are cited word for word, with their own times', () => {
+    for (const { evidence, time } of whole.elections) {
+      for (const { file, line, text } of evidence) expect(logs[Number.parseInt(file, 10)]?.[line - 1]).toBe(text);
+      expect(evidence.at(-1)?.text).toContain(time);
+    }
+  });
+
+  it('give no wrong cause if some are missing, and one alone still shows the kill and the transfer', () => {
+    const alone = logs.flatMap((lines) => readLogs([lines]));
+    const pairs = logs.flatMap((_, i) => readLogs(logs.toSpliced(i, 1)));
+    expect(wrongIn([...alone, ...pairs])).toEqual([]);
+    const causes = alone.flatMap(({ elections }) => elections.map(({ cause }) => cause));
+    expect(causes).toEqual(expect.arrayContaining(['lost-connection', 'transfer', 'restart']));
+  });
+
+  it('give no wrong cause in excerpts', () => {
+    let seed = 1;
+    const below = (limit: number) => {
+      seed = (seed * 48_271) % 2_147_483_647;
+      return seed % limit;
+    };
+    for (let i = 0; i < 40; i++) {
+      const excerpts = logs.map((lines) => lines.slice(below(lines.length)).slice(0, 1 + below(lines.length)));
+      expect(wrongIn(readLogs(excerpts)), `try ${i}`).toEqual([]);
+    }
+  });
+
+  it.each(['entering|won|became|leader', 'INFO|info', 'WARN|ERROR|warn|error| [WE] '])(
+    'give no wrong cause after a search for %s',
+    (words) => expect(wrongIn(readLogs(logs.map((lines) => lines.filter((line) => line.match(words)))))).toEqual([]),
+  );
+
+  it('give no wrong cause if their lines take turns without a prefix', () => {
+    const clusters = readLogs(merged(({ line }) => line)(logs));
+    expect(wrongIn(clusters)).toEqual([]);
+    // In hashicorp/raft's JSON, no line at all names its member.
+    const terms = name === 'hashicorp-json' ? [] : happened.map(([, term]) => term);
+    expect(clusters[0]?.elections.map(({ term }) => term)).toEqual(terms);
+    expect(clusters[0]?.remarks).toEqual([{ code: 'mixed', file: '0.log' }]);
+  });
+});
+
+it('tells the logs of different clusters apart', () => {
+  const names = Object.keys(HAPPENED);
+  expect(readLogs(names.flatMap(logsOf)).map(course)).toEqual(
+    names.flatMap((name) => readLogs(logsOf(name)).map(course)),
+  );
+});
+
+it('notices two clusters with the same addresses, side by side or one after the other', () => {
+  const first = logsOf('hashicorp-text');
+  const second = logsOf('hashicorp-json').map((lines) => lines.map((line) => line.replaceAll(':2474', ':2472')));
+  expect(readLogs([first[2] ?? [], second[0] ?? []])[0]?.remarks).toContainEqual(
+    expect.objectContaining({ code: 'two-leaders', term: 2 }),
+  );
+  const [again] = readLogs([[...(first[1] ?? []), ...(second[1] ?? [])]]);
+  expect(again?.remarks).toContainEqual(expect.objectContaining({ code: 'term-goes-back' }));
+  expect(again?.elections.flatMap(({ term }) => term ?? [])).toEqual([4, 7, 8, 11, 4]);
+});
+
+it('leaves a trace with log lines in it, and what a student printed, to their importers', () => {
+  expect(openLines([...(logsOf('etcd-text')[0] ?? []), linesOf(smallRun().lines)]).clusterLog()).toBeNull();
+  const printed = ['004127 VOTE S2 2 became leader at term 3', '004130 TIMR S1 entering candidate state'];
+  expect(openLines(printed).clusterLog()).toBeNull();
+});

@@ -1,0 +1,217 @@
+// The elections in the logs of a real cluster: who led when, and for each election its likely cause and the lines that show it.
+import { ChevronRight } from 'lucide-react';
+import { type CSSProperties, useEffect, useRef, useState } from 'react';
+import type {
+  ClusterReport,
+  LogExcerpt,
+  LoggedCluster,
+  LoggedElection,
+  LogLine,
+  MemberId,
+} from '../../../model/clusterLogs.ts';
+import {
+  CAUSE_NAMES,
+  CLUSTER_LIMITS,
+  causesText,
+  clusterLines,
+  clusterRemarks,
+  electionsTitle,
+  leftOutText,
+  memberNamer,
+  outcomeText,
+  severalClustersText,
+  signText,
+  termText,
+} from '../../../wording/clusterLogs.ts';
+import { count } from '../../../wording/richText.ts';
+import { showStart } from '../../app/openRecording.ts';
+import { session } from '../../session/pageSession.ts';
+import { termColor, termSoft } from '../../theme/termColor.ts';
+import { CopyButton } from '../../widgets/CopyButton.tsx';
+import './clusterLogs.css';
+
+/** Elections that are shown at first, and more each time on request. A cluster in trouble has thousands. */
+const PORTION = 100;
+
+type Namer = (id: MemberId) => string;
+
+export function ClusterLogs({ report: { clusters, leftOut } }: { readonly report: ClusterReport }) {
+  const text = () => clusters.flatMap((cluster) => [electionsTitle(cluster), ...clusterLines(cluster), '']).join('\n');
+  return (
+    <main className="page-main debug">
+      <div className="cluster-logs">
+        {clusters.length > 1 && <p>{severalClustersText(clusters.length)}</p>}
+        {clusters.map((cluster) => (
+          <Cluster key={`${cluster.system} ${cluster.members[0]?.id}`} cluster={cluster} />
+        ))}
+        <div className="cluster-remarks muted">
+          {leftOut.map((file) => (
+            <p key={file.file}>{leftOutText(file)}</p>
+          ))}
+          <p>{CLUSTER_LIMITS}</p>
+        </div>
+        <div className="findings-open">
+          <button type="button" className="button" onClick={() => showStart(true)}>
+            Open other files…
+          </button>
+          <CopyButton label="Copy the elections" text={text} />
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** An election with its place in the list. */
+interface Placed {
+  readonly election: LoggedElection;
+  readonly place: number;
+}
+
+function Cluster({ cluster }: { readonly cluster: LoggedCluster }) {
+  const [most, setMost] = useState(PORTION);
+  const [chosen, choose] = useState<number | null>(cluster.elections.length === 1 ? 0 : null);
+  const nameOf = memberNamer(cluster);
+  const shown = cluster.elections.slice(0, most).map((election, place): Placed => ({ election, place }));
+  const rest = cluster.elections.length - shown.length;
+  return (
+    <section className="cluster" aria-label={electionsTitle(cluster)}>
+      <header>
+        <h2>{electionsTitle(cluster)}</h2>
+        <p className="muted">{shown.length > 1 ? causesText(cluster) : cluster.files.join(', ')}</p>
+      </header>
+      {shown.length > 1 && <Leaders cluster={cluster} shown={shown} chosen={chosen} choose={choose} />}
+      <ol className="elections">
+        {shown.map(({ election, place }) => (
+          <Election
+            key={place}
+            election={election}
+            nameOf={nameOf}
+            isOpen={place === chosen}
+            toggle={() => choose(place === chosen ? null : place)}
+          />
+        ))}
+      </ol>
+      {rest > 0 && (
+        <button type="button" className="button" onClick={() => setMost(most + Math.max(most, PORTION))}>
+          Show more ({count(rest, 'election')} left)
+        </button>
+      )}
+      <div className="cluster-remarks">
+        {clusterRemarks(cluster).map((remark) => (
+          <p key={remark}>{remark}</p>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+interface LeadersProps {
+  readonly cluster: LoggedCluster;
+  readonly shown: readonly Placed[];
+  readonly chosen: number | null;
+  readonly choose: (place: number) => void;
+}
+
+/** Who led when: a row for each member, and a column for each election. Clocks differ, so a column's width isn't a time. */
+function Leaders({ cluster, shown, chosen, choose }: LeadersProps) {
+  const nameOf = memberNamer(cluster);
+  return (
+    <table className="leaders" aria-label="Who led in which term">
+      <tbody>
+        {cluster.members.map(({ id, name, files }) => (
+          <tr key={id}>
+            <th scope="row" title={files.join(', ')}>
+              {nameOf(id)} {name !== null && <span className="faint">{id}</span>}
+            </th>
+            {shown.map(({ election, place }) => (
+              <td key={place} className={place === chosen ? 'chosen' : undefined}>
+                {election.leader === id && (
+                  <button
+                    type="button"
+                    aria-label={`${nameOf(id)}, ${termText(election)}`}
+                    title={election.time ?? undefined}
+                    style={
+                      {
+                        '--ink': termColor(election.term ?? 0),
+                        '--ground': termSoft(election.term ?? 0),
+                      } as CSSProperties
+                    }
+                    onClick={() => choose(place)}
+                  >
+                    {election.term ?? '?'}
+                  </button>
+                )}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface ElectionProps {
+  readonly election: LoggedElection;
+  readonly nameOf: Namer;
+  readonly isOpen: boolean;
+  readonly toggle: () => void;
+}
+
+function Election({ election, nameOf, isOpen, toggle }: ElectionProps) {
+  const item = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isOpen) item.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
+  return (
+    <li ref={item} className="election">
+      <button type="button" className="election-row" aria-expanded={isOpen} onClick={toggle}>
+        <ChevronRight aria-hidden />
+        <span className="election-term">{termText(election)}</span>
+        <span className="election-outcome">{outcomeText(election, nameOf)}</span>
+        <span className={`election-cause ${election.cause === 'unknown' ? 'muted' : 'known'}`}>
+          {CAUSE_NAMES[election.cause]}
+        </span>
+        <span className="election-time">{election.time}</span>
+      </button>
+      {isOpen && (
+        <div className="election-detail">
+          <p>{signText(election, nameOf)}</p>
+          {election.evidence.map((line) => (
+            <Evidence key={`${line.line} ${line.file}`} shown={line} writer={nameOf(line.member)} />
+          ))}
+        </div>
+      )}
+    </li>
+  );
+}
+
+/** One line of a log, or on request the place in its file. */
+function Evidence({ shown: { file, line, text }, writer }: { readonly shown: LogLine; readonly writer: string }) {
+  const [excerpt, setExcerpt] = useState<LogExcerpt | null>(null);
+  const { first, lines } = excerpt ?? { first: line, lines: [text] };
+  return (
+    <div className="evidence">
+      <p className="muted">
+        {writer} ·{' '}
+        <button
+          type="button"
+          className="text-button"
+          title="Show the lines around it"
+          aria-expanded={excerpt !== null}
+          onClick={async () => setExcerpt(excerpt ? null : await session.logExcerpt(file, line))}
+        >
+          {file}, line {line}
+        </button>
+      </p>
+      <div className="evidence-lines">
+        {lines
+          .map((content, i) => ({ content, number: first + i }))
+          .map(({ content, number }) => (
+            <code key={number} aria-current={excerpt && number === line ? 'location' : undefined}>
+              {content}
+            </code>
+          ))}
+      </div>
+    </div>
+  );
+}
