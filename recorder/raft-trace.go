@@ -5946,7 +5946,9 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 	method.Func = reflect.MakeFunc(handle.Type(), func(in []reflect.Value) []reflect.Value {
 		t.mu.Lock()
 		r, s := t.inFlight[id], t.owners[in[0].Interface()]
-		if r != nil {
+		// labrpc may still hand a message to a life that has crashed. It then drops the reply, and so does the trace.
+		counts := func() bool { return r != nil && (s == nil || s.up) }
+		if counts() {
 			t.writeRPC(r, "recv", nil)
 			t.noteCause(r)
 		}
@@ -5955,13 +5957,13 @@ func Dispatch(name, fullName string, methods map[string]reflect.Method) (string,
 			defer s.process.enter()()
 		}
 		out := handle.Call(in)
-		if s = t.owner(in[0].Interface()); s != nil {
+		if t.owner(in[0].Interface()) != nil {
 			t.recordState(s)
 			t.handled(s)
 		}
-		if r != nil {
-			t.mu.Lock()
-			defer t.mu.Unlock()
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if counts() {
 			r.reply = string(t.appendValue(nil, in[2], 0))
 			t.writeRPC(r, "reply", line{}.json("is", r.reply).atEach(t.placesOfReply(in[2])))
 		}
