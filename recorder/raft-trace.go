@@ -2954,7 +2954,7 @@ func isPure(x ast.Expr) bool {
 	return outerPart(x) != nil && isPure(outerPart(x))
 }
 
-var pureFunction = regexp.MustCompile(`^(len|u?int(32|64)?|\(\*u?int(32|64)\))$`)
+var pureFunction = regexp.MustCompile(`^(len|unsafe\.Pointer|u?int(32|64)?|\(\*u?int(32|64)\))$`)
 
 // isFieldPath is true for a, a.b and a.b.c.
 func isFieldPath(x ast.Expr) bool {

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+	"unsafe"
 )
 
 type ballot struct {
@@ -27,7 +28,7 @@ func (b *ballot) set(candidate int) {
 
 func (rf *Raft) role() Role { return Role(atomic.LoadInt32((*int32)(&rf.state))) }
 
-func (rf *Raft) become(role Role) { atomic.StoreInt32((*int32)(&rf.state), int32(role)) }
+func (rf *Raft) become(role Role) { atomic.StoreInt32((*int32)(unsafe.Pointer(&rf.state)), int32(role)) }
 
 func (rf *Raft) term() int { return int(rf.currentTerm.Load()) }
 
