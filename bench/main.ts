@@ -21,6 +21,7 @@ const MODULES = {
   importers: () => import('./importers.ts'),
   recording: () => import('./recording.ts'),
   recorder: () => import('./recorder.ts'),
+  anyLanguage: () => import('./anyLanguage.ts'),
   labs: () => import('./labs.ts'),
   mapreduce: () => import('./mapreduce.ts'),
 };

@@ -5,6 +5,8 @@ export const TOOLS = {
   record: 'records the tests of your MIT lab with many seeds, and says what is wrong',
   recorder: 'writes raft-trace.go, which records the Raft of your MIT lab',
   trace: 'says what is wrong in a recording of your own Raft',
+  run: 'tests a Raft in any language, under faults',
+  new: 'writes a starter for such a Raft, in Python, JavaScript or Go',
   scenario: 'runs a scenario, or many seeds of it',
   labs: 'runs the tests of the MIT labs on the built-in Raft',
   soak: 'runs many clusters with random faults',

@@ -31,8 +31,10 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     packages: /^(quickjs-emscripten-core|@jitl\/quickjs-wasmfile-release-sync)$/,
   },
   'userCode/wasi': { layers: ['model', 'recordings/import', 'engine'], packages: /^$/ },
+  bridge: { layers: ['model', 'wording', 'recordings/import', 'engine'], packages: /^node:/ },
   cli: {
     layers: [
+      'bridge',
       'model',
       'files',
       'language',

@@ -27,9 +27,11 @@ export async function runProgram(
   // The reader of our output may have seen enough (`| head`).
   process.stdout.on('error', () => process.exit());
   const words = process.argv.slice(2);
+  // What follows `--` may be meant for another program.
+  const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
   try {
-    if (words.includes('--help') || words.includes('-h')) console.log(asCalled(usage));
-    else if (words.includes('--version')) console.log(PACKAGE_VERSION);
+    if (own.includes('--help') || own.includes('-h')) console.log(asCalled(usage));
+    else if (own.includes('--version')) console.log(PACKAGE_VERSION);
     else process.exitCode = await main(words);
   } catch (error) {
     console.error(printableLines(error instanceof UsageError ? asCalled(error.message) : internalErrorText(error)));

@@ -8,6 +8,7 @@ import { count } from '../wording/richText.ts';
 import type { Judgement } from './judges.ts';
 import { type FindSource, sourceIn } from './labSource.ts';
 import { UsageError } from './program.ts';
+import { showProgress } from './progress.ts';
 import type { RecordArguments } from './recordArguments.ts';
 import type { RecordedRun } from './recorderProcess.ts';
 import { runJson } from './traceJson.ts';
@@ -57,9 +58,6 @@ function keep(trace: string, file: string): void {
   }
 }
 
-/** In ms. Without a terminal, each update is a line of its own. */
-const PROGRESS_EVERY = process.stderr.isTTY ? 100 : 15_000;
-
 /** It keeps the first trace of each test in `out`, and each one that it prints. `here`: what printed paths start from. */
 export function createRecordReport(
   { json, isVirtual, folder }: RecordArguments,
@@ -69,7 +67,7 @@ export function createRecordReport(
   const [tests, told] = [new Set<string>(), new Set<string>()];
   const [began, round] = [performance.now(), isVirtual ? 'seed' : 'round'];
   const outcomes: Record<Outcome, number> = { ok: 0, fail: 0, part: 0, unchecked: 0 };
-  let [runs, firstSeed, lastSeed, shownAt] = [0, 0, 0, began];
+  let [runs, firstSeed, lastSeed] = [0, 0, 0];
   let failed: FailedRun | null = null;
   const checked = new Set<RecordingInfo['checked'][number]>();
   const find = sourceIn([resolve(here, folder)]);
@@ -78,12 +76,8 @@ export function createRecordReport(
     const seeds = firstSeed === lastSeed ? `${round} ${lastSeed}` : `${round}s ${firstSeed} to ${lastSeed}`;
     return `${count(runs, 'run')} of ${count(tests.size, 'test')} in ${((performance.now() - began) / 1000).toFixed(1)} s (${seeds})`;
   };
-  const progress = (text: string) => {
-    if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
-    else if (text) process.stderr.write(`${text}\n`);
-  };
   const print = (lines: readonly string[]) => {
-    progress('');
+    showProgress('');
     if (lines.length > 0) process.stdout.write(`${lines.join('\n')}\n`);
   };
   return {
@@ -109,13 +103,10 @@ export function createRecordReport(
         const about = info ? runJson(info) : { message, ...(judgement === null ? {} : { problem: judgement }) };
         print([printableJson({ file: name, ok: outcome === 'ok', test, [round]: seed, ...about, outcome })]);
       } else if (news.length > 0) print(linesOf(run, judgement, name ?? test, find).map(printable));
-      if (!failed && performance.now() - shownAt >= PROGRESS_EVERY) {
-        shownAt = performance.now();
-        progress(`${tally()} ...`);
-      }
+      if (!failed) showProgress(`${tally()} ...`);
     },
     end() {
-      progress('');
+      showProgress('');
       if (runs === 0) throw new UsageError('No test has run to its end.');
       const unchecked = outcomes.part + outcomes.unchecked;
       const result = failed ? `The last one failed.` : `No test failed, and no rule that was checked is broken.`;

@@ -1,7 +1,7 @@
 // What `serve` and `open` share: their options, and starting the server and the browser.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { packageFile } from './packageFile.ts';
+import { isInRepository, packageFile } from './packageFile.ts';
 import { type Shown, servePage } from './pageServer.ts';
 import { UsageError } from './program.ts';
 
@@ -42,6 +42,16 @@ export async function showPage(shown: Shown | null, firstPort: number, opensBrow
   if (firstPort !== 0 && port !== firstPort) console.log(`Port ${firstPort} is taken.`);
   console.log(`Raft Playground is at ${address}\nCtrl+C stops it.`);
   if (opensBrowser) startBrowser(address);
+}
+
+/** Opens a recording in the browser. The package has the page ready. A clone builds it from the sources as they are now. */
+export async function showRecording(shown: Shown, firstPort: number): Promise<void> {
+  if (isInRepository()) {
+    console.error('Building the page ...');
+    const { status } = spawnSync(process.execPath, [packageFile('scripts/pack.mjs')], { stdio: ['ignore', 2, 2] });
+    if (status !== 0) throw new UsageError('The page can’t be built. Run “npm start”, and drop the trace on the page.');
+  }
+  await showPage(shown, firstPort, true);
 }
 
 /** The program that hands an address to the user's browser. None is a shell, for which `&` in a link would start a command. */

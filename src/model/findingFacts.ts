@@ -122,6 +122,9 @@ export type LogFacts = Coded<{
   /** `term`: of the entry at `index`. */
   'conflict-kept': InTerm & { index: LogIndex; termBefore: Term };
   'leader-changed-log': InTerm & Span;
+  /** By messages alone: it had the entry at `index` at the time `since`, and now says that it hasn't. `end`: of a late request in between. */
+  'confirmed-entry-cut': { node: NodeId; index: LogIndex; since: Tick; leader: NodeId; end: LogIndex };
+  'confirmed-entry-gone': { node: NodeId; index: LogIndex; since: Tick; hasRestarted: boolean };
   /** `entryTerm`: of the first of them. `request`: the AppendEntries that it had just got. `end` is its last index, if that lies before the entries. */
   'deleted-without-conflict': InTerm &
     Span & {
@@ -157,6 +160,8 @@ export type CommitFacts = Coded<{
   'commit-past-leader': { node: NodeId; index: LogIndex; leaderCommit: LogIndex };
   /** `end`: the last index that its leader's requests have covered. */
   'commit-past-request': { node: NodeId; index: LogIndex; end: LogIndex };
+  /** By messages alone: `by`, the leader of `inTerm`, had committed another entry there. */
+  'committed-entry-replaced': InTerm & { index: LogIndex; ownTerm: Term; entryTerm: Term; by: NodeId; inTerm: Term };
   'commit-went-back': { node: NodeId; index: LogIndex; earlier: LogIndex };
   /** `own`: what its log has there, which ends at `end`. `deletions`: of that index, without a conflict. */
   'committed-entry-missing': InTerm & {

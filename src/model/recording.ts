@@ -154,12 +154,16 @@ export type Remark =
     }
   | { readonly code: 'cut-line' | 'full' | 'time-goes-back'; readonly line: number }
   /** empty-entries: entries of the logs are written as null. counts-from-zero: the program's first entry has the index 0. */
-  | { readonly code: 'empty-entries' | 'counts-from-zero' }
+  | { readonly code: 'empty-entries' | 'counts-from-zero' | 'implied-logs' }
   /** The run seems to take only so many µs. */
   | { readonly code: 'time-unit'; readonly us: number }
   /** Of each server the name in the file, and the one that it has here. */
   | { readonly code: 'renamed'; readonly names: readonly (readonly [string, NodeId])[] }
   | EncodingRemark;
+
+/** The servers' logs can't be read, and those that their messages imply stand in for them. */
+export const hasImpliedLogs = ({ remarks }: { readonly remarks: readonly Remark[] }): boolean =>
+  remarks.some(({ code }) => code === 'implied-logs');
 
 /** The rules that a recording is checked against. */
 export const RECORDING_RULES = [

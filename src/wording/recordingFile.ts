@@ -97,6 +97,8 @@ export function remarkText(remark: Remark): string {
       return `The recording reached its maximum size in line ${remark.line}. The rest of the run wasn’t checked.`;
     case 'time-goes-back':
       return `The time goes back in line ${remark.line}. The lines were checked in the order of the file. If you joined several files, sort their lines by time.`;
+    case 'implied-logs':
+      return 'The logs are implied by the messages: a leader has what it sends, and a follower what it has confirmed.';
     case 'empty-entries':
       return 'The logs couldn’t be checked, because their entries are written as null. If an older raft-trace.go wrote the file, record it again.';
     case 'counts-from-zero':

@@ -10,12 +10,13 @@ import { type Cast, serverId } from './cast.ts';
 import type { Weighed } from './evidence.ts';
 import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD } from './heldLog.ts';
+import { createImpliedLogs } from './impliedLogs.ts';
 import { addLine, noLines } from './importer.ts';
 import { replyFields, requestFields } from './messageFields.ts';
 import { heldLogOf, type LogReading, type Shift, shifted } from './numbering.ts';
 import { createUnanswered } from './oneWay.ts';
 import { type Places, placesByMeaning } from './places.ts';
-import type { MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
+import type { LogChange, MessageKind, RecordedChange, RecordedFields, RecordedMessage } from './recording.ts';
 import { createRoles } from './roles.ts';
 import { createServiceTeller } from './serviceLines.ts';
 import type { Tape } from './tape.ts';
@@ -58,6 +59,8 @@ export interface Understood {
   readonly kinds: ReadonlyMap<string, MessageKind>;
   readonly chosen: (name: string) => Chosen;
   readonly weighed: Weighed;
+  /** The servers' own logs can't be read, but the messages can stand in for them. */
+  readonly impliesLogs: boolean;
 }
 
 /** What the lines say besides the steps. */
@@ -84,6 +87,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
   const tellService = createServiceTeller(cast, places, tape, calls);
   const stacks: Told['stacks'] = [];
   const unanswered = createUnanswered();
+  const implied = understood.impliesLogs ? createImpliedLogs() : null;
   // Version 1 had no other way to write a one-way message than `call`.
   const isAllOneWay = lines.some(({ e }) => e === 'answer') && !lines.some(({ e }) => e === 'reply');
   // A role belongs to a term. If only the messages tell the term, they have to tell the role, too.
@@ -141,6 +145,10 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     tape.add(us, { kind: 'state', node: serverId(n), is, isSeen, ...more });
   }
 
+  function imply(us: number, n: number, log: LogChange | null | undefined): void {
+    if (log) tape.add(us, { kind: 'state', node: serverId(n), is: { log }, isSeen: false });
+  }
+
   /** A server without a field for its term sends a message. A PreVote is about a term that hasn't begun. */
   function sendsTerm(us: number, n: number, kind: MessageKind, { term }: RecordedFields): void {
     if (own.currentTerm || term === undefined || kind.startsWith('PreVote')) return;
@@ -160,6 +168,9 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     if (kind === 'AppendEntries') serverOf(from).committed = told.leaderCommit;
     sendsTerm(t, from, kind, told);
     if (isNews || !own.commitIndex) look(t, from, false);
+    // What a former leader sends late is no longer its log.
+    if (kind === 'AppendEntries' && told.term === serverOf(from).told.currentTerm)
+      imply(t, from, implied?.holds(from, told));
     const ends = { from: serverId(from), to: serverId(to), isOneWay: isOneWay || isAllOneWay };
     calls.set(id, tape.send(t, { ...ends, kind, name: m, told, place: places.of(at) }));
   }
@@ -206,6 +217,9 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     const fields = chosen(replyOf(method));
     const told = replyFields(is, fields, shift, asked);
     sendsTerm(us, n, kind, told);
+    // Heartbeats may be answered without a look at the log.
+    const hasTaken = askedKind === 'InstallSnapshot' ? told.term === asked.term : told.success && asked.count;
+    if (hasTaken) imply(us, n, implied?.holds(n, asked));
     if (!own.commitIndex && asked.leaderCommit !== undefined && told.matchIndex !== undefined) {
       const server = serverOf(n);
       server.committed = Math.max(server.committed ?? 0, Math.min(asked.leaderCommit, told.matchIndex));
@@ -227,6 +241,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
         servers.set(line.n, newServer());
         roles.forget(line.n);
         tape.add(t, { kind: 'boot', node: serverId(line.n), life, ...(line.lost && { hasLostDisk: true }) });
+        if (line.lost) imply(t, line.n, implied?.forget(line.n));
         break;
       }
       case 'members': {

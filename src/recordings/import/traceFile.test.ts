@@ -27,11 +27,15 @@ describe('a trace', () => {
       { t: 170_000, e: 'back', id: 'req-150000', ok: true },
       { t: 171_000, e: 'apply', n: 0, index: 5, command: 'x' },
     ];
+    const added = '[{index:1,term:0},{index:2,term:0},{index:3,term:0},{index:4,term:1},{index:5,term:2}]';
+    const implied = `is:{log:{base:0,baseTerm:0,keep:0,added:${added}}},isSeen:false`;
     expect(stepTexts(openText(linesOf(lines)))).toEqual([
       '150 state {node:n0,is:{currentTerm:2,role:leader,commitIndex:3},isSeen:false}',
+      `150 state {node:n0,${implied}}`,
       '150 sent n0>n2 AppendEntries {term:2,prevLogIndex:4,prevLogTerm:1,entries:[{index:5,term:2}],count:1,leaderCommit:3}',
       '160 arrived n0>n2 AppendEntries',
       '161 state {node:n2,is:{currentTerm:2},isSeen:false}',
+      `161 state {node:n2,${implied}}`,
       '161 state {node:n2,is:{commitIndex:3},isSeen:false}',
       '161 sent n2>n0 AppendEntriesReply {term:2,success:true,matchIndex:5}',
       '170 arrived n2>n0 AppendEntriesReply',

@@ -11,7 +11,7 @@ import { requestNameOf } from './oneWay.ts';
 import { createPlaces, goroutinesOf } from './places.ts';
 import { createStructs } from './structs.ts';
 import { createTape } from './tape.ts';
-import { tell } from './trace.ts';
+import { tell, type Understood } from './trace.ts';
 import { type CallId, checkLine, isLineKind, replaceServers, type TraceLine } from './traceLine.ts';
 import { type Fields, isFields, notice, type ValueType } from './values.ts';
 
@@ -155,7 +155,7 @@ export function createTraceImporter(): Importer {
     *finish(corrections) {
       const { byName, all, renamed } = numberServers(names, size);
       const lines = named.splice(0).map((line) => replaceServers(line, (name) => byName.get(name) ?? 0));
-      if (numberVotes(lines, byName)) {
+      if (numberNames(lines, byName)) {
         shapes.delete(SERVER);
         for (const line of lines) if (line.e === 'state') see(SERVER, line.is);
       }
@@ -170,13 +170,15 @@ export function createTraceImporter(): Importer {
       const untold = untoldBy(chosen, weighed, lines);
       if (weighed.shift.log === 1) remarks.push({ code: 'counts-from-zero' });
       if (untold.includes('logs') && Object.values(entries).includes(null)) remarks.push({ code: 'empty-entries' });
+      const impliesLogs = untold.includes('logs') && sendsEntries(methodKinds(shapes), chosen);
+      if (impliesLogs) remarks.push({ code: 'implied-logs' });
       if (now === null) untold.push('times');
       const isOldExport = header.seed !== undefined && header.go === undefined && header.by === undefined;
       const lacksMembers = isOldExport && hidesMembers(lines, entries, all.length);
       const hasMore = size > 0 && all.length > size && !lines.some(({ e }) => e === 'members');
       if (lacksMembers || hasMore) untold.push('members');
       const tape = createTape();
-      const read = { entries, cast, places, kinds: methodKinds(shapes), chosen, weighed };
+      const read = { entries, cast, places, kinds: methodKinds(shapes), chosen, weighed, impliesLogs };
       const told = yield* portion(tell(lines, read, tape), 0.5, 1);
       const ownerOf = (server?: string, client?: string) => {
         const n = byName.get(server ?? '');
@@ -219,17 +221,31 @@ function untoldBy(chosen: (name: string) => Chosen, { numbering }: Weighed, line
   return untold;
 }
 
-/** Where servers have names, a vote has one, too. Puts the number in its place. True: there were such votes. */
-function numberVotes(lines: readonly TraceLine[], byName: ReadonlyMap<string, number>): boolean {
+/** Some request has entries, and says where in the log they belong. */
+function sendsEntries(kinds: Understood['kinds'], chosen: (name: string) => Chosen): boolean {
+  const hasAll = ({ term, prevLogIndex, prevLogTerm, entries }: Chosen) =>
+    term && prevLogIndex && prevLogTerm && entries;
+  return (
+    Boolean(chosen(ENTRY).term) &&
+    [...kinds].some(([method, kind]) => kind === 'AppendEntries' && hasAll(chosen(argsOf(method))))
+  );
+}
+
+/** Where servers have names, so have a vote and the keys of nextIndex and matchIndex. Puts numbers in their place. True: there were names. */
+function numberNames(lines: readonly TraceLine[], byName: ReadonlyMap<string, number>): boolean {
+  // Other lines may have only the number of "n2".
+  const numberOf = (name: string) => byName.get(name) ?? byName.get(name.replace(/^\D+/, ''));
+  const isName = (key: string) => /\D/.test(key) && numberOf(key) !== undefined;
   let hasNames = false;
   for (const line of lines) {
     if (line.e !== 'state') continue;
     const is = line.is as Record<string, unknown>;
     for (const field in is) {
       const value = is[field];
-      if (typeof value !== 'string' || !/^voted?_?(for|to)?$/i.test(field)) continue;
-      is[field] = byName.get(value) ?? null;
-      hasNames = true;
+      if (typeof value === 'string' && /^voted?_?(for|to)?$/i.test(field)) is[field] = numberOf(value) ?? null;
+      else if (isFields(value) && /next|match/i.test(field) && Object.keys(value).some(isName))
+        is[field] = Object.fromEntries(Object.entries(value).map(([name, index]) => [numberOf(name) ?? name, index]));
+      hasNames ||= is[field] !== value;
     }
   }
   return hasNames;

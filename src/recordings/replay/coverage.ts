@@ -1,5 +1,11 @@
 // Which rules were checked in a recording, and what it lacks for the others.
-import { type Lack, RECORDING_RULES, type RecordingRule, type Unchecked } from '../../model/recording.ts';
+import {
+  hasImpliedLogs,
+  type Lack,
+  RECORDING_RULES,
+  type RecordingRule,
+  type Unchecked,
+} from '../../model/recording.ts';
 import type { Case } from './case.ts';
 
 export interface Coverage {
@@ -35,6 +41,16 @@ const OBSTACLES: Readonly<Record<RecordingRule, readonly Lack[]>> = {
   linearizable: ['no-clients'],
 };
 
+/** The rules that the logs which the messages imply are checked against, and what these then stand in for. */
+const BY_MESSAGES: readonly RecordingRule[] = [
+  'vote-up-to-date',
+  'append',
+  'commit-current-term',
+  'commit-majority',
+  'leader-completeness',
+];
+const TOLD_BY_MESSAGES: readonly Lack[] = ['no-logs', 'no-commit-index', 'no-applied'];
+
 /** `applied`: the rules that the checks have applied to at least one case. */
 export function coverageOf(
   { recording, trusts, fits }: Pick<Case, 'recording' | 'trusts' | 'fits'>,
@@ -59,9 +75,12 @@ export function coverageOf(
     gaps: recording.hasGaps,
     'no-case': false,
   };
+  const readsMessages = hasImpliedLogs(recording) && !recording.hasGaps;
   const unchecked = RECORDING_RULES.flatMap((rule) => {
     // Snapshots can be checked without the servers' terms.
-    const isExcused = (lack: Lack) => lack === 'no-logs' && rule === 'snapshots' && applied.has(rule);
+    const isExcused = (lack: Lack) =>
+      (lack === 'no-logs' && rule === 'snapshots' && applied.has(rule)) ||
+      (readsMessages && BY_MESSAGES.includes(rule) && TOLD_BY_MESSAGES.includes(lack));
     const code =
       OBSTACLES[rule].find((lack) => lacks[lack] && !isExcused(lack)) ?? (applied.has(rule) ? null : 'no-case');
     return code === null ? [] : [{ rule, code }];

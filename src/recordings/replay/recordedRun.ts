@@ -253,7 +253,7 @@ function sent(scene: Scene, recorded: RecordedMessage): void {
   if (!answers) sender.sentRequests += 1;
   recordMessage(draft, 'MessageSent', envelope);
   if (arrivedAt !== null) post(draft, envelope);
-  else if (!isUntold && (answers ?? recorded).gaveUp) {
+  else if (!isUntold && (recorded.gaveUp || answers?.gaveUp)) {
     draft.cause = envelope.cause;
     note(draft, { type: 'MessageLost', envelope, reason: lossOf(draft.world, from, to) });
   }

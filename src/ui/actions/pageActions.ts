@@ -4,7 +4,7 @@ import { loadPreset } from '../app/loadPreset.ts';
 import { notify } from '../session/notices.ts';
 import { AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { selectIsRecording, selectMissing } from '../store/selectors.ts';
+import { selectHasImpliedLogs, selectIsRecording, selectMissing } from '../store/selectors.ts';
 import { type PageState, type PanelId, pageStore, type Theme } from '../store/store.ts';
 import { TABS, type Tab, type TabId } from '../store/tabs.ts';
 import { enlarge, openDialog, openTab, present, select } from '../store/view.ts';
@@ -24,6 +24,7 @@ const TAB_ACTIONS = TABS.filter((tab: Tab) => !tab.isPanel).map(
         ...state.scenario.setup,
         isContinued: state.continuedFrom !== null,
         untold: selectMissing(state),
+        hasImpliedLogs: selectHasImpliedLogs(state),
       })
         ? null
         : 'this run has nothing to show there',

@@ -2,7 +2,7 @@
 // changed. `PageState` explains the fields.
 
 import { countStops, isGoalOpen } from '../../model/director.ts';
-import type { Finding, Missing } from '../../model/recording.ts';
+import { type Finding, hasImpliedLogs, type Missing } from '../../model/recording.ts';
 import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import { type Node, nodeOf } from '../../model/world.ts';
 import { hasRun } from './areas.ts';
@@ -61,6 +61,9 @@ const NOTHING_MISSING: readonly Missing[] = [];
 /** What isn't known of the run shown. Of a simulated run, everything is. */
 export const selectMissing = (state: PageState) =>
   (selectIsRecording(state) && state.recording?.untold) || NOTHING_MISSING;
+
+export const selectHasImpliedLogs = (state: PageState): boolean =>
+  selectIsRecording(state) && state.recording !== null && hasImpliedLogs(state.recording);
 
 /** A recording is shown that says nothing of the servers' terms, roles and logs: only what was printed, or what a test did. */
 export const selectIsStateless = (state: PageState) => selectMissing(state).includes('state');

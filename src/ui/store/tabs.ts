@@ -6,6 +6,7 @@ type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'processes' | 'isRecorded'
   /** Our own Raft has gone on from a recording. */
   readonly isContinued?: boolean;
   readonly untold?: readonly Missing[];
+  readonly hasImpliedLogs?: boolean;
 };
 
 export interface Tab {
@@ -42,7 +43,7 @@ export const TABS = [
     id: 'logs',
     label: 'Logs',
     about: 'The entries of each server',
-    hasContent: (run) => withState(run) && tells(run, 'logs'),
+    hasContent: (run) => withState(run) && (tells(run, 'logs') || run.hasImpliedLogs === true),
   },
   { id: 'inspector', label: 'Inspector', about: 'What you have picked, and why', isPanel: true, hasContent: always },
   { id: 'events', label: 'Events', about: 'What has happened', isPanel: true, hasContent: always },

@@ -1,5 +1,5 @@
 // The tabs that the run has on this screen, and the one that is open.
-import { selectContinuedFrom, selectMissing, selectScenario, selectTab } from './selectors.ts';
+import { selectContinuedFrom, selectHasImpliedLogs, selectMissing, selectScenario, selectTab } from './selectors.ts';
 import { usePage } from './store.ts';
 import { type Tab, type TabId, tabsOn } from './tabs.ts';
 
@@ -13,7 +13,8 @@ export function useTabs(phone: boolean): {
   const { setup } = usePage(selectScenario);
   const isContinued = usePage(selectContinuedFrom) !== null;
   const untold = usePage(selectMissing);
+  const hasImpliedLogs = usePage(selectHasImpliedLogs);
   const wanted = usePage(selectTab);
-  const tabs = tabsOn(phone, { ...setup, isContinued, untold });
+  const tabs = tabsOn(phone, { ...setup, isContinued, untold, hasImpliedLogs });
   return { tabs, open: tabs.find(({ id }) => id === wanted) ?? tabs[0] };
 }

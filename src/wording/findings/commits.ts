@@ -31,6 +31,11 @@ export const COMMIT_TEXTS: Texts<CommitFacts> = {
     detail: ({ node, index, end }) =>
       `${node} set commitIndex to ${index}, although its leader’s requests only went up to entry ${end}. Entries of its own after that may differ from the leader’s (§5.3, Figure 2).`,
   },
+  'committed-entry-replaced': {
+    title: 'Committed entry missing in a new leader’s log',
+    detail: ({ node, term, index, ownTerm, entryTerm, by, inTerm }) =>
+      `${node} leads term ${term}, and its entry ${index} is from term ${ownTerm}. But ${by} had committed an entry from term ${entryTerm} there, when it led term ${inTerm}. Every later leader must have what is committed (§5.4).`,
+  },
   'commit-went-back': {
     title: 'commitIndex went down',
     detail: ({ node, index, earlier }) =>

@@ -2,7 +2,7 @@
 import type { LogFacts } from '../../model/findingFacts.ts';
 import { opText } from '../op.ts';
 import { sentences } from '../richText.ts';
-import { entries, type FactsOf, type Texts } from './texts.ts';
+import { entries, type FactsOf, seconds, type Texts } from './texts.ts';
 
 export const LOG_TEXTS: Texts<LogFacts> = {
   'two-commands-in-one-place': {
@@ -59,6 +59,21 @@ export const LOG_TEXTS: Texts<LogFacts> = {
     title: 'Leader changed its own log',
     detail: ({ node, term, from, to }) =>
       `${node}, the leader of term ${term}, changed ${entries(from, to)} of its own log. A leader only adds entries (§5.3).`,
+  },
+  'confirmed-entry-cut': {
+    title: 'Entries deleted without a conflict',
+    detail: ({ node, index, since, leader, end }) =>
+      `${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it. In between, it took a late AppendEntries from ${leader} that only went up to entry ${end}. It seems to cut its log at every AppendEntries, but only entries that conflict may go (§5.3).`,
+  },
+  'confirmed-entry-gone': {
+    title: 'Confirmed entries are gone',
+    detail: ({ node, index, since, hasRestarted }) =>
+      sentences(
+        `${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it.`,
+        hasRestarted
+          ? 'It was restarted in between. A server has to save its log before it answers (Figure 2).'
+          : 'No later leader has reached it in between, and only entries that conflict may go (§5.3).',
+      ),
   },
   'deleted-without-conflict': {
     title: 'Entries deleted without a conflict',

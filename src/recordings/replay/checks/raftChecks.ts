@@ -2,6 +2,7 @@
 // which the server may have decided it.
 import { termAt } from '../../../engine/raft/log.ts';
 import type { NodeId, Tick } from '../../../model/ids.ts';
+import { hasImpliedLogs } from '../../../model/recording.ts';
 import type { RecordedMessage, RecordedStep } from '../../import/recording.ts';
 import { type Case, type Check, type Moment, OFTEN, serverIn } from '../case.ts';
 import { areLogsNumbered } from '../coverage.ts';
@@ -10,6 +11,8 @@ import { applyChecks } from './applies.ts';
 import { commitChecks } from './commits.ts';
 import { completenessChecks } from './completeness.ts';
 import { createGroupFacts } from './groupFacts.ts';
+import { impliedCommitChecks } from './impliedCommits.ts';
+import { impliedLogChecks } from './impliedLogs.ts';
 import { leaderChecks } from './leaders.ts';
 import { logChangeChecks } from './logChanges.ts';
 import { blankLook, type Look, lookAfter, lookAtDisk, looksFrom } from './look.ts';
@@ -40,6 +43,8 @@ const CHECKS: readonly ((watch: Watch) => RaftCheck)[] = [
   progressChecks,
   commitChecks,
   completenessChecks,
+  impliedLogChecks,
+  impliedCommitChecks,
   startChecks,
   applyChecks,
   stallChecks,
@@ -183,6 +188,7 @@ function createWatch(group: Case, facts: GroupFacts, server: (id: NodeId) => Ser
     server,
     isWhole,
     isExact,
+    hasImpliedLogs: hasImpliedLogs(recording),
     knows: {
       term,
       vote: term && trusts('votedFor'),

@@ -8,7 +8,7 @@ import { pointerOf, pointerOfMessage } from '../pointers.ts';
 import type { Look } from './look.ts';
 import { type Exchange, isFromLeader, type RaftCheck, type Watch } from './watch.ts';
 
-const isOlder = (a: LogEnd, b: LogEnd): boolean => a.term < b.term || (a.term === b.term && a.index < b.index);
+export const isOlder = (a: LogEnd, b: LogEnd): boolean => a.term < b.term || (a.term === b.term && a.index < b.index);
 
 /** Some programs write -1 for the term of an empty log. */
 function toldEnd({ told: { lastLogIndex, lastLogTerm } }: RecordedMessage): LogEnd | null {

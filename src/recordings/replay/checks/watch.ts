@@ -75,6 +75,8 @@ export interface Watch extends Case, GroupFacts {
   readonly isWhole: boolean;
   /** Besides, it tells each change of state before anything that follows from it. */
   readonly isExact: boolean;
+  /** The logs of the looks aren't the servers' own, but what their messages imply. */
+  readonly hasImpliedLogs: boolean;
   readonly knows: Readonly<Record<'term' | 'vote' | 'role' | 'log' | 'commit' | 'next' | 'match' | 'members', boolean>>;
   /** Do the places in the servers' logs have the numbers that everybody uses? It's known at the end. */
   readonly isNumbered: () => boolean;

@@ -10,14 +10,17 @@ interface Props {
   readonly torn?: boolean;
   /** Who has a snapshot that is out of sight. */
   readonly snapshots?: string;
+  /** The logs are worked out from a recording's messages. */
+  readonly isImplied?: boolean;
 }
 
 const WORDS: Partial<Record<EntryLook, string>> = { memory: 'in memory', skipped: 'repeat, skipped' };
 
 /** One line below a table. The cells say all this in words to a screen reader, so it is for the eye alone. */
-export function Legend({ looks, led, torn, snapshots }: Props) {
+export function Legend({ looks, led, torn, snapshots, isImplied }: Props) {
   return (
     <div className="log-legend" aria-hidden="true">
+      {isImplied && <b>Implied by the messages</b>}
       {snapshots && <b className="log-snapshots">← {snapshots}</b>}
       {looks.map((look) => (
         <span key={look}>

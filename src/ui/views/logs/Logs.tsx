@@ -16,7 +16,7 @@ import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import type { EntryLook } from '../../figures/EntryFigure.tsx';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
-import { selectSelectedNode, selectSelection, selectWorld } from '../../store/selectors.ts';
+import { selectHasImpliedLogs, selectSelectedNode, selectSelection, selectWorld } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
@@ -108,6 +108,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
   const viewWidth = columnWidth * Math.floor(most / columnWidth);
   const newest = newestIndex(servers);
   const marks = marksOf(servers, usePage(selectIsMarked), usePage(selectKeepsSessions));
+  const isImplied = usePage(selectHasImpliedLogs);
   const count = columnCount(newest, viewWidth, columnWidth, servers.some(isLeader) ? 1 : 0);
   const contentWidth = count * columnWidth;
 
@@ -249,7 +250,14 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
           />
         ))}
       </div>
-      {name === null && <Legend {...marks} torn={torn.length > 0} snapshots={snapshotsBefore(servers, firstSeen)} />}
+      {name === null && (
+        <Legend
+          {...marks}
+          isImplied={isImplied}
+          torn={torn.length > 0}
+          snapshots={snapshotsBefore(servers, firstSeen)}
+        />
+      )}
     </div>
   );
   if (name === null) return grid;

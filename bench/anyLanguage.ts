@@ -1,0 +1,47 @@
+// `run` on virtual time, with the Raft of docs/write-a-raft.md.
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { defaultLimit } from '../src/bridge/plan.ts';
+import { shrink } from '../src/bridge/shrink.ts';
+import { runTrial } from '../src/bridge/trial.ts';
+import { BUGS, firstFailure, inProcess, tutorialRaft } from '../src/bridge/tutorial.fixture.ts';
+import type { Row } from './row.ts';
+
+const ROOT = join(import.meta.dirname, '..');
+const SEEDS = 40;
+
+export const virtualTime: Row = {
+  name: 'run, the JavaScript Raft on two cores: cluster seconds per second, judged',
+  budget: 30,
+  unit: 'times',
+  isGain: true,
+  run() {
+    const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
+    try {
+      writeFileSync(join(folder, 'raft.mjs'), tutorialRaft(ROOT));
+      const options = ['--seeds', `1..${SEEDS}`, '--jobs', '2', '--', process.execPath, 'raft.mjs'];
+      const words = [join(ROOT, 'scripts/run.mjs'), 'src/cli/run.ts', ...options];
+      const said = execFileSync(process.execPath, words, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+      return (SEEDS * defaultLimit(true)) / 1000 / Number(/failed, in ([\d.]+) s/.exec(said)?.[1]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  },
+};
+
+export const shrunkRuns: Row = {
+  name: 'run, nine bugs: faults and requests after shrinking, median',
+  budget: 15,
+  unit: 'lines',
+  async run() {
+    const sizes: number[] = [];
+    for (const bug of Object.values(BUGS)) {
+      const launch = inProcess(tutorialRaft(ROOT, bug));
+      const small = await shrink(await firstFailure(launch), { run: (plan) => runTrial(launch, plan), jobs: 1 });
+      sizes.push(small?.trial.deeds.length ?? Number.POSITIVE_INFINITY);
+    }
+    return sizes.sort((a, b) => a - b)[sizes.length >> 1] as number;
+  },
+};

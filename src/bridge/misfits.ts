@@ -1,0 +1,106 @@
+// Which parts of a scenario can't apply to another program, because they look or reach into a server.
+import type { Command, Selection, Selector } from '../model/command.ts';
+import { isEqual } from '../model/isEqual.ts';
+import type { Misfit } from '../model/program.ts';
+import type { Action, Condition, Scenario, Statement } from '../model/scenario.ts';
+import { DEFAULT_SETUP, SETUP_OPTIONS, type SetupField } from '../model/setup.ts';
+import { selectionsOf, VISIBLE_SELECTORS } from './selectors.ts';
+
+type Found = Omit<Misfit, 'line'>[];
+
+const OPTIONS = ['servers', 'clerks', 'seed', 'latency', 'loss', 'duplicate'];
+const COMMANDS: readonly Command['type'][] = [
+  'call',
+  'workload',
+  'nemesis',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'cut',
+  'mend',
+  'link',
+  'disconnect',
+  'connect',
+  'partition',
+  'heal',
+  'drop',
+  'duplicate',
+  'delay',
+];
+const CONDITIONS: readonly Condition['kind'][] = ['leader', 'answered', 'answer', 'no violation', 'linearizable'];
+const FAULTS = ['crash', 'restart', 'partition', 'heal', 'pause', 'cut'];
+
+export function misfitsOf({ setup, script, userCommands }: Scenario): Misfit[] {
+  const changed = (Object.keys(setup) as (keyof typeof setup)[]).filter(
+    (key) => !OPTIONS.includes(key) && !isEqual(setup[key], DEFAULT_SETUP[key]),
+  );
+  // A profile changes other options, which the text doesn't name.
+  const options = changed.includes('profile') ? ['profile'] : changed;
+  return [
+    ...options.map((key): Misfit => ({ line: 0, code: 'option', word: wordOfOption(key) })),
+    ...script.flatMap(inStatement),
+    ...(userCommands.length > 0 ? [{ line: 0, code: 'by-hand', word: 'by hand' } as const] : []),
+  ];
+}
+
+function wordOfOption(key: string): string {
+  return key in SETUP_OPTIONS ? SETUP_OPTIONS[key as SetupField].keyword : key.replace(/s$/, '');
+}
+
+function inStatement({ line, action }: Statement): Misfit[] {
+  return action.do === 'repeat' ? action.body.flatMap(inStatement) : inAction(action).map((one) => ({ ...one, line }));
+}
+
+function inAction(action: Action): Found {
+  switch (action.do) {
+    case 'command':
+      return inCommand(action.command);
+    case 'await':
+    case 'expect':
+      return inCondition(action.condition);
+    case 'note':
+    case 'wait':
+    case 'end':
+      return [];
+    default:
+      return [{ code: 'line', word: action.do }];
+  }
+}
+
+function inCondition(condition: Condition): Found {
+  if (!CONDITIONS.includes(condition.kind)) return [{ code: 'condition', word: condition.kind }];
+  return condition.kind === 'leader' ? inSelection(condition.nodes ?? []) : [];
+}
+
+function inCommand(command: Command): Found {
+  const { type } = command;
+  if (!COMMANDS.includes(type) || ('message' in command && typeof command.message === 'string'))
+    return [{ code: 'command', word: type }];
+  if (command.type === 'nemesis')
+    return (command.nemesis?.kinds ?? [])
+      .filter((word) => !FAULTS.includes(word))
+      .map((word) => ({ code: 'fault', word }));
+  const selections = selectionsOf(command).all.flat();
+  if (command.type === 'call') {
+    const { call } = command;
+    const isKnown = call.type === 'get' || call.type === 'put' || (call.type === 'cas' && call.expected !== null);
+    return isKnown
+      ? inSelection(selections)
+      : [{ code: 'request', word: call.type === 'cas' ? 'cas … none' : call.type }];
+  }
+  const namesClient = (one: Selector): boolean =>
+    one.kind === 'clerks' ||
+    (one.kind === 'id' && one.id.startsWith('c')) ||
+    (one.kind === 'any' && namesClient(one.of));
+  return selections.some(namesClient) ? [{ code: 'client-link', word: type }] : inSelection(selections);
+}
+
+function inSelection(selection: Selection): Found {
+  return selection.flatMap((one): Found => {
+    if (one.kind === 'any') return inSelection([one.of]);
+    return VISIBLE_SELECTORS.includes(one.kind)
+      ? []
+      : [{ code: 'selector', word: one.kind === 'name' ? `$${one.name}` : one.kind }];
+  });
+}

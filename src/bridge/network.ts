@@ -1,0 +1,187 @@
+// The network between somebody's servers: it cuts links, and loses, delays and duplicates messages.
+import { between, chance, rand } from '../engine/base/rand.ts';
+import type { LinkRule, MessageKind } from '../model/command.ts';
+import { linkId, type NodeId } from '../model/ids.ts';
+import type { Agenda } from './agenda.ts';
+import { type Message, raftKindOf, termOf } from './protocol.ts';
+import type { Server } from './server.ts';
+import { numberOf, type TraceWriter } from './traceWriter.ts';
+
+/** Messages of one kind in one direction. */
+export interface Way {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly kind: MessageKind;
+}
+
+export type MessageFault = { readonly type: 'drop' | 'duplicate' } | { readonly type: 'delay'; readonly by: number };
+
+export interface Network {
+  /** `from` is the process that wrote the message, whatever its `src` says. */
+  readonly send: (from: NodeId, message: Message) => void;
+  readonly change: (from: NodeId, to: NodeId, change: Partial<LinkRule>) => void;
+  /** Applies a fault to the first such message that is on its way, or else to the next that is sent. */
+  readonly hit: (ways: readonly Way[], fault: MessageFault) => void;
+  /** Whether a fault is still waiting for such a message. */
+  readonly isAimedAt: (way: Way) => boolean;
+  /** Makes all links as they were at the start. */
+  readonly repair: () => void;
+  /** How many messages were sent, and the ways of the last few. */
+  readonly traffic: () => { readonly count: number; readonly latest: readonly Way[] };
+  /** The server that has sent AppendEntries with the highest term. */
+  readonly leader: () => NodeId | null;
+}
+
+export interface NetworkSettings {
+  readonly seed: number;
+  readonly link: LinkRule;
+  /** Latencies have an exponential distribution, with the mean of a link's range. */
+  readonly isExponential: boolean;
+}
+
+interface Flight extends Way {
+  readonly id: number;
+  readonly message: Message;
+  /** Its `send` line. */
+  readonly line: Readonly<Record<string, unknown>>;
+  readonly isHeartbeat: boolean;
+  arrivesAt: number;
+}
+
+const LATEST = 8;
+
+/** `nextId` numbers the messages of the trace. */
+export function createNetwork(
+  { seed, link, isExponential }: NetworkSettings,
+  servers: ReadonlyMap<NodeId, Server>,
+  agenda: Agenda,
+  trace: TraceWriter,
+  nextId: () => number,
+): Network {
+  const rules = new Map<string, LinkRule>();
+  const flying = new Set<Flight>();
+  let aimed: { readonly ways: readonly Way[]; readonly fault: MessageFault }[] = [];
+  /** Requests that have arrived and have no answer yet, by `n1>n2#msg_id`. A duplicate makes two. */
+  const asked = new Map<string, Flight[]>();
+  const traffic = { count: 0, latest: [] as Way[] };
+  const leader = { id: null as NodeId | null, term: -1 };
+  const burst = { at: -1, counts: new Map<string, number>() };
+  const ruleOf = (from: NodeId, to: NodeId) => rules.get(linkId(from, to)) ?? link;
+
+  /** A draw depends on the link and the time alone, so that leaving out one message doesn't change what happens to the others. */
+  function draws(from: NodeId, to: NodeId): (purpose: string) => number {
+    const [at, way] = [Math.floor(agenda.now()), linkId(from, to)];
+    if (at !== burst.at) Object.assign(burst, { at, counts: new Map() });
+    const count = (burst.counts.get(way) ?? 0) + 1;
+    burst.counts.set(way, count);
+    return (purpose) => rand(seed, purpose, way, at, count);
+  }
+
+  /** At least 1 ms, so that two servers that answer each other can't stop virtual time. */
+  function latencyOf([least, most]: LinkRule['latency'], draw: number): number {
+    const exponential = (-Math.log(1 - draw / 2 ** 32) * (least + most)) / 2;
+    return Math.max(1, isExponential ? Math.round(exponential) : between(draw, least, most));
+  }
+
+  function takeOff(flight: Omit<Flight, 'id' | 'arrivesAt'>, draw: (purpose: string) => number): Flight {
+    const flown = { ...flight, id: nextId(), arrivesAt: 0 };
+    trace.write('send', { id: flown.id, ...flight.line });
+    flying.add(flown);
+    landAt(flown, agenda.now() + latencyOf(ruleOf(flight.from, flight.to).latency, draw('latency')));
+    return flown;
+  }
+
+  function landAt(flight: Flight, time: number): void {
+    flight.arrivesAt = time;
+    agenda.at(time, () => flight.arrivesAt === time && flying.has(flight) && land(flight));
+  }
+
+  function land(flight: Flight): void {
+    const { id, from, to, message } = flight;
+    const server = servers.get(to);
+    if (ruleOf(from, to).cut || !server?.isUp()) return lose(flight);
+    flying.delete(flight);
+    server.hand(message, () => {
+      trace.write('recv', { id });
+      const { msg_id: msgId, in_reply_to: answers } = message.body;
+      const key = `${linkId(from, to)}#${msgId}`;
+      if (msgId !== undefined && answers === undefined && flight.kind !== 'message')
+        asked.set(key, [...(asked.get(key) ?? []), flight]);
+    });
+  }
+
+  function lose(flight: Flight): void {
+    if (flying.delete(flight)) trace.write('back', { id: flight.id, ok: false });
+  }
+
+  function apply(flight: Flight, fault: MessageFault): void {
+    if (fault.type === 'delay') landAt(flight, flight.arrivesAt + fault.by);
+    else if (fault.type === 'drop') lose(flight);
+    else takeOff({ ...flight, line: { ...flight.line, copy: true } }, draws(flight.from, flight.to));
+  }
+
+  function takeRequest(from: NodeId, { dest, body }: Message): Flight | undefined {
+    const key = `${linkId(dest, from)}#${body.in_reply_to}`;
+    const requests = asked.get(key);
+    if (requests?.length === 1) asked.delete(key);
+    return body.type === 'error' ? undefined : requests?.shift();
+  }
+
+  function send(from: NodeId, message: Message): void {
+    const { dest: to, body } = message;
+    const request = takeRequest(from, message);
+    const raft = request ? { kind: request.kind, isReply: true } : raftKindOf(body);
+    const kind = raft ? (`${raft.kind}${raft.isReply ? 'Reply' : ''}` as MessageKind) : 'message';
+    if (kind === 'AppendEntries' && termOf(body) >= leader.term)
+      Object.assign(leader, { id: from, term: termOf(body) });
+    const args = raft ? trace.fieldsOf(body) : body;
+    const ends = { from: numberOf(from), to: numberOf(to) };
+    const line = { ...ends, m: String(body.type), args, answers: request?.id, service: raft ? undefined : true };
+    const isHeartbeat =
+      kind === 'AppendEntries' && !Object.values(body).some((one) => Array.isArray(one) && one.length > 0);
+    const [draw, rule] = [draws(from, to), ruleOf(from, to)];
+    const flight = takeOff({ from, to, kind, message, line, isHeartbeat }, draw);
+    traffic.count++;
+    traffic.latest = [...traffic.latest.slice(1 - LATEST), { from, to, kind }];
+    const waiting = aimed.find(({ ways }) => ways.some((way) => goes(flight, way)));
+    if (waiting) {
+      aimed = aimed.filter((one) => one !== waiting);
+      apply(flight, waiting.fault);
+    }
+    // Maelstrom never duplicates. So a program may rely on it that a request which it passes on arrives at most once.
+    if (raft && chance(draw('duplicate'), rule.duplicate)) apply(flight, { type: 'duplicate' });
+    if (rule.cut || chance(draw('loss'), rule.loss)) lose(flight);
+  }
+
+  function change(from: NodeId, to: NodeId, news: Partial<LinkRule>): void {
+    const [old, rule] = [ruleOf(from, to), { ...ruleOf(from, to), ...news }];
+    if (from === to) return;
+    rules.set(linkId(from, to), rule);
+    if (rule.cut !== old.cut) trace.write('link', { from: numberOf(from), to: numberOf(to), up: !rule.cut });
+  }
+
+  return {
+    send,
+    change,
+    hit(ways, fault) {
+      const fitting = [...flying].filter((flight) => ways.some((way) => goes(flight, way)));
+      const [first] = fitting.sort((a, b) => a.arrivesAt - b.arrivesAt);
+      if (first) apply(first, fault);
+      else aimed.push({ ways, fault });
+    },
+    isAimedAt: ({ from, to, kind }) =>
+      aimed.some(({ ways }) => ways.some((way) => way.from === from && way.to === to && way.kind === kind)),
+    repair() {
+      aimed = [];
+      for (const from of servers.keys())
+        for (const to of servers.keys()) change(from, to, { ...link, loss: 0, duplicate: 0 });
+    },
+    traffic: () => traffic,
+    leader: () => leader.id,
+  };
+}
+
+const goes = (flight: Flight, { from, to, kind }: Way): boolean =>
+  flight.from === from &&
+  flight.to === to &&
+  (kind === 'message' || kind === flight.kind || (kind === 'heartbeat' && flight.isHeartbeat));

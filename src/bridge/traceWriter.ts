@@ -1,0 +1,68 @@
+// Writes the trace of a run (docs/trace.md).
+import type { NodeId } from '../model/ids.ts';
+import { type Fields, isFields } from '../recordings/import/values.ts';
+
+export interface TraceWriter {
+  /** Adds a line at the present time. */
+  readonly write: (e: string, fields: Fields) => void;
+  /** The fields of a message or state, with each list of log entries as their ids. */
+  readonly fieldsOf: (body: Fields) => Fields;
+  /** In characters. */
+  readonly size: () => number;
+  readonly text: () => string;
+}
+
+/** A server in a trace. */
+export const numberOf = (id: NodeId): number => Number(id.slice(1));
+
+/** `now`: the time in ms. */
+export function createTraceWriter(now: () => number): TraceWriter {
+  const lines: string[] = [];
+  const entryIds = new Map<string, number>();
+  let count = 0;
+  let size = 0;
+
+  function add(line: string): void {
+    lines.push(line);
+    size += line.length + 1;
+  }
+
+  function idOf(entry: unknown): number {
+    const written = JSON.stringify(entry);
+    const known = entryIds.get(written);
+    if (known !== undefined) return known;
+    // Some languages write the fields of one entry in another order each time.
+    const sorted = JSON.stringify(entry, (_, value) => (isFields(value) ? inOrder(value) : value));
+    const id = entryIds.get(sorted) ?? count + 1;
+    if (id > count) add(`{"e":"entry","id":${++count},"is":${sorted}}`);
+    entryIds.set(sorted, id).set(written, id);
+    return id;
+  }
+
+  function listOf(entries: readonly unknown[]): Fields {
+    const ranges: [number, number][] = [];
+    for (const id of entries.map(idOf)) {
+      const last = ranges.at(-1);
+      if (last?.[1] === id - 1) last[1] = id;
+      else ranges.push([id, id]);
+    }
+    return { '@': ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`)).join() };
+  }
+
+  return {
+    write: (e, fields) => add(JSON.stringify({ t: Math.round(now() * 1000), e, ...fields })),
+    fieldsOf(body) {
+      const fields: Record<string, unknown> = {};
+      for (const [name, value] of Object.entries(body)) {
+        if (name === 'type' || name === 'msg_id' || name === 'in_reply_to') continue;
+        fields[name] = Array.isArray(value) && /entr|log/i.test(name) ? listOf(value) : value;
+      }
+      return fields;
+    },
+    size: () => size,
+    text: () => `${lines.join('\n')}\n`,
+  };
+}
+
+const inOrder = (fields: Fields): Fields =>
+  Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -1,0 +1,167 @@
+// Runs of the tutorial's Raft, inside this process.
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { parse } from '../language/parse.ts';
+import { print } from '../language/print.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { misfitsOf } from './misfits.ts';
+import { type Plan, scenarioOf } from './plan.ts';
+import { firstDifference } from './repeat.ts';
+import { type Failure, failureOf, shrink } from './shrink.ts';
+import { runTrial } from './trial.ts';
+import {
+  BUGS,
+  type Edit,
+  firstFailure,
+  inProcess,
+  REPORTS_STATE,
+  tutorialRaft,
+  usualPlan,
+} from './tutorial.fixture.ts';
+
+const raftWith = (...edits: Edit[]) => inProcess(tutorialRaft(join(import.meta.dirname, '../..'), ...edits));
+const correct = raftWith();
+
+function scenarioIn(text: string): Scenario {
+  const parsed = parse(text);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
+  return parsed.scenario;
+}
+
+const planOf = (scenario: Scenario): Plan => ({ ...usualPlan(1), scenario, messageFaults: [] });
+const scripted = (script: string) => planOf(scenarioIn(`raft 1\nnodes 3 clients 2\n${script}`));
+
+describe('a correct Raft', () => {
+  const KINDS: Parameters<typeof usualPlan>[1][] = [
+    {},
+    { servers: 5 },
+    { faults: ['partition', 'delay', 'kill', 'pause'] },
+    { servers: 4, isExponential: true },
+  ];
+
+  it.each([0, 50, 100, 150])('gets no alarm in 50 short runs after seed %i', async (before) => {
+    for (let seed = before + 1; seed <= before + 50; seed++) {
+      const { info } = await runTrial(correct, usualPlan(seed, { limit: 5000, interval: 700, ...KINDS[seed % 4] }));
+      expect([seed, info.outcome, info.findings]).toEqual([seed, 'ok', []]);
+    }
+  });
+
+  it('is checked by its messages alone', async () => {
+    const { info, operations, succeeded } = await runTrial(correct, usualPlan(1));
+    const rules = [
+      'vote-up-to-date',
+      'append',
+      'commit-majority',
+      'commit-current-term',
+      'leader-completeness',
+      'linearizable',
+    ];
+    expect(info.checked).toEqual(expect.arrayContaining(rules));
+    expect(info.remarks).toEqual([{ code: 'implied-logs' }]);
+    expect(succeeded).toBeGreaterThan(operations / 3);
+  });
+
+  it('is checked by its state and its disk, if it reports them', async () => {
+    const { info } = await runTrial(
+      raftWith(REPORTS_STATE),
+      usualPlan(2, { limit: 10_000, faults: ['partition', 'kill'] }),
+    );
+    expect([info.outcome, info.findings, info.remarks]).toEqual(['ok', [], []]);
+    expect(info.checked).toEqual(
+      expect.arrayContaining(['vote-saved', 'entries-saved', 'follower-commit', 'progress']),
+    );
+  });
+
+  it('works alone', async () => {
+    const { info, operations, succeeded } = await runTrial(correct, usualPlan(1, { servers: 1, limit: 5000 }));
+    expect([info.outcome, succeeded > operations / 2]).toEqual(['ok', true]);
+  });
+});
+
+describe('a bug', () => {
+  it.each(Object.entries(BUGS))('%s is named within 20 seeds', async (_, bug) => {
+    expect(failureOf((await firstFailure(raftWith(bug))).trial)).toBe(bug[2]);
+  });
+
+  it('in what is saved shows with restarts', async () => {
+    const planFor = (seed: number) => usualPlan(seed, { faults: ['kill'], interval: 500 });
+    const { trial } = await firstFailure(raftWith(['votedFor, log } = saved', 'votedFor } = saved']), planFor);
+    expect(trial.info.firstWrong?.facts).toMatchObject({ code: 'confirmed-entry-gone', hasRestarted: true });
+  });
+
+  it('is shrunk to a scenario that shows it again', async () => {
+    const launch = raftWith(BUGS['always-cuts']);
+    const failure = await firstFailure(launch);
+    const small = (await shrink(failure, { run: (plan) => runTrial(launch, plan), jobs: 1 })) as Failure;
+    const scenario = scenarioIn(print(small.plan.scenario));
+    expect(scenario.script.length).toBeLessThan(8);
+    expect(misfitsOf(scenario)).toEqual([]);
+    expect((await runTrial(launch, planOf(scenario))).trace).toBe(small.trial.trace);
+    expect(failureOf(small.trial)).toBe('confirmed-entry-cut');
+  });
+});
+
+describe('a run', () => {
+  const plan = usualPlan(7, {
+    limit: 8000,
+    faults: ['partition', 'cut', 'loss', 'delay', 'duplicate', 'kill', 'pause'],
+    interval: 500,
+  });
+
+  it('is the same again, also from its faults and requests alone', async () => {
+    const { trace, deeds, endedAt } = await runTrial(correct, plan);
+    expect(firstDifference(trace, (await runTrial(correct, plan)).trace)).toBeNull();
+    const again = await runTrial(correct, planOf(scenarioIn(print(scenarioOf(plan.scenario.setup, deeds, endedAt)))));
+    expect(firstDifference(trace, again.trace)).toBeNull();
+  });
+
+  it('differs where a program takes other random numbers', async () => {
+    const launch = raftWith(['now + 400 + random()', 'now + 400 + Math.random()']);
+    const difference = firstDifference((await runTrial(launch, plan)).trace, (await runTrial(launch, plan)).trace);
+    expect(`${difference?.first} ${difference?.second}`).toContain('request_vote');
+  });
+
+  it('fails if no operation succeeds, and if the cluster stays stuck', async () => {
+    const idle = raftWith(['if (leader === null) return', 'return']);
+    expect((await runTrial(idle, usualPlan(1))).trouble).toMatchObject({
+      code: 'nothing-succeeded',
+      commonest: 'error 11 no leader',
+    });
+    const { trouble, info } = await runTrial(idle, scripted('wait 100'));
+    expect([trouble?.code, info.outcome]).toEqual(['no-recovery', 'fail']);
+  });
+});
+
+describe('a scenario', () => {
+  const SPLIT =
+    'await leader\ncall c1 put 1 10\nawait answered\npartition leader | rest\nwait 2000\ncall c2 get 1 via any follower\nawait answered';
+
+  it('gives the faults and requests', async () => {
+    const { info, deeds } = await runTrial(
+      correct,
+      scripted(`${SPLIT}\nheal\nwait 500\ncall c2 get 1\nawait answered\nexpect answer c2 = 10`),
+    );
+    expect(info.outcome).toBe('ok');
+    expect(deeds.map(({ command }) => command.type)).toEqual(['call', 'partition', 'call', 'heal', 'call']);
+  });
+
+  it('fails at a line that expects something else', async () => {
+    const { trouble } = await runTrial(
+      correct,
+      scripted('await leader\ncall c1 get 1\nawait answered\nexpect answer c1 = 10'),
+    );
+    expect(trouble).toMatchObject({ code: 'unmet', line: 6 });
+  });
+
+  it.each([
+    ['prevote on', 0, 'option', 'prevote'],
+    ['timeout n1', 3, 'command', 'timeout'],
+    ['repeat 2 { call c1 append x 1 }', 3, 'request', 'append'],
+    ['expect n1.currentTerm = 1', 3, 'condition', 'field'],
+    ['crash voters', 3, 'selector', 'voters'],
+    ['partition n1, c1 | rest', 3, 'client-link', 'partition'],
+    ['let x = leader', 3, 'line', 'let'],
+  ])('may not have “%s”', (text, line, code, word) => {
+    expect(misfitsOf(scenarioIn(`raft 1\nnodes 3\n${text}`))).toEqual([{ line, code, word }]);
+  });
+});

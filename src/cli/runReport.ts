@@ -1,0 +1,106 @@
+// What `run` prints and saves.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import type { Plan } from '../bridge/plan.ts';
+import type { Difference } from '../bridge/repeat.ts';
+import type { Failure } from '../bridge/shrink.ts';
+import type { Trial } from '../bridge/trial.ts';
+import { print } from '../language/print.ts';
+import type { Trouble } from '../model/program.ts';
+import { troubleText } from '../wording/program.ts';
+import { count } from '../wording/richText.ts';
+import { calledTool, shellWord, userFolder } from './calling.ts';
+import { UsageError } from './program.ts';
+import type { RunArguments } from './runArguments.ts';
+import { runJson } from './traceJson.ts';
+import { runLines } from './traceReport.ts';
+
+export function save(file: string, text: string): void {
+  const path = resolve(userFolder(), file);
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  } catch (error) {
+    throw new UsageError(
+      `${file} can’t be written (${(error as NodeJS.ErrnoException).code}). Name another folder with --out.`,
+    );
+  }
+}
+
+export const commandText = ({ program }: RunArguments): string => program.map(shellWord).join(' ');
+
+export function introLine(args: RunArguments, { scenario: { setup }, isVirtual, limit }: Plan): string {
+  const time = isVirtual ? 'on virtual time' : 'in real time';
+  const cluster = `${count(setup.servers, 'server')} of ${commandText(args)}, ${time}`;
+  if (args.scenario !== null) return `${cluster}, with the scenario ${args.scenario}.`;
+  return `${cluster}: ${limit / 1000} s with ${count(setup.clerks, 'client')}. Faults: ${args.faults.join(', ') || 'none'}.`;
+}
+
+export const successText = ({ operations, succeeded }: Pick<Trial, 'operations' | 'succeeded'>): string =>
+  `${succeeded} of ${count(operations, 'operation')} succeeded`;
+
+/** What a server did wrong, with its last words. */
+export function misconductLines(args: RunArguments, trouble: Trouble & { code: 'misconduct' }): string[] {
+  const { node, stderr, what } = trouble;
+  const hasRun = what.code !== 'ended' || what.error === null;
+  const last = stderr.length > 0 ? [`The last lines of ${node} on stderr:`, ...stderr.map((line) => `  ${line}`)] : [];
+  return [
+    `${commandText(args)}: ${troubleText(trouble)}`,
+    ...(hasRun && last.length === 0 ? [`${node} wrote nothing to stderr.`] : last),
+  ];
+}
+
+export function trialLines(args: RunArguments, file: string, trial: Trial): string[] {
+  const { info, trouble } = trial;
+  // What a process did wrong needs no explanation from Raft.
+  const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
+  const [heading = '', ...details] = runLines(file, own.length > 0 ? { ...info, explanation: null } : info, 1);
+  const told = [...own, ...(trouble?.code === 'nothing-succeeded' ? [] : [`${successText(trial)}.`])];
+  return [heading, ...told.map((line) => `     ${line}`), ...details];
+}
+
+export function trialJson(file: string | null, { scenario, isVirtual }: Plan, trial: Trial): Record<string, unknown> {
+  const { info, operations, succeeded, trouble } = trial;
+  const own = { seed: scenario.setup.seed, virtual: isVirtual, operations, succeeded };
+  return {
+    file,
+    ok: info.outcome === 'ok',
+    ...own,
+    trouble: trouble && { ...trouble, message: troubleText(trouble) },
+    ...runJson(info),
+  };
+}
+
+const LONGEST_LINE = 300;
+
+export function differenceLines(seed: number, { line, first, second }: Difference): string[] {
+  const shown = (text: string) =>
+    text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE)}…` : text || '(the end)';
+  return [
+    `The program doesn’t repeat itself: two runs of seed ${seed} first differ in line ${line} of their traces.`,
+    `  first:  ${shown(first)}`,
+    `  second: ${shown(second)}`,
+    'Look for a real clock, an unseeded random number, a thread, or the order of a set or map. Until then, runs can’t be repeated or shrunk.',
+  ];
+}
+
+/** The command that runs one seed again. */
+export const repeatCommand = (args: RunArguments, seed: number): string =>
+  commandWith(args, ['--seed', `${seed}`, ...args.sameOptions, ...(args.isRealTime ? ['--real-time'] : [])]);
+
+export const scenarioCommand = (args: RunArguments, file: string): string =>
+  commandWith(args, ['--scenario', file, ...(args.isExponential ? ['--latency-dist', 'exponential'] : [])]);
+
+const commandWith = (args: RunArguments, options: readonly string[]) =>
+  `${calledTool('run')} ${options.map(shellWord).join(' ')} -- ${commandText(args)}`;
+
+export function scenarioText({ plan: { scenario } }: Failure): string {
+  const text = print(scenario).replace(/\n*$/, '\n');
+  return text.replace('\n', `\n# A scenario counts from 1, so n${scenario.setup.servers} here is the program's n0.\n`);
+}
+
+/** `3 faults and 2 requests`. */
+export function sizeText({ trial: { deeds } }: Failure): string {
+  const requests = deeds.filter(({ command }) => command.type === 'call').length;
+  return `${count(deeds.length - requests, 'fault')} and ${count(requests, 'request')}`;
+}

@@ -1,0 +1,168 @@
+// A server of a key/value store, with Raft left to write. Test it with: go build -o raft raft.go && raft-playground run -- ./raft
+// It speaks Maelstrom's protocol: one message per line, as JSON, on stdin and stdout. Print your own notes with package log.
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"log"
+	"math/rand"
+	"os"
+	"time"
+)
+
+// ---- What your Raft can use
+
+// A Body is the content of a message that you send.
+type Body map[string]interface{}
+
+// A Message has arrived. Decode reads its body into a struct of yours.
+type Message struct {
+	Src  string          `json:"src"`
+	Body json.RawMessage `json:"body"`
+	Now  int64           `json:"now"`
+}
+
+func (m Message) Decode(into interface{}) { must(json.Unmarshal(m.Body, into)) }
+
+// A Server is your Raft's world. So that a run can be repeated, use no other clock and no other random numbers, start no
+// goroutine, and don't send in the order of a map.
+type Server struct {
+	Me      string   // this server: "n0"
+	Peers   []string // the other servers: ["n1", "n2"]
+	Now     int64    // the time in ms
+	Random  *rand.Rand
+	outbox  []Body
+	sent    int
+	unsaved interface{}
+}
+
+// Send sends a message to a server.
+func (s *Server) Send(dest string, body Body) {
+	s.sent++
+	body["msg_id"] = s.sent
+	s.outbox = append(s.outbox, Body{"src": s.Me, "dest": dest, "body": body})
+}
+
+func (s *Server) Reply(request Message, body Body) {
+	var head header
+	request.Decode(&head)
+	body["in_reply_to"] = head.MsgID
+	s.Send(request.Src, body)
+}
+
+// Forward passes a client's request on to another server, which then answers the client.
+func (s *Server) Forward(request Message, dest string) {
+	s.outbox = append(s.outbox, Body{"src": request.Src, "dest": dest, "body": request.Body})
+}
+
+// Save keeps a value for after a restart, as JSON. It's on the disk before any message of this step leaves.
+func (s *Server) Save(value interface{}) { s.unsaved = value }
+
+// ---- Your Raft
+
+type Raft struct {
+	Server
+}
+
+// Start is called first. saved is the JSON of what you saved last, or null.
+func (r *Raft) Start(saved json.RawMessage) {}
+
+// OnMessage is called with each message and its type.
+func (r *Raft) OnMessage(kind string, m Message) {
+	switch kind {
+	case "read", "write", "cas":
+		// Error 11 says that the request had no effect.
+		r.Reply(m, Body{"type": "error", "code": 11, "text": "Raft is not written yet"})
+	}
+}
+
+// OnTime is called after every message, and when the time has come that it returned last.
+func (r *Raft) OnTime() int64 { return r.Now + 1000 }
+
+// ---- The input loop and the clock. You needn't change them.
+
+type header struct {
+	Type    string          `json:"type"`
+	MsgID   int             `json:"msg_id"`
+	NodeID  string          `json:"node_id"`
+	NodeIDs []string        `json:"node_ids"`
+	Seed    int64           `json:"seed"`
+	Saved   json.RawMessage `json:"saved"`
+}
+
+func main() {
+	isVirtual := os.Getenv("RAFT_CLOCK") == "virtual"
+	began := time.Now()
+	messages := make(chan Message)
+	go readMessages(messages)
+	out := bufio.NewWriter(os.Stdout)
+	r := &Raft{}
+	hasDisk := false
+	var alarm <-chan time.Time
+	for {
+		m := Message{Body: []byte(`{"type":"tick"}`)}
+		select {
+		case m = <-messages:
+		case <-alarm:
+		}
+		if r.Now = m.Now; !isVirtual {
+			r.Now = time.Since(began).Milliseconds()
+		}
+		var head header
+		m.Decode(&head)
+		if head.Type == "init" {
+			hasDisk = head.Saved != nil
+			r.initialize(head, m)
+		} else if head.Type != "tick" {
+			r.OnMessage(head.Type, m)
+		}
+		wake := r.OnTime()
+		if !hasDisk {
+			r.unsaved = nil
+		}
+		if isVirtual {
+			r.Send("c0", Body{"type": "idle", "wake": wake, "save": r.unsaved})
+		} else {
+			alarm = time.After(time.Duration(wake-r.Now) * time.Millisecond)
+		}
+		for _, message := range r.outbox {
+			must(json.NewEncoder(out).Encode(message))
+		}
+		must(out.Flush())
+		r.outbox, r.unsaved = nil, nil
+	}
+}
+
+func (r *Raft) initialize(head header, m Message) {
+	r.Me = head.NodeID
+	for _, id := range head.NodeIDs {
+		if id != r.Me {
+			r.Peers = append(r.Peers, id)
+		}
+	}
+	if head.Seed == 0 {
+		head.Seed = time.Now().UnixNano()
+	}
+	if head.Saved == nil {
+		head.Saved = []byte("null")
+	}
+	r.Random = rand.New(rand.NewSource(head.Seed))
+	r.Start(head.Saved)
+	r.Reply(m, Body{"type": "init_ok"})
+}
+
+func readMessages(messages chan<- Message) {
+	for in := json.NewDecoder(os.Stdin); in.More(); {
+		var m Message
+		must(in.Decode(&m))
+		messages <- m
+	}
+	os.Exit(0)
+}
+
+func must(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}

@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+# A server of a key/value store, with Raft left to write. Test it with: raft-playground run -- python3 raft.py
+# It speaks Maelstrom's protocol: one message per line, as JSON, on stdin and stdout. Print your own notes to sys.stderr.
+import json
+import os
+import queue
+import random
+import sys
+import threading
+import time
+
+# ---- What your Raft can use
+
+
+class Server:
+    """Use no other clock than `now`, and no other random numbers than the module `random`, so that a run can be repeated.
+    For the same reason, don't send in the order of a set."""
+
+    def __init__(self, me, peers):
+        self.me = me  # this server: "n0"
+        self.peers = peers  # the other servers: ["n1", "n2"]
+        self.now = 0  # the time in ms
+        self.outbox = []
+        self.sent = 0
+        self.unsaved = None
+
+    def send(self, dest, **body):
+        """Sends a message to a server. With type="x", its method on_x gets it."""
+        self.sent += 1
+        self.outbox.append({"src": self.me, "dest": dest, "body": {**body, "msg_id": self.sent}})
+
+    def reply(self, request, **body):
+        self.send(request["src"], **body, in_reply_to=request["body"]["msg_id"])
+
+    def forward(self, request, dest):
+        """Passes a client's request on to another server, which then answers the client."""
+        self.outbox.append({**request, "dest": dest})
+
+    def save(self, value):
+        """Keeps a value for after a restart. It's on the disk before any message of this step leaves."""
+        self.unsaved = value
+
+
+# ---- Your Raft
+
+
+class Raft(Server):
+    def start(self, saved):
+        """Called first. `saved` is what you saved last, or None."""
+
+    def on_time(self):
+        """Called after every message, and when the time has come that it returned last."""
+        return self.now + 1000
+
+    def on_read(self, request):
+        # Error 11 says that the request had no effect.
+        self.reply(request, type="error", code=11, text="Raft is not written yet")
+
+    on_write = on_cas = on_read
+
+
+# ---- The input loop and the clock. You needn't change them.
+
+IS_VIRTUAL = os.environ.get("RAFT_CLOCK") == "virtual"
+TICK = '{"body": {"type": "tick"}}'
+
+
+def read_lines(lines):
+    for line in sys.stdin:
+        lines.put(line)
+    lines.put("")
+
+
+def main():
+    lines = queue.Queue()
+    if not IS_VIRTUAL:
+        threading.Thread(target=read_lines, args=(lines,), daemon=True).start()
+    raft, wait, has_disk = None, None, False
+    while True:
+        try:
+            line = sys.stdin.readline() if IS_VIRTUAL else lines.get(timeout=wait)
+        except queue.Empty:
+            line = TICK
+        if not line:
+            return
+        message = json.loads(line)
+        body = message["body"]
+        if body["type"] == "init":
+            raft = Raft(body["node_id"], [one for one in body["node_ids"] if one != body["node_id"]])
+        raft.now = message["now"] if IS_VIRTUAL else time.monotonic() * 1000
+        if body["type"] == "init":
+            random.seed(body.get("seed"))
+            has_disk = "saved" in body
+            raft.start(body.get("saved"))
+            raft.reply(message, type="init_ok")
+        elif body["type"] != "tick":
+            getattr(raft, "on_" + body["type"])(message)
+        wake = raft.on_time()
+        wait = max(0, wake - raft.now) / 1000
+        if IS_VIRTUAL:
+            idle = {"type": "idle", "wake": wake, "save": raft.unsaved if has_disk else None}
+            raft.outbox.append({"src": raft.me, "dest": "c0", "body": idle})
+        sys.stdout.write("".join(json.dumps(one) + "\n" for one in raft.outbox))
+        sys.stdout.flush()
+        raft.outbox, raft.unsaved = [], None
+
+
+main()
