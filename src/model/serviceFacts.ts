@@ -12,6 +12,7 @@ export type ServiceRule =
   | 'snapshot-complete'
   | 'refusal-true'
   | 'shard-owner'
+  | 'query-answered'
   | 'configs-in-order'
   | 'moves-end';
 
@@ -127,6 +128,7 @@ export type ServiceLogicFacts = Coded<{
     arrival: Application;
     missedBy: Asked;
   };
+  'wrong-config-answered': { node: NodeId; asker: NodeId; asked: number; answered: number };
   /** `shards`: those that the group gets or loses in the configurations between. */
   'config-skipped': { node: NodeId; group: GroupId; from: number; to: number; shards: readonly ShardId[] };
   /** `states`: what the two groups hold about the shard at the end. `stalled`: a server whose service has stopped applying. */

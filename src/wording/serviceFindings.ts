@@ -110,6 +110,11 @@ export const SERVICE_FINDINGS: {
         'A shard may be copied only after its group has stopped serving it, and an old copy must not replace a newer one.',
       ),
   },
+  'wrong-config-answered': {
+    title: 'A query got another configuration',
+    detail: ({ node, asker, asked, answered }) =>
+      `${asker} asked for configuration ${asked}, which ${node} has, and got configuration ${answered}. Only a query for -1, or beyond the last one, gets the newest.`,
+  },
   'config-skipped': {
     title: 'A group skipped a configuration',
     detail: ({ node, group, from, to, shards }) =>
@@ -252,6 +257,7 @@ export const SERVICE_RULE_NAMES: Readonly<Record<ServiceRule, string>> = {
   'snapshot-complete': 'snapshots keep data and sessions',
   'refusal-true': 'a refused put has no effect',
   'shard-owner': 'only the group that has a shard serves it',
+  'query-answered': 'a query gets the configuration that it asks for',
   'configs-in-order': 'groups take configurations in order',
   'moves-end': 'shards’ moves end',
 };

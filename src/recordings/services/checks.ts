@@ -3,6 +3,7 @@ import type { Finding } from '../../model/recording.ts';
 import type { Recording } from '../import/recording.ts';
 import type { Coverage } from '../replay/coverage.ts';
 import { checkHistory } from './historyCheck.ts';
+import { checkQueries } from './queryCheck.ts';
 import { checkReplicas } from './replicaChecks.ts';
 import type { Report, ServiceClaim } from './report.ts';
 import { checkShards } from './shardChecks.ts';
@@ -18,7 +19,8 @@ export interface ServicesJudged {
 export function judgeServices(recording: Recording): ServicesJudged {
   const study = studyOf(recording);
   const report: Report = { claims: [], rules: new Map() };
-  if (study) for (const check of [checkWrites, checkReplicas, checkShards, checkHistory]) check(study, report);
+  if (study)
+    for (const check of [checkWrites, checkReplicas, checkQueries, checkShards, checkHistory]) check(study, report);
   const { rules } = report;
   const broken = new Set(report.claims.filter(({ kind }) => kind === 'rule').map(({ facts }) => facts.code));
   // Findings with one code count as one, and the first of them must not be a hint then.

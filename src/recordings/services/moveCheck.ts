@@ -6,8 +6,9 @@ import { majority } from '../../model/quorum.ts';
 import type { Repeats, ServiceLogicFacts, Standstill } from '../../model/serviceFacts.ts';
 import { NOBODY } from '../../model/shard.ts';
 import type { RecordedGroup, RecordedMessage } from '../import/recording.ts';
+import { isOwn } from './commands.ts';
 import { listsBy } from './lists.ts';
-import { held, type Look, pointerOfChange } from './looks.ts';
+import { held, type Look, pointerOfChange, segmentsOf } from './looks.ts';
 import { pointerOfSent, type Report } from './report.ts';
 import { asked, isOfStore, isRefusal, type Request } from './requests.ts';
 import type { Shards } from './shards.ts';
@@ -59,19 +60,20 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
   });
   const end: End = { study, shards, at, furthest, traffic };
   const carried = waiting.flatMap((request) => carriedMove(end, request) ?? [])[0];
-  const move =
-    carried?.move ?? (shards.numPointer === null && traffic.length === 0 ? undefined : firstMove(end, waiting));
+  const between = carried || (shards.numPointer === null && traffic.length === 0) ? undefined : firstMove(end, waiting);
+  const byClient = between ? undefined : (carried ?? waiting.flatMap((request) => refusedMove(end, request) ?? [])[0]);
+  const move = between ?? byClient?.move;
   const groups = study.groups.filter(({ id }) => id === move?.from || id === move?.to);
   if (!move || groups.length < 2 || !groups.every((group) => isWorking(end, group))) return;
   const began = beginningOf(end, move);
   if (at - began.at < PATIENCE) return;
   const about =
-    carried?.calls ?? traffic.filter((message) => message.sentStep >= began.firstStep && isAbout(end, message, move));
+    byClient?.calls ?? traffic.filter((message) => message.sentStep >= began.firstStep && isAbout(end, message, move));
   const repeats = repeatsIn(end, about);
   const stalled = stalledIn(end, groups);
   const waiter =
-    carried?.request ?? waiting.find(({ shard }) => move.shards.includes(shard ?? -1)) ?? (waiting[0] as Request);
-  const states = statesOf(end, move);
+    byClient?.request ?? waiting.find(({ shard }) => move.shards.includes(shard ?? -1)) ?? (waiting[0] as Request);
+  const states = byClient && !carried ? leavesAbout(end, move) : statesOf(end, move);
   const facts: ServiceLogicFacts = {
     code: 'move-never-ends',
     ...move,
@@ -158,6 +160,45 @@ function carriedMove({ study, shards }: End, request: Request) {
     .slice(-MOST_SERVERS)
     .some(({ answer }) => answer?.arrivedAt != null && !isRefusal(answer, /leader/i));
   return isHeard ? { request, calls: own, move: { shards: [shard], from, to, num: op.config.num } } : null;
+}
+
+/** The last move of a request's shard, if its new owner still turns the request away. */
+function refusedMove({ study, shards }: End, request: Request) {
+  const { shard } = request;
+  const owners = shard === null ? [] : shards.configs.map(({ config }) => config.shards[shard] ?? NOBODY);
+  const to = owners.at(-1);
+  const last = owners.findLastIndex((owner) => owner !== to);
+  const [from, num] = [owners[last], shards.configs[last + 1]?.config.num];
+  if (shard === null || to === undefined || from === undefined || num === undefined) return null;
+  const calls = request.calls.filter((call) => study.groupOf(call.to)?.id === to);
+  const isRefused = calls.slice(-MOST_SERVERS).some(({ answer }) => answer && isRefusal(answer, /group/i));
+  const isLately = (calls.at(-1)?.sentAt ?? 0) > (study.recording.steps.at(-1)?.at ?? 0) - LATELY;
+  return isRefused && isLately ? { request, calls, move: { shards: [shard], from, to, num } } : null;
+}
+
+/** So many fields of a shard are named. */
+const MOST_FIELDS = 3;
+
+/** What the new owner's own entries have noted about a shard, the oldest first: what its arrival didn't reset is the suspect. */
+function leavesAbout(end: End, { shards: [shard], to }: Move) {
+  const isAboutShard = (pointer: string) =>
+    segmentsOf(pointer)
+      .filter((one) => /^\d+$/.test(one))
+      .join() === `${shard}`;
+  const noted = end.study.looks.all.flatMap(({ group, command, changes }) =>
+    group === to && isOwn(command) ? changes : [],
+  );
+  const pointers = new Set(
+    noted.map(({ pointer }) => pointer).filter((one) => isAboutShard(one) && !/\/Shards\/\d+$/.test(one)),
+  );
+  return [...pointers]
+    .flatMap((pointer) => {
+      const change = valueAt(end, to, pointer);
+      const isData = typeof end.study.data?.keyOf(pointer) === 'string' || segmentsOf(pointer).length > 3;
+      return change?.after === undefined || isData ? [] : [{ group: to, pointer, value: change.after, change }];
+    })
+    .sort((a, b) => a.change.look.step - b.change.look.step)
+    .slice(0, MOST_FIELDS);
 }
 
 /** So many calls in a row reach every server of a group. */

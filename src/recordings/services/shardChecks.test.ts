@@ -52,14 +52,24 @@ describe('a shard that moves', () => {
 });
 
 describe('a configuration', () => {
+  it('that is asked for by its number is the one that is answered, unless its server is behind', () => {
+    const query = (trace: ShardsWriter, to: number, Num: number, answered: number) =>
+      trace.call(A, to, 'Query', { Num }, { Config: { Num: answered, Shards: [100, 100] } });
+    const asked = () => query(moving(), 0, -1, 2);
+    expect(query(query(query(asked(), 0, 1, 1), 0, 9, 2), 1, 2, 1).found()).toEqual([]);
+    expect(query(asked(), 0, 1, 2).found()).toEqual(['rule wrong-config-answered']);
+    expect(query(asked(), 0, 2, 1).found()).toEqual(['rule wrong-config-answered']);
+  });
+
   it('may be skipped if it changes nothing for the group', () => {
     const trace = moving().install('ab').remove().announce(3).announce(4).announce(5);
     expect(trace.reach(A, 3).reach(A, 5).found()).toEqual([]);
   });
 
-  it('that moves a shard is a hint if it’s skipped, and a broken rule once the move hangs', () => {
+  it('that moves a shard is a hint if it’s skipped in a test that fails, and a broken rule once the move hangs', () => {
     const skipping = () => new ShardsWriter().announce(2).announce(3).reach(A, 3).reach(B, 2, { '/stand/0': 'Coming' });
-    expect(skipping().verdict(true).found()).toEqual(['hint config-skipped']);
+    expect(skipping().verdict(true).found()).toEqual([]);
+    expect(skipping().verdict(false).found()).toEqual(['hint config-skipped']);
     expect(skipping().hang().found()).toEqual(['rule config-skipped', 'rule move-never-ends']);
   });
 });
@@ -85,6 +95,19 @@ describe('a move that never ends', () => {
       `n${from} has sent Hand 8 times, and n${to} keeps answering {Err: "ErrLater"}.`,
     );
     expect(linesIn(finding)[0]).toBe(LINES.reply);
+  });
+
+  it('is told with the fields of a new owner that has the shard, and still turns a client away', () => {
+    const trace = new ShardsWriter()
+      .entry(B, { Kind: 'Freeze' }, { '/frozen/0': true })
+      .beginMove()
+      .install('ab')
+      .remove();
+    const read = trace.begin(3, GET_X);
+    trace.hang((one) => one.reply(one.ask(read, B), true, { Err: 'ErrWrongGroup' }));
+    expect(findingDetail(trace.finding('move-never-ends'))).toMatch(
+      /frozen\[0\] is true in group 101.*n4 keeps answering \{Err: "ErrWrongGroup"\}/,
+    );
   });
 
   it('isn’t explained by requests for another shard', () => {

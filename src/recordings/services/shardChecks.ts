@@ -29,9 +29,9 @@ export function checkShards(study: Study, report: Report): void {
 
 /**
  * A group may leave out a configuration that changes nothing for it. Some designs leave out others, too, and fetch each shard from whoever
- * had it last. So it's a hint, unless something then goes wrong with one of those shards.
+ * had it last. So it's a broken rule only if something then goes wrong with one of those shards, and a hint if the test fails otherwise.
  */
-function checkOrder({ looks }: Study, { numPointer, configAt }: Shards, { claims }: Report): void {
+function checkOrder({ looks, recording }: Study, { numPointer, configAt }: Shards, { claims }: Report): void {
   const harms = [...claims];
   for (const look of looks.all) {
     const change = look.command && look.changes.find(({ pointer }) => pointer === numPointer);
@@ -49,8 +49,10 @@ function checkOrder({ looks }: Study, { numPointer, configAt }: Shards, { claims
     const shards = [...new Set(missed)].sort((a, b) => a - b);
     const isHarm = ({ kind, step: later, facts }: ServiceClaim) =>
       kind === 'rule' && later >= step && (to < from || shards.some((shard) => shardsIn(facts).includes(shard)));
+    const isHarmful = harms.some(isHarm);
+    if (!isHarmful && to > from && recording.verdict?.passed) continue;
     claims.push({
-      kind: harms.some(isHarm) ? 'rule' : 'hint',
+      kind: isHarmful ? 'rule' : 'hint',
       step,
       facts: { code: 'config-skipped', node, group, from, to, shards },
       nodes: [node],

@@ -103,7 +103,7 @@ function configsIn({ recording, requests, looks, groupOf }: Known): KnownConfig[
 }
 
 /** A refusal has a configuration with nothing in it, which isn't the first one. */
-const nonEmpty = (config: ShardConfig | null) =>
+export const nonEmpty = (config: ShardConfig | null) =>
   config?.shards.some((gid) => gid !== 0) || config?.num ? config : null;
 
 /** Whether a leaf tells the owner of a shard in one of a list of configurations: `/configs/3/Shards/5`. */
@@ -206,7 +206,11 @@ function statusesIn(
     const [position, pattern] = readPattern(text);
     const pointerOf = (shard: ShardId) => `/${pattern.map((one, i) => (i === position ? shard : one)).join('/')}`;
     const valueIn = ({ node, step }: Look, shard: ShardId) => looks.changeAt(node, pointerOf(shard), step)?.after;
-    const whileServing = tally(served.map(({ look, shard }) => valueIn(look, shard)));
+    // Each shard of a group counts once for each value, however many writes it got.
+    const cases = new Map(
+      served.map(({ look, shard }) => [`${look.group} ${shard} ${valueIn(look, shard)}`, valueIn(look, shard)]),
+    );
+    const whileServing = tally(cases.values());
     const serving = new Set(whileServing.slice(0, 1).map(([value]) => value));
     const idle = new Set(
       tally(apart.map(({ look, shard }) => valueIn(look, shard)))
@@ -221,7 +225,9 @@ function statusesIn(
       if ((!isOwner || isDeleted) && !serving.has(before) && !idle.has(before) && !serving.has(after)) idle.add(after);
     }
     const others = new Set(changes.map(({ after }) => after).filter((value) => !serving.has(value)));
-    const isTelling = (whileServing[0]?.[1] ?? 0) > served.length / 2 && others.size > 0;
+    // A leaf that mostly doesn't exist is believed only in a plain set of shards. Deeper ones may be filed under a client's number.
+    if (serving.has(undefined) && pattern.length > 2) return [];
+    const isTelling = (whileServing[0]?.[1] ?? 0) >= cases.size / 2 && others.size > 0;
     return isTelling
       ? [{ statuses: { pointerOf, serving, idle }, score: others.size * moved.length + changes.length }]
       : [];
