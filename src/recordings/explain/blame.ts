@@ -107,7 +107,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'shard-served-by-wrong-group': ['answers', 'logic'],
   'shard-lost-write': ['answers', 'logic'],
   'config-skipped': ['answers', 'service', 'logic'],
-  'wrong-config-answered': ['answers', 'service'],
+  'wrong-config-answered': ['answers', 'service', 'logic'],
   'refused-put-took-effect': ['answers', 'logic'],
   'move-never-ends': ['service'],
   'late-vote-for-leader': [],

@@ -29,7 +29,7 @@ export function checkShards(study: Study, report: Report): void {
 
 /**
  * A group may leave out a configuration that changes nothing for it. Some designs leave out others, too, and fetch each shard from whoever
- * had it last. So it's a broken rule only if something then goes wrong with one of those shards, and a hint if the test fails otherwise.
+ * had it last. So it's a broken rule only if the move of one of those shards then hangs, and a hint if the test fails otherwise.
  */
 function checkOrder({ looks, recording }: Study, { numPointer, configAt }: Shards, { claims }: Report): void {
   const harms = [...claims];
@@ -48,7 +48,9 @@ function checkOrder({ looks, recording }: Study, { numPointer, configAt }: Shard
     if (to > from && (missed.length === 0 || isLikeLast)) continue;
     const shards = [...new Set(missed)].sort((a, b) => a - b);
     const isHarm = ({ kind, step: later, facts }: ServiceClaim) =>
-      kind === 'rule' && later >= step && (to < from || shards.some((shard) => shardsIn(facts).includes(shard)));
+      to < from
+        ? kind === 'rule' && later >= step
+        : facts.code === 'move-never-ends' && facts.shards.some((shard) => shards.includes(shard));
     const isHarmful = harms.some(isHarm);
     if (!isHarmful && to > from && recording.verdict?.passed) continue;
     claims.push({
@@ -60,11 +62,6 @@ function checkOrder({ looks, recording }: Study, { numPointer, configAt }: Shard
       code: [pointerOfChange(change), pointerOfDeed(look.command?.proposed, 'proposed')],
     });
   }
-}
-
-function shardsIn(facts: ServiceLogicFacts): readonly (number | null)[] {
-  if (facts.code === 'move-never-ends') return facts.shards;
-  return 'shard' in facts ? [facts.shard] : [];
 }
 
 /**
