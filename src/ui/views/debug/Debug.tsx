@@ -40,7 +40,7 @@ export default function Debug() {
               <a className="text-button" href={recorder} download="raft-trace.go">
                 Download raft-trace.go
               </a>{' '}
-              into the folder of your raft.go.
+              into the folder with the lab’s tests: Raft, key/value or shards.
             </p>
           </li>
           <li>
@@ -64,6 +64,9 @@ export default function Debug() {
             Open an example
           </button>
           . The page also opens etcd’s state traces, RAFT-VIZ files and the HTML page that a failed 2025 lab leaves.
+        </p>
+        <p className="muted">
+          Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.
         </p>
         <p className="muted">
           Running etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why there was an election.
