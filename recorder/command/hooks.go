@@ -31,7 +31,7 @@ var hooks = map[string]string{
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
-	"Persister.SaveRaftState":        "rafttrace.Save(self, p0, nil); CALL",
+	"Persister.SaveRaftState":        "rafttrace.SaveState(self, p0); CALL",
 	"Persister.ReadSnapshot":         "snapshot := CALL; rafttrace.ReadSnapshot(self, snapshot); return snapshot",
 }
 
