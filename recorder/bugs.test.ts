@@ -1,0 +1,303 @@
+// Plants wrong decisions in our Raft, and expects the first finding to name the decision and its line. All bugs are in one program, and
+// each test switches one on. It runs in WebAssembly, as in the page, so it's compiled only once.
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { CodePlace } from '../src/model/codePlace.ts';
+import type { FindingFacts } from '../src/model/findingFacts.ts';
+import type { RecordingInfo } from '../src/model/recording.ts';
+import { runsOf } from '../src/recordings/import/examine.fixture.ts';
+import { type Program, readProgram, runTest } from '../src/userCode/wasi/program.ts';
+import { change, makeLab } from './lab.ts';
+
+interface Planted {
+  /** A function of testdata/wrong/scenes_test.go. */
+  readonly scene: string;
+  /** Code of raft.go that begins a line, and the line that is put before it. `BUG` is true while the bug is on. */
+  readonly before: readonly [string, string];
+  readonly finding: FindingFacts['code'];
+  /** Code in the line that the finding points to, if that isn't the planted one. */
+  readonly line?: string;
+  /** It does no harm in this scene. */
+  readonly isHint?: true;
+}
+
+const FOLLOWING = 'if term > rf.currentTerm {';
+const GRANTING = 'if args.Term == rf.currentTerm && (rf.votedFor == -1';
+const GRANTED = 'reply.VoteGranted = true';
+const ASKING = 'args := RequestVoteArgs{rf.currentTerm, rf.me, rf.last().Index, rf.last().Term}';
+const ANSWERED = 'if rf.state != Leader || rf.currentTerm != args.Term {';
+const CONFIRMED = 'rf.hasUpTo(to, args.PrevLogIndex+len(args.Entries))';
+const MATCHING = 'if term := rf.log[args.PrevLogIndex-first].Term;';
+const STORING = 'for i, e := range args.Entries {';
+const RESTORED = 'rf.waitForLeader()\n\tgo rf.ticker()';
+const INSTALLED = 'rf.snapshot = args.Data';
+const SAVING = 'rf.persister.Save(';
+
+const BUGS: Readonly<Record<string, Planted>> = {
+  // ---- elections and terms
+  'longer-log-wins': {
+    scene: 'oldLogStands',
+    before: [GRANTING, 'if BUG { upToDate = args.LastLogIndex >= last.Index }'],
+    finding: 'vote-for-older-log',
+    line: GRANTED,
+  },
+  'longer-log-refuses': {
+    scene: 'rejoin',
+    before: [GRANTING, 'if BUG && args.LastLogIndex < last.Index { reply.Term = rf.currentTerm; return }'],
+    finding: 'vote-refused',
+  },
+  'vote-outlives-term': {
+    scene: 'rejoin',
+    before: [
+      FOLLOWING,
+      'if BUG && term > 1 && term > rf.currentTerm { rf.currentTerm, rf.state = term, Follower; rf.persist() }',
+    ],
+    finding: 'vote-refused',
+  },
+  'current-term-as-last': {
+    scene: 'oldLogStands',
+    before: [
+      'for i := range rf.peers {\n\t\tif i == rf.me {\n\t\t\tcontinue\n\t\t}\n\t\tgo func',
+      'if BUG && rf.currentTerm > 2 { args.LastLogTerm = rf.currentTerm }',
+    ],
+    finding: 'candidate-misdescribes-log',
+    line: 'Call("Raft.RequestVote"',
+  },
+  'heartbeat-clears-vote': {
+    scene: 'agree',
+    before: ['first := rf.log[0].Index', 'if BUG { rf.votedFor = -1 }'],
+    finding: 'vote-cleared',
+    isHint: true,
+  },
+  'old-votes-count': {
+    scene: 'lateVotes',
+    before: [
+      'if rf.state != Candidate || rf.currentTerm',
+      'if BUG && rf.state == Candidate && reply.VoteGranted { rf.lead() }',
+    ],
+    finding: 'old-votes-counted',
+  },
+  'stays-leader': {
+    scene: 'disrupt',
+    before: [FOLLOWING, 'if BUG && term > rf.currentTerm { rf.currentTerm, rf.votedFor = term, -1; rf.persist() }'],
+    finding: 'no-step-down',
+  },
+  'retries-as-follower': {
+    scene: 'disrupt',
+    before: [ANSWERED, 'if BUG && !reply.Success { rf.sendToAll() }'],
+    finding: 'acts-without-leading',
+    line: 'Call("Raft.AppendEntries"',
+  },
+  'takes-any-term': {
+    scene: 'lateVotes',
+    before: [FOLLOWING, 'if BUG && term < rf.currentTerm { rf.currentTerm = term }'],
+    finding: 'term-went-back',
+  },
+  // ---- persistence
+  'vote-not-saved': {
+    scene: 'agree',
+    before: [
+      GRANTING,
+      'if BUG && rf.votedFor == -1 { rf.votedFor, reply.Term, reply.VoteGranted = args.CandidateId, args.Term, true; return }',
+    ],
+    finding: 'vote-not-saved',
+  },
+  'entries-not-saved': {
+    scene: 'agree',
+    before: [STORING, 'if BUG && args.PrevLogIndex == rf.last().Index { rf.log = append(rf.log, args.Entries...) }'],
+    finding: 'entries-not-saved',
+  },
+  'start-does-not-save': {
+    scene: 'disrupt',
+    before: [
+      'rf.log = append(rf.log, Entry{index,',
+      'if BUG { rf.log = append(rf.log, Entry{index, rf.currentTerm, command}); rf.sendToAll(); return index, rf.currentTerm, true }',
+    ],
+    finding: 'own-entry-not-saved',
+  },
+  'vote-not-restored': {
+    scene: 'restartVoter',
+    before: [RESTORED, 'if BUG { rf.votedFor = -1 }'],
+    finding: 'not-restored',
+    line: SAVING,
+  },
+  'snapshot-term-not-restored': {
+    scene: 'restartFromSnapshot',
+    before: [RESTORED, 'if BUG { rf.log[0].Term = 0 }'],
+    finding: 'not-restored',
+    line: SAVING,
+  },
+  'snapshot-not-read': {
+    scene: 'restartFromSnapshot',
+    before: [RESTORED, 'if BUG { rf.snapshot = nil }'],
+    finding: 'snapshot-erased',
+    line: SAVING,
+  },
+  // ---- replication
+  'late-request-cuts-log': {
+    scene: 'lateRequest',
+    before: [
+      STORING,
+      'if BUG { rf.log = append(rf.log[:args.PrevLogIndex-first+1:args.PrevLogIndex-first+1], args.Entries...); rf.persist() }',
+    ],
+    finding: 'deleted-without-conflict',
+  },
+  'appends-again': {
+    scene: 'lateRequest',
+    before: [
+      STORING,
+      'if BUG && args.LeaderCommit < rf.commitIndex { rf.log = append(rf.log, args.Entries...); rf.persist() }',
+    ],
+    finding: 'entry-misplaced',
+  },
+  'previous-term-unchecked': {
+    scene: 'repair',
+    before: [MATCHING, 'if BUG { args.PrevLogTerm = rf.log[args.PrevLogIndex-first].Term }'],
+    finding: 'taken-despite-conflict',
+    line: 'rf.log = append(rf.log[:at:at]',
+  },
+  'confirms-without-storing': {
+    scene: 'agree',
+    before: [STORING, 'if BUG && len(args.Entries) > 1 { reply.Success = true; return }'],
+    finding: 'confirmed-without-storing',
+  },
+  'refusal-names-own-end': {
+    scene: 'repair',
+    before: ['for reply.NextIndex > first+1', 'if BUG { reply.NextIndex = rf.last().Index + 1; return }'],
+    finding: 'next-rose',
+  },
+  'match-from-own-log': {
+    scene: 'lateReplies',
+    before: [CONFIRMED, 'if BUG { rf.hasUpTo(to, rf.last().Index) }'],
+    finding: 'match-too-high',
+  },
+  'next-added-twice': {
+    scene: 'agree',
+    before: [CONFIRMED, 'if BUG && len(args.Entries) > 1 { rf.nextIndex[to] += len(args.Entries); return }'],
+    finding: 'next-past-log',
+  },
+  // ---- commits and the service
+  'commits-all-it-gets': {
+    scene: 'agree',
+    before: ['if newest := args.PrevLogIndex', 'if BUG { rf.commitIndex = rf.last().Index }'],
+    finding: 'commit-past-leader',
+  },
+  'commits-old-term': {
+    scene: 'lateReplies',
+    before: ['if count > len(rf.peers)/2 &&', 'if BUG && count > len(rf.peers)/2 { rf.commitIndex = n }'],
+    finding: 'old-term-committed',
+  },
+  'applies-whole-log': {
+    scene: 'rejoin',
+    before: [
+      'for rf.lastApplied < rf.commitIndex {',
+      'if BUG && rf.state == Leader && rf.lastApplied < rf.last().Index { rf.lastApplied++; next = append(next, ApplyMsg{CommandValid: true, Command: rf.log[rf.lastApplied].Command, CommandIndex: rf.lastApplied}) }',
+    ],
+    finding: 'applied-before-commit',
+    line: 'rf.applyCh <- m',
+  },
+  'leader-applies-anew': {
+    scene: 'rejoin',
+    before: [ASKING, 'if BUG { rf.lastApplied = 0 }'],
+    finding: 'applied-again',
+  },
+  'start-counts-commits': {
+    scene: 'agree',
+    before: ['return index, rf.currentTerm, true\n}', 'if BUG { return rf.commitIndex + 1, rf.currentTerm, true }'],
+    finding: 'start-index-taken',
+  },
+  // ---- snapshots
+  'snapshot-keeps-short-log': {
+    scene: 'install',
+    before: ['rf.log = append([]Entry{{args.LastIncludedIndex', 'if BUG { rest = rf.log[1:] }'],
+    finding: 'log-misfits-snapshot',
+    line: 'rf.log = append([]Entry{{args.LastIncludedIndex',
+  },
+  'snapshot-drops-tail': {
+    scene: 'install',
+    before: ['rf.snapshot = snapshot', 'if BUG { rf.log = rf.log[:1] }'],
+    finding: 'tail-dropped',
+  },
+  'old-snapshot-installed': {
+    scene: 'lateSnapshot',
+    before: [
+      'if !rf.hear(args.Term) || args.LastIncludedIndex',
+      'if BUG && args.LastIncludedIndex < rf.log[0].Index { rf.log = []Entry{{args.LastIncludedIndex, args.LastIncludedTerm, nil}}; return }',
+    ],
+    finding: 'old-snapshot-installed',
+  },
+  'snapshot-not-handed-over': {
+    scene: 'install',
+    before: [INSTALLED, 'if BUG { rf.lastApplied = args.LastIncludedIndex }'],
+    finding: 'applied-out-of-order',
+    line: 'rf.applyCh <- m',
+  },
+  'applier-ignores-snapshot': {
+    scene: 'install',
+    before: [
+      'if rf.lastApplied < rf.log[0].Index {',
+      'if BUG && rf.lastApplied < rf.commitIndex { _ = rf.log[rf.lastApplied+1-rf.log[0].Index] }',
+    ],
+    finding: 'applier-behind-snapshot',
+    line: 'rf.log = append([]Entry{{args.LastIncludedIndex',
+  },
+};
+
+const SCENES = [...new Set(Object.values(BUGS).map(({ scene }) => scene))];
+const testOf = (name: string) => `Test_${name.replaceAll('-', '_')}`;
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-bugs-'));
+let program: Program;
+let source: readonly string[];
+
+beforeAll(() => {
+  const lab = makeLab(folder, 2021);
+  const [raft, scenes] = [join(lab, 'raft.go'), join(lab, 'scenes_test.go')];
+  cpSync(join(import.meta.dirname, 'testdata', 'wrong'), lab, { recursive: true });
+  for (const reply of [
+    'if !rf.peers[i].Call("Raft.RequestVote", &args, &reply) {\n\t\t\t\treturn\n\t\t\t}',
+    'if !rf.peers[to].Call("Raft.AppendEntries", &args, &reply) {\n\t\treturn\n\t}',
+  ]) {
+    change(raft, reply, `${reply}\nwaitWithReply()`);
+  }
+  for (const [bug, { scene, before }] of Object.entries(BUGS)) {
+    const [code, added] = before;
+    change(raft, code, `${added.replace('BUG', `planted("${bug}")`)}\n${code}`);
+    appendFileSync(scenes, `func ${testOf(bug)}(t *testing.T) { bug = "${bug}"; ${scene}(t) }\n`);
+  }
+  for (const scene of SCENES) appendFileSync(scenes, `func ${testOf(scene)}(t *testing.T) { ${scene}(t) }\n`);
+  source = readFileSync(raft, 'utf8').split('\n');
+  execFileSync('go', ['run', join(import.meta.dirname, 'raft-trace.go'), '-wasm'], { cwd: lab, stdio: 'pipe' });
+  program = readProgram(new Uint8Array(readFileSync(join(lab, 'raft-traces', 'raft.wasm'))));
+});
+
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const runOf = (name: string, seed: number) =>
+  runsOf(runTest(program, testOf(name), seed).trace ?? '')[0] as RecordingInfo;
+
+/** A line with those that called it. */
+const linesAt = (place: CodePlace | null): string[] =>
+  place?.file === 'raft/raft.go' ? [source[place.line - 1] ?? '', ...linesAt(place.from)] : [];
+
+/** A pause of the recorder may spoil a scene. */
+const SEEDS = 3;
+
+it.each(SCENES)('nothing is found in the scene %s without a bug', (scene) => {
+  expect(runOf(scene, 1)).toMatchObject({ outcome: 'ok', findings: [] });
+});
+
+it.each(Object.entries(BUGS))('the first finding names the bug %s and its line', (bug, { finding, line, isHint }) => {
+  let first: RecordingInfo['firstWrong'] | undefined;
+  for (let seed = 1; seed <= SEEDS && !first; seed++) {
+    const { findings, firstWrong } = runOf(bug, seed);
+    first = isHint ? (firstWrong ?? findings[0]) : firstWrong;
+  }
+  expect([first?.kind, first?.facts.code]).toEqual([isHint ? 'hint' : 'rule', finding]);
+  expect(first?.code.flatMap(({ place }) => linesAt(place))).toContainEqual(
+    expect.stringContaining(line ?? `"${bug}"`),
+  );
+});

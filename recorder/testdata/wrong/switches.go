@@ -1,0 +1,18 @@
+package raft
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// bug is the name of the one that is switched on. bugs.test.ts plants them all in raft.go.
+var bug string
+
+func planted(name string) bool { return bug == name }
+
+// delay is how long a server waits before it looks at a reply.
+var delay int64
+
+func delayReplies(d time.Duration) { atomic.StoreInt64(&delay, int64(d)) }
+
+func waitWithReply() { time.Sleep(time.Duration(atomic.LoadInt64(&delay))) }
