@@ -705,7 +705,7 @@ var hooks = map[string]string{
 
 	"Persister.Save":                 "rafttrace.Save(self, p0, p1); CALL",
 	"Persister.SaveStateAndSnapshot": "rafttrace.Save(self, p0, p1); CALL",
-	"Persister.SaveRaftState":        "rafttrace.Save(self, p0, nil); CALL",
+	"Persister.SaveRaftState":        "rafttrace.SaveState(self, p0); CALL",
 	"Persister.ReadSnapshot":         "snapshot := CALL; rafttrace.ReadSnapshot(self, snapshot); return snapshot",
 }
 
@@ -6859,8 +6859,18 @@ import (
 	"strconv"
 )
 
-// Save is called before a persister saves.
+// Save is called before a persister saves the state and the snapshot. A nil snapshot erases the saved one.
 func Save(persister interface{}, state, snapshot []byte) {
+	save(persister, len(state), len(snapshot))
+}
+
+// SaveState is called before a persister saves the state alone.
+func SaveState(persister interface{}, state []byte) {
+	save(persister, len(state), -1)
+}
+
+// save writes the sizes of what is saved. A negative one means that the snapshot stays as it is.
+func save(persister interface{}, state, snapshot int) {
 	t := currentRecording()
 	if t == nil {
 		return
@@ -6870,9 +6880,9 @@ func Save(persister interface{}, state, snapshot []byte) {
 		return
 	}
 	t.recordSavedState(s)
-	l := line{}.number("n", s.n).number("size", len(state))
-	if snapshot != nil {
-		l = l.number("snapshot", len(snapshot))
+	l := line{}.number("n", s.n).number("size", state)
+	if snapshot >= 0 {
+		l = l.number("snapshot", snapshot)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()

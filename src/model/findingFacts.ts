@@ -79,6 +79,7 @@ export type ElectionFacts = Coded<{
   /** `oldVote`: what its votedFor says, though it hasn't voted in this term. */
   'vote-refused': InTerm & { candidate: NodeId; own: LogEnd; theirs: LogEnd; oldVote: NodeId | null };
   'candidate-misdescribes-log': InTerm & { told: LogEnd; own: LogEnd };
+  'candidate-without-last-term': InTerm & { lastLogTerm: Term };
   'won-without-leading': InTerm & Tally;
 }>;
 

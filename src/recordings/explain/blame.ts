@@ -45,6 +45,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'leader-ignores-term': ['leaders', 'logs', 'election'],
   'vote-not-saved': ['leaders', 'logs', 'restart'],
   'vote-refused': ['election'],
+  'candidate-without-last-term': ['election'],
   'term-not-told': ['election'],
   'candidate-stays': ['election'],
   'candidate-misdescribes-log': ['election', 'logs'],

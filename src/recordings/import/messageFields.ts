@@ -34,13 +34,21 @@ export function requestFields(
   });
 }
 
-export function replyFields(is: Fields, fields: Chosen, shift: Shift, asked: RecordedFields): RecordedFields {
+/** `asker`: the number of the server that is answered, in its group. */
+export function replyFields(
+  is: Fields,
+  fields: Chosen,
+  shift: Shift,
+  asked: RecordedFields,
+  asker: number,
+): RecordedFields {
   const success = boolAt(is, fields.success);
   const { prevLogIndex, entries } = asked;
   const isWhole = success === true && prevLogIndex !== undefined && entries !== undefined;
+  const votedFor = intAt(is, fields.voteGranted);
   return known({
     term: intAt(is, fields.term),
-    voteGranted: boolAt(is, fields.voteGranted),
+    voteGranted: votedFor === undefined ? boolAt(is, fields.voteGranted) : votedFor === asker,
     success,
     matchIndex: isWhole ? prevLogIndex + entries.length : undefined,
     conflictIndex: shifted(intAt(is, fields.conflictIndex), shift.log),

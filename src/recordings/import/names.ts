@@ -82,6 +82,7 @@ const RULES = {
         not: /type|index|idx|term/,
         types: ['int', 'bool', 'text', 'null', 'other', 'ints'],
       },
+      { has: /./, types: ['other'] },
     ],
   },
   RequestVote: {
@@ -102,6 +103,8 @@ const RULES = {
     voteGranted: [
       { has: /grant|vote|agree|accept/, types: BOOL },
       { has: /./, types: BOOL },
+      // Some replies name the server that has got the vote.
+      { has: /^voted?(for|to)$/, types: INT },
     ],
   },
   AppendEntries: {
@@ -160,11 +163,13 @@ export function candidates(struct: Struct, meaning: string, shape: Shape): strin
     const name = plain(parts.at(-1) ?? '');
     // A list in a struct of its own is what that struct is called: `log.data`.
     const outer = types.has('list') && parts.length > 1 ? plain(parts[0] ?? '') : name;
+    // And `snapshot.term` is the snapshot's term.
+    const whole = /snap/i.test(parts.at(-2) ?? '') ? plain(parts.slice(-2).join('')) : name;
     const rule = rules.findIndex(({ has, not, types: fit }) => {
       if (!fit.some((type) => types.has(type)) || [...types].some((type) => !fit.includes(type) && type !== 'null')) {
         return false;
       }
-      return [name, outer].some((word) => has.test(word) && !not?.test(word));
+      return [name, outer, whole].some((word) => has.test(word) && !not?.test(word));
     });
     if (rule >= 0) found.push({ path, rank: parts.length * 10 + rule });
   }

@@ -121,7 +121,10 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     }
     Object.assign(told, is);
     const log = heldLogOf(fields, snapshots.get(n) ?? 0, reading);
-    const change = log && changeOf(server.log, log, entryOf);
+    // After a restart, the picture has the saved log until it's told otherwise. So an empty one is news, too.
+    const isRestarted = server.log === NOTHING_HELD && (lives.get(n) ?? 0) > 1;
+    const empty = isRestarted ? { base: 0, baseTerm: 0, keep: 0, added: [] } : null;
+    const change = log && (changeOf(server.log, log, entryOf) ?? empty);
     if (log && change) {
       server.log = log;
       is.log = change;
@@ -190,7 +193,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     const set = places.byField(at);
     const ends = { from: to, to: from, name: `${name} reply`, answers: request, place: set?.return };
     if (service) tape.send(t, { ...ends, kind, told: {}, places: set, service: { ...service, is } });
-    else tape.send(t, { ...ends, ...replied(t, numberOf(to), name, kind, request.told, is, set) });
+    else tape.send(t, { ...ends, ...replied(t, numberOf(to), numberOf(from), name, kind, request.told, is, set) });
   }
 
   function answer({ t, id, from, to, m, args, at, answers, request: method = m }: TraceLine & { e: 'answer' }): void {
@@ -198,7 +201,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     const named = calls.get(answers ?? '');
     const kind = named?.kind ?? kinds.get(method) ?? 'Other';
     const request = unanswered.take(ends, kind, named);
-    const told = replied(t, from, method, kind, request?.told ?? {}, args, undefined);
+    const told = replied(t, from, to, method, kind, request?.told ?? {}, args, undefined);
     calls.set(id, tape.send(t, { ...ends, ...told, name: m, answers: request, isOneWay: true, place: places.of(at) }));
   }
 
@@ -206,6 +209,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
   function replied(
     us: number,
     n: number,
+    asker: number,
     method: string,
     askedKind: MessageKind,
     asked: RecordedFields,
@@ -215,7 +219,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
     if (askedKind === 'AppendEntries') roles.followed(n, asked.term);
     const kind = replyKind(askedKind);
     const fields = chosen(replyOf(method));
-    const told = replyFields(is, fields, shift, asked);
+    const told = replyFields(is, fields, shift, asked, cast.meOf(asker));
     sendsTerm(us, n, kind, told);
     // Heartbeats may be answered without a look at the log.
     const hasTaken = askedKind === 'InstallSnapshot' ? told.term === asked.term : told.success && asked.count;
@@ -308,6 +312,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
         break;
       }
       case 'save':
+        if (line.size === 0 && !line.snapshot) break; // a Raft that saves nothing yet
         tape.add(t, {
           kind: 'saved',
           node: serverId(line.n),
@@ -403,16 +408,11 @@ function createEntries(
   };
 }
 
-/**
- * An entry's command. That of a service is a struct, and counts as a whole, though one of its fields may look like a command. Where no
- * field is called so, it's all of the entry but its term and index.
- */
+/** An entry's command. Where no field is taken for it, it's all of the entry but its term and index. */
 function commandOf(entry: unknown, { term, index, command }: Chosen): unknown {
-  if (command) return valueAt(entry, /^(.*?(?:command|cmd|\bop|operation))\./i.exec(command)?.[1] ?? command);
+  if (command) return valueAt(entry, command);
   if (!isFields(entry)) return entry;
-  const rest = Object.entries(entry).filter(([name]) => name !== term && name !== index);
-  const struct = rest.find(([name, value]) => isFields(value) && (rest.length === 1 || /^(command|cmd)$/i.test(name)));
-  return struct ? struct[1] : Object.fromEntries(rest);
+  return Object.fromEntries(Object.entries(entry).filter(([name]) => name !== term && name !== index));
 }
 
 function opOf(command: unknown): Op {

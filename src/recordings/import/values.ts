@@ -99,13 +99,12 @@ export function notice(shape: Map<string, Set<ValueType>>, fields: unknown, oute
     const value = fields[name];
     const type = typeOf(value);
     const path = outer + name;
-    if (type === 'struct') {
-      if (depth < DEEPEST) notice(shape, value, `${path}.`, depth + 1);
-      continue;
-    }
+    if (type === 'struct' && depth < DEEPEST) notice(shape, value, `${path}.`, depth + 1);
+    // A struct can be a value, too: the command in an entry.
+    const own = type === 'struct' ? 'other' : type;
     const types = shape.get(path);
-    if (types) types.add(type);
-    else shape.set(path, new Set([type]));
+    if (types) types.add(own);
+    else shape.set(path, new Set([own]));
   }
 }
 

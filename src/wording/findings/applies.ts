@@ -48,7 +48,7 @@ export const APPLY_TEXTS: Texts<ApplyFacts> = {
   'applied-behind-snapshot': {
     title: 'Entry applied after a snapshot that contains it',
     detail: ({ node, index, snapshot }) =>
-      `${node} gave its service a snapshot up to index ${snapshot}, and then applied index ${index}. After a snapshot, the service has to get index ${snapshot + 1} next (§7).`,
+      `The service of ${node} had a snapshot up to index ${snapshot}, and was then given index ${index}. After a snapshot, the service has to get index ${snapshot + 1} next (§7).`,
   },
   'old-snapshot-applied': {
     title: 'Service given an older snapshot',
@@ -62,7 +62,7 @@ export const APPLY_TEXTS: Texts<ApplyFacts> = {
         isRestart
           ? `${node} restarted with a snapshot up to index ${snapshot}, but with lastApplied ${lastApplied}.`
           : `${node} installed a snapshot up to index ${snapshot}, but left lastApplied at ${lastApplied}.`,
-        'The next entry to apply is no longer in its log, and the program has read before the start of a list (§7).',
+        'The next entry to apply is no longer in its log, and the program has panicked (§7).',
       ),
   },
   'start-index-taken': {

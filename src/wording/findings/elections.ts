@@ -86,6 +86,11 @@ export const ELECTION_TEXTS: Texts<ElectionFacts> = {
     detail: ({ node, term, told, own }) =>
       `${node} asks for votes in term ${term} with lastLogIndex ${told.index} and lastLogTerm ${told.term}, but its log has ${lastEntry(own)}. Voters decide by these two numbers (§5.4.1).`,
   },
+  'candidate-without-last-term': {
+    title: 'Candidate doesn’t tell its last term',
+    detail: ({ node, term, lastLogTerm }) =>
+      `${node} asks for votes in term ${term} with lastLogTerm ${lastLogTerm}, although its log isn’t empty. Voters take that log for older than it is (§5.4.1).`,
+  },
   'won-without-leading': {
     title: 'Won an election and didn’t lead',
     detail: ({ node, term, votes, voters }) =>

@@ -27,6 +27,8 @@ interface Service {
   readonly skipped: Set<LogIndex>;
   /** A leader has sent a snapshot that it hasn't got yet. */
   isOwed: boolean;
+  /** The index of the snapshot with which it has started. */
+  startsAfter: LogIndex;
   /** The look at which the log's snapshot got ahead of it. */
   overtaken: Look | null;
 }
@@ -37,7 +39,7 @@ export function applyChecks(watch: Watch): RaftCheck {
   const { recording, knows, isExact, server, broken, checked } = watch;
   const { verdict, hasGaps, steps } = recording;
   const hasRestores = steps.some(({ kind }) => kind === 'restored');
-  const isSeenByTester = testSaid(watch, /out of order/i);
+  const isSeenByTester = testSaid(watch, /out of order|expected index/i);
   const applied = new Map<
     LogIndex,
     { readonly value: string; readonly by: NodeId; readonly at: Tick; readonly line: CodePointer | null }
@@ -60,6 +62,7 @@ export function applyChecks(watch: Watch): RaftCheck {
       offered: [],
       skipped: new Set<LogIndex>(),
       isOwed: false,
+      startsAfter: 0,
       overtaken: null,
     };
     services.set(id, fresh);
@@ -117,7 +120,8 @@ export function applyChecks(watch: Watch): RaftCheck {
       facts: { code: 'applied-out-of-order', node, index, logIndex, expected, isSnapshotOwed: isOwed },
       nodes: [node],
       index: logIndex,
-      code: [pointerOf(moment), isOwed ? (service.overtaken?.set.log ?? null) : null],
+      code: [pointerOf(moment), isOwed ? service.overtaken?.set.log : null],
+      isConsequence: true,
     };
     const isOdd = verdict?.passed !== true && !isExact && (hasRestores || !isOwed);
     watch.report(moment, claim, () => (isStopped() || isProven() ? 'rule' : isOdd ? 'hint' : null));
@@ -161,7 +165,8 @@ export function applyChecks(watch: Watch): RaftCheck {
     if (last === null && offered.length === 0) {
       // In the labs, a service that starts has nothing but its own snapshot.
       if (!knows.log || !isExact || !server(node).look.isSeen || logIndex !== index) return;
-      if (index > Math.max(base, snapshots.get(node) ?? 0) + 1) skipped(moment, told, logIndex, base + 1);
+      if (index <= service.startsAfter) behind(moment, told, service.startsAfter, null);
+      else if (index > Math.max(base, snapshots.get(node) ?? 0) + 1) skipped(moment, told, logIndex, base + 1);
       return;
     }
     if (index === (last ?? 0) + 1 || index === highest + 1) return;
@@ -220,12 +225,15 @@ export function applyChecks(watch: Watch): RaftCheck {
       if (kind === 'InstallSnapshot') serviceOf(to).isOwed = true;
     },
     changed(_, old, now) {
+      if (!old.isSeen) serviceOf(now.node).startsAfter = now.log.base;
       const isCut = now.log.base > (old.isSeen ? old.log.base : 0);
       if (isCut && now.log.base > serviceOf(now.node).highest) serviceOf(now.node).overtaken = now;
     },
     ended() {
-      // A program that looks for the entry after lastApplied, in a log that begins later, reads at a negative place.
-      if (!testSaid(watch, /out of range \[:?-\d/)) return;
+      // A program that looks for the entry after lastApplied, in a log that begins later, finds nothing or reads at a negative place.
+      const applier = [...applied.values()][0]?.line?.place.func.replace(/^.*\W/, '');
+      const isInApplier = !!applier && testSaid(watch, /^panic/) && testSaid(watch, new RegExp(`\\.${applier}\\b`));
+      if (!isInApplier && !testSaid(watch, /out of range \[:?-\d/)) return;
       for (const [node, { overtaken, highest }] of services) {
         const { lastApplied, log, set } = server(node).look;
         if (!overtaken || lastApplied === undefined || Math.max(lastApplied, highest) >= log.base) continue;

@@ -87,6 +87,7 @@ export function logChangeChecks(watch: Watch): RaftCheck {
     const { node, term } = now;
     const first = old.term === term ? firstLost(old, now, keep) : null;
     if (first === null) return;
+    checked('append');
     const entryTerm = termAt(old.log, first) ?? 0;
     const isLeader = watch.leaderOf(term) === node;
     const gone = { node, term, from: first, to: lastIndex(old.log) };

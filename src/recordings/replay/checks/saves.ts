@@ -77,6 +77,7 @@ export function saveChecks(watch: Watch): RaftCheck {
     } else if (last && !last.erased && (log.base > 0 || !knows.log)) {
       const erased = { until: Number.POSITIVE_INFINITY };
       last.erased = erased;
+      checked('restored');
       const facts = {
         code: 'snapshot-erased',
         node,

@@ -73,7 +73,7 @@ export function snapshotChecks(watch: Watch): RaftCheck {
         leader: request?.from ?? null,
       } as const;
       // Entries that it hasn't confirmed are simply sent again, and the dissertation's Figure 5.3 lets them go.
-      if (isNeeded) suspect(now, { ...about, facts }, isHeadStill, RULE);
+      if (isNeeded) suspect(now, { ...about, facts }, (look) => entryAt(look.log, index + 1) !== was, RULE);
     } else if (was && head === was && isConflict) {
       const facts = { code: 'tail-kept', node, index, to: lastIndex(old.log), ownTerm, term } as const;
       suspect(now, { ...about, facts }, isHeadStill, HINT);

@@ -85,6 +85,7 @@ export function termChecks(watch: Watch): RaftCheck {
     changed(_, old, now) {
       if (old.role === 'candidate' && now.term > old.term) standsAgain(now);
       if (!knows.term || !isWhole || !old.isSeen || now.term >= old.term) return;
+      checked('terms');
       watch.broken(now, {
         invariant: 'I9',
         rule: 'adoptTerm',

@@ -5,7 +5,7 @@ import type { LogEnd } from '../../../model/raft.ts';
 import type { RecordedMessage } from '../../import/recording.ts';
 import { type Claim, OFTEN } from '../case.ts';
 import { pointerOf, pointerOfMessage } from '../pointers.ts';
-import type { Look } from './look.ts';
+import type { Look, Place } from './look.ts';
 import { type Exchange, isFromLeader, type RaftCheck, type Watch } from './watch.ts';
 
 export const isOlder = (a: LogEnd, b: LogEnd): boolean => a.term < b.term || (a.term === b.term && a.index < b.index);
@@ -32,6 +32,9 @@ export function voteChecks(watch: Watch): RaftCheck {
   let [isSpoiling, isMisleading] = [false, false];
   /** Elections with a wrong description, by `n1@3`. Harmful: it has won a vote that wasn't due. */
   const wrongRequests = new Map<string, { isHarmful: boolean }>();
+
+  /** The lastLogIndex by which the program describes an empty log. */
+  let emptyIndex: number | undefined;
 
   function endIn({ log }: Look): LogEnd | null {
     const index = lastIndex(log);
@@ -117,6 +120,20 @@ export function voteChecks(watch: Watch): RaftCheck {
     });
   }
 
+  /** Without a readable log, this much is known: every entry has a term, and the first election is held with empty logs. */
+  function checkLastTerm(place: Place, { from: node, told }: RecordedMessage, term: Term): void {
+    const { lastLogIndex, lastLogTerm } = told;
+    emptyIndex ??= lastLogIndex;
+    if (lastLogIndex === undefined || lastLogTerm === undefined || leaderOf(0)) return;
+    if (lastLogIndex <= (emptyIndex ?? 0) || lastLogTerm > 0) return;
+    misdescribed.add(term);
+    const facts = { code: 'candidate-without-last-term', node, term, lastLogTerm } as const;
+    watch.report(place, { rule: 'startElection', facts, nodes: [node] }, () => {
+      if (knows.log && isNumbered()) return null;
+      return isMisleading ? 'rule' : 'hint';
+    });
+  }
+
   return {
     step({ told }) {
       if (told.kind === 'boot' || told.kind === 'proposed') described.delete(told.node);
@@ -137,7 +154,8 @@ export function voteChecks(watch: Watch): RaftCheck {
       if (leaderHeardAt === null) described.set(from, toldEnd(request));
       if (!candidates.has(key)) candidates.set(key, look.term === term && !leaderOf(term) ? endIn(look) : null);
       const { told: said, real } = endOfCandidate(request);
-      if (!said || !real || !isWhole || wrongRequests.has(key)) return;
+      if (isWhole) checkLastTerm(moment, request, term);
+      if (!isWhole || !said || !real || wrongRequests.has(key)) return;
       checked('requests');
       if (said === real) return;
       const claim: Claim = {
