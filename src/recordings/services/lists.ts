@@ -1,4 +1,5 @@
 // Maps of lists and counts, which the services' checks fill in one pass over a recording.
+import { firstWhere } from '../../model/firstWhere.ts';
 
 export function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
   const list = lists.get(key);
@@ -21,11 +22,5 @@ export function tally<Value>(values: Iterable<Value>): [Value, number][] {
 
 /** Of items in the order of their steps, the last one up to a step. */
 export function lastBy<Item>(items: readonly Item[], step: number, stepOf: (item: Item) => number): Item | undefined {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (stepOf(items[middle] as Item) <= step) low = middle + 1;
-    else high = middle;
-  }
-  return items[low - 1];
+  return items[firstWhere(items.length, (i) => stepOf(items[i] as Item) > step) - 1];
 }

@@ -90,8 +90,8 @@ function phaseOf(
 ): ShardPhase | null {
   const isServing = statuses?.serving.has(status);
   if (numPointer !== null && isOwner) return isServing === false ? 'arriving' : 'serving';
-  // Where groups follow no configuration, a shard arrives before the controller says so.
-  if (numPointer === null && isServing !== false && (hasKeys || isOwner || status !== undefined))
-    return isServing || isOwner ? 'serving' : 'leaving';
+  // Where groups follow no configuration, a shard arrives before the controller says so. A state that idle shards have, too, tells nothing.
+  const isTold = isServing === true && !statuses?.idle.has(status) && (hasKeys || status !== undefined);
+  if (numPointer === null && (isTold || (isOwner && isServing !== false))) return 'serving';
   return hasKeys || (statuses && !statuses.idle.has(status)) ? 'leaving' : null;
 }

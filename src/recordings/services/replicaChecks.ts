@@ -23,7 +23,14 @@ export function checkReplicas(study: Study, report: Report): void {
     else if (data) hasCompared = compareData(study, data, entries, serves === 'shards', report) || hasCompared;
     if (sessions && serves !== 'controller') checkSessions(sessions, own, report);
   }
-  const lack = recording.hasGaps ? 'gaps' : data || hasCompared ? 'no-case' : 'no-data';
+  const isMatched = study.commands.all.some(({ requests }) => requests.length > 0);
+  const lack = recording.hasGaps
+    ? 'gaps'
+    : hasCompared || (data && isMatched)
+      ? 'no-case'
+      : data
+        ? 'no-entries'
+        : 'no-data';
   report.rules.set('replicas-agree', hasCompared ? null : lack);
   if (replicated.every(({ serves }) => serves === 'controller')) return;
   const isRestored = looks.all.some(({ command, ownFrom }) => command !== null && ownFrom > 1);

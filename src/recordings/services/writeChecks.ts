@@ -1,4 +1,5 @@
 // What becomes of the clients' writes: each is confirmed only after its commit, takes effect once, and has none if it's refused.
+import { firstWhere } from '../../model/firstWhere.ts';
 import type { GroupId, StepIndex } from '../../model/ids.ts';
 import { isEqual } from '../../model/isEqual.ts';
 import { type Command, requestOf } from './commands.ts';
@@ -21,7 +22,8 @@ export function checkWrites(study: Study, report: Report): void {
   if (writes.length === 0 || !study.groups.some(({ serves, hasRaft }) => hasRaft && serves !== null)) return;
   const confirmed = writes.filter(({ result, server }) => result?.ok && server !== null && groupOf(server)?.hasRaft);
   const isMatched = confirmed.filter((write) => commands.of(write).length > 0).length >= MOST * confirmed.length;
-  const lack = recording.hasGaps ? 'gaps' : confirmed.length === 0 ? 'no-case' : isMatched ? null : 'no-entries';
+  const unmatched = writes.some(({ result }) => result?.ok) ? 'no-entries' : 'no-case';
+  const lack = recording.hasGaps ? 'gaps' : confirmed.length > 0 && isMatched ? null : unmatched;
   report.rules.set('answer-after-commit', lack);
   report.rules.set('applied-once', lack ?? (data ? null : 'no-data'));
   if (lack !== null) return;
@@ -85,13 +87,8 @@ function commitsOf({ recording, groupOf }: Study): (command: Command) => StepInd
   });
   return ({ group, index, applied }) => {
     const list = commits.get(group) ?? [];
-    let [low, high] = [0, list.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((list[middle]?.index ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    return Math.min(applied?.step ?? Infinity, list[low]?.step ?? Infinity);
+    const first = list[firstWhere(list.length, (i) => (list[i]?.index ?? 0) >= index)];
+    return Math.min(applied?.step ?? Infinity, first?.step ?? Infinity);
   };
 }
 
