@@ -3,7 +3,7 @@
 import type { Clue } from '../../model/clue.ts';
 import type { Replies } from '../../model/clueFacts.ts';
 import type { Stacks } from '../../model/codePlace.ts';
-import type { NodeId } from '../../model/ids.ts';
+import type { NodeId, StepIndex } from '../../model/ids.ts';
 import type { RecordedMessage, RecordedOperation, RecordedStep } from '../import/recording.ts';
 import { textOfValue } from '../import/values.ts';
 import { pointerOfMessage } from '../replay/pointers.ts';
@@ -87,9 +87,14 @@ function errorLine(reply: RecordedMessage | null) {
   return reply && pointerOfMessage(reply, isSet ? field : undefined);
 }
 
-const idsOf = (courses: readonly Course[]) => new Set<NodeId>(courses.flatMap(({ group }) => group.servers));
+/** Whether a server has been running from a step to the end. */
+function runsSince(courses: readonly Course[], id: NodeId, step: StepIndex): boolean {
+  const server = courses.find(({ servers }) => servers.has(id))?.servers.get(id);
+  return server !== undefined && server.isUp && server.booted.step < step;
+}
+
 const controllersIn = (courses: readonly Course[]) =>
-  idsOf(courses.filter(({ group }) => group.serves === 'controller'));
+  new Set(courses.flatMap(({ group }) => (group.serves === 'controller' ? group.servers : [])));
 
 /** The oldest of the operations that have been under way for long. */
 export function neverReturned(
@@ -125,17 +130,18 @@ export function neverReturned(
     errorLine(telling),
     own ? pointerTo(own, first) : telling?.answers && pointerOfMessage(telling.answers),
   ];
-  const isRunning = ({ to, arrivedStep }: RecordedMessage) =>
-    courses.some(({ servers }) => servers.get(to)?.isUp && (servers.get(to)?.booted.step ?? 0) < (arrivedStep ?? 0));
-  const held = open.map((one) => one.requests.at(-1)).find((one) => one && isUnanswered(one, end) && isRunning(one));
+
+  const held = open
+    .map((one) => one.requests.at(-1))
+    .find((one) => one && isUnanswered(one, end) && runsSince(courses, one.to, one.arrivedStep ?? 0));
   const nodes = telling ? [client, telling.from] : [client];
   return [...(held ? [noAnswer(held, end, stacks)] : []), symptom(facts, first, nodes, code)];
 }
 
 /** A server sends the same request of its service again and again, up to the end. It's normal to poll the controller. */
 export function endlessCalls({ requests, end }: Calls, courses: readonly Course[]): Clue[] {
-  const [servers, polled] = [idsOf(courses), controllersIn(courses)];
-  const own = requests.filter(({ from, to }) => servers.has(from) && !polled.has(to));
+  const polled = controllersIn(courses);
+  const own = requests.filter(({ from, to, sentStep }) => runsSince(courses, from, sentStep) && !polled.has(to));
   const loops = groupsOf(own, ({ from, name, service }) => `${from} ${name} ${JSON.stringify(service?.is)}`).filter(
     (same) => same.length >= 10 && same[0].sentAt <= end.at - 2 * LONG && (same.at(-1)?.sentAt ?? 0) >= end.at - LONG,
   );

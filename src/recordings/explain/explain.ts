@@ -71,7 +71,8 @@ export function explain(recording: Recording, { findings, unchecked }: Judged): 
   const inquiry = INQUIRIES[failure](run);
   const isCause = (reason: Reason) => reason.kind !== 'symptom';
   const cause = inquiry.causes.find(isCause) ?? null;
-  const others = [...inquiry.causes.filter((one) => !isCause(one) || isClue(one)), ...(inquiry.signs ?? [])];
+  // Of the other findings, only one on a service that stands still adds to the cause.
+  const others = [...inquiry.causes.filter((one) => isClue(one) || has(one, 'service')), ...(inquiry.signs ?? [])];
   const isNew = ({ facts }: Reason, i: number) =>
     facts.code !== cause?.facts.code && others.findIndex((one) => one.facts.code === facts.code) === i;
   const signs = others.filter(isNew).slice(0, MOST_SIGNS);

@@ -17,7 +17,8 @@ const placeOf = ({ frames }: Goroutine): CodePlace | undefined =>
 
 export const waiterOf = (one: Goroutine): Waiter => ({ func: placeOf(one)?.func ?? '', waits: one.waits });
 
-export function pointerTo(one: Goroutine, { step }: Mark, place = placeOf(one)): CodePointer | null {
+export function pointerTo(one: Goroutine, { step }: Mark): CodePointer | null {
+  const place = placeOf(one);
   return place && one.waits !== 'ended' ? { place, did: 'waits', field: null, node: one.node, step } : null;
 }
 
@@ -169,7 +170,12 @@ export function withApplyLoop(clue: Clue, stacks: Stacks | undefined): Clue {
     span,
     loop: loop ? { ...waiterOf(loop), began } : null,
   } as const;
-  const stack = loop?.frames.filter((frame) => !isWrapper(frame)).slice(0, 2) ?? [];
-  const lines = [...stack.map((frame) => loop && pointerTo(loop, clue, frame)), pointerTo(sender, clue)];
+  const waiting = loop && pointerTo(loop, clue);
+  const [, caller] = loop?.frames.filter((frame) => !isWrapper(frame)) ?? [];
+  const lines = [
+    waiting,
+    waiting && caller && ({ ...waiting, place: caller, did: 'called' } as const),
+    pointerTo(sender, clue),
+  ];
   return cause(found, clue, [node], lines, applied + 1);
 }
