@@ -89,11 +89,14 @@ function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string, fi
   return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, ...details.map((line) => `  ${line}`)];
 }
 
-/** Where something is wrong, only what the recording lacks is worth its lines. */
-function coverageLines({ outcome, checked, unchecked }: RecordingInfo): string[] {
+/** Where something is wrong, only what the recording lacks is worth its lines, and only if the cause isn't known. */
+function coverageLines({ outcome, checked, unchecked, explanation }: RecordingInfo): string[] {
   if (outcome !== 'fail' || checked.length <= 1) return [checkedText(checked), ...uncheckedTexts(unchecked)];
   const lacking = unchecked.filter(({ code }) => code !== 'no-case' && code !== 'no-clients');
-  return [`${checkedCount(checked, unchecked)}. --json lists them.`, ...uncheckedTexts(lacking)];
+  return [
+    `${checkedCount(checked, unchecked)}. --json lists them.`,
+    ...(explanation?.cause ? [] : uncheckedTexts(lacking)),
+  ];
 }
 
 const seconds = (at: number) => `${(at / 1000).toFixed(1)} s`;

@@ -18,6 +18,8 @@ export type Effect =
   | 'index'
   /** Clients get wrong answers. */
   | 'answers'
+  /** The program reads outside its log. */
+  | 'panic'
   /** The service stands still. */
   | 'service';
 
@@ -42,7 +44,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'acts-without-leading': ['leaders', 'logs', 'election'],
   'term-went-back': ['leaders', 'logs', 'election'],
   'higher-term-ignored': ['leaders', 'logs', 'election'],
-  'leader-ignores-term': ['leaders', 'logs', 'election'],
+  'leader-ignores-term': ['election'],
   'vote-not-saved': ['leaders', 'logs', 'restart'],
   'vote-refused': ['election'],
   'candidate-without-last-term': ['election'],
@@ -53,7 +55,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'own-entry-not-saved': ['logs', 'restart'],
   'not-restored': ['logs', 'order', 'replication', 'election', 'lasting'],
   'snapshot-erased': ['order', 'apply', 'lasting'],
-  'applier-behind-snapshot': ['order', 'apply', 'lasting'],
+  'applier-behind-snapshot': ['order', 'panic', 'apply', 'lasting'],
   'accepted-without-match': ['logs', 'replication'],
   'confirmed-without-storing': ['logs', 'replication'],
   'wrong-prev-term': ['logs', 'replication'],
@@ -72,7 +74,7 @@ const EFFECTS: Readonly<Record<FindingFacts['code'], readonly (Effect | Trait)[]
   'applied-at-other-index': ['logs', 'order'],
   'append-refused': ['replication'],
   'next-rose': ['replication'],
-  'next-past-log': ['replication'],
+  'next-past-log': ['replication', 'panic'],
   'vote-for-older-log': ['logs'],
   'two-commands-in-one-place': ['logs'],
   'taken-from-old-leader': ['logs'],

@@ -70,7 +70,7 @@ function repliesTo(requests: readonly RecordedMessage[]): { replies: Replies[]; 
   const rank = (request: RecordedMessage) => {
     const fields = fieldsOf(request);
     if (!fields) return 2;
-    return fields.some(([name, value]) => /err|status/i.test(name) && value !== '""' && !/leader/i.test(value))
+    return fields.some(([name, value]) => /err|status/i.test(name) && !/^""$|^ok$|leader/i.test(value))
       ? -1
       : Number(/leader/i.test(fields.join()));
   };
@@ -90,7 +90,7 @@ function errorLine(reply: RecordedMessage | null) {
 /** Whether a server has been running from a step to the end. */
 function runsSince(courses: readonly Course[], id: NodeId, step: StepIndex): boolean {
   const server = courses.find(({ servers }) => servers.has(id))?.servers.get(id);
-  return server !== undefined && server.isUp && server.booted.step < step;
+  return server?.isUp === true && server.booted.step < step;
 }
 
 const controllersIn = (courses: readonly Course[]) =>

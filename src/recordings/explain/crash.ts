@@ -15,14 +15,21 @@ function framesIn(lines: readonly string[]): CodePlace[] {
     if (path === undefined || FOREIGN.test(path)) return [];
     const name = (lines[i - 1] ?? '').replace(/\([^()]*\)$/, '').replace(/^.*\/|\.(func|gowrap)\d[.\d]*$|[(*)]/g, '');
     const file = path.split(/[/\\]/).slice(-2).join('/');
-    return { file, line: Number(line), func: name.trim().split('.').slice(1).join('.'), hash: null, from: null };
+    // The recorder renames the functions that it wraps.
+    const func = name
+      .trim()
+      .split('.')
+      .slice(1)
+      .join('.')
+      .replace(/\btraced(?=[A-Z])/, '');
+    return { file, line: Number(line), func, hash: null, from: null };
   });
 }
 
 /** The two accesses of a race, or the innermost frames of a panic. */
 function placesIn({ said, message = '' }: LabVerdict, isRace: boolean): CodePlace[] {
   const frames = framesIn(said);
-  if (!isRace) return frames.slice(0, 2);
+  if (!isRace) return frames.filter(({ func }, i) => i === 0 || func !== frames[i - 1]?.func).slice(0, 2);
   const named = [...message.matchAll(/ at (\S+\.go):(\d+)/g)].map(([, file = '', line]) => {
     const inFile = frames.filter((frame) => frame.file.endsWith(`/${file}`));
     const unseen = { file: inFile[0]?.file ?? file, line: Number(line), func: '', hash: null, from: null };

@@ -42,7 +42,9 @@ export function whyNoLeader(course: Course, from: Tick, hasLogs: boolean): Clue[
   if (!first) return found;
   const outcomes = groupsOf(ballots, ({ outcome }) => outcome).map((same) => [same[0].outcome, same.length] as const);
   const facts = { code: 'elections-fail', elections: elections.length, span: time.span, outcomes } as const;
-  return [...found, symptom(facts, first, [first.node], [first.code])];
+  const refusal = ballots.find(({ outcome }) => outcome === 'refused' || outcome === 'unfounded')?.request;
+  const code = refusal?.answer ? [pointerOfMessage(refusal.answer, 'voteGranted'), sender(refusal)] : [first.code];
+  return [...found, symptom(facts, refusal?.answer ? sending(refusal.answer) : first, [first.node], code)];
 }
 
 /** Whom each server has voted for in each term, by its messages. */

@@ -213,11 +213,11 @@ describe('a crash points to the program’s own lines', () => {
       'panic: boom',
       'panic',
       '\t/usr/lib/go/src/runtime/panic.go:7',
-      '6.824/raft.(*Raft).ticker.func1()',
+      '6.824/raft.(*Raft).tracedStart.func1()',
       '\traft/raft.go:12',
     ];
     expect(explained(smallRun(), 'panic: boom', { said }).cause?.code).toMatchObject([
-      { did: 'failed', place: { file: 'raft/raft.go', line: 12, func: 'Raft.ticker' } },
+      { did: 'failed', place: { file: 'raft/raft.go', line: 12, func: 'Raft.Start' } },
     ]);
   });
 

@@ -132,7 +132,7 @@ const INQUIRIES: Readonly<Record<Failure, (run: Run) => Inquiry>> = {
   'log-too-large': (run) => ({ causes: run.recording.untold.includes('logs') ? [] : whyLogIsLong(run.rafts) }),
   'snapshot-too-large': (run) => ({ causes: largestState(run.recording.steps, run.end) }),
   'too-much-memory': (run) => ({ causes: largestState(run.recording.steps, run.end) }),
-  panic: (run) => ({ causes: crashClues(run.verdict, false, run.end) }),
+  panic,
   'data-race': (run) => ({ causes: crashClues(run.verdict, true, run.end) }),
   // Whatever the test wanted, a cluster that stands still may be why. Only a deadlock surely is.
   unknown: (run) => {
@@ -168,6 +168,14 @@ function wrongAnswer(run: Run): Inquiry {
   return { causes, signs: [...service.signs, ...logs.signs] };
 }
 
+/** A wrong index just before is why the program has read outside a list. */
+function panic({ verdict, findings, end }: Run): Inquiry {
+  const isOutside = [verdict.message, ...verdict.said].some((text) => text?.includes('out of range'));
+  const isRecent = (first: Finding) => [first, ...first.later].some(({ at }) => at >= end.at - LONG);
+  const indexes = findings.filter((one) => isOutside && one.kind === 'rule' && has(one, 'panic') && isRecent(one));
+  return { causes: [...indexes, ...crashClues(verdict, false, end)] };
+}
+
 const requestsIn = ({ rafts, calls }: Run) => [...rafts.flatMap(({ requests }) => requests), ...calls.requests];
 
 /** When the test began to hand in its last commands, which it does all at once. */
@@ -187,7 +195,9 @@ function slow(run: Run): Inquiry {
   return { causes: isRetrying ? [...changes, ...time] : [...time, ...changes] };
 }
 
-const isMoving = ({ calls, end }: Run) =>
+/** Clients get answers up to the end, and it wasn't the computer's time that ran out. */
+const isMoving = ({ calls, end, verdict }: Run) =>
+  !/real time|processor time/.test(testMessage(verdict).message ?? '') &&
   calls.operations.some(({ at, operation }) => at > end.at - WINDOW && operation.end);
 
 const locksIn = ({ stacks, recording }: Run): Clue[] => (stacks ? lockClues(stacks, recording.steps) : []);

@@ -10,7 +10,7 @@ const OUTCOMES: Readonly<Record<VoteOutcome, string>> = {
   voted: 'refused because the vote was given to another',
   'old-term': 'refused for an old term',
   unfounded: 'refused for no reason in Figure 2',
-  refused: 'refused',
+  refused: 'refused although the vote was free, perhaps for the log',
   unanswered: 'not answered',
 };
 
