@@ -4,7 +4,7 @@ import type { GroupId } from '../model/ids.ts';
 import { gidsOf } from '../model/shard.ts';
 import { clerksOf, type World } from '../model/world.ts';
 import { groupsTitle, shardsText } from './groupWords.ts';
-import { count, listed, plural, sentences } from './richText.ts';
+import { capital, count, listed, plural, sentences } from './richText.ts';
 import { groupsBehind, holdingsOf } from './shardSummary.ts';
 import type { Situation } from './situation.ts';
 
@@ -19,7 +19,7 @@ export function recordedShardSituation(world: World): Situation {
   const config = configsOf(world).at(-1);
   const gids = (world.ghost.services?.groups ?? []).filter((gid) => groupMachine(world, gid)?.kind === 'shardKv');
   const owners = (config ? gidsOf(config) : []).map(
-    (gid) => `${gid} owns ${count(config?.shards.filter((owner) => owner === gid).length ?? 0, 'shard')}`,
+    (gid) => `group ${gid} owns ${count(config?.shards.filter((owner) => owner === gid).length ?? 0, 'shard')}`,
   );
   const down = gids.filter((gid) => !hasRunningMajority(world, gid) && config?.shards.includes(gid));
   const behind = config ? groupsBehind(world, config).filter((gid) => gids.includes(gid) && follows(world, gid)) : [];
@@ -35,7 +35,7 @@ export function recordedShardSituation(world: World): Situation {
       behind.length > 0 &&
         plural(behind.length, `${groupsTitle(behind)} is behind.`, `${groupsTitle(behind)} are behind.`),
       shards.length > 0 && `The move of ${shardsText(shards)} isn’t over.`,
-      down.length + behind.length + shards.length === 0 && owners.length > 0 && `Group ${listed(owners)}.`,
+      down.length + behind.length + shards.length === 0 && owners.length > 0 && `${capital(listed(owners))}.`,
       waiting > 0 && plural(waiting, '1 client waits for an answer.', `${waiting} clients wait for an answer.`),
     ),
   };

@@ -28,7 +28,8 @@ export function checkQueries({ recording, groupOf }: Study, { claims, rules }: R
     // A reply may be overtaken, so only one that arrived before the query was sent shows what the server had.
     const isKnown = answered > asked || (had !== undefined && had.num >= asked && answers.sentStep > had.step);
     if (answered > (had?.num ?? -1)) newest.set(from, { num: answered, step: told.message.arrivedStep ?? 0 });
-    if (asked < 0 || answered === asked || !isKnown || latest.get(to) !== answers) continue;
+    // One struct may serve for all requests. Then that of a join has a number, too, which is 0.
+    if (asked <= 0 || answered === asked || !isKnown || latest.get(to) !== answers) continue;
     claims.push({
       kind: 'rule',
       step: sentStep,

@@ -57,6 +57,11 @@ describe('a configuration', () => {
       trace.call(A, to, 'Query', { Num }, { Config: { Num: answered, Shards: [100, 100] } });
     const asked = () => query(moving(), 0, -1, 2);
     expect(query(query(query(asked(), 0, 1, 1), 0, 9, 2), 1, 2, 1).found()).toEqual([]);
+    expect(
+      moving()
+        .call(A, 0, 'Do', { Kind: 'Join', Num: 0 }, { Config: { Num: 2, Shards: [100] } })
+        .found(),
+    ).toEqual([]);
     expect(query(asked(), 0, 1, 2).found()).toEqual(['rule wrong-config-answered']);
     expect(query(asked(), 0, 2, 1).found()).toEqual(['rule wrong-config-answered']);
   });

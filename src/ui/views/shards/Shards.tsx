@@ -51,7 +51,7 @@ function Store({ world }: { readonly world: World }) {
   const isRecorded = world.ghost.services !== undefined;
   const clerk = isRecorded ? null : isUp ? picked : adminOf(world);
   return (
-    <div className="shards">
+    <div className={isRecorded ? 'shards recorded' : 'shards'}>
       <div className="shards-main">
         {isRecorded ? null : <Controls world={world} rows={rows} clerk={clerk} onClerk={setPicked} />}
         <ShardTable
