@@ -1,6 +1,7 @@
 // Holds a server's own fields against what it sends. A message says of its sender's term, vote, commit index and log what the right
 // field must say, too, so that a wrong one is found out, whatever it is called.
 import { argsOf, type Chosen, methodKinds, SERVER, type Tally } from './fields.ts';
+import { bringsSnapshot } from './messageFields.ts';
 import { candidates } from './names.ts';
 import { createNumberingEvidence, NO_SHIFT, type Numbering, type Shift } from './numbering.ts';
 import type { MessageKind } from './recording.ts';
@@ -83,8 +84,8 @@ export function* weigh(
     }
     if (kind === 'RequestVote') for (const field of votes) tally(`votedFor=${field}`, intAt(own, field) === meOf(from));
     const included = intAt(args, chosen.lastIncludedIndex);
-    if (included !== undefined) numbering.snapshot(included);
-    if (kind !== 'AppendEntries') return;
+    if (included !== undefined && included > 0) numbering.snapshot(included);
+    if (kind !== 'AppendEntries' || bringsSnapshot(args, chosen)) return;
     const commit = intAt(args, chosen.leaderCommit);
     if (commit !== undefined) {
       for (const field of commits) tally(`commitIndex=${field}`, intAt(own, field) === commit);

@@ -6,13 +6,19 @@ import { type Shift, shifted } from './numbering.ts';
 import type { RecordedFields } from './recording.ts';
 import { boolAt, entriesAt, type Fields, intAt } from './values.ts';
 
+/** An AppendEntries that brings a snapshot, which goes beyond its prevLogIndex. It's taken for an InstallSnapshot. */
+export function bringsSnapshot(args: Fields, fields: Chosen): boolean {
+  const prevLogIndex = intAt(args, fields.prevLogIndex);
+  return prevLogIndex !== undefined && (intAt(args, fields.lastIncludedIndex) ?? 0) > Math.max(0, prevLogIndex);
+}
+
 export function requestFields(
   args: Fields,
   fields: Chosen,
   shift: Shift,
   entryOf: (entry: number, index: LogIndex) => Entry,
 ): RecordedFields {
-  const prevLogIndex = shifted(intAt(args, fields.prevLogIndex), shift.log);
+  const prevLogIndex = bringsSnapshot(args, fields) ? undefined : shifted(intAt(args, fields.prevLogIndex), shift.log);
   const runs = entriesAt(args, fields.entries);
   const entries: Entry[] = [];
   if (runs && prevLogIndex !== undefined) {

@@ -120,6 +120,8 @@ const RULES = {
       { has: /./, types: LIST },
     ],
     leaderCommit: [{ has: /commit/, types: INT }],
+    // Some programs send their snapshots in this request.
+    lastIncludedIndex: SNAPSHOT_INDEX,
   },
   AppendEntriesReply: {
     term: TERM,

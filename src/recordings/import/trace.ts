@@ -12,7 +12,7 @@ import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD } from './heldLog.ts';
 import { createImpliedLogs } from './impliedLogs.ts';
 import { addLine, noLines } from './importer.ts';
-import { replyFields, requestFields } from './messageFields.ts';
+import { bringsSnapshot, replyFields, requestFields } from './messageFields.ts';
 import { heldLogOf, type LogReading, type Shift, shifted } from './numbering.ts';
 import { createUnanswered } from './oneWay.ts';
 import { type Places, placesByMeaning } from './places.ts';
@@ -163,7 +163,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
   function call({ t, line, id, from, to, m, args, at, isOneWay }: TraceLine & { e: 'call' }): void {
     const fields = chosen(argsOf(m));
     const isTrial = boolAt(args, fields.preVote) === true;
-    const kind = isTrial ? 'PreVote' : (kinds.get(m) ?? 'Other');
+    const kind = isTrial ? 'PreVote' : bringsSnapshot(args, fields) ? 'InstallSnapshot' : (kinds.get(m) ?? 'Other');
     const told = requestFields(args, fields, shift, entryOf);
     if (kind === 'Other') addLine(foreign, line);
     else if (told.term === undefined) addLine(termless, line);

@@ -171,6 +171,14 @@ describe('a snapshot', () => {
     expect(codesOf(sendSnapshot(trace, 1).add(restore(1)).verdict(true))).toEqual([]);
   });
 
+  it('may come in an AppendEntries, with the entries after it', () => {
+    const trace = withSnapshot();
+    const args = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: { '@': '4' }, Snapshot: { Index: 2, Term: 1 } };
+    const id = trace.call(0, 2, 'AppendEntries', { ...args, LeaderCommit: 3 });
+    trace.state(2, { ...logOf(4), lastIncludedIndex: 2 }).reply(id, YES);
+    expect(infoOf(trace)).toMatchObject({ findings: [], checked: expect.arrayContaining(['snapshots']) });
+  });
+
   it('may not drop confirmed entries', () => {
     expect(codesOf(sendSnapshot(withSnapshot(), 1).state(1, EMPTY).verdict(true))).toEqual(['rule tail-dropped']);
   });
