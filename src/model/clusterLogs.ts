@@ -72,7 +72,7 @@ export interface LoggedElection {
   readonly sign: ElectionSign;
   /** The member that the sign is about. */
   readonly about: MemberId | null;
-  /** The lines that show the sign, then those that show the election. */
+  /** The lines that show the sign and the election, member by member. Who shows the sign comes first. */
   readonly evidence: readonly LogLine[];
 }
 

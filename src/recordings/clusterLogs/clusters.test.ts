@@ -41,6 +41,7 @@ const FORMS: Readonly<Record<string, (logs: Logs) => Logs>> = {
   'with the newest line first': (logs) => logs.map((lines) => lines.toReversed()),
   'rotated, with an overlap': (logs) =>
     logs.flatMap((lines) => [lines.slice(lines.length / 2), lines.slice(0, lines.length / 2 + 5)]),
+  'copied from a web page': each(({ line }) => `> ${line.replaceAll(' ', '\u00a0')}`),
   'from journalctl': merged(({ line, iso, member }) => `${syslogTime(iso)} ${member}.lan server[812]: ${line}`),
   'from journalctl -o json': merged(({ line, ms, member }) =>
     JSON.stringify({ __REALTIME_TIMESTAMP: `${Math.round(ms * 1000)}`, _HOSTNAME: member, _PID: '7', MESSAGE: line }),
@@ -83,7 +84,7 @@ describe.each(Object.entries(HAPPENED))('the logs of %s', (name, happened) => {
   it('are cited word for word, with their own times', () => {
     for (const { evidence, time } of whole.elections) {
       for (const { file, line, text } of evidence) expect(logs[Number.parseInt(file, 10)]?.[line - 1]).toBe(text);
-      expect(evidence.at(-1)?.text).toContain(time);
+      expect(evidence.map(({ text }) => text).join()).toContain(time);
     }
   });
 

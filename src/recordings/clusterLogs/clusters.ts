@@ -175,7 +175,11 @@ function logged(election: Election, system: LogSystem, size: number): LoggedElec
     ...standing.flatMap((told) => (told && candidate ? [[candidate.member, told] as const] : [])),
     ...(outcome ? [[outcome.writer, outcome.told] as const] : []),
   ];
-  const evidence = [...new Map(all.map(([member, told]) => [told, member]))];
+  const byWriter = groupBy(
+    [...new Map(all.map(([member, told]) => [told, member]))],
+    ([{ file }, member]) => `${file} ${member}`,
+  );
+  const evidence = [...byWriter.values()].flatMap((own) => own.sort(([a], [b]) => a.line - b.line));
   return {
     term,
     firstTerm: oldTerm === null ? null : oldTerm + 1,

@@ -53,8 +53,9 @@ export function pickLogLines(file: string): LogPicker {
   }
 
   return {
-    line(raw, line) {
-      // Copying from a terminal or a log viewer can lose the line ends.
+    line(copied, line) {
+      // Copying from a web page or a terminal can bring no-break spaces, and lose the line ends.
+      const raw = copied.includes('\u00a0') ? copied.replaceAll('\u00a0', ' ') : copied;
       if (!raw.includes('}{"')) pick(raw, line);
       else for (const part of raw.split(/(?<=\})(?=\{")/)) pick(part, line);
     },

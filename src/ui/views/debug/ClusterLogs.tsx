@@ -116,7 +116,8 @@ interface LeadersProps {
 function Leaders({ cluster, shown, chosen, choose }: LeadersProps) {
   const nameOf = memberNamer(cluster);
   return (
-    <table className="leaders" aria-label="Who led in which term">
+    <table className="leaders">
+      <caption className="muted">Who led in which term</caption>
       <tbody>
         {cluster.members.map(({ id, name, files }) => (
           <tr key={id}>
@@ -189,8 +190,12 @@ function Election({ election, nameOf, isOpen, toggle }: ElectionProps) {
 function Evidence({ shown: { file, line, text }, writer }: { readonly shown: LogLine; readonly writer: string }) {
   const [excerpt, setExcerpt] = useState<LogExcerpt | null>(null);
   const { first, lines } = excerpt ?? { first: line, lines: [text] };
+  const item = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (excerpt) item.current?.scrollIntoView({ block: 'nearest' });
+  }, [excerpt]);
   return (
-    <div className="evidence">
+    <div ref={item} className="evidence">
       <p className="muted">
         {writer} ·{' '}
         <button

@@ -69,7 +69,7 @@ export default function Debug() {
           Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.
         </p>
         <p className="muted">
-          Running etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why there was an election.
+          An election in etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why.
         </p>
       </div>
     </main>
