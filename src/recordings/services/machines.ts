@@ -8,7 +8,7 @@ import { listsBy } from './lists.ts';
 import { fieldName, type Look, segmentsOf } from './looks.ts';
 import type { Shards } from './shards.ts';
 import type { Study } from './study.ts';
-import { shownText } from './texts.ts';
+import { briefText, shownText } from './texts.ts';
 
 /** The struct after a look. */
 export function stateAfter(before: ServiceState | undefined, { index, changes }: Look): ServiceState {
@@ -47,7 +47,7 @@ export function machineAfter(study: Study, before: MachineState, had: KvState['d
     if (key === null) continue;
     isChanged = true;
     if (after === undefined) data.delete(key);
-    else data.set(key, shownText(after));
+    else data.set(key, briefText(after));
   }
   if (before.kind === 'kv') return isChanged ? kvOf(Object.fromEntries(data)) : before;
   if (before.kind !== 'shardKv' || !study.shards || look.changes.length === 0) return before;

@@ -40,6 +40,13 @@ export function shownText(value: unknown): string {
   return textOfValue(value).replace(/…(\d+)#[0-9a-f]{1,8}$/, '… ($1 bytes)');
 }
 
+/** A value where there is little room. Of a shortened one, only its length tells how far a server has come: `…134B`. */
+export function briefText(value: unknown): string {
+  const text = textOfValue(value);
+  const id = SHORTENED.exec(text)?.[1];
+  return id === undefined ? text : `…${id.split('#')[0]}B`;
+}
+
 /** The plain values in a struct, at any depth. */
 export function leavesOf(value: unknown): unknown[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
