@@ -3485,6 +3485,9 @@ func ownerOfChannel(applyCh interface{}) (*recording, *server) {
 // CondInstallSnapshot agrees.
 func Apply(applyCh, message interface{}, asksFirst bool) {
 	t, s := ownerOfChannel(applyCh)
+	if t != nil && s == nil && t.isReplaced(applyCh) && mayPause() {
+		discardAll(reflect.ValueOf(applyCh))
+	}
 	m := reflect.Indirect(reflect.ValueOf(message))
 	if s == nil || m.Kind() != reflect.Struct {
 		return
@@ -3511,6 +3514,28 @@ func Apply(applyCh, message interface{}, asksFirst bool) {
 	case isCommand:
 		t.apply(s, index, m.FieldByName("Command"))
 	}
+}
+
+// isReplaced says whether a channel belongs to an earlier life of a server, under Raft's own tests.
+func (t *recording) isReplaced(applyCh interface{}) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	old := t.owners[reflect.ValueOf(applyCh).Pointer()]
+	for _, s := range t.servers {
+		if old != nil && old.service == nil && s.n == old.n && s != old {
+			return true
+		}
+	}
+	return false
+}
+
+// discardAll takes the place of the tester's applier, and doesn't return. The testers take what an earlier life applies for the work of
+// the new one, and say "apply out of order". No Raft can prevent that, and a pause before its send would make it common.
+func discardAll(applyCh reflect.Value) {
+	for isOpen := true; isOpen; {
+		_, isOpen = applyCh.Recv()
+	}
+	runtime.Goexit()
 }
 
 // tookOffer says whether the next command's index shows that the service has taken the snapshot before it.
@@ -5856,6 +5881,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Call records a message and its reply. It appends "#id" to the name of the method, so that Dispatch knows the id.
@@ -5871,7 +5897,13 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	}
 	r := t.beginCall(clientEnd, method, args)
 	if r == nil {
-		return send(method)
+		networkDelay()
+		defer networkDelay()
+		if t.isFromCrashedRaft(clientEnd, method) {
+			time.Sleep(lostCallTakes)
+			return false
+		}
+		return call(method)
 	}
 	ok := send(method + "#" + strconv.Itoa(r.id))
 	t.mu.Lock()
@@ -5879,6 +5911,23 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	t.endRPC(r, ok)
 	t.noteCause(r)
 	return ok
+}
+
+// lostCallTakes is labrpc's mean time for a call over a closed end.
+const lostCallTakes = 50 * time.Millisecond
+
+// isFromCrashedRaft says whether a call of a crashed Raft would get through. Since 2025, the tester opens such ends again whenever it
+// connects all servers. The message is then lost, as in the earlier editions: the trace could show only its effects.
+func (t *recording) isFromCrashedRaft(clientEnd interface{}, method string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	e := t.ends[clientEnd]
+	return e != nil && e.up && e.carriesRafts(method) && !e.from.up
+}
+
+// carriesRafts says whether a call over this end is one of Raft's own.
+func (e *end) carriesRafts(method string) bool {
+	return e.from != nil && (e.from.service == nil || strings.HasPrefix(method, "Raft."))
 }
 
 // beginCall returns nil for a call that isn't recorded.
@@ -5893,7 +5942,7 @@ func (t *recording) beginCall(clientEnd interface{}, method string, args interfa
 	if p := currentProcess(); p != nil && from == nil {
 		from, op = t.serverOf(p), p.operation
 	}
-	isRafts := e.from != nil && (from.service == nil || strings.HasPrefix(method, "Raft."))
+	isRafts := e.carriesRafts(method)
 	late := from != nil && !from.up
 	if late && isRafts {
 		t.callsAfterCrash++

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Call records a message and its reply. It appends "#id" to the name of the method, so that Dispatch knows the id.
@@ -21,7 +22,13 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	}
 	r := t.beginCall(clientEnd, method, args)
 	if r == nil {
-		return send(method)
+		networkDelay()
+		defer networkDelay()
+		if t.isFromCrashedRaft(clientEnd, method) {
+			time.Sleep(lostCallTakes)
+			return false
+		}
+		return call(method)
 	}
 	ok := send(method + "#" + strconv.Itoa(r.id))
 	t.mu.Lock()
@@ -29,6 +36,23 @@ func Call(clientEnd interface{}, method string, args interface{}, call func(meth
 	t.endRPC(r, ok)
 	t.noteCause(r)
 	return ok
+}
+
+// lostCallTakes is labrpc's mean time for a call over a closed end.
+const lostCallTakes = 50 * time.Millisecond
+
+// isFromCrashedRaft says whether a call of a crashed Raft would get through. Since 2025, the tester opens such ends again whenever it
+// connects all servers. The message is then lost, as in the earlier editions: the trace could show only its effects.
+func (t *recording) isFromCrashedRaft(clientEnd interface{}, method string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	e := t.ends[clientEnd]
+	return e != nil && e.up && e.carriesRafts(method) && !e.from.up
+}
+
+// carriesRafts says whether a call over this end is one of Raft's own.
+func (e *end) carriesRafts(method string) bool {
+	return e.from != nil && (e.from.service == nil || strings.HasPrefix(method, "Raft."))
 }
 
 // beginCall returns nil for a call that isn't recorded.
@@ -43,7 +67,7 @@ func (t *recording) beginCall(clientEnd interface{}, method string, args interfa
 	if p := currentProcess(); p != nil && from == nil {
 		from, op = t.serverOf(p), p.operation
 	}
-	isRafts := e.from != nil && (from.service == nil || strings.HasPrefix(method, "Raft."))
+	isRafts := e.carriesRafts(method)
 	late := from != nil && !from.up
 	if late && isRafts {
 		t.callsAfterCrash++
