@@ -42,9 +42,11 @@ const RULES = {
     ],
     role: [
       {
-        has: /^(state|role|status|identity|(current|server|node|raft|peer|election)(state|role|status)|(is)?leader)$/,
+        has: /^(state|role|status|identity|(current|server|node|raft|peer|election)(state|role|status)|isleader)$/,
         types: ['text', 'int', 'bool'],
       },
+      // As a number, it tells who leads.
+      { has: /^leader$/, types: BOOL },
       { has: /role|state|status|identity/, types: ['text', 'int', 'bool'] },
     ],
     log: [

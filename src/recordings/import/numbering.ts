@@ -54,6 +54,10 @@ interface Guess extends Pick<Numbering, 'by' | 'field'> {
   readonly sent: WholeAndCut<readonly [Tally, Tally]>;
   /** By `plus`: how often a cut left the last entry at its index. It decides if no request shows a cut log. */
   readonly kept: [number, number];
+  /** Its values while the log is cut. */
+  readonly cuts: Set<number>;
+  /** A cut has put an entry at the front that no log had before. */
+  hasNewHead: boolean;
 }
 
 export interface NumberingEvidence {
@@ -84,6 +88,8 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
       [tally(), tally()],
     ],
     kept: [0, 0],
+    cuts: new Set(),
+    hasNewHead: false,
   });
   const guesses = [
     ...candidates('entry', 'index', shapes.get(ENTRY) ?? new Map()).map((field) => guess('entry', field)),
@@ -95,10 +101,19 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
   /** The first entries of logs. */
   const heads = new Set<number>();
   let hasPlaceholder = null as boolean | null;
+  /** The highest number of an entry in any log so far. */
+  let newest = 0;
 
   function valueFor({ by, field }: Guess, fields: Fields, log: readonly EntryRun[]): number | undefined {
     if (by === 'entry') return intAt(entries[log[0]?.[0] ?? -1], field);
     return field === null ? 0 : intAt(fields, field);
+  }
+
+  /** The first place of a cut log has always had the index after a snapshot's, and a real entry in it. */
+  function isAfterSnapshots({ cuts, hasNewHead }: Guess, plus: number): boolean {
+    const isAfter = (value: number) => snapshots.has(value + plus - 1);
+    const isAt = (value: number) => snapshots.has(value + plus);
+    return !hasNewHead && [...cuts].every(isAfter) && ![...cuts].every(isAt);
   }
 
   function numberingBy(one: Guess): { numbering: Numbering; agreed: number; all: number } {
@@ -113,7 +128,14 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
     // After a cut, the first entry has the snapshot's index if it is a placeholder, and the next one if not.
     const indexes = by === 'entry' ? [...heads].map((head) => intAt(entries[head], field) ?? 0) : [];
     const votes = indexes.reduce((sum, i) => sum + Number(snapshots.has(i)) - Number(snapshots.has(i - 1)), 0);
-    const isLater = by === 'entry' ? (votes === 0 ? was : votes > 0) : cut === whole ? was : cut < whole;
+    const isLater =
+      by === 'entry'
+        ? votes === 0
+          ? was
+          : votes > 0
+        : cut === whole
+          ? was && !isAfterSnapshots(one, cut)
+          : cut < whole;
     const numbering: Numbering = { by, field, start, plus: [whole, cut], hasPlaceholder: [was, isLater] };
     return { numbering, agreed: a.agreed + b.agreed, all: a.agreed + a.differed + b.agreed + b.differed };
   }
@@ -123,9 +145,13 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
       // The first look at a new server: its log is empty, so whatever is in it stands for "nothing yet".
       hasPlaceholder ??= log.length > 0;
       if (log[0]) heads.add(log[0][0]);
+      const isNewHead = (log[0]?.[0] ?? 0) > newest;
+      for (const [, last] of log) newest = Math.max(newest, last);
       for (const one of guesses) {
         const value = valueFor(one, fields, log);
         one.start ??= value;
+        if (value !== undefined && value !== one.start) one.cuts.add(value);
+        if (isNewHead && before && valueFor(one, before.fields, before.log) !== value) one.hasNewHead = true;
         if (!before || one.by === 'entry' || value === undefined || log.at(-1)?.[1] !== before.log.at(-1)?.[1])
           continue;
         if (value === one.start || valueFor(one, before.fields, before.log) !== one.start) continue;

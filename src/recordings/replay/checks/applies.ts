@@ -29,6 +29,8 @@ interface Service {
   isOwed: boolean;
   /** The index of the snapshot with which it has started. */
   startsAfter: LogIndex;
+  /** The lastApplied with which its Raft has started. */
+  resumesAfter: LogIndex;
   /** The look at which the log's snapshot got ahead of it. */
   overtaken: Look | null;
 }
@@ -39,7 +41,9 @@ export function applyChecks(watch: Watch): RaftCheck {
   const { recording, knows, isExact, server, broken, checked } = watch;
   const { verdict, hasGaps, steps } = recording;
   const hasRestores = steps.some(({ kind }) => kind === 'restored');
+  const hasClients = steps.some(({ kind }) => kind === 'began');
   const isSeenByTester = testSaid(watch, /out of order|expected index/i);
+  const complaint = /server (\d+) .*expected index (\d+), got (\d+)/.exec(verdict?.message ?? '');
   const applied = new Map<
     LogIndex,
     { readonly value: string; readonly by: NodeId; readonly at: Tick; readonly line: CodePointer | null }
@@ -63,6 +67,7 @@ export function applyChecks(watch: Watch): RaftCheck {
       skipped: new Set<LogIndex>(),
       isOwed: false,
       startsAfter: 0,
+      resumesAfter: 0,
       overtaken: null,
     };
     services.set(id, fresh);
@@ -124,7 +129,13 @@ export function applyChecks(watch: Watch): RaftCheck {
       isConsequence: true,
     };
     const isOdd = verdict?.passed !== true && !isExact && (hasRestores || !isOwed);
-    watch.report(moment, claim, () => (isStopped() || isProven() ? 'rule' : isOdd ? 'hint' : null));
+    // A Raft may save lastApplied if its service keeps what it has got, as the older testers of Raft do.
+    const isResumed = service.last === null && index === service.resumesAfter + 1;
+    const isHarmless = isResumed && (verdict?.passed === true || !hasClients);
+    watch.report(moment, claim, () => {
+      if (isStopped()) return 'rule';
+      return isProven() ? (isHarmless ? 'hint' : 'rule') : isOdd ? 'hint' : null;
+    });
   }
 
   function repeated(moment: Moment, { node, index }: Applying, last: LogIndex): void {
@@ -163,7 +174,10 @@ export function applyChecks(watch: Watch): RaftCheck {
     const taken = offered.findLast((one) => one.index >= index && one.index <= base);
     if (taken) return behind(moment, told, taken.index, pointerOf(taken));
     if (last === null && offered.length === 0) {
-      // In the labs, a service that starts has nothing but its own snapshot.
+      // In the labs, a service that starts has nothing but its own snapshot. Only the tester knows for sure which that is.
+      const [n, expected = index, got] = complaint?.slice(1).map(Number) ?? [];
+      if (service.isOwed && node === `n${n}` && got === index && expected < index)
+        return skipped(moment, told, logIndex, expected);
       if (!knows.log || !isExact || !server(node).look.isSeen || logIndex !== index) return;
       if (index <= service.startsAfter) behind(moment, told, service.startsAfter, null);
       else if (index > Math.max(base, snapshots.get(node) ?? 0) + 1) skipped(moment, told, logIndex, base + 1);
@@ -225,7 +239,8 @@ export function applyChecks(watch: Watch): RaftCheck {
       if (kind === 'InstallSnapshot') serviceOf(to).isOwed = true;
     },
     changed(_, old, now) {
-      if (!old.isSeen) serviceOf(now.node).startsAfter = now.log.base;
+      if (!old.isSeen)
+        Object.assign(serviceOf(now.node), { startsAfter: now.log.base, resumesAfter: now.lastApplied ?? 0 });
       const isCut = now.log.base > (old.isSeen ? old.log.base : 0);
       if (isCut && now.log.base > serviceOf(now.node).highest) serviceOf(now.node).overtaken = now;
     },

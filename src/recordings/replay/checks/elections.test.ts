@@ -69,7 +69,26 @@ describe('a candidate’s description of its log', () => {
   });
 });
 
+describe('a leader’s request after it has stepped down', () => {
+  it('is told apart by the role, and not by a field that names the leader', () => {
+    const trace = smallRun().state(0, { currentTerm: 2, votedFor: -1, state: 'Follower' }).save(0);
+    trace.append(0, 1, { term: 2, prev: 1, prevTerm: 1, commit: 1 });
+    for (const line of trace.lines)
+      if (line.e === 'state') Object.assign(line, { is: { leader: 0, ...(line.is as object) } });
+    expect(codesOf(trace)).toEqual(['rule acts-without-leading']);
+  });
+});
+
 describe('a second vote', () => {
+  it('for the same candidate is right, even when the voter has got its entries since', () => {
+    const trace = smallRun().elect(1, 2, [2], X);
+    const y = trace.entry(2, 'y');
+    trace.state(1, logOf('1-2', y)).save(1);
+    const id = trace.append(1, 2, { term: 2, prev: 1, prevTerm: 1, log: `${y}`, commit: 1 });
+    trace.state(2, logOf('1-2', y)).save(2).reply(id, { Term: 2, Success: true });
+    expect(codesOf(trace.vote(1, 2, 2, X))).toEqual([]);
+  });
+
   it('points to the line that cleared the first', () => {
     const trace = stand(smallRun().elect(1, 2, [2], X), 0, 2);
     trace.add({ e: 'state', n: 2, is: { votedFor: -1 }, line: 42 }).vote(0, 2, 2, X);

@@ -21,8 +21,8 @@ export function logChangeChecks(watch: Watch): RaftCheck {
   /** Entries that agree with it. An entry is one object wherever it is, and is sent many times. */
   const agreeing = new WeakSet<Entry>();
 
-  /** Log Matching: an index and a term name one entry, whoever has it. */
-  function compare(place: Place, by: NodeId, entries: readonly Entry[]): void {
+  /** Log Matching: an index and a term name one entry, whoever has it. `follower`: to whom they are sent. */
+  function compare(place: Place, by: NodeId, entries: readonly Entry[], follower?: NodeId): void {
     for (const entry of entries) {
       const { index, term, op } = entry;
       if (agreeing.has(entry) || op.type === 'untold' || term === 0) continue;
@@ -31,7 +31,12 @@ export function logChangeChecks(watch: Watch): RaftCheck {
       places.set(`${index}@${term}`, known);
       checked('log-matching');
       if (isSameEntry(known.entry, entry)) agreeing.add(entry);
-      else {
+      else if (follower && isWhole && index <= server(by).look.log.base) {
+        // The leader's snapshot has replaced this entry, so requests.ts can't compare it.
+        const facts = { code: 'other-entries-sent', node: by, follower, index, own: known.entry, sent: entry } as const;
+        broken(place, { facts, nodes: [by, follower], index }, isNumbered);
+        return;
+      } else {
         const other = { other: known.by, otherOp: known.entry.op };
         const facts = { code: 'two-commands-in-one-place', node: by, term, index, op, ...other } as const;
         const code = [line, known.line];
@@ -76,9 +81,14 @@ export function logChangeChecks(watch: Watch): RaftCheck {
   function firstLost(old: Look, now: Look, keep: LogIndex): LogIndex | null {
     const { node, term } = now;
     const sure = isWhole ? Math.max(watch.confirmed(node, term), knows.commit ? old.commitIndex : 0) : 0;
+    const leader = watch.leaderOf(term);
+    const theirs = leader && server(leader).look.term === term ? server(leader).look.log : null;
     for (let index = Math.max(keep, old.log.base, now.log.base) + 1; index <= lastIndex(old.log); index++) {
       const [was, is] = [termAt(old.log, index), termAt(now.log, index)];
-      if (was === term ? is !== term : index <= sure && is === undefined) return index;
+      if (was === term && is !== term) return index;
+      // An entry that was wrongly confirmed has to go, with all that follow it.
+      if (theirs && (watch.termIn(theirs, index) || was) !== was) return null;
+      if (index <= sure && is === undefined) return index;
     }
     return null;
   }
@@ -122,7 +132,8 @@ export function logChangeChecks(watch: Watch): RaftCheck {
 
   return {
     changed: (_, old, now, is) => is.log && knows.log && changed(old, now, is.log),
-    sent: (moment, { kind, from, told }) => kind === 'AppendEntries' && compare(moment, from, told.entries ?? []),
+    sent: (moment, { kind, from, to, told }) =>
+      kind === 'AppendEntries' && compare(moment, from, told.entries ?? [], to),
   };
 }
 

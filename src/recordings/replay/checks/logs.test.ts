@@ -65,6 +65,14 @@ describe('a follower', () => {
     expect(codesOf(trace)).toEqual(['rule conflict-kept']);
   });
 
+  it('may delete a conflicting entry that it has wrongly confirmed', () => {
+    const trace = diverged();
+    trace.reply(trace.append(1, 0, { ...AFTER_X, term: 2, log: '5' }), { Term: 2, Success: true });
+    const id = trace.append(1, 0, { ...AFTER_X, term: 2, log: '5' });
+    trace.state(0, logOf('1-2')).save(0).reply(id, { Term: 2, Success: false });
+    expect(codesOf(trace)).not.toContain('rule deleted-without-conflict');
+  });
+
   it('that commits past a heartbeat gets a hint, and breaks a rule if the entry differs', () => {
     const same = replicate(replicate(withEntries(1), 1, 2), 2, 2).state(0, { commitIndex: 2 });
     same.elect(0, 2, [1], { index: 2, term: 1 });
@@ -160,6 +168,38 @@ describe('a snapshot', () => {
     expect(infoOf(withSnapshot())).toMatchObject({ findings: [], checked: expect.arrayContaining(['snapshots']) });
   });
 
+  it('may move an offset to the entry after it, and leave no placeholder', () => {
+    const trace = withSnapshot();
+    for (const line of trace.lines) {
+      const { lastIncludedIndex: index, ...rest } = (line.e === 'state' ? line.is : {}) as TraceObject;
+      if (index !== undefined) Object.assign(line, { is: { ...rest, offset: index && Number(index) + 1 } });
+    }
+    expect(infoOf(trace.verdict(true))).toMatchObject({ findings: [], checked: expect.arrayContaining(['snapshots']) });
+  });
+
+  it('has to be sent in place of the entries that it has replaced', () => {
+    const trace = withSnapshot();
+    for (let i = 0; i < 20; i++) trace.append(0, 1, { term: 1, prev: 2, prevTerm: 1, log: '4', commit: 3 });
+    trace.append(0, 2, { ...AFTER_X, log: '4' });
+    expect(codesOf(trace)).toEqual(['rule other-entries-sent']);
+  });
+
+  it('has to reach a service that has just started before the entries after it', () => {
+    const trace = withSnapshot().add({ e: 'crash', n: 2 }).add({ e: 'boot', n: 2, life: 2, of: 3 });
+    trace.state(2, { currentTerm: 1, votedFor: -1, ...logOf('1-2'), lastIncludedIndex: 0, commitIndex: 0 });
+    sendSnapshot(trace, 2).state(2, { ...EMPTY, commitIndex: 2 });
+    const id = trace.append(0, 2, { term: 1, prev: 2, prevTerm: 1, log: '4', commit: 3 });
+    trace
+      .state(2, { ...logOf(4), commitIndex: 3 })
+      .save(2)
+      .reply(id, YES)
+      .add(apply(2, 3));
+    trace.add({ e: 'verdict', verdict: 'fail', message: 'server 2 apply out of order, expected index 1, got 3' });
+    expect(infoOf(trace).explanation?.cause).toMatchObject({
+      facts: { code: 'applied-out-of-order', expected: 1, isSnapshotOwed: true },
+    });
+  });
+
   it('may be installed after the service has got it, or be turned down', () => {
     const trace = sendSnapshot(withSnapshot(), 2)
       .add(restore(2))
@@ -223,6 +263,17 @@ describe('the index of a command', () => {
     expect(codesOf(committed().add({ e: 'apply', n: 0, index: 3, command: 'c2' }))[0]).toBe(
       'rule applied-at-other-index',
     );
+  });
+
+  it.each([
+    [true, 'hint'],
+    [false, 'rule'],
+  ])('goes on after a saved lastApplied (the test passes: %s)', (passes, kind) => {
+    const trace = committed().add({ e: 'crash', n: 1 }).add({ e: 'boot', n: 1, life: 2, of: 3 });
+    trace.state(1, { currentTerm: 1, votedFor: 0, ...logOf('1-3'), commitIndex: 1, lastApplied: 1 });
+    const id = trace.append(0, 1, { ...AFTER_X, prev: 2, commit: 2 });
+    trace.state(1, { commitIndex: 2 }).reply(id, YES).add({ e: 'apply', n: 1, index: 2, command: 'c2' });
+    expect(codesOf(trace.verdict(passes, 'apply out of order'))).toEqual([`${kind} applied-out-of-order`]);
   });
 
   it('may leave out no-ops, or skip them', () => {

@@ -70,6 +70,8 @@ export function voteChecks(watch: Watch): RaftCheck {
     const [own] = ends;
     if (!theirs || !own || !knows.log) return;
     checked('vote-up-to-date');
+    // A request may come again when its sender has won, and has sent the voter new entries.
+    if (leaderOf(term) === request.from && ends.some((end) => end.term === term)) return;
     if (ends.every((end) => isOlder(theirs, end))) {
       const claim: Claim = {
         rule: 'grantVote',
