@@ -13,6 +13,8 @@ export interface Agenda {
   /** Does what is due until `stop`. `busy` returns a promise as long as a server is at work on virtual time. */
   readonly run: (busy: () => Promise<void> | null) => Promise<void>;
   readonly stop: () => void;
+  /** In ms, how long after their time things were done on average. It grows on a machine that is too busy. */
+  readonly lateness: () => number;
 }
 
 interface Due {
@@ -28,6 +30,7 @@ export function createAgenda(isVirtual: boolean): Agenda {
   let began: number | null = null;
   let isStopped = false;
   let wake = () => {};
+  const late = { ms: 0, count: 0 };
   const now = () => (isVirtual || began === null ? clock : performance.now() - began);
 
   function add(due: Due): void {
@@ -69,10 +72,13 @@ export function createAgenda(isVirtual: boolean): Agenda {
         }
         queue.pop();
         clock = next.time;
+        late.ms += now() - next.time;
+        late.count++;
         next.act();
         for (let work = busy(); work; work = busy()) await work;
       }
     },
+    lateness: () => Math.round(late.ms / Math.max(1, late.count)),
     stop() {
       isStopped = true;
       wake();

@@ -93,11 +93,12 @@ export function createClients(
     const result = isOk ? 'ok' : DEFINITE_ERRORS.includes(code) ? 'fail' : 'unknown';
     const read = isOk && call.type === 'get' ? (answer.value ?? null) : null;
     const seen = read === null ? null : typeof read === 'string' ? read : JSON.stringify(read);
-    trace.write('done', { id, result, value: seen ?? undefined, error: isOk ? undefined : String(code ?? 'timeout') });
+    const why = isOk ? undefined : String(code ?? answer?.type ?? 'timeout');
+    trace.write('done', { id, result, value: seen ?? undefined, error: why });
     const error =
       isOk || !answer ? null : [answer.type, code, answer.text].filter((one) => one !== undefined).join(' ');
     const value = isOk && call.type !== 'get' ? call.value : seen;
-    client.last = { call, hasSucceeded: isOk || STORE_ERRORS.includes(code), value, error };
+    client.last = { call, hasSucceeded: isOk || STORE_ERRORS[call.type]?.includes(code) === true, value, error };
     results.push(client.last);
     client.open = null;
     beginNext(name, client);

@@ -2,8 +2,10 @@
 import { between, chance, rand } from '../engine/base/rand.ts';
 import type { LinkRule, MessageKind } from '../model/command.ts';
 import { linkId, type NodeId } from '../model/ids.ts';
+import { requestNameOf } from '../recordings/import/oneWay.ts';
 import type { Agenda } from './agenda.ts';
-import { type Message, raftKindOf, termOf } from './protocol.ts';
+import type { Message } from './protocol.ts';
+import { createOpenRequests, type RaftMessage, raftMessageIn } from './raftMessage.ts';
 import type { Server } from './server.ts';
 import { numberOf, type TraceWriter } from './traceWriter.ts';
 
@@ -44,7 +46,7 @@ interface Flight extends Way {
   readonly message: Message;
   /** Its `send` line. */
   readonly line: Readonly<Record<string, unknown>>;
-  readonly isHeartbeat: boolean;
+  readonly raft: RaftMessage | null;
   arrivesAt: number;
 }
 
@@ -61,8 +63,7 @@ export function createNetwork(
   const rules = new Map<string, LinkRule>();
   const flying = new Set<Flight>();
   let aimed: { readonly ways: readonly Way[]; readonly fault: MessageFault }[] = [];
-  /** Requests that have arrived and have no answer yet, by `n1>n2#msg_id`. A duplicate makes two. */
-  const asked = new Map<string, Flight[]>();
+  const requests = createOpenRequests();
   const traffic = { count: 0, latest: [] as Way[] };
   const leader = { id: null as NodeId | null, term: -1 };
   const burst = { at: -1, counts: new Map<string, number>() };
@@ -97,16 +98,13 @@ export function createNetwork(
   }
 
   function land(flight: Flight): void {
-    const { id, from, to, message } = flight;
+    const { id, from, to, message, raft } = flight;
     const server = servers.get(to);
     if (ruleOf(from, to).cut || !server?.isUp()) return lose(flight);
     flying.delete(flight);
     server.hand(message, () => {
       trace.write('recv', { id });
-      const { msg_id: msgId, in_reply_to: answers } = message.body;
-      const key = `${linkId(from, to)}#${msgId}`;
-      if (msgId !== undefined && answers === undefined && flight.kind !== 'message')
-        asked.set(key, [...(asked.get(key) ?? []), flight]);
+      if (raft && !raft.isReply) requests.add(from, { id, kind: raft.kind, message });
     });
   }
 
@@ -120,27 +118,23 @@ export function createNetwork(
     else takeOff({ ...flight, line: { ...flight.line, copy: true } }, draws(flight.from, flight.to));
   }
 
-  function takeRequest(from: NodeId, { dest, body }: Message): Flight | undefined {
-    const key = `${linkId(dest, from)}#${body.in_reply_to}`;
-    const requests = asked.get(key);
-    if (requests?.length === 1) asked.delete(key);
-    return body.type === 'error' ? undefined : requests?.shift();
-  }
-
   function send(from: NodeId, message: Message): void {
     const { dest: to, body } = message;
-    const request = takeRequest(from, message);
-    const raft = request ? { kind: request.kind, isReply: true } : raftKindOf(body);
+    const request = requests.take(from, message);
+    const raft = raftMessageIn(body, request?.kind);
     const kind = raft ? (`${raft.kind}${raft.isReply ? 'Reply' : ''}` as MessageKind) : 'message';
-    if (kind === 'AppendEntries' && termOf(body) >= leader.term)
-      Object.assign(leader, { id: from, term: termOf(body) });
-    const args = raft ? trace.fieldsOf(body) : body;
-    const ends = { from: numberOf(from), to: numberOf(to) };
-    const line = { ...ends, m: String(body.type), args, answers: request?.id, service: raft ? undefined : true };
-    const isHeartbeat =
-      kind === 'AppendEntries' && !Object.values(body).some((one) => Array.isArray(one) && one.length > 0);
+    if (kind === 'AppendEntries' && (raft?.term ?? 0) >= leader.term)
+      Object.assign(leader, { id: from, term: raft?.term });
+    // In a trace, a reply shows by its name or by `answers`. Otherwise it would be read as a request.
+    const isRead = raft && (!raft.isReply || request || requestNameOf(raft.name) !== null);
+    const content = isRead
+      ? { m: raft.name, args: trace.fieldsOf(raft.fields, kind === 'AppendEntries'), answers: request?.id }
+      : { m: String(body.type), args: body, service: true };
+    const line = { from: numberOf(from), to: numberOf(to), ...content };
     const [draw, rule] = [draws(from, to), ruleOf(from, to)];
-    const flight = takeOff({ from, to, kind, message, line, isHeartbeat }, draw);
+    const flight = takeOff({ from, to, kind, message, line, raft }, draw);
+    // A message to itself, such as a timer's, doesn't cross the network.
+    if (from === to) return;
     traffic.count++;
     traffic.latest = [...traffic.latest.slice(1 - LATEST), { from, to, kind }];
     const waiting = aimed.find(({ ways }) => ways.some((way) => goes(flight, way)));
@@ -184,4 +178,7 @@ export function createNetwork(
 const goes = (flight: Flight, { from, to, kind }: Way): boolean =>
   flight.from === from &&
   flight.to === to &&
-  (kind === 'message' || kind === flight.kind || (kind === 'heartbeat' && flight.isHeartbeat));
+  (kind === 'message' || kind === flight.kind || (kind === 'heartbeat' && isHeartbeat(flight)));
+
+const isHeartbeat = ({ kind, raft }: Flight): boolean =>
+  kind === 'AppendEntries' && !Object.values(raft?.fields ?? {}).some((one) => Array.isArray(one) && one.length > 0);

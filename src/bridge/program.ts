@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { NodeId } from '../model/ids.ts';
 import type { Misconduct } from '../model/program.ts';
-import { adopt, type Children, signal } from './children.ts';
+import { type Children, signal, startChild } from './children.ts';
 
 /** A program that runs. */
 export interface Program {
@@ -34,6 +34,8 @@ const TAIL = { characters: 4000, lines: 12 };
 /** A process that has ended may have children that keep its pipes open. What it wrote last arrives within so many ms. */
 const LAST_WORDS = 200;
 
+const NEVER_STARTED: Program = { write() {}, freeze() {}, kill() {}, stderr: () => [] };
+
 /** `onStderr` gets all that a server writes there. */
 export function launcher(
   { words: [file, ...words], folder }: ProgramCommand,
@@ -43,13 +45,16 @@ export function launcher(
   const { RAFT_CLOCK: _, ...env } = process.env;
   return (node, isVirtual, listener) => {
     // Detached, it leads a group of processes, which one signal ends as a whole. No shell reads the words.
-    const child = spawn(file, words, {
-      cwd: folder,
-      env: isVirtual ? { ...env, RAFT_CLOCK: 'virtual' } : env,
-      detached: process.platform !== 'win32',
-    });
+    const started = startChild(children, () =>
+      spawn(file, words, {
+        cwd: folder,
+        env: isVirtual ? { ...env, RAFT_CLOCK: 'virtual' } : env,
+        detached: process.platform !== 'win32',
+      }),
+    );
+    if (!started) return NEVER_STARTED;
+    const { child, end } = started;
     const { pid } = child;
-    const kill = pid === undefined ? () => {} : adopt(children, pid);
     let [unfinished, tail] = ['', ''];
     const ended = (status: number | null, by: string | null, error: string | null = null) =>
       listener.failed({ code: 'ended', status, signal: by, error });
@@ -73,7 +78,7 @@ export function launcher(
       write: (line) => void child.stdin.write(`${line}\n`),
       freeze: (isFrozen) => void (pid !== undefined && signal(pid, isFrozen ? 'SIGSTOP' : 'SIGCONT')),
       kill() {
-        kill();
+        end();
         for (const pipe of [child.stdin, child.stdout, child.stderr]) pipe.destroy();
       },
       stderr: () =>

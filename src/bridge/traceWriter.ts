@@ -5,8 +5,8 @@ import { type Fields, isFields } from '../recordings/import/values.ts';
 export interface TraceWriter {
   /** Adds a line at the present time. */
   readonly write: (e: string, fields: Fields) => void;
-  /** The fields of a message or state, with each list of log entries as their ids. */
-  readonly fieldsOf: (body: Fields) => Fields;
+  /** The fields of a message or state, with each list of log entries as their ids. `hasEntries`: any list of structs in it is one. */
+  readonly fieldsOf: (body: Fields, hasEntries?: boolean) => Fields;
   /** In characters. */
   readonly size: () => number;
   readonly text: () => string;
@@ -51,11 +51,12 @@ export function createTraceWriter(now: () => number): TraceWriter {
 
   return {
     write: (e, fields) => add(JSON.stringify({ t: Math.round(now() * 1000), e, ...fields })),
-    fieldsOf(body) {
+    fieldsOf(body, hasEntries = false) {
       const fields: Record<string, unknown> = {};
       for (const [name, value] of Object.entries(body)) {
         if (name === 'type' || name === 'msg_id' || name === 'in_reply_to') continue;
-        fields[name] = Array.isArray(value) && /entr|log/i.test(name) ? listOf(value) : value;
+        const isLog = Array.isArray(value) && (/entr|log/i.test(name) || (hasEntries && value.every(isFields)));
+        fields[name] = isLog ? listOf(value) : value;
       }
       return fields;
     },

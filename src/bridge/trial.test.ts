@@ -78,6 +78,50 @@ describe('a correct Raft', () => {
   });
 });
 
+describe('a Raft with other habits', () => {
+  const LECTURE_NAMES = {
+    append_entries_res: 'logResponse',
+    append_entries: 'logRequest',
+    prev_log_index: 'leaderPrefixLength',
+    prev_log_term: 'leaderPrefixTerm',
+    last_log_index: 'logLength',
+    entries: 'suffix',
+  };
+  const lectured = (text: string) =>
+    Object.entries(LECTURE_NAMES).reduce(
+      (changed, [old, name]) =>
+        changed.replace(new RegExp(`(?<!\\.)\\b${old}\\b|(?<=\\.\\.\\.|on\\.)${old}\\b`, 'g'), name),
+      text,
+    );
+  const replacing =
+    (...edits: Edit[]) =>
+    (text: string) =>
+      edits.reduce((changed, [old, other]) => changed.replace(old, other), text);
+  const HABITS = {
+    'the names of Kleppmann’s lectures': lectured,
+    'in_reply_to null in requests': replacing([
+      'body: { ...body, msg_id',
+      'body: { in_reply_to: null, ...body, msg_id',
+    ]),
+    'all messages under one type': replacing(
+      [
+        'body: { ...body, msg_id',
+        "body: { ...(dest[0] === 'n' ? { type: 'raft', in_reply_to: body.in_reply_to, inner: body } : body), msg_id",
+      ],
+      ['  const { body } = message;', '  const body = Object.assign(message.body, message.body.inner);'],
+    ),
+    'one msg_id for all messages': replacing(['++sent', '1']),
+  };
+
+  it.each(Object.entries(HABITS))('is checked with %s', async (_, habit) => {
+    const launch = (...edits: Edit[]) => inProcess(habit(tutorialRaft(join(import.meta.dirname, '../..'), ...edits)));
+    const { info } = await runTrial(launch(), usualPlan(1, { limit: 6000 }));
+    expect([info.outcome, info.findings]).toEqual(['ok', []]);
+    const { trial } = await firstFailure(launch(BUGS['always-cuts']), (seed) => usualPlan(seed, { limit: 6000 }));
+    expect(failureOf(trial)).toBe('confirmed-entry-cut');
+  });
+});
+
 describe('a bug', () => {
   it.each(Object.entries(BUGS))('%s is named within 20 seeds', async (_, bug) => {
     expect(failureOf((await firstFailure(raftWith(bug))).trial)).toBe(bug[2]);
@@ -129,6 +173,14 @@ describe('a run', () => {
     });
     const { trouble, info } = await runTrial(idle, scripted('wait 100'));
     expect([trouble?.code, info.outcome]).toEqual(['no-recovery', 'fail']);
+  });
+
+  it('fails if the store only ever says that there is no such key', async () => {
+    const launch = raftWith(["type !== 'write' && !store.has(key)", 'true']);
+    const { trouble, info } = await runTrial(launch, usualPlan(1, { limit: 3000 }));
+    expect(trouble).toMatchObject({ code: 'no-recovery', request: 'write' });
+    // A trace of `run` never tells what is applied.
+    expect(info.explanation?.signs).toEqual([]);
   });
 });
 

@@ -25,6 +25,8 @@ export interface Trial {
   /** The faults and requests, and when they ended. As a scenario, they repeat a run on virtual time. */
   readonly deeds: readonly Deed[];
   readonly endedAt: Tick;
+  /** In ms, how much later than planned the tester acted on average. It's 0 on virtual time. */
+  readonly lateness: Tick;
 }
 
 /** How far a run has come. */
@@ -81,7 +83,7 @@ export async function runTrial(
   const verdict = trouble && { e: 'verdict', verdict: 'fail', message: troubleText(trouble), said: [] };
   const text = trace.text() + (verdict ? `${JSON.stringify(verdict)}\n` : '');
   const { at: endedAt, ...counts } = end ?? progress();
-  return { trace: text, info: judged(text), trouble, ...counts, deeds, endedAt };
+  return { trace: text, info: judged(text), trouble, ...counts, deeds, endedAt, lateness: agenda.lateness() };
 }
 
 /** In ms. */

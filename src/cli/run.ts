@@ -123,8 +123,9 @@ async function main(words: readonly string[]): Promise<number> {
       showProgress(`${Math.round(now.at / 1000)} s, ${report.successText(now)} ...`);
   });
   const { status, file } = await trySeeds(args, seeds, planOf, runners.run).finally(async () => {
-    await runners.close();
+    // The runs that are still under way fail now, and nobody looks at them.
     endChildren(settings.children);
+    await runners.close();
   });
   if (args.opens) await showRecording({ recording: resolve(userFolder(), file) }, args.port);
   return status;

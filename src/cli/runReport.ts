@@ -50,12 +50,19 @@ export function misconductLines(args: RunArguments, trouble: Trouble & { code: '
   ];
 }
 
+/** In ms. A request through a follower takes six messages, and its client waits for a second. */
+const TOO_LATE = 30;
+
 export function trialLines(args: RunArguments, file: string, trial: Trial): string[] {
   const { info, trouble } = trial;
   // What a process did wrong needs no explanation from Raft.
   const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
   const [heading = '', ...details] = runLines(file, own.length > 0 ? { ...info, explanation: null } : info, 1);
   const told = [...own, ...(trouble?.code === 'nothing-succeeded' ? [] : [`${successText(trial)}.`])];
+  if (trial.lateness >= TOO_LATE)
+    told.push(
+      `This machine was too busy: each message was ${trial.lateness} ms late on average. That can cause timeouts, but it breaks no rule.`,
+    );
   return [heading, ...told.map((line) => `     ${line}`), ...details];
 }
 

@@ -28,7 +28,7 @@ export type Trouble = Coded<{
   'trace-full': { megabytes: number; at: Tick };
   /** `commonest`: the error that most operations got; null: most got no answer. */
   'nothing-succeeded': { operations: number; commonest: string | null };
-  'no-recovery': { seconds: number };
+  'no-recovery': { request: 'read' | 'write'; seconds: number };
   /** A line of the scenario waited for something in vain, or expected it. */
   unmet: { line: number; at: Tick };
 }>;

@@ -15,7 +15,7 @@ export function troubleText(trouble: Trouble): string {
         ? `None of ${trouble.operations} operations succeeded. Most got no answer in time.`
         : `None of ${trouble.operations} operations succeeded. Most got the answer “${trouble.commonest.slice(0, 100)}”.`;
     case 'no-recovery':
-      return `All faults had ended, but for ${trouble.seconds} s no server answered a read.`;
+      return `All faults had ended, but for ${trouble.seconds} s no server carried out a ${trouble.request}.`;
     case 'unmet':
       return `What line ${trouble.line} of the scenario expects wasn’t true at ${seconds(trouble.at)} s.`;
   }

@@ -258,7 +258,8 @@ const PLAIN: readonly Clue['facts']['code'][] = [
 function stagesOf(run: Run, course: Course): { reasons: Reason[]; clear: Suspect[] | null } {
   const { recording, failure, findings, hasLogs: logs, stacks } = run;
   const commits = [...course.servers.values()].some((server) => server.commits.length > 0);
-  const stages = recording.untold.includes('state') ? null : whyStuck(course, failure, { logs, commits });
+  const applies = recording.steps.some(({ kind }) => kind === 'applied' || kind === 'proposed');
+  const stages = recording.untold.includes('state') ? null : whyStuck(course, failure, { logs, commits, applies });
   const reasons = STAGES.flatMap((stage) => {
     const clues = (stages?.[stage] ?? []).map((clue) => withApplyLoop(clue, stacks));
     const nodes = stage === 'election' ? course.connected.map(({ id }) => id) : clues.flatMap((clue) => clue.nodes);

@@ -16,6 +16,8 @@ export type Stages = Partial<Record<Suspect, readonly Clue[]>>;
 export interface Known {
   readonly logs: boolean;
   readonly commits: boolean;
+  /** It would tell what is applied. */
+  readonly applies: boolean;
 }
 
 /** null: the test has just changed something, or doesn't let a majority talk. Nothing can be asked of the group then. */
@@ -28,7 +30,7 @@ export function whyStuck(course: Course, failure: Failure, known: Known): Stages
     .reduce<Tenure | null>((newest, one) => (newest && newest.term > one.term ? newest : one), null);
   const leaderless = Math.max(from, last ? (last.end ?? end).at : 0);
   const changes = whyLeadersChange(course, from, 2);
-  const apply = known.commits ? { apply: whyNotApplied(course, known.logs) } : {};
+  const apply = known.commits && known.applies ? { apply: whyNotApplied(course, known.logs) } : {};
   if (!last || end.at - leaderless >= LONG) {
     const elections = whyNoLeader(course, leaderless, known.logs);
     return { ...(elections.length + changes.length > 0 && { election: [...elections, ...changes] }), ...apply };

@@ -22,7 +22,7 @@ const TERM: readonly NameRule[] = [
     has: /^(cur|curr|current|leader|my|new|candidate|follower|server)?term(number|num|no|id|rply|reply)?$/,
     types: INT,
   },
-  { has: /term/, not: /prev|prv|perv|last|log|conf|incl|snap|^x|ent|cmd|command|time/, types: INT },
+  { has: /term/, not: /prev|prefix|prv|perv|last|log|conf|incl|snap|^x|ent|cmd|command|time/, types: INT },
 ];
 
 const SNAPSHOT_INDEX: readonly NameRule[] = [
@@ -113,10 +113,10 @@ const RULES = {
     term: TERM,
     prevLogIndex: [
       { has: new RegExp(`^(pre|per|prv|last).*${PLACE}$`), types: INT },
-      { has: /^(prev|pre)(log)?$|^prefixlen(gth)?$/, types: INT },
+      { has: /^(prev|pre)(log)?$|prefixlen(gth)?$/, types: INT },
       { has: new RegExp(`${PLACE}(before|preced)`), types: INT },
     ],
-    prevLogTerm: [{ has: /^(pre|per|prv|last).*i?term$|term(before|preced)/, types: INT }],
+    prevLogTerm: [{ has: /^(pre|per|prv|last).*i?term$|prefixterm$|term(before|preced)/, types: INT }],
     entries: [
       { has: /entr|log/, types: LIST },
       { has: /./, types: LIST },
@@ -195,7 +195,7 @@ export function messageKind(method: string, args: Iterable<string>): MessageKind
   if (/prevote/.test(name)) return 'PreVote';
   if (/vote|elect/.test(name)) return 'RequestVote';
   if (/snap|install/.test(name)) return 'InstallSnapshot';
-  if (/append|heart|beat|entr|replic|sync/.test(name)) return 'AppendEntries';
+  if (/append|heart|beat|entr|replic|sync|^log(req|request)?$/.test(name)) return 'AppendEntries';
   const fields = [...args].map(plain);
   if (fields.some((field) => /candi/.test(field))) return 'RequestVote';
   return fields.some((field) => /^(prev|pre)|leader/.test(field)) ? 'AppendEntries' : 'Other';

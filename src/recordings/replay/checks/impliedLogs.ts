@@ -29,6 +29,8 @@ interface Follower {
   open: number;
   /** The highest leaderCommit that has reached it. It may have compacted its log up to there. */
   commit: LogIndex;
+  /** The highest term of a leader whose request has reached it. */
+  latest: Term;
 }
 
 export function impliedLogChecks(watch: Watch): RaftCheck {
@@ -38,7 +40,7 @@ export function impliedLogChecks(watch: Watch): RaftCheck {
   const atArrival = new WeakMap<RecordedMessage, Follower & { readonly counts: boolean }>();
 
   function followerOf(id: NodeId): Follower {
-    const known = followers.get(id) ?? { held: null, arrived: 0, open: 0, commit: 0 };
+    const known = followers.get(id) ?? { held: null, arrived: 0, open: 0, commit: 0, latest: 0 };
     followers.set(id, known);
     return known;
   }
@@ -46,6 +48,8 @@ export function impliedLogChecks(watch: Watch): RaftCheck {
   function holds(id: NodeId, term: Term, end: LogEnd, at: Tick, isOwn: boolean): void {
     const follower = followerOf(id);
     const { held } = follower;
+    // The request of a later leader may have been handled before this reply left.
+    if (term < follower.latest) return;
     if (held && (held.term > term || (held.term === term && held.end.index > end.index))) return;
     follower.held = { term, end, at, isOwn, life: server(id).life, late: null };
   }
@@ -156,6 +160,7 @@ export function impliedLogChecks(watch: Watch): RaftCheck {
         follower.arrived++;
         follower.open++;
         follower.commit = Math.max(follower.commit, leaderCommit);
+        follower.latest = Math.max(follower.latest, message.told.term ?? 0);
         if (term > (follower.held?.term ?? term)) follower.held = null;
       }
       atArrival.set(message, { ...follower, counts });

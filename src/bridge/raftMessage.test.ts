@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { Fields } from '../recordings/import/values.ts';
+import { createOpenRequests, raftMessageIn } from './raftMessage.ts';
+
+it.each([
+  [
+    { type: 'request_vote', term: 2, in_reply_to: 0 },
+    { kind: 'RequestVote', isReply: false, term: 2 },
+  ],
+  [
+    { type: 'logRequest', lPrefixTerm: 1, lTerm: 2 },
+    { kind: 'AppendEntries', isReply: false, term: 2 },
+  ],
+  [
+    { type: 'logResponse', fTerm: 2 },
+    { kind: 'AppendEntries', isReply: true },
+  ],
+  [
+    { type: 'append', payload: { term: 2 } },
+    { kind: 'AppendEntries', term: 2 },
+  ],
+  [
+    { type: 'raft', message: { RequestVote: { term: 2 } } },
+    { name: 'RequestVote', fields: { term: 2 } },
+  ],
+  [{ type: 'forward', leader: 'n1', term: null, request: { type: 'write', key: 1 } }, null],
+  [{ type: 'replicate_write', key: 1 }, null],
+])('%j is %j', (body, meaning) => {
+  expect([raftMessageIn(body)]).toMatchObject([meaning]);
+});
+
+it('pairs a reply only with a request that it surely answers', () => {
+  const requests = createOpenRequests();
+  const asking = (msg_id: number) => ({ dest: 'n1', body: { type: 'request_vote', term: 1, msg_id } });
+  const [copied, first, second, zero] = [asking(1), asking(2), asking(2), asking(0)];
+  for (const [id, message] of [copied, copied, first, second, zero].entries())
+    requests.add('n0', { id, kind: 'RequestVote', message });
+  const taken = (in_reply_to: number, body: Fields = { type: 'request_vote_ok' }) =>
+    requests.take('n1', { dest: 'n0', body: { ...body, in_reply_to } })?.id;
+  expect([taken(1), taken(1), taken(2), taken(2)]).toEqual([0, 1, undefined, undefined]);
+  expect([taken(0, { type: 'request_vote', term: 2 }), taken(0)]).toEqual([undefined, 4]);
+});
