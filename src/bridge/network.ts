@@ -104,7 +104,7 @@ export function createNetwork(
     flying.delete(flight);
     server.hand(message, () => {
       trace.write('recv', { id });
-      if (raft && !raft.isReply) requests.add(from, { id, kind: raft.kind, message });
+      if (raft && !raft.isReply) requests.add({ id, from, to, kind: raft.kind, message });
     });
   }
 
@@ -115,7 +115,9 @@ export function createNetwork(
   function apply(flight: Flight, fault: MessageFault): void {
     if (fault.type === 'delay') landAt(flight, flight.arrivesAt + fault.by);
     else if (fault.type === 'drop') lose(flight);
-    else takeOff({ ...flight, line: { ...flight.line, copy: true } }, draws(flight.from, flight.to));
+    // In a trace, the copy of a reply that names no request would seem to answer another one.
+    else if (!flight.raft?.isReply || flight.line.answers !== undefined)
+      takeOff({ ...flight, line: { ...flight.line, copy: true } }, draws(flight.from, flight.to));
   }
 
   function send(from: NodeId, message: Message): void {
@@ -125,10 +127,14 @@ export function createNetwork(
     const kind = raft ? (`${raft.kind}${raft.isReply ? 'Reply' : ''}` as MessageKind) : 'message';
     if (kind === 'AppendEntries' && (raft?.term ?? 0) >= leader.term)
       Object.assign(leader, { id: from, term: raft?.term });
-    // In a trace, a reply shows by its name or by `answers`. Otherwise it would be read as a request.
-    const isRead = raft && (!raft.isReply || request || requestNameOf(raft.name) !== null);
-    const content = isRead
-      ? { m: raft.name, args: trace.fieldsOf(raft.fields, kind === 'AppendEntries'), answers: request?.id }
+    // In a trace, a reply shows by `answers`, or else by its name.
+    const needsName = raft?.isReply && !request && requestNameOf(raft.name) === null;
+    const content = raft
+      ? {
+          m: needsName ? `${raft.kind} reply` : raft.name,
+          args: trace.fieldsOf(raft.fields, kind === 'AppendEntries'),
+          answers: request?.id,
+        }
       : { m: String(body.type), args: body, service: true };
     const line = { from: numberOf(from), to: numberOf(to), ...content };
     const [draw, rule] = [draws(from, to), ruleOf(from, to)];

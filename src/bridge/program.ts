@@ -33,6 +33,8 @@ const LONGEST_LINE_MB = 16;
 const TAIL = { characters: 4000, lines: 12 };
 /** A process that has ended may have children that keep its pipes open. What it wrote last arrives within so many ms. */
 const LAST_WORDS = 200;
+/** A process that has closed stdin may be about to end. It gets so many ms. */
+const ENDING = 1000;
 
 const NEVER_STARTED: Program = { write() {}, freeze() {}, kill() {}, stderr: () => [] };
 
@@ -61,7 +63,15 @@ export function launcher(
     child.on('error', ({ code }: NodeJS.ErrnoException) => ended(null, null, code ?? 'unknown'));
     child.on('close', (status, by) => ended(status, by));
     child.on('exit', (status, by) => setTimeout(() => ended(status, by), LAST_WORDS).unref());
-    child.stdin.on('error', () => {});
+    child.stdin.on('error', () => {
+      // Its input loop may have ended while its timers go on, and write to stderr. The reason is in what it has written until now.
+      const then = tail;
+      setTimeout(() => {
+        if (child.exitCode !== null || child.signalCode !== null) return;
+        tail = then;
+        listener.failed({ code: 'stdin-closed' });
+      }, ENDING).unref();
+    });
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       tail = (tail + text).slice(-TAIL.characters);
       onStderr(node, text);

@@ -34,7 +34,7 @@ it('pairs a reply only with a request that it surely answers', () => {
   const asking = (msg_id: number) => ({ dest: 'n1', body: { type: 'request_vote', term: 1, msg_id } });
   const [copied, first, second, zero] = [asking(1), asking(2), asking(2), asking(0)];
   for (const [id, message] of [copied, copied, first, second, zero].entries())
-    requests.add('n0', { id, kind: 'RequestVote', message });
+    requests.add({ id, from: 'n0', to: 'n1', kind: 'RequestVote', message });
   const taken = (in_reply_to: number, body: Fields = { type: 'request_vote_ok' }) =>
     requests.take('n1', { dest: 'n0', body: { ...body, in_reply_to } })?.id;
   expect([taken(1), taken(1), taken(2), taken(2)]).toEqual([0, 1, undefined, undefined]);

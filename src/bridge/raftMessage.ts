@@ -1,7 +1,7 @@
 // What a message between two servers means in Raft, and which request it answers.
 import { linkId, type NodeId } from '../model/ids.ts';
 import { candidates, messageKind } from '../recordings/import/names.ts';
-import { requestNameOf } from '../recordings/import/oneWay.ts';
+import { createUnanswered, requestNameOf } from '../recordings/import/oneWay.ts';
 import type { MessageKind } from '../recordings/import/recording.ts';
 import { type Fields, isFields, notice, type ValueType, valueAt } from '../recordings/import/values.ts';
 import type { Message } from './protocol.ts';
@@ -62,12 +62,14 @@ export function raftMessageIn(body: Fields, asked?: MessageKind): RaftMessage | 
 /** A request of Raft that has arrived. `id`: in the trace. */
 export interface Asked {
   readonly id: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
   readonly kind: MessageKind;
   readonly message: Message;
 }
 
 export interface OpenRequests {
-  readonly add: (from: NodeId, request: Asked) => void;
+  readonly add: (request: Asked) => void;
   /** The request that a message answers. Undefined: none, or it can't be told which. */
   readonly take: (from: NodeId, reply: Message) => Asked | undefined;
 }
@@ -75,23 +77,33 @@ export interface OpenRequests {
 export function createOpenRequests(): OpenRequests {
   /** By `n1>n2#msg_id`. A duplicate has the same id. So may another request, after a restart or in a program that doesn't count. */
   const open = new Map<string, { readonly requests: Asked[]; isClear: boolean }>();
+  const unanswered = createUnanswered<Asked>();
+
+  function byId(from: NodeId, { dest, body }: Message): Asked | undefined {
+    const key = `${linkId(dest, from)}#${body.in_reply_to}`;
+    const same = open.get(key);
+    if (!same || (body.in_reply_to === 0 && raftMessageIn(body)?.isReply === false)) return undefined;
+    if (same.requests.length === 1) open.delete(key);
+    const request = same.requests.shift();
+    return same.isClear ? request : undefined;
+  }
+
   return {
-    add(from, request) {
-      const { dest, body } = request.message;
-      if (body.msg_id === undefined || body.msg_id === null) return;
-      const key = `${linkId(from, dest)}#${body.msg_id}`;
+    add(request) {
+      const { from, to, message } = request;
+      const { msg_id: id } = message.body;
+      unanswered.add(request);
+      if (id === undefined || id === null) return;
+      const key = `${linkId(from, to)}#${id}`;
       const same = open.get(key) ?? { requests: [], isClear: true };
       open.set(key, same);
-      same.isClear &&= (same.requests[0] ?? request).message === request.message;
+      same.isClear &&= (same.requests[0] ?? request).message === message;
       same.requests.push(request);
     },
-    take(from, { dest, body }) {
-      const key = `${linkId(dest, from)}#${body.in_reply_to}`;
-      const same = open.get(key);
-      if (!same || (body.in_reply_to === 0 && raftMessageIn(body)?.isReply === false)) return undefined;
-      if (same.requests.length === 1) open.delete(key);
-      const request = same.requests.shift();
-      return same.isClear ? request : undefined;
+    take(from, reply) {
+      const named = byId(from, reply);
+      const { kind, isReply } = named ? { kind: named.kind, isReply: true } : (raftMessageIn(reply.body) ?? {});
+      return (kind && isReply && unanswered.take({ from, to: reply.dest }, kind, named)) || undefined;
     },
   };
 }

@@ -33,7 +33,9 @@ export function failureOf({ info, trouble }: Trial): string | null {
 
 /** Whether fewer faults and requests can show a failure better. A hang would take seconds of real time in each run. */
 export const canShrink = (trial: Trial): boolean =>
-  ![null, 'nothing-succeeded', 'unmet', 'trace-full', 'no-idle', 'no-init-ok'].includes(failureOf(trial));
+  ![null, 'nothing-succeeded', 'unmet', 'trace-full', 'no-idle', 'no-init-ok', 'stdin-closed'].includes(
+    failureOf(trial),
+  );
 
 /** Returns null if the faults and requests alone don't repeat the failure. */
 export async function shrink(failure: Failure, { run, jobs, onSmaller }: Shrinking): Promise<Failure | null> {

@@ -110,6 +110,10 @@ describe('a Raft with other habits', () => {
       ],
       ['  const { body } = message;', '  const body = Object.assign(message.body, message.body.inner);'],
     ),
+    'replies that name no request': replacing([
+      'in_reply_to: request.body.msg_id',
+      "in_reply_to: request.src[0] === 'c' ? request.body.msg_id : undefined",
+    ]),
     'one msg_id for all messages': replacing(['++sent', '1']),
   };
 
@@ -117,6 +121,7 @@ describe('a Raft with other habits', () => {
     const launch = (...edits: Edit[]) => inProcess(habit(tutorialRaft(join(import.meta.dirname, '../..'), ...edits)));
     const { info } = await runTrial(launch(), usualPlan(1, { limit: 6000 }));
     expect([info.outcome, info.findings]).toEqual(['ok', []]);
+    expect(info.checked).toContain('commit-majority');
     const { trial } = await firstFailure(launch(BUGS['always-cuts']), (seed) => usualPlan(seed, { limit: 6000 }));
     expect(failureOf(trial)).toBe('confirmed-entry-cut');
   });

@@ -45,6 +45,15 @@ const afterInit = (code: string) => `
     ${code}
   });`;
 
+/** It closes stdin after `init`, and goes on. */
+const DEAF = `
+  const fs = require('node:fs');
+  fs.readSync(0, Buffer.alloc(1000));
+  fs.closeSync(0);
+  fs.writeSync(2, 'handling has ended\\n');
+  fs.writeSync(1, '{"dest":"c0","body":{"type":"init_ok"}}\\n');
+  setInterval(() => {}, 1000);`;
+
 const isRunning = (pid: number) =>
   !/^(Z|$)/.test(spawnSync('ps', ['-o', 'stat=', '-p', `${pid}`], { encoding: 'utf8' }).stdout?.trim() ?? '');
 
@@ -99,6 +108,7 @@ describe('run', () => {
       1,
       /isn’t a message: “got .*handling/s,
     ],
+    ['stops reading', program('deaf.cjs', DEAF), 1, /n\d has closed stdin.*handling/s],
     ['floods', program('floods.cjs', afterInit('process.stdout.write("x".repeat(2 ** 25))')), 1, /floods stdout/],
     [
       'writes to nobody',

@@ -58,7 +58,8 @@ export function trialLines(args: RunArguments, file: string, trial: Trial): stri
   // What a process did wrong needs no explanation from Raft.
   const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
   const [heading = '', ...details] = runLines(file, own.length > 0 ? { ...info, explanation: null } : info, 1);
-  const told = [...own, ...(trouble?.code === 'nothing-succeeded' ? [] : [`${successText(trial)}.`])];
+  const isCounted = trial.operations === 0 || trouble?.code === 'nothing-succeeded';
+  const told = [...own, ...(isCounted ? [] : [`${successText(trial)}.`])];
   if (trial.lateness >= TOO_LATE)
     told.push(
       `This machine was too busy: each message was ${trial.lateness} ms late on average. That can cause timeouts, but it breaks no rule.`,

@@ -1,5 +1,5 @@
 // What can go wrong when the shell runs somebody's program as a cluster, besides a broken rule. src/wording/program.ts has the words.
-import type { Coded } from './coded.ts';
+import type { Coded, NoValues } from './coded.ts';
 import type { NodeId, Tick } from './ids.ts';
 
 /** How a process has ended. `error`: the system's reason why it never began, such as ENOENT. */
@@ -15,6 +15,7 @@ export type Misconduct = Coded<{
   'no-init-ok': { seconds: number };
   'no-idle': { seconds: number };
   silent: { seconds: number; requests: number };
+  'stdin-closed': NoValues;
   'not-a-message': { line: string };
   'unknown-receiver': { receiver: string };
   'long-line': { megabytes: number };

@@ -31,6 +31,8 @@ function misconductText(node: NodeId, what: Misconduct, hasStarted: boolean): st
       return `${node} hangs: it didn’t write “idle” within ${what.seconds} s of real time. On virtual time, that ends the answer to every line.`;
     case 'silent':
       return `${node} hangs: it got ${what.requests} messages, and has written nothing for ${what.seconds} s.`;
+    case 'stdin-closed':
+      return `${node} has closed stdin, but its process goes on. Look for an error that has ended its input loop.`;
     case 'not-a-message':
       return `${node} wrote a line to stdout that isn’t a message: “${what.line}”. A message is one line of JSON with “dest” and “body”. Print everything else to stderr.`;
     case 'unknown-receiver':

@@ -10,20 +10,20 @@ export function requestNameOf(name: string): string | null {
   return request !== name && messageKind(request, []) !== 'Other' ? request : null;
 }
 
-export interface Unanswered {
+export interface Unanswered<Request> {
   /** A request has arrived. */
-  readonly add: (request: RecordedMessage) => void;
+  readonly add: (request: Request) => void;
   /** A reply is sent. Returns its request: the one that it names, or else the only one that it can answer, or else null. */
   readonly take: (
     reply: Pick<RecordedMessage, 'from' | 'to'>,
     kind: MessageKind,
-    named: RecordedMessage | undefined,
-  ) => RecordedMessage | null;
+    named: Request | undefined,
+  ) => Request | null;
 }
 
-export function createUnanswered(): Unanswered {
+export function createUnanswered<Request extends Pick<RecordedMessage, 'from' | 'to' | 'kind'>>(): Unanswered<Request> {
   /** `unnamed`: so many of the requests have been answered, but it isn't known which. */
-  const ways = new Map<string, { requests: Set<RecordedMessage>; unnamed: number }>();
+  const ways = new Map<string, { requests: Set<Request>; unnamed: number }>();
   return {
     add(request) {
       const key = `${request.from}>${request.to} ${request.kind}`;

@@ -86,7 +86,7 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
   const calls = new Map<CallId, RecordedMessage>();
   const tellService = createServiceTeller(cast, places, tape, calls);
   const stacks: Told['stacks'] = [];
-  const unanswered = createUnanswered();
+  const unanswered = createUnanswered<RecordedMessage>();
   const implied = understood.impliesLogs ? createImpliedLogs() : null;
   // Version 1 had no other way to write a one-way message than `call`.
   const isAllOneWay = lines.some(({ e }) => e === 'answer') && !lines.some(({ e }) => e === 'reply');

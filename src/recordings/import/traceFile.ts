@@ -259,7 +259,7 @@ function seemsInMs(lines: readonly TraceLine[]): boolean {
 
 /** The page's exports once had no `members` lines. Other members show in an entry, or when the first candidate doesn't ask everybody. */
 function hidesMembers(lines: readonly TraceLine[], entries: readonly unknown[], servers: number): boolean {
-  const requests = lines.flatMap((line) => (line.e === 'call' && line.m.endsWith('Vote') ? [line] : []));
+  const requests = lines.flatMap((line) => (line.e === 'call' && /vote/i.test(line.m) ? [line] : []));
   const asked = new Set(requests.filter(({ from }) => from === requests[0]?.from).map(({ to }) => to));
   const isConfig = (entry: unknown) =>
     isFields(entry) && typeof entry.command === 'string' && entry.command.startsWith('members ');

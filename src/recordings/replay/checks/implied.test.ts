@@ -57,6 +57,13 @@ describe('a follower that has confirmed entries', () => {
   it('may not vote for an older log', () => {
     expect(brokenIn(threeConfirmed().vote(2, 1, 2))).toEqual(['vote-for-older-log']);
   });
+
+  it('is checked in a trace that has a seed, as our own exports have', () => {
+    const trace = threeConfirmed();
+    trace.call(0, 2, 'RequestVote', { Term: 1, LastLogIndex: 0, LastLogTerm: 0 });
+    const text = linesOf(trace.vote(2, 1, 2).lines).replace('"go":"go1.25"', '"seed":1');
+    expect(broken(text.replaceAll('RequestVote', 'request_vote'))).toEqual(['vote-for-older-log']);
+  });
 });
 
 describe('no alarm is raised for', () => {
