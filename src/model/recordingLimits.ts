@@ -7,8 +7,10 @@ export const RECORDING_LIMITS = {
   line: 2 ** 28,
   /** Runs in one file. */
   runs: 10_000,
-  /** Servers in one run. */
+  /** Servers in one group. */
   servers: 50,
+  /** Servers in all groups of a run. The sharded lab since 2025 makes new groups all the time. */
+  groupedServers: 1000,
   /** Lists and objects inside one another. */
   nesting: 200,
   /** Entries in one list. */

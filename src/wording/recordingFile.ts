@@ -13,6 +13,7 @@ const LIMIT_TEXTS: Readonly<Record<RecordingLimit, (most: number) => string>> = 
   line: (most) => `This line or event has more than ${most / 2 ** 20} MB of text. Write one event per line.`,
   runs: (most) => `The file has more than ${grouped(most)} runs. Divide it into several files.`,
   servers: (most) => `The run has more than ${most} servers. Record one Raft group at a time.`,
+  groupedServers: (most) => `The run’s groups have more than ${grouped(most)} servers. Record a shorter test.`,
   nesting: (most) => `A value is nested more than ${most} levels deep. Write it as a text, or leave it out.`,
   entries: (most) => `A list has more than ${grouped(most)} entries. Record a shorter run.`,
   undescribed: (most) =>

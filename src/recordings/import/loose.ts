@@ -74,8 +74,13 @@ export function serverNameOf(value: unknown): string | undefined {
 }
 
 /** Adds a server's name to those of a run. Throws an `UnreadableFile` if there are too many. */
-export function addServer(names: Set<string>, name: string, line: number): void {
-  if (names.add(name).size > RECORDING_LIMITS.servers) throw pastLimit('servers', line);
+export function addServer(
+  names: Set<string>,
+  name: string,
+  line: number,
+  limit: 'servers' | 'groupedServers' = 'servers',
+): void {
+  if (names.add(name).size > RECORDING_LIMITS[limit]) throw pastLimit(limit, line);
 }
 
 /** The servers of a run, as numbers. */

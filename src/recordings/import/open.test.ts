@@ -151,6 +151,10 @@ describe('printed lines', () => {
 describe('a file that can’t be read', () => {
   const boot = '{"t":0,"e":"boot","n":0,"life":1,"of":3}\n';
   const state = (is: string) => `${boot}{"t":1,"e":"state","n":0,"is":${is}}`;
+  const groups = (count: number, size: number) =>
+    Array.from({ length: count }, (_, n) =>
+      JSON.stringify({ t: 0, e: 'boot', n, of: 3, group: Math.floor(n / size), me: n % size }),
+    ).join('\n');
   const crashes = (servers: number) => linesOf(Array.from({ length: servers }, (_, n) => ({ t: 0, e: 'crash', n })));
 
   it.each([
@@ -168,6 +172,8 @@ describe('a file that can’t be read', () => {
     ['a range', state('{"log":{"@":"1-2000000000"}}'), 'line 2: A range names more than 10,000 entries'],
     ['a list', state(`{"log":{"@":"${Array(501).fill('1-10000').join()}"}}`), 'line 2: A list has more than 5,000,000'],
     ['servers', crashes(51), 'line 51: The run has more than 50 servers'],
+    ['servers in groups', groups(1001, 3), 'line 1001: The run’s groups have more than 1,000 servers'],
+    ['servers in one of the groups', groups(52, 51), 'line 51: The run has more than 50 servers'],
     ['servers that are only counted', boot.replace('3', '51'), 'line 1: The run has more than 50 servers'],
     ['runs', `{"e":"trace"}\n${boot}`.repeat(10_001), 'line 20001: The file has more than 10,000 runs'],
   ])('is refused at the line that is past the limit for %s', (_, text, message) => {
@@ -176,6 +182,7 @@ describe('a file that can’t be read', () => {
 
   it('is not one that is just within the limits', () => {
     expect(openText(crashes(50)).servers).toHaveLength(50);
+    expect(openText(groups(90, 3)).servers).toHaveLength(90);
     expect(openText(state(`{"a":${'['.repeat(198)}${']'.repeat(198)}}`)).skipped).toBe(0);
   });
 

@@ -37,6 +37,7 @@ export function createTraceImporter(): Importer {
   const structs = createStructs((entry) => see(ENTRY, entry));
   const methods = new Map<CallId, string>();
   const names = new Set<string>();
+  const members = new Map<number, Set<string>>();
   const places = createPlaces();
   /** When each server was started for the first time. */
   const born = new Map<string, number>();
@@ -80,8 +81,13 @@ export function createTraceImporter(): Importer {
       remarks.push({ code: 'time-goes-back', line: number });
     }
     if (event.t !== undefined && event.t !== null) now = us;
+    if (line.e === 'boot' && line.group !== null) {
+      const group = members.get(line.group) ?? new Set();
+      members.set(line.group, group);
+      addServer(group, line.n, number);
+    }
     replaceServers(line, (name) => {
-      addServer(names, name, number);
+      addServer(names, name, number, members.size > 1 ? 'groupedServers' : 'servers');
       return name;
     });
     named.push(line.e === 'answer' ? { ...line, request: requestOf(line) } : line);
