@@ -107,7 +107,9 @@ export const SERVICE_FINDINGS: {
       sentences(
         `${groupTitle(applied.group)} applied ${requestText(write)} ${whereText(applied)}.`,
         `${groupTitle(arrival.group)} got a copy of ${shardText(shard)} without it ${whereText(arrival)}, and ${requestText(missedBy)} missed it.`,
-        'A shard may be copied only after its group has stopped serving it, and an old copy must not replace a newer one.',
+        arrival.group === applied.group
+          ? 'An old copy has replaced the newer one. A copy can get into the log twice, so check when you apply it that the shard is still awaited.'
+          : 'A shard may be copied only after its group has stopped serving it, and an old copy must not replace a newer one.',
       ),
   },
   'wrong-config-answered': {

@@ -68,7 +68,7 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
   const began = beginningOf(end, move);
   if (at - began.at < PATIENCE) return;
   const about =
-    byClient?.calls ?? traffic.filter((message) => message.sentStep >= began.firstStep && isAbout(end, message, move));
+    byClient?.calls ?? traffic.filter((message) => message.sentStep >= began.knownStep && isAbout(end, message, move));
   const repeats = repeatsIn(end, about);
   const stalled = stalledIn(end, groups);
   const waiter =
@@ -87,7 +87,6 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
     waiting: asked(waiter),
     waited: at - waiter.calledAt,
   };
-  const sender = about.at(-1) ?? traffic.findLast(({ from }) => groups.some(({ servers }) => servers.includes(from)));
   const set = states.map(({ change }) => pointerOfChange(change));
   claims.push({
     kind: 'rule',
@@ -95,7 +94,7 @@ export function checkMoves(study: Study, shards: Shards, { claims }: Report): vo
     facts,
     nodes: repeats ? [repeats.facts.from, repeats.facts.to] : groups.flatMap(({ id }) => furthest.get(id)?.node ?? []),
     code: [
-      ...(repeats ? [...repeats.code, ...set] : [set[0] ?? null, pointerOfSent(sender), ...set]),
+      ...(repeats ? [...repeats.code, ...set] : [set[0] ?? null, pointerOfSent(about.at(-1)), ...set]),
       ...(stalled?.repeats?.code ?? []),
     ],
   });
@@ -246,6 +245,8 @@ function isWorking({ study, at }: End, { servers, size }: RecordedGroup): boolea
 }
 
 interface Beginning {
+  /** When the controller made the configuration. */
+  readonly knownStep: StepIndex;
   /** When the first of the two groups reached the configuration, and when the second did. */
   readonly firstStep: StepIndex;
   readonly step: StepIndex;
@@ -260,7 +261,8 @@ function beginningOf({ study, shards }: End, { from, to, num }: Move): Beginning
     return study.looks.all.find(isThere)?.step ?? [];
   });
   const step = Math.max(known, ...reached);
-  return { firstStep: known, step, at: study.recording.steps[step - 1]?.at ?? 0 };
+  const firstStep = reached.length > 0 ? Math.min(...reached) : known;
+  return { knownStep: known, firstStep, step, at: study.recording.steps[step - 1]?.at ?? 0 };
 }
 
 /** What the groups hold about the first shard, and the configuration of one that is behind. */
@@ -320,7 +322,7 @@ function silenceOf(
   const restarted = groups.filter((group) => (crashes.get(group)?.length ?? 0) >= majority(group.size));
   return {
     code: 'silence',
-    since: began.at,
+    since: recording.steps[began.firstStep - 1]?.at ?? began.at,
     last: last ? { from: last.from, name: last.name, at: last.sentAt } : null,
     restarted: restarted.map(({ id }) => id),
     deposed: groups.filter((group) => leaders.has(group) && !restarted.includes(group)).map(({ id }) => id),
@@ -336,7 +338,7 @@ function stalledIn(end: End, groups: readonly RecordedGroup[]) {
     const since = steps.slice(look?.step ?? steps.length).filter((step) => 'node' in step && step.node === node);
     const entry = since.find(({ kind }) => kind === 'applied');
     const isUp = !since.some((step) => step.kind === 'crash' && step.at < at - CLEANUP);
-    if (entry?.kind !== 'applied' || !isUp || at - entry.at < PATIENCE) continue;
+    if (entry?.kind !== 'applied' || !isUp || at - entry.at < LATELY) continue;
     const own = traffic.filter(({ from, sentAt }) => from === node && sentAt >= entry.at);
     return { facts: { node, index: entry.index, since: entry.at }, repeats: repeatsIn(end, own) };
   }

@@ -43,6 +43,16 @@ describe('a shard that moves', () => {
     expect([findingDetail(finding), linesIn(finding)[0]]).toEqual([expect.stringContaining('append x b'), LINES.move]);
   });
 
+  it('must not be installed again over later writes, whatever its state is called', () => {
+    const install = (trace: ShardsWriter) =>
+      trace.entry(B, { Kind: 'Install', Shard: 0 }, { '/db/x': 'ab', '/stand/0': 'Cleaning' });
+    const trace = install(install(moving()).serve(B, appendX('c')));
+    trace.entry(B, { Kind: 'Clean', Shard: 0 }, { '/stand/0': 'Open' });
+    for (let i = 0; i < 20; i++) trace.serve(B, GET_X);
+    expect(trace.found()).toEqual(['rule shard-lost-write', 'rule answers-contradict']);
+    expect(findingDetail(trace.finding('shard-lost-write'))).toContain('An old copy has replaced the newer one.');
+  });
+
   it('must take its sessions along', () => {
     const trace = new ShardsWriter();
     const write = trace.begin(2, appendX('c'));
@@ -117,7 +127,21 @@ describe('a move that never ends', () => {
 
   it('isn’t explained by requests for another shard', () => {
     const trace = moving().hang((one) => one.call(A, B, 'Hand', { Shard: 1 }, { Err: 'ErrLater' }));
-    expect(trace.finding('move-never-ends').facts).toMatchObject({ standstill: { code: 'silence' } });
+    const { facts, code } = trace.finding('move-never-ends');
+    expect(facts).toMatchObject({ standstill: { code: 'silence' } });
+    expect(code.map(({ did }) => did)).not.toContain('sent');
+  });
+
+  it('isn’t blamed on a leader that was elected before either group had begun it', () => {
+    const args = { Term: 2, PrevLogIndex: 0, PrevLogTerm: 0, Entries: { '@': '' }, LeaderCommit: 0 };
+    const elected = { e: 'call', id: 'new', from: A + 1, to: A, m: 'AppendEntries', args };
+    const [before, during] = [new ShardsWriter().announce(2).add(elected), new ShardsWriter().announce(2)];
+    for (const trace of [before, during])
+      trace.reach(A, 2, { '/stand/0': 'Going' }).reach(B, 2, { '/stand/0': 'Coming' });
+    expect(before.hang().finding('move-never-ends').facts).toMatchObject({ standstill: { deposed: [] } });
+    expect(during.add(elected).hang().finding('move-never-ends').facts).toMatchObject({
+      standstill: { deposed: [100] },
+    });
   });
 
   it('isn’t claimed while a group is down, when the move is over, or if the test passed', () => {

@@ -200,7 +200,8 @@ function blame(
     isOwn(status.look.command) &&
     !statuses?.serving.has(status.after) &&
     status.look !== theirs?.look;
-  if (ours.look.step < look.step || isFrozen)
+  // A group that installs a shard once more has handed it to nobody.
+  if (group !== look.group && (ours.look.step < look.step || isFrozen))
     return byWriter({
       ...both,
       node: look.node,
