@@ -58,7 +58,9 @@ function explanationLines(info: RecordingInfo, explanation: Explanation, find: F
       ? reasonLines(info, cause, isClue(cause) ? 'likely cause' : `likely cause, ${kindOf(info, cause)}`, find)
       : []),
     ...(cause ? [] : [cantTellText(explanation, info)]),
-    ...signs.flatMap((sign) => reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign), find)),
+    ...signs.flatMap((sign) =>
+      reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign), find, cause !== null),
+    ),
     ...(ruledOut ? [`Ruled out: ${ruledOut}`] : []),
   ];
 }
@@ -77,15 +79,28 @@ function findingLines(info: RecordingInfo, find: FindSource): string[] {
         ({ kind }, i) => i < MOST_IN_FULL || (!explanation && kind === 'hint') || others[i] === info.firstWrong,
       );
   return others.flatMap((one) =>
-    reasonLines(info, one, kindOf(info, one), find).slice(0, inFull.includes(one) ? undefined : 1),
+    reasonLines(info, one, kindOf(info, one), find, Boolean(explanation?.cause)).slice(
+      0,
+      inFull.includes(one) ? undefined : 1,
+    ),
   );
 }
 
-function reasonLines({ untold }: RecordingInfo, reason: Reason, what: string, find: FindSource): string[] {
+/** `isBrief`: it follows the cause, and gets only its first line of code. The page and `--json` have them all. */
+function reasonLines(
+  { untold }: RecordingInfo,
+  reason: Reason,
+  what: string,
+  find: FindSource,
+  isBrief = false,
+): string[] {
   const { at, step } = reason;
   const when = untold.includes('times') ? `step ${step}` : `${seconds(at)}, step ${step}`;
   const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
-  const details = [reasonDetail(reason), ...codeLines(reason, find)];
+  const details = [
+    reasonDetail(reason),
+    ...codeLines(isBrief ? { ...reason, code: reason.code.slice(0, 1) } : reason, find),
+  ];
   return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, ...details.map((line) => `  ${line}`)];
 }
 

@@ -90,6 +90,16 @@ export type WaitingClue = Coded<{
   'apply-blocked': { node: NodeId; index: LogIndex; span: Tick; loop: (Waiter & { readonly began: string }) | null };
   'no-answer': { node: NodeId; request: string; sender: NodeId; span: Tick; handler: Waiter | null };
   /** `waiter` was called by the test. */
+  /** A handler still waits, although its entry was applied `delay` after Start. */
+  'not-woken': {
+    node: NodeId;
+    request: string;
+    sender: NodeId;
+    span: Tick;
+    handler: Waiter;
+    index: LogIndex;
+    delay: Tick;
+  };
   'test-waits': { waiter: Waiter; span: Tick };
   'calls-again': { node: NodeId; request: string; times: number; span: Tick; replies: readonly Replies[] };
   /** Of `count` operations that never returned, the oldest. `quiet`: for so long, its client has sent nothing. */
@@ -101,6 +111,13 @@ export type WaitingClue = Coded<{
     span: Tick;
     quiet: Tick;
     replies: readonly Replies[];
+  };
+  /** A change to configuration `num` has returned, and then a query got `stored`. `error`: of the change's last write, if it had one. */
+  'change-not-stored': {
+    client: NodeId;
+    num: number;
+    stored: number;
+    write: { key: string; error: string | null } | null;
   };
   crashed: { isRace: boolean; places: readonly string[] };
 }>;

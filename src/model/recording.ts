@@ -122,6 +122,7 @@ const RESTATES: Readonly<Partial<Record<Clue['facts']['code'], FindingFacts['cod
   'lock-cycle': 'never-answered',
   'lock-held': 'never-answered',
   'no-answer': 'never-answered',
+  'not-woken': 'never-answered',
 };
 
 /** The findings that the explanation doesn't tell. */

@@ -49,6 +49,37 @@ function noAnswer(request: RecordedMessage, end: Mark, stacks: Stacks | undefine
   return make({ ...facts, handler: waiterOf(handler) }, mark, [node, sender], [pointerTo(handler, mark)]);
 }
 
+/** The request's entry has been applied, and its handler still waits for something other than a lock or a server. */
+function notWoken(
+  request: RecordedMessage,
+  calls: Calls,
+  stacks: Stacks | undefined,
+  courses: readonly Course[],
+): Clue[] {
+  const { to: node, from: sender, name } = request;
+  const [server, handler] = [serverIn(courses, node), handlerOf(stacks, node, name)];
+  const arrived = request.arrivedStep ?? Infinity;
+  const entry = server?.proposals.find(({ step }) => step > arrived);
+  if (!entry || !handler || !/receive|select|cond|sleep/.test(handler.waits)) return [];
+  // With another request under way, it isn't known whose entry this is.
+  const isRival = (one: RecordedMessage) =>
+    one !== request &&
+    one.to === node &&
+    (one.arrivedStep ?? Infinity) < entry.step &&
+    (one.answer?.sentStep ?? Infinity) > entry.step;
+  const applied = server?.applies.find(({ index, value }) => index === entry.index && value !== null);
+  if (!applied || applied.step < entry.step || applied.at - entry.at > SOON || calls.requests.some(isRival)) return [];
+  const span = calls.end.at - (request.arrivedAt ?? entry.at);
+  const { index } = entry;
+  const facts = { node, request: name, sender, span, handler: waiterOf(handler), index, delay: applied.at - entry.at };
+  return [
+    cause({ code: 'not-woken', ...facts }, applied, [node, sender], [entry.code, pointerTo(handler, applied)], index),
+  ];
+}
+
+/** In ms. This is less than an election takes, so no other leader has replaced an entry that is applied so soon. */
+const SOON = 150;
+
 /** The first server that has stopped answering Raft's requests. */
 export function silentServer({ requests, connected, end }: Course, stacks: Stacks | undefined): Clue[] {
   const isOwed = ({ to, arrivedStep }: RecordedMessage) =>
@@ -87,9 +118,12 @@ function errorLine(reply: RecordedMessage | null) {
   return reply && pointerOfMessage(reply, isSet ? field : undefined);
 }
 
+const serverIn = (courses: readonly Course[], id: NodeId) =>
+  courses.find(({ servers }) => servers.has(id))?.servers.get(id);
+
 /** Whether a server has been running from a step to the end. */
 function runsSince(courses: readonly Course[], id: NodeId, step: StepIndex): boolean {
-  const server = courses.find(({ servers }) => servers.has(id))?.servers.get(id);
+  const server = serverIn(courses, id);
   return server?.isUp === true && server.booted.step < step;
 }
 
@@ -97,11 +131,8 @@ const controllersIn = (courses: readonly Course[]) =>
   new Set(courses.flatMap(({ group }) => (group.serves === 'controller' ? group.servers : [])));
 
 /** The oldest of the operations that have been under way for long. */
-export function neverReturned(
-  { operations, end }: Calls,
-  stacks: Stacks | undefined,
-  courses: readonly Course[],
-): Clue[] {
+export function neverReturned(calls: Calls, stacks: Stacks | undefined, courses: readonly Course[]): Clue[] {
+  const { operations, end } = calls;
   const open = operations.filter(
     ({ operation, at }) => (operation.end?.step ?? Infinity) > end.step && end.at - at >= LONG,
   );
@@ -132,10 +163,18 @@ export function neverReturned(
   ];
 
   const held = open
-    .map((one) => one.requests.at(-1))
-    .find((one) => one && isUnanswered(one, end) && runsSince(courses, one.to, one.arrivedStep ?? 0));
+    .flatMap((one) => one.requests.at(-1) ?? [])
+    .filter((one) => isUnanswered(one, end) && runsSince(courses, one.to, one.arrivedStep ?? 0));
+  // A server that is cut off from its majority may keep a client waiting.
+  const isCutOff = ({ to }: RecordedMessage) =>
+    courses.some(
+      ({ group, servers, connected }) => group.hasRaft && servers.has(to) && !connected.some(({ id }) => id === to),
+    );
+  const owed = held.find((one) => !isCutOff(one));
+  const [missed] = held.flatMap((one) => notWoken(one, calls, stacks, courses));
+  const silence = missed ?? (owed && noAnswer(owed, end, stacks));
   const nodes = telling ? [client, telling.from] : [client];
-  return [...(held ? [noAnswer(held, end, stacks)] : []), symptom(facts, first, nodes, code)];
+  return [...(silence ? [silence] : []), symptom(facts, first, nodes, code)];
 }
 
 /** A server sends the same request of its service again and again, up to the end. It's normal to poll the controller. */
@@ -154,4 +193,26 @@ export function endlessCalls({ requests, end }: Calls, courses: readonly Course[
   return [
     (telling ? cause : symptom)(facts, sending(first), [node, first.to], [errorLine(telling), pointerOfMessage(first)]),
   ];
+}
+
+const numOf = (config: unknown) => (config as { readonly num?: unknown } | null | undefined)?.num;
+
+/** The last change of the configuration has returned, and its client's next query got an older one. */
+export function changeNotStored({ operations }: Calls): Clue[] {
+  const change = operations.findLast(({ operation }) => operation.is.type === 'change' && operation.end);
+  if (!change?.operation.end) return [];
+  const { client, is, end } = change.operation;
+  const own = operations.filter(({ operation, step }) => operation.client === client && step > change.step);
+  const query = own.find(({ operation, step }) => operation.is.type === 'query' && step > end.step);
+  const [num, stored] = [numOf(is.config), numOf(query?.operation.end?.is.config)];
+  if (typeof num !== 'number' || typeof stored !== 'number' || stored >= num) return [];
+  const inner = own.filter(({ step }) => step < end.step);
+  const put = inner.findLast(({ operation }) => operation.is.type === 'vput');
+  const error = put?.operation.end?.is.error;
+  const write = put ? { key: String(put.operation.is.key), error: typeof error === 'string' ? error : null } : null;
+  const code = [put, inner.at(-1), change].map((one) => {
+    const place = one?.operation.place;
+    return one && place && ({ place, did: 'called', field: null, node: client, step: one.step } as const);
+  });
+  return [cause({ code: 'change-not-stored', client, num, stored, write }, put ?? change, [client], code)];
 }

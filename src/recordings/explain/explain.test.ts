@@ -78,6 +78,20 @@ describe('a hang is explained by', () => {
     expect(explained(trace, HANG)).toMatchObject({ cause: null, ruledOut: expect.arrayContaining(['deadlock']) });
   });
 
+  it.each([
+    [600, 'calls-again', 'lock-held'],
+    [2900, 'lock-held', 'calls-again'],
+  ])('what began the standstill, if a lock has been held for %i ms of its 3 s', (span, first, second) => {
+    const trace = smallRun();
+    running(trace, (i) =>
+      answer(ask(trace, `m${i}`, { from: 0, to: 1, m: 'KV.Move', at: at('KV.move') }), `m${i}`, ''),
+    );
+    const since = Number(trace.lines.at(-1)?.t) - span * 1000;
+    const caller = { waits: 'call', frames: [at('KV.move')], ...holding(1, at('KV.move'), since) };
+    const { cause, signs } = explained(stacks(trace, caller, locking(1, at('KV.Get'))), HANG);
+    expect([cause?.facts.code, signs[0]?.facts.code]).toEqual([first, second]);
+  });
+
   it('an apply loop that repeats a call', () => {
     const trace = smallRun();
     const y = trace.entry(1, 'y');
@@ -121,6 +135,32 @@ describe('a hang is explained by', () => {
     expect(told(explanation)).toMatch(
       /^cause: A server doesn’t answer.* KV\.Get waits to receive.* kv\/server\.go:50$/,
     );
+  });
+
+  it('a handler whose entry has been applied', () => {
+    const trace = ask(get(smallRun(), 1), 'a', { client: 0, op: 1 });
+    trace.add({ e: 'start', n: 0, index: 2, term: 1, command: 'y', at: at('Raft.Start') });
+    const y = trace.entry(1, 'y');
+    trace.state(0, { log: { '@': `1-${y}` } }).save(0);
+    for (const to of [1, 2]) {
+      const id = trace.append(0, to, { term: 1, prev: 1, prevTerm: 1, log: `${y}`, commit: 1 });
+      trace
+        .state(to, { log: { '@': `1-${y}` } })
+        .save(to)
+        .reply(id, { Term: 1, Success: true });
+    }
+    const apply = (n: number) => trace.state(n, { commitIndex: 2 }).add({ e: 'apply', n, index: 2, command: 'y' });
+    running(apply(0), (i) => i === 0 && [1, 2].map(apply), 2);
+    expect(told(explained(stacks(trace, { waits: 'select', frames: [at('KV.Get')] }), HANG))).toMatch(
+      /^cause: A handler waits for an entry that has been applied.* entry 2 .* raft\/raft\.go:30 kv\/server\.go:50$/,
+    );
+  });
+
+  it('no server that keeps a client waiting while it’s cut off', () => {
+    const trace = running(ask(get(smallRun(), 1), 'a', { client: 0, op: 1, to: 2 }));
+    for (const from of [0, 1]) trace.add({ e: 'link', from, to: 2, up: false });
+    const { cause } = explained(stacks(trace, { n: 2, waits: 'receive', frames: [at('KV.Get')] }), HANG);
+    expect(cause).toBeNull();
   });
 
   it('a call from the test that sends to nobody', () => {
@@ -260,5 +300,35 @@ describe('a broken rule is the cause', () => {
       .add({ e: 'apply', n: 1, index: 2, command: 'z' });
     const { signs } = explained(trace, DIFFER);
     expect(signs.map(({ facts }) => facts.code)).toEqual(['two-commands-applied']);
+  });
+});
+
+describe('a join that fails', () => {
+  const joined = (stored: number) =>
+    explained(
+      smallRun()
+        .add({ e: 'op', id: 1, client: 0, is: { type: 'change', config: { num: 5, shards: [1] } } })
+        .add({
+          e: 'op',
+          id: 2,
+          client: 0,
+          is: { type: 'vput', key: 'next', value: '5', version: 3 },
+          at: at('KV.move'),
+        })
+        .add({ e: 'done', id: 2, result: 'unknown', error: 'ErrMaybe' })
+        .add({ e: 'done', id: 1, result: 'ok' })
+        .add({ e: 'op', id: 3, client: 0, is: { type: 'query', num: -1 } })
+        .add({ e: 'done', id: 3, result: 'ok', config: { num: stored, shards: [1] } }),
+      'concurrentClerk: joinGroups failed',
+    );
+
+  it('is explained by the Put after which its change gave up', () => {
+    expect(told(joined(4))).toMatch(
+      /^cause: ChangeConfigTo returned before.* configuration 5 returned.* got configuration 4\..*“next”, ended with ErrMaybe.* kv\/server\.go:60$/,
+    );
+  });
+
+  it('isn’t blamed on a change that was stored', () => {
+    expect(told(joined(5))).toBe('nothing');
   });
 });

@@ -7,7 +7,7 @@ import type { Recording } from '../import/recording.ts';
 import { groupsIn } from '../replay/groups.ts';
 import type { Judged } from '../replay/judge.ts';
 import { type Effect, has, rulesFor, stallsOf } from './blame.ts';
-import { type Calls, callsIn, endlessCalls, neverReturned, silentServer } from './calls.ts';
+import { type Calls, callsIn, changeNotStored, endlessCalls, neverReturned, silentServer } from './calls.ts';
 import { calmFrom, LONG, WINDOW } from './clue.ts';
 import { ownEntry } from './commits.ts';
 import { type Course, courseOf, type Mark } from './course.ts';
@@ -120,7 +120,7 @@ const INQUIRIES: Readonly<Record<Failure, (run: Run) => Inquiry>> = {
   'bad-snapshot': (run) => broken(run, 'order'),
   'not-linearizable': wrongAnswer,
   'wrong-value': wrongAnswer,
-  'wrong-configuration': wrongAnswer,
+  'wrong-configuration': (run) => orElse(wrongAnswer(run), () => ({ causes: changeNotStored(run.calls) })),
   'too-slow': slow,
   'too-long': slow,
   'rpcs-to-elect': (run) => ({ causes: flood(requestsIn(run), 0, run.end) }),
@@ -209,9 +209,6 @@ function stuck(run: Run): Inquiry {
   const locks = locksIn(run);
   const waiting = neverReturned(calls, stacks, courses);
   const silent = rafts.flatMap((course) => silentServer(course, stacks));
-  const isDeadlock = locks.some(({ facts }) => facts.code !== 'lock-held' || facts.holder.waits !== 'call');
-  // All else follows from a server that has stopped.
-  if (isDeadlock) return { causes: locks, signs: waiting.slice(-1) };
   const stalls = waiting.length > 0 ? findings.filter((one) => has(one, 'service')) : [];
   const service = [...stalls, ...endlessCalls(calls, courses), ...waiting];
   const groups = rafts.map((course) => ({ course, ...stagesOf(run, course) }));
@@ -221,6 +218,10 @@ function stuck(run: Run): Inquiry {
   const isFlood = isFull(recording) || run.verdict.message?.startsWith('a flood');
   const flooding = isFlood ? flood(requestsIn(run), Math.max(0, end.at - LONG), end) : [];
   const raft = reasonsOf(true);
+  const older = olderThan(locks, [...silent, ...raft, ...service], end);
+  const isDeadlock = locks.some(({ facts }) => facts.code !== 'lock-held' || facts.holder.waits !== 'call');
+  // All else follows from a server that has stopped.
+  if (isDeadlock && older.length === 0) return { causes: locks, signs: waiting.slice(-1) };
   // Without its stack, we know only that the server is silent. What follows from that is no cause.
   const isUnclear = recording.hasGaps || (locks.length === 0 && silent.some(({ kind }) => kind === 'symptom'));
   const judged = groups.filter(({ clear }) => clear !== null);
@@ -231,8 +232,22 @@ function stuck(run: Run): Inquiry {
     ...STAGES.filter((stage) => !isUnclear && judged.length > 0 && judged.every(({ clear }) => clear?.includes(stage))),
   ];
   if (isUnclear) return { causes: locks, signs: [...silent, ...raft, ...service], ruledOut };
-  const causes = [...locks, ...silent, ...raft, ...service, ...testWaits(stacks, recording.steps), ...flooding];
-  return { causes, signs: reasonsOf(false), ruledOut };
+  const causes = [...older, ...locks, ...silent, ...raft, ...service];
+  return { causes: [...causes, ...testWaits(stacks, recording.steps), ...flooding], signs: reasonsOf(false), ruledOut };
+}
+
+/**
+ * The causes that come before the locks. A lock that may still be released, and was free for most of the standstill, hasn't begun it.
+ * A wrong decision doesn't count, because its time doesn't tell since when things stand still.
+ */
+function olderThan(locks: readonly Clue[], reasons: readonly Reason[], end: Mark): Reason[] {
+  const mayPass = ({ facts }: Clue) =>
+    facts.code === 'lock-held' && facts.holder.waits !== 'ended' && facts.span !== null;
+  if (locks.length === 0 || !locks.every(mayPass)) return [];
+  const held = end.at - Math.min(...locks.map(({ at }) => at));
+  return reasons.filter(
+    (one) => (isClue(one) ? one.kind === 'cause' : has(one, 'service')) && end.at - one.at > 2 * held,
+  );
 }
 
 const waitsLongForLock =

@@ -103,7 +103,7 @@ function clueOf(
     const code = root.flatMap((link) => [pointerTo(link.holder, mark), locked(link)]);
     return cause({ code: 'lock-cycle', node, cycle, blocked }, mark, nodes, code);
   }
-  const taken = locked({ holder, hold });
+  const taken = callerOfWrapper(holder, hold, mark) ?? locked({ holder, hold });
   const facts = {
     code: 'lock-held',
     node,
@@ -115,6 +115,13 @@ function clueOf(
   const own =
     waits === 'send' || waits === 'call' ? [pointerTo(holder, mark), taken] : [taken, pointerTo(holder, mark)];
   return cause(facts, mark, nodes, [...own, others[0] && pointerTo(others[0], mark)]);
+}
+
+/** A wrapper's line tells nothing. If its caller isn't recorded, and the holder is in only one function of that file, it's that one. */
+function callerOfWrapper({ frames, node }: Goroutine, { place }: Hold, { step }: Mark): CodePointer | null {
+  if (!place || !isWrapper(place) || place.from) return null;
+  const [caller, other] = frames.filter(({ file }) => file === place.file);
+  return caller && !other ? { place: caller, did: 'called', field: null, node, step } : null;
 }
 
 const isOfTester = ({ file }: CodePlace) => /(_test|(^|\/)(test|config|kvtest))\.go$|^tester1\//.test(file);

@@ -72,6 +72,8 @@ it.each([
   ['Put did not complete', 'not-completed'],
   ['Get(5): expected:\nab\nreceived:\na', 'wrong-value'],
   ['duplicate element x 0 1 y in Append result', 'wrong-value'],
+  ['concurrentClerk: joinGroups failed', 'wrong-configuration'],
+  ['TestJoinLeave5B: Leave failed false', 'wrong-configuration'],
   ['max 6 too much larger than min 2', 'wrong-configuration'],
   ['Operations completed too slowly 99ms/op > 33ms/op', 'too-slow'],
   ['test took longer than 120 seconds', 'too-long'],

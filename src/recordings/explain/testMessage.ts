@@ -25,7 +25,8 @@ const MESSAGES: readonly (readonly [Failure, RegExp])[] = [
   ['too-slow', /Operations completed too slowly|too few ops|few gets finished/],
   ['too-long', /test took longer than/],
   ['not-completed', /(did not|didn't) (complete|finish|recover)|^Didn't recover|expected \d+ completions/],
-  ['not-completed', /(join|leave)(Groups)? failed/i],
+  // ChangeConfigTo has returned, and Query doesn't show the change.
+  ['wrong-configuration', /(join|leave)(Groups)? failed/i],
   ['not-stopped', /didn't stop after shutdown/],
   ['rpcs-to-elect', /RPCs \(\d+\) to elect/],
   ['rpcs-when-idle', /too many RPCs \(\d+\) for 1 second/],

@@ -69,6 +69,8 @@ export interface RecordedOperation {
   readonly client: NodeId;
   readonly is: Fields;
   readonly beganStep: StepIndex;
+  /** The line that began it. */
+  readonly place: CodePlace | null;
   /** null: it never returned. */
   end: { readonly step: StepIndex; readonly result: 'ok' | 'fail' | 'unknown'; readonly is: Fields } | null;
 }

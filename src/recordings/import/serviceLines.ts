@@ -25,7 +25,13 @@ export function createServiceTeller(
     switch (line.e) {
       case 'op': {
         const client = idOf(null, line.client) as NodeId;
-        const operation: RecordedOperation = { client, is: line.is, beganStep: tape.steps.length + 1, end: null };
+        const operation: RecordedOperation = {
+          client,
+          is: line.is,
+          beganStep: tape.steps.length + 1,
+          place: places.of(line.at) ?? null,
+          end: null,
+        };
         operations.set(line.id, operation);
         tape.add(line.t, { kind: 'began', operation });
         return;

@@ -110,6 +110,15 @@ export const WAITING_CLUES: ClueTexts<WaitingClue> = {
           'Check who should wake it, also when the leader has changed, or the entry was applied first.',
       ),
   },
+  'not-woken': {
+    title: 'A handler waits for an entry that has been applied',
+    detail: ({ node, request, sender, span: time, handler, index, delay }) =>
+      sentences(
+        `${node} got ${request} from ${sender}, and applied its entry ${index} ${span(delay)} after Start.`,
+        `But it hasn’t answered for ${span(time)}: ${doing(handler)}.`,
+        'Check that an entry can’t be applied before its handler has registered: hold your lock from before Start until then.',
+      ),
+  },
   'test-waits': {
     title: 'A call from the test doesn’t return',
     detail: ({ waiter, span: time }) =>
@@ -132,6 +141,16 @@ export const WAITING_CLUES: ClueTexts<WaitingClue> = {
           : `${client} has waited ${span(time)} for its ${type || 'operation'} of key “${key}”.`,
         repliesText(replies),
         quiet >= 2000 && `It has sent no request for ${span(quiet)}.`,
+      ),
+  },
+  'change-not-stored': {
+    title: 'ChangeConfigTo returned before its change was made',
+    detail: ({ client, num, stored, write }) =>
+      sentences(
+        `${client}’s change to configuration ${num} returned, and a Query after that still got configuration ${stored}.`,
+        write ? `Its last Put, of key “${write.key}”, ended with ${write.error ?? 'OK'}.` : 'It made no Put.',
+        write?.error === 'ErrMaybe' &&
+          'Such a Put may have taken effect, and has then raised the version by one. Check how you find that out, and that you go on.',
       ),
   },
   crashed: {
