@@ -61,6 +61,12 @@ describe('a race between an Unlock and the next Lock', () => {
   });
 });
 
+describe('a crashed server', () => {
+  it('reaches neither its peers nor the tester of its next life', () => {
+    expect(recorded('TestEarlierLife', '-fast', '1').verdict).toMatchObject({ verdict: 'pass' });
+  });
+});
+
 describe('a hang', () => {
   it.each([
     ['on virtual time', ['-fast', '1'], 'nothing has moved the test on for 30 s'],

@@ -51,6 +51,25 @@ func TestLogFatal(t *testing.T) {
 	log.Fatal("apply error: ", 1, "\nsecond line")
 }
 
+// TestEarlierLife lets a crashed server go on: it calls a peer, and applies an entry after its restart.
+func TestEarlierLife(t *testing.T) {
+	c := makeCluster(t, 3, true, false)
+	defer c.cleanup()
+	old := interface{}(c.servers[0]).(*Raft)
+	c.crash(0)
+	c.connect(0, true) // as the tester does since 2025
+	if old.peers[1].Call("Raft.RequestVote", &RequestVoteArgs{}, &RequestVoteReply{}) {
+		t.Fatal("a crashed server has reached its peer")
+	}
+	c.mu.Lock()
+	c.lives[0]-- // The labs' testers don't tell the lives apart.
+	c.mu.Unlock()
+	c.start(0)
+	for index := 5; index <= 6; index++ {
+		old.applyCh <- ApplyMsg{CommandValid: true, Command: index, CommandIndex: index}
+	}
+}
+
 // TestSlow moves on all the time, but takes longer than the labs allow.
 func TestSlow(t *testing.T) {
 	c := makeCluster(t, 1, true, false)

@@ -102,7 +102,7 @@ function snapshots({ requests, pair, follower, leader }: Lag): Clue | null {
 
 function refusals({ refused, pair, leader, follower }: Lag): Clue | null {
   const last = refused.at(-1);
-  if (!last?.answer || refused.length < ROUNDS) return null;
+  if (!last?.answer || last.told.prevLogIndex === undefined || refused.length < ROUNDS) return null;
   const prevOf = ({ told }: RecordedMessage) => told.prevLogIndex ?? 0;
   const prevLogIndex = prevOf(last);
   const same = refused.slice(refused.findLastIndex((one) => prevOf(one) !== prevLogIndex) + 1);

@@ -167,6 +167,9 @@ describe('with a leader, the explanation names', () => {
     expect(told(explained(trace, NO_AGREEMENT))).toMatch(
       /^cause: The leader asks for the same place.* n2 refused 20 requests/,
     );
+    // If prevLogIndex can't be read, nothing says that it's the same.
+    for (const { args } of trace.lines) Object.assign(args ?? {}, { PrevLogIndex: undefined });
+    expect(told(explained(trace, NO_AGREEMENT))).not.toMatch(/same place/);
   });
 
   it('an entry that is never sent', () => {
