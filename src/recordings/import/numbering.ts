@@ -206,14 +206,16 @@ export function heldLogOf(fields: Fields, snapshot: LogIndex, reading: LogReadin
   const { by, field, start, plus, hasPlaceholder } = numbering;
   const value = by === 'entry' ? intAt(head, field) : field === null ? 0 : (intAt(fields, field) ?? 0);
   const snapshotTerm = Math.max(0, intAt(fields, server.snapshotTerm) ?? 0);
+  const own = intAt(fields, server.snapshotIndex);
   if (value === undefined) {
-    const own = intAt(fields, server.snapshotIndex);
     const base = own === undefined ? snapshot : Math.max(0, own + shift.snapshot);
     return runs.length === 0 ? { ...NOTHING_HELD, base, baseTerm: snapshotTerm } : null;
   }
   const cut = value === start ? 0 : 1;
   const first = value + plus[cut] + shift.log;
-  if (!hasPlaceholder[cut]) return { base: first - 1, baseTerm: snapshotTerm, runs };
+  // Some programs keep the snapshot's last entry only if they have it. An entry that says it comes after the snapshot is a real one.
+  const isAfterSnapshot = by === 'entry' && cut === 1 && own !== undefined && own > 0 && value === own + 1;
+  if (!hasPlaceholder[cut] || isAfterSnapshot) return { base: first - 1, baseTerm: snapshotTerm, runs };
   // An empty list has lost its placeholder, or hasn't got it yet.
   if (runs.length === 0) return { base: first, baseTerm: snapshotTerm, runs };
   return { base: first, baseTerm: snapshotTerm || Math.max(0, intAt(head, entry.term) ?? 0), runs: withoutFirst(runs) };

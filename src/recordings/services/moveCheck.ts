@@ -340,7 +340,10 @@ function stalledIn(end: End, groups: readonly RecordedGroup[]) {
     const isUp = !since.some((step) => step.kind === 'crash' && step.at < at - CLEANUP);
     if (entry?.kind !== 'applied' || !isUp || at - entry.at < LATELY) continue;
     const own = traffic.filter(({ from, sentAt }) => from === node && sentAt >= entry.at);
-    return { facts: { node, index: entry.index, since: entry.at }, repeats: repeatsIn(end, own) };
+    // A loop that sends one shard after the other is slow, but repeats nothing.
+    const same = own.filter(({ service }) => JSON.stringify(service?.is) === JSON.stringify(own.at(-1)?.service?.is));
+    const isRepeating = at - (same[0]?.sentAt ?? at) >= LATELY;
+    return { facts: { node, index: entry.index, since: entry.at }, repeats: isRepeating ? repeatsIn(end, same) : null };
   }
   return null;
 }
