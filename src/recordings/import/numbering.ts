@@ -4,7 +4,7 @@ import type { LogIndex } from '../../model/ids.ts';
 import { type Chosen, ENTRY, SERVER, type Tally } from './fields.ts';
 import { type HeldLog, NOTHING_HELD, withoutFirst } from './heldLog.ts';
 import { candidates } from './names.ts';
-import { type EntryRun, entriesAt, type Fields, intAt, type Shapes } from './values.ts';
+import { type EntryRun, entriesAt, type Fields, intAt, type Shapes, valueAt } from './values.ts';
 
 /** Something that may be one way while the log is whole, and another way after a snapshot has cut it. */
 type WholeAndCut<T> = readonly [whole: T, cut: T];
@@ -103,6 +103,8 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
   let hasPlaceholder = null as boolean | null;
   /** The highest number of an entry in any log so far. */
   let newest = 0;
+  /** A cut has put a new entry before old ones. That is a placeholder, however the service counts its snapshots. */
+  let makesPlaceholders = false;
 
   function valueFor({ by, field }: Guess, fields: Fields, log: readonly EntryRun[]): number | undefined {
     if (by === 'entry') return intAt(entries[log[0]?.[0] ?? -1], field);
@@ -128,14 +130,8 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
     // After a cut, the first entry has the snapshot's index if it is a placeholder, and the next one if not.
     const indexes = by === 'entry' ? [...heads].map((head) => intAt(entries[head], field) ?? 0) : [];
     const votes = indexes.reduce((sum, i) => sum + Number(snapshots.has(i)) - Number(snapshots.has(i - 1)), 0);
-    const isLater =
-      by === 'entry'
-        ? votes === 0
-          ? was
-          : votes > 0
-        : cut === whole
-          ? was && !isAfterSnapshots(one, cut)
-          : cut < whole;
+    const byEntry = makesPlaceholders || (votes === 0 ? was : votes > 0);
+    const isLater = by === 'entry' ? byEntry : cut === whole ? was && !isAfterSnapshots(one, cut) : cut < whole;
     const numbering: Numbering = { by, field, start, plus: [whole, cut], hasPlaceholder: [was, isLater] };
     return { numbering, agreed: a.agreed + b.agreed, all: a.agreed + a.differed + b.agreed + b.differed };
   }
@@ -146,6 +142,7 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
       hasPlaceholder ??= log.length > 0;
       if (log[0]) heads.add(log[0][0]);
       const isNewHead = (log[0]?.[0] ?? 0) > newest;
+      if (isNewHead && log.length > 1 && log.at(-1)?.[1] === before?.log.at(-1)?.[1]) makesPlaceholders = true;
       for (const [, last] of log) newest = Math.max(newest, last);
       for (const one of guesses) {
         const value = valueFor(one, fields, log);
@@ -214,7 +211,13 @@ export function heldLogOf(fields: Fields, snapshot: LogIndex, reading: LogReadin
   const cut = value === start ? 0 : 1;
   const first = value + plus[cut] + shift.log;
   // Some programs keep the snapshot's last entry only if they have it. An entry that says it comes after the snapshot is a real one.
-  const isAfterSnapshot = by === 'entry' && cut === 1 && own !== undefined && own > 0 && value === own + 1;
+  const isAfterSnapshot =
+    by === 'entry' &&
+    cut === 1 &&
+    own !== undefined &&
+    own > 0 &&
+    value === own + 1 &&
+    valueAt(head, entry.command) != null;
   if (!hasPlaceholder[cut] || isAfterSnapshot) return { base: first - 1, baseTerm: snapshotTerm, runs };
   // An empty list has lost its placeholder, or hasn't got it yet.
   if (runs.length === 0) return { base: first, baseTerm: snapshotTerm, runs };
