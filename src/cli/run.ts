@@ -1,5 +1,5 @@
 // `npm run -s run`: tests a Raft in any language, as processes that speak Maelstrom's protocol.
-import { join, resolve } from 'node:path';
+import { join, parse, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { endChildren, watchChildren } from '../bridge/children.ts';
 import type { Plan } from '../bridge/plan.ts';
@@ -36,8 +36,12 @@ function write(to: NodeJS.WriteStream, lines: readonly string[]): void {
 /** With --json, standard output has nothing else. */
 const say = ({ json }: RunArguments, ...lines: string[]) => write(json ? process.stderr : process.stdout, lines);
 
-const fileFor = ({ out }: RunArguments, { scenario }: Plan, ending: string) =>
-  join(out, `seed-${scenario.setup.seed}${ending}`);
+/** The runs of a scenario are named after it, so that they don't replace the run that it was shrunk from. */
+function fileFor({ out, scenario: file, seeds }: RunArguments, { scenario }: Plan, ending: string): string {
+  const name = file === null ? [] : [parse(file).name];
+  const seed = file === null || seeds ? [`seed-${scenario.setup.seed}`] : [];
+  return join(out, [...name, ...seed].join('-') + ending);
+}
 
 /** Tries the seeds until one fails. They are reported in order, so the same command always stops at the same one. */
 async function trySeeds(
@@ -77,6 +81,8 @@ async function trySeeds(
   const seconds = ((performance.now() - began) / 1000).toFixed(1);
   if (seeds.length > 1)
     say(args, '', `None of ${count(seeds.length, 'seed')} failed, in ${seconds} s. ${report.successText(sum)}.`);
+  else if (!args.seeds && !args.scenario)
+    say(args, '', 'That was one run, and a rare bug needs many. Add --seeds 1..10 for more.');
   return { status, file };
 }
 
@@ -95,12 +101,17 @@ async function failed(args: RunArguments, failure: Failure, file: string, run: R
     say(args, '', ...(difference ? report.differenceLines(seed, difference) : ['The run can’t be shrunk.']));
     return { status: 1, file };
   }
+  if (args.scenario !== null && small.trial.deeds.length >= trial.deeds.length) return { status: 1, file };
   const [scenario, trace] = [fileFor(args, plan, '-shrunk.raft'), fileFor(args, plan, '-shrunk.ndjson')];
   report.save(scenario, report.scenarioText(small));
   report.save(trace, small.trial.trace);
   const shrunk = { ...report.trialJson(trace, small.plan, small.trial), scenario, shrunk: small.trial.deeds.length };
   if (args.json) write(process.stdout, [printableJson(shrunk)]);
-  say(args, '', `It also fails with only ${report.sizeText(small)}. That trace is ${trace}, and this repeats it:`);
+  say(
+    args,
+    '',
+    `It also fails with only ${report.sizeText(small)} before the final reads. That trace is ${trace}, and this repeats it:`,
+  );
   say(args, `  ${report.scenarioCommand(args, scenario)}`);
   return { status: 1, file: trace };
 }

@@ -13,7 +13,7 @@ import { calledTool, shellWord, userFolder } from './calling.ts';
 import { UsageError } from './program.ts';
 import type { RunArguments } from './runArguments.ts';
 import { runJson } from './traceJson.ts';
-import { runLines } from './traceReport.ts';
+import { briefCoverageLines, runLines } from './traceReport.ts';
 
 export function save(file: string, text: string): void {
   const path = resolve(userFolder(), file);
@@ -57,7 +57,8 @@ export function trialLines(args: RunArguments, file: string, trial: Trial): stri
   const { info, trouble } = trial;
   // What a process did wrong needs no explanation from Raft.
   const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
-  const [heading = '', ...details] = runLines(file, own.length > 0 ? { ...info, explanation: null } : info, 1);
+  const shown = own.length > 0 ? { ...info, explanation: null } : info;
+  const [heading = '', ...details] = runLines(file, shown, 1, undefined, briefCoverageLines(info));
   const isCounted = trial.operations === 0 || trouble?.code === 'nothing-succeeded';
   const told = [...own, ...(isCounted ? [] : [`${successText(trial)}.`])];
   if (trial.lateness >= TOO_LATE)

@@ -35,13 +35,19 @@ export function runHeading(path: string, info: RecordingInfo, runs: number): str
 }
 
 /** The lines contain the user's text as it is. */
-export function runLines(path: string, info: RecordingInfo, runs: number, find = sourceNear(path)): string[] {
+export function runLines(
+  path: string,
+  info: RecordingInfo,
+  runs: number,
+  find = sourceNear(path),
+  coverage = coverageLines(info),
+): string[] {
   const lines = [
     ...(info.explanation ? explanationLines(info, info.explanation, find) : []),
     ...findingLines(info, find),
     ...(info.isCut ? [CUT_FILE] : []),
     ...info.remarks.map(remarkText),
-    ...coverageLines(info),
+    ...coverage,
   ];
   return [runHeading(path, info, runs), ...lines.map((line) => `     ${line}`)];
 }
@@ -102,6 +108,12 @@ function reasonLines(
     ...codeLines(isBrief ? { ...reason, code: reason.code.slice(0, 1) } : reason, find),
   ];
   return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, ...details.map((line) => `  ${line}`)];
+}
+
+/** For a program that is seen from outside. Most rules need more than its messages, and each reason would take a line. */
+export function briefCoverageLines({ outcome, checked, unchecked }: RecordingInfo): string[] {
+  const tally = `${checkedCount(checked, unchecked)}. --json says why the others weren’t.`;
+  return outcome === 'fail' ? [tally] : [checkedText(checked), tally];
 }
 
 /** Where something is wrong, only what the recording lacks is worth its lines, and only if the cause isn't known. */

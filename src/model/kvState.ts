@@ -27,6 +27,9 @@ export interface OpResult {
   readonly version?: number;
 }
 
+/** A recorded request has failed or timed out, so the store hasn't answered it. */
+export const isUnanswered = ({ lacks }: OpResult): boolean => lacks === 'answer' || lacks === 'outcome';
+
 /**
  * Why a versioned put has not been done (6.5840 of 2025): the key has another version, or does not exist. `maybe` is said by
  * the clerk: this try found another version, but an earlier one, whose answer was lost, may be what has changed it.

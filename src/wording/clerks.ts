@@ -45,6 +45,8 @@ export function clerkSentence(event: ClerkEvent): Sentence {
       const { clerk, op, calledAt, result, server } = event.operation;
       const outcome = result ? outcomeText(op, result) : 'is answered';
       const ms = event.at - calledAt;
+      if (server === null && result?.lacks === 'outcome')
+        return report(write`${{ node: clerk }} stops waiting after ${ms} ms: ${opPhrase(op)} **${outcome}**.`);
       return report(
         server === null
           ? write`${{ node: clerk }} gets an answer after ${ms} ms: ${opPhrase(op)} **${outcome}**.`

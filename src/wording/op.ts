@@ -3,7 +3,7 @@ import type { ClientCall } from '../model/command.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { JobOp, JobResult } from '../model/jobOps.ts';
 import type { Op } from '../model/kv.ts';
-import type { OpResult, Refusal } from '../model/kvState.ts';
+import { isUnanswered, type OpResult, type Refusal } from '../model/kvState.ts';
 import { taskName } from '../model/mapreduce.ts';
 import { type Configuration, everyone } from '../model/members.ts';
 import type { LogEnd } from '../model/raft.ts';
@@ -273,8 +273,11 @@ export function configInResult({ config, value }: OpResult): ShardConfig | null 
 export function resultText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (result.refusal) return 'wrong group';
   if (result.error !== undefined && op.type !== 'get') return wordText(result.error);
-  if (result.lacks === 'outcome' || result.lacks === 'answer')
-    return wordText(result.error ?? (result.lacks === 'answer' ? 'failed' : 'unknown'));
+  if (isUnanswered(result)) {
+    const error = result.error ?? (result.lacks === 'answer' ? 'failed' : 'unknown');
+    // A bare code would look like a value.
+    return /^\d+$/.test(error) ? `error ${error}` : wordText(error);
+  }
   if (result.lacks === 'value' && !result.ok) return 'no';
   if (result.job) return jobResultText(result.job);
   const config = configInResult(result);

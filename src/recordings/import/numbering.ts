@@ -38,6 +38,10 @@ const NEARLY_ALL = 0.9;
 
 const lengthOf = (runs: readonly EntryRun[]): number => runs.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
+/** A list has the same entry many times, and nothing else. */
+const isAllOneEntry = (runs: readonly EntryRun[]): boolean =>
+  runs.length > 4 && runs.every(([first, last]) => first === last && first === runs[0]?.[0]);
+
 /** The entry at a place of a list, counted from 0. */
 function entryIn(runs: readonly EntryRun[], place: number): number | undefined {
   let left = place;
@@ -101,6 +105,8 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
   /** The first entries of logs. */
   const heads = new Set<number>();
   let hasPlaceholder = null as boolean | null;
+  /** The log is a list of fixed length. Where it ends is kept elsewhere, so it can't be read. */
+  let isPreallocated = false;
   /** The highest number of an entry in any log so far. */
   let newest = 0;
   /** A cut has put a new entry before old ones. That is a placeholder, however the service counts its snapshots. */
@@ -139,7 +145,8 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
   return {
     see(fields, log, before) {
       // The first look at a new server: its log is empty, so whatever is in it stands for "nothing yet".
-      hasPlaceholder ??= log.length > 0;
+      isPreallocated ||= hasPlaceholder === null && isAllOneEntry(log);
+      hasPlaceholder ??= log.length > 0 && !isPreallocated;
       if (log[0]) heads.add(log[0][0]);
       const isNewHead = (log[0]?.[0] ?? 0) > newest;
       if (isNewHead && log.length > 1 && log.at(-1)?.[1] === before?.log.at(-1)?.[1]) makesPlaceholders = true;
@@ -171,6 +178,7 @@ export function createNumberingEvidence(entries: readonly unknown[], shapes: Sha
     snapshot: (index) => void snapshots.add(index),
     startsWithPlaceholder: () => hasPlaceholder === true,
     best() {
+      if (isPreallocated) return null;
       const all = guesses.map(numberingBy);
       const share = (one: (typeof all)[number]) => one.agreed / one.all;
       // Of several that fit, the first: where no log was ever cut, many do.

@@ -121,3 +121,12 @@ it('lets a file of version 1 use the newer kinds of lines for something else', (
   expect(infoOf([{ ...lines[0], version: 1 }, ...lines.slice(1)]).outcome).toBe('ok');
   expect(infoOf(lines).outcome).toBe('part');
 });
+
+it('doesn’t take a list of fixed length for a log', () => {
+  const trace = new TraceWriter(0).add({ e: 'boot', n: 0, life: 1, of: 3 });
+  trace.state(0, { currentTerm: 1, log: { '@': '1,1,1,1,1,1' } });
+  const x = trace.entry(1, 'x');
+  trace.state(0, { log: { '@': `1,${x},1,1,1,1` } }).append(0, 1, { term: 1, log: `${x}` });
+  const { untold, remarks } = trace.open();
+  expect([untold.includes('logs'), remarks]).toEqual([true, [{ code: 'implied-logs' }]]);
+});

@@ -101,6 +101,7 @@ export const SHARE: Action = {
   unavailable: (state) => {
     if (state.area === 'build') return 'your exercises stay on this device';
     if (state.area === 'test') return 'only a run can be shared, such as that of a failed test';
+    if (state.area === 'debug' && state.clusterLogs) return 'a link can’t contain logs';
     return state.recording ? 'a link can’t contain a recording' : notLoaded(state);
   },
   run: () => openDialog('share'),

@@ -1,5 +1,7 @@
 // Calls and verdicts in words. Pure.
+
 import type { NodeId } from '../../../model/ids.ts';
+import { isUnanswered } from '../../../model/kvState.ts';
 import { at, type List, last, toArray } from '../../../model/list.ts';
 import type { Operation } from '../../../model/operation.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
@@ -40,6 +42,8 @@ export function barText({ op, result }: Operation): BarText {
 export function callText({ clerk, op, calledAt, returnedAt, result, server }: Operation): string {
   const call = `${clerk}: ${short(opText(op))}, sent at ${secondsText(calledAt)} s`;
   if (returnedAt === null || result === null) return `${call}, no answer yet`;
+  if (isUnanswered(result))
+    return `${call}, ended with ${shortValue(resultText(op, result))} after ${span(returnedAt - calledAt)}`;
   const by = server === null ? '' : ` by ${server}`;
   return `${call}, answered ${shortValue(resultText(op, result))}${by} after ${span(returnedAt - calledAt)}`;
 }
@@ -71,7 +75,7 @@ export function verdictText(judgement: Judgement | null, operations: List<Operat
   }
 }
 
-const isAnswered = (operation: Operation | undefined) => operation !== undefined && operation.result !== null;
+const isAnswered = (operation: Operation | undefined) => operation?.result != null && !isUnanswered(operation.result);
 
 /** The order that explains answers and has this call in it, of all calls of its key or of as many as can be; null: it is in none. */
 export function orderWith(judgement: Judgement | null, offset: number): readonly number[] | null {

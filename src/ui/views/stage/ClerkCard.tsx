@@ -1,6 +1,8 @@
 // One clerk: what it asked for, of whom, and what it was answered.
+
 import { memo } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
+import { isUnanswered } from '../../../model/kvState.ts';
 import { at } from '../../../model/list.ts';
 import type { Timer } from '../../../model/nodeBase.ts';
 import type { Operation } from '../../../model/operation.ts';
@@ -167,6 +169,8 @@ export function clerkFacts(clerk: ClerkNode, last: Operation | undefined): Clerk
       status: [...partOf(pending.reconfiguration), askingText(pending), ...more, ...tries],
     };
   }
+  if (last?.result && isUnanswered(last.result))
+    return { state: 'idle', op, status: [resultText(last.op, last.result)] };
   if (last?.result) {
     const got = last.op.type === 'get' && last.result.value !== null ? 'got ' : '';
     const answer = got + resultText(last.op, last.result);

@@ -5,14 +5,22 @@ import { listed } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectContinuedFrom, selectMissing } from '../../store/selectors.ts';
+import { selectContinuedFrom, selectHasImpliedLogs, selectMissing } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 
 export function ContinueRecording() {
   const missing = missingState(usePage(selectMissing));
   // Our servers can go on with the logs of one group, but not with another program's shards.
   const isOneRaft = usePage(({ world }) => !world?.setup.shards && !world?.ghost.services?.withoutRaft.length);
+  const isImplied = usePage(selectHasImpliedLogs);
   if (!isOneRaft) return null;
+  if (isImplied) {
+    return (
+      <div className="tools">
+        <p>This file doesn’t have the servers’ own logs. Those shown are what each server has sent or confirmed.</p>
+      </div>
+    );
+  }
   return (
     <div className="tools" role="toolbar" aria-label="Tools">
       {missing.length > 0 ? (
