@@ -27,12 +27,16 @@ export function createRoles(
 ): Roles {
   const spoken = new Map<number, Spoken>();
   const meanings = new Map<string, RoleKind | null>();
+  const mostLed = [...counts].reduce(
+    (most, [key, { leader }]) => (key.startsWith(`${field}=`) ? Math.max(most, leader) : most),
+    0,
+  );
 
   /** What a value means. null: it isn't a leader's, and no more is known. */
   function meaningOf(value: unknown): RoleKind | null {
     const known = meanings.get(String(value));
     if (known !== undefined) return known;
-    const meaning = meaningBy(value, counts.get(`${field}=${String(value)}`));
+    const meaning = meaningBy(value, counts.get(`${field}=${String(value)}`), mostLed);
     meanings.set(String(value), meaning);
     return meaning;
   }
@@ -75,12 +79,18 @@ const ROLE_OF_SENDER: Partial<Record<MessageKind, RoleKind>> = {
   InstallSnapshot: 'leader',
 };
 
-function meaningBy(value: unknown, acted: { leader: number; candidate: number } | undefined): RoleKind | null {
+function meaningBy(
+  value: unknown,
+  acted: { leader: number; candidate: number } | undefined,
+  mostLed: number,
+): RoleKind | null {
   if (typeof value === 'boolean') return value ? 'leader' : null;
   const text = typeof value === 'string' ? value.toLowerCase() : '';
   if (/lead/.test(text)) return 'leader';
   if (/cand/.test(text)) return 'candidate';
   if (/foll/.test(text)) return 'follower';
   if (!acted || acted.leader + acted.candidate === 0) return 'follower';
-  return acted.leader > acted.candidate ? 'leader' : 'candidate';
+  if (acted.leader <= acted.candidate) return 'candidate';
+  // A leader that has stepped down may go on repeating its old requests.
+  return acted.leader === mostLed ? 'leader' : null;
 }

@@ -140,7 +140,8 @@ export function logChangeChecks(watch: Watch): RaftCheck {
 /** The last AppendEntries among a server's requests. `end`: its last index, if that is known and lies before `index`. */
 function lastRequest(requests: readonly RecordedMessage[], index: LogIndex) {
   const [last, before] = requests.filter(({ kind }) => kind === 'AppendEntries').reverse();
-  if (!last) return null;
+  // A snapshot that has come since may be what deleted them.
+  if (!last || requests.at(-1)?.kind === 'InstallSnapshot') return null;
   const end = last.told.entries ? (endOf(last) ?? index) : index;
   const isOvertaken = before?.from === last.from && before.sentStep > last.sentStep;
   return { leader: last.from, end: end < index ? end : null, isOvertaken };

@@ -112,6 +112,20 @@ describe('a leader', () => {
     expect(codesOf(trace.state(0, { matchIndex: [0, 3, 0] }))).toEqual([]);
   });
 
+  it.each([
+    [5, true],
+    [4, false],
+  ])('may lift nextIndex after a refusal only to the end of its new snapshot: %i', (next, isBroken) => {
+    const trace = withEntries(3);
+    for (const line of trace.lines) if (line.e === 'state') Object.assign(line.is as object, { lastIncludedIndex: 0 });
+    withProgress(trace.reply(trace.append(0, 1, { ...AFTER_X, prev: 2 }), NO));
+    trace.add({ e: 'snapshot', n: 0, index: 3 });
+    trace.state(0, { log: { '@': '4' }, lastIncludedIndex: 3, nextIndex: [1, next, 4] });
+    trace.append(0, 2, { term: 1, prev: 3, prevTerm: 1, log: '4', commit: 1 });
+    trace.wait(2000).add({ e: 'note', text: 'end' });
+    expect(codesOf(trace).includes('rule next-rose')).toBe(isBroken);
+  });
+
   it('may move nextIndex forward when it sends', () => {
     const trace = withEntries(3);
     withProgress(trace.reply(trace.append(0, 1, { ...AFTER_X, prev: 2 }), NO));

@@ -93,7 +93,9 @@ export function progressChecks(watch: Watch): RaftCheck {
     const prevLogIndex = reply?.answers?.told.prevLogIndex ?? to;
     const about = { nodes: [node, follower], index: to - 1 };
     const isRefused = reply && mismatches.has(reply) && reply.answers?.told.term === term;
-    if (isRefused && to - 1 > Math.max(prevLogIndex, pair.confirmed, server(follower).look.log.base)) {
+    // A leader that takes a snapshot may lift each nextIndex to the start of its log. That isn't its answer to the refusal.
+    const isLifted = now.log.base > old.log.base && to === now.log.base + 1;
+    if (isRefused && !isLifted && to - 1 > Math.max(prevLogIndex, pair.confirmed, server(follower).look.log.base)) {
       const facts = { code: 'next-rose', node, follower, prevLogIndex, from, to } as const;
       const code = [now.set.nextIndex, pointerOfMessage(reply, 'conflictIndex')];
       const grade = () => (isNumbered() && !pair.sent.has(to - 1) ? 'rule' : null);
