@@ -6,6 +6,8 @@ export default defineConfig({
     include: ['recorder/**/*.test.ts'],
     // It needs no Go, and runs with the unit tests.
     exclude: ['recorder/singleFile.test.ts'],
+    // Vitest would leave one processor idle, which is half of a small machine.
+    maxWorkers: '100%',
     // The first one compiles Go's own library.
     testTimeout: 600_000,
     hookTimeout: 600_000,

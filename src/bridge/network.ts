@@ -115,9 +115,7 @@ export function createNetwork(
   function apply(flight: Flight, fault: MessageFault): void {
     if (fault.type === 'delay') landAt(flight, flight.arrivesAt + fault.by);
     else if (fault.type === 'drop') lose(flight);
-    // In a trace, the copy of a reply that names no request would seem to answer another one.
-    else if (!flight.raft?.isReply || flight.line.answers !== undefined)
-      takeOff({ ...flight, line: { ...flight.line, copy: true } }, draws(flight.from, flight.to));
+    else takeOff({ ...flight, line: { copy: flight.id } }, draws(flight.from, flight.to));
   }
 
   function send(from: NodeId, message: Message): void {

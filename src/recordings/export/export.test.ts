@@ -66,7 +66,8 @@ describe('a run that is exported as a trace and opened again', () => {
   it.each(presets)('$id has the same verdict', ({ text }) => {
     const { infos, broken } = again(text);
     const findings = infos.flatMap((info) => info.findings);
-    expect(infos.flatMap(({ remarks }) => remarks).filter(({ code }) => code !== 'other-calls')).toEqual([]);
+    const harmless = ['other-calls', 'implied-logs'];
+    expect(infos.flatMap(({ remarks }) => remarks).filter(({ code }) => !harmless.includes(code))).toEqual([]);
     if (broken.length === 0) {
       expect(findings).toEqual([]);
       expect(infos.map(({ outcome }) => outcome)).toEqual(infos.map(() => 'ok'));

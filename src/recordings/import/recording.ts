@@ -54,6 +54,8 @@ export interface RecordedMessage {
   gaveUp: boolean;
   /** Nobody waits for a reply to it. If there is one, it may not be known as its answer. */
   readonly isOneWay: boolean;
+  /** The network has made it from another message, so its sender has decided nothing now. */
+  readonly isCopy: boolean;
   /** The line that sent it, or at which the handler returned. */
   readonly place: CodePlace | undefined;
   /** Of a reply, the lines that set its fields. Raft's fields have the paper's names. */

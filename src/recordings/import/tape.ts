@@ -23,7 +23,7 @@ export interface Tape {
 }
 
 /** What is known of a message when it leaves. */
-export interface Outgoing extends Partial<Pick<RecordedMessage, 'isOneWay' | 'place' | 'places' | 'service'>> {
+export interface Outgoing extends Partial<Pick<RecordedMessage, 'isOneWay' | 'isCopy' | 'place' | 'places' | 'service'>> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
@@ -56,7 +56,7 @@ export function createTape(): Tape {
     add: (us, step) => add(us, step),
     send(
       us,
-      { from, to, kind, name, told, answers = null, isUntold = false, isOneWay = false, place, places, service },
+      { from, to, kind, name, told, answers = null, isUntold = false, isOneWay = false, isCopy = false, place, places, service },
     ) {
       const at = Math.max(now, Math.floor(us / 1000));
       const way = `${from}>${to}`;
@@ -79,11 +79,12 @@ export function createTape(): Tape {
         answer: null,
         gaveUp: false,
         isOneWay,
+        isCopy,
         place,
         places,
         service,
       };
-      if (answers) answers.answer = message;
+      if (answers && !isCopy) answers.answer = message;
       add(us, { kind: 'sent', message });
       return message;
     },

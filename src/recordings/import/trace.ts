@@ -285,6 +285,12 @@ export function* tell(lines: TraceLine[], understood: Understood, tape: Tape): G
       case 'clientLink':
         tape.add(t, { kind: 'link', from: cast.clientId(line.client) as NodeId, to: serverId(line.to), up: line.up });
         break;
+      case 'copy': {
+        const original = calls.get(line.copy);
+        if (original) calls.set(line.id, tape.send(t, { ...original, isCopy: true }));
+        else addLine(orphans, line.line);
+        break;
+      }
       case 'answer':
         answer(line);
         break;

@@ -58,6 +58,8 @@ export type TraceLine<Server = number> = {
     }
   | { readonly e: 'stacks'; readonly why: string | null; readonly goroutines: readonly unknown[] }
   | { readonly e: 'clientLink'; readonly client: string; readonly to: Server; readonly up: boolean }
+  /** The network has duplicated a message. */
+  | { readonly e: 'copy'; readonly id: CallId; readonly copy: CallId }
   | { readonly e: 'recv'; readonly id: CallId }
   | { readonly e: 'reply'; readonly id: CallId; readonly is: Fields }
   | { readonly e: 'back'; readonly id: CallId; readonly ok: boolean }
@@ -148,6 +150,7 @@ const FIELDS: Readonly<Record<TraceLine['e'], Readonly<Record<string, Read>>>> =
   service: { n: server, index: int, set: struct, gone: optional(texts), restored: lenient(truthOf) },
   stacks: { why: optional(text), goroutines: list },
   clientLink: { client: server, to: server, up: truthOf },
+  copy: { id, copy: id },
   recv: { id },
   reply: { id, is: struct },
   back: { id, ok: truthOf },
@@ -161,7 +164,7 @@ const FIELDS: Readonly<Record<TraceLine['e'], Readonly<Record<string, Read>>>> =
 };
 
 /** Kinds that a file doesn't name. They follow from the fields of a line. */
-const DERIVED = ['answer', 'request', 'clientLink'];
+const DERIVED = ['copy', 'answer', 'request', 'clientLink'];
 
 /** Whether a file may have lines of this kind that `checkLine` reads. */
 export const isLineKind = (kind: string): boolean =>
@@ -171,6 +174,7 @@ function kindOf(named: string, event: Fields): TraceLine['e'] {
   const isOfClient = event.client !== undefined && event.from === undefined;
   if (named === 'link') return isOfClient ? 'clientLink' : named;
   if (named !== 'call' && named !== 'send') return named as TraceLine['e'];
+  if (named === 'send' && id(event.copy) !== undefined) return 'copy';
   if (isOfClient || event.toClient !== undefined || event.service === true) return 'request';
   const isReply = (named === 'send' && id(event.answers) !== undefined) || requestNameOf(String(event.m)) !== null;
   return isReply ? 'answer' : 'call';

@@ -97,6 +97,8 @@ export function notice(shape: Map<string, Set<ValueType>>, fields: unknown, oute
   if (!isFields(fields)) return;
   for (const name of Object.keys(fields)) {
     const value = fields[name];
+    // An empty map says nothing about what it will hold.
+    if (isFields(value) && Object.keys(value).length === 0) continue;
     const type = typeOf(value);
     const path = outer + name;
     if (type === 'struct' && depth < DEEPEST) notice(shape, value, `${path}.`, depth + 1);

@@ -91,7 +91,8 @@ export function changed(scene: Scene, id: NodeId, is: RecordedChange): void {
   } else if (kind === 'leader') raft.role = { kind, peers: peersOf(scene, node) };
   followLeader(scene, node);
   noteRole(scene, node, was);
-  noteLog(scene, node, was, is.log);
+  // A log that is only implied tells no decision.
+  if (tells.logs) noteLog(scene, node, was, is.log);
   if (is.commitIndex !== undefined) {
     raft.commitIndex = is.commitIndex;
     noteCommit(scene, node, was);

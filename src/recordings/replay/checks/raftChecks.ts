@@ -151,7 +151,7 @@ export function raftChecks(group: Case): Check {
     const { told } = moment;
     for (const check of onStep) check(moment);
     if (told.kind === 'state') changed(moment, told);
-    else if (told.kind === 'sent') sent(moment, told.message);
+    else if (told.kind === 'sent' && !told.message.isCopy) sent(moment, told.message);
     else if (told.kind === 'arrived') arrived(moment, told.message);
     else if (told.kind === 'boot' || told.kind === 'crash') {
       const old = serverOf(told.node);
