@@ -23,7 +23,8 @@ export interface Tape {
 }
 
 /** What is known of a message when it leaves. */
-export interface Outgoing extends Partial<Pick<RecordedMessage, 'isOneWay' | 'isCopy' | 'place' | 'places' | 'service'>> {
+export interface Outgoing
+  extends Partial<Pick<RecordedMessage, 'isOneWay' | 'isCopy' | 'place' | 'places' | 'service'>> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
@@ -56,7 +57,20 @@ export function createTape(): Tape {
     add: (us, step) => add(us, step),
     send(
       us,
-      { from, to, kind, name, told, answers = null, isUntold = false, isOneWay = false, isCopy = false, place, places, service },
+      {
+        from,
+        to,
+        kind,
+        name,
+        told,
+        answers = null,
+        isUntold = false,
+        isOneWay = false,
+        isCopy = false,
+        place,
+        places,
+        service,
+      },
     ) {
       const at = Math.max(now, Math.floor(us / 1000));
       const way = `${from}>${to}`;
