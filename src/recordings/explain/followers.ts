@@ -134,7 +134,9 @@ function refusals({ refused, pair, leader, follower }: Lag): Clue | null {
   if (steps < ROUNDS - 1 || steps * 3 < (places.length - 1) * 2) return null;
   const [first = last] = refused;
   const { mark, code } = blamed(first);
-  const way = { from: prevOf(first), to: prevLogIndex, rounds: refused.length, span: last.sentAt - first.sentAt };
+  // A new leader begins again at the end of its log.
+  const to = places.reduce((a, b) => Math.min(a, b));
+  const way = { from: prevOf(first), to, rounds: refused.length, span: last.sentAt - first.sentAt };
   return cause({ code: 'backs-up-slowly', ...pair, ...way }, mark, nodesOf(pair), code, way.from);
 }
 

@@ -33,7 +33,7 @@ const MESSAGES: readonly (readonly [Failure, RegExp])[] = [
   ['rpcs-to-agree', /too many RPCs/],
   ['too-many-bytes', /too many RPC bytes/],
   ['log-too-large', /logs were not trimmed|Log size too large|Raft size too large|RaftStateSize\(\) \d+, but maxraft/],
-  ['snapshot-too-large', /snapshot too large|Raft state are too big|use too much space|but snapshot is non-empty/],
+  ['snapshot-too-large', /snapshot too large|Raft state are too big|use too much space/],
   ['too-much-memory', /using too much memory/],
   ['wrong-configuration', /^wanted \d+ groups|^missing group|-> invalid group|too much larger than min|non-minimal/],
   ['wrong-configuration', /^(Num|Shards|Groups|len\(Groups\)) wrong|Groups is wrong|^wrong servers for gid/],
