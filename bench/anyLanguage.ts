@@ -23,7 +23,9 @@ export const virtualTime: Row = {
       writeFileSync(join(folder, 'raft.mjs'), tutorialRaft(ROOT));
       const options = ['--seeds', `1..${SEEDS}`, '--jobs', '2', '--', process.execPath, 'raft.mjs'];
       const words = [join(ROOT, 'scripts/run.mjs'), 'src/cli/run.ts', ...options];
-      const said = execFileSync(process.execPath, words, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+      // With this variable, every start of Node spends 0.2 s on certificates.
+      const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
+      const said = execFileSync(process.execPath, words, { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' });
       return (SEEDS * defaultLimit(true)) / 1000 / Number(/failed, in ([\d.]+) s/.exec(said)?.[1]);
     } finally {
       rmSync(folder, { recursive: true });
