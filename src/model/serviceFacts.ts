@@ -140,7 +140,12 @@ export type ServiceLogicFacts = Coded<{
     newest: number;
     states: readonly (Held & { readonly group: GroupId })[];
     standstill: Standstill;
-    stalled: { readonly node: NodeId; readonly index: LogIndex; readonly since: Tick; readonly repeats: Repeats | null } | null;
+    stalled: {
+      readonly node: NodeId;
+      readonly index: LogIndex;
+      readonly since: Tick;
+      readonly repeats: Repeats | null;
+    } | null;
     waiting: Asked;
     waited: Tick;
   };
