@@ -66,10 +66,10 @@ export default function Debug() {
           . The page also opens etcd’s state traces, RAFT-VIZ files and the HTML page that a failed 2025 lab leaves.
         </p>
         <p className="muted">
-          Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.
+          An election in etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why.
         </p>
         <p className="muted">
-          An election in etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why.
+          Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.
         </p>
       </div>
     </main>
