@@ -1,11 +1,13 @@
 // The clients of somebody's cluster. They send the requests of Maelstrom's workload lin-kv, each once.
+
 import type { KvCall } from '../model/command.ts';
 import type { NodeId } from '../model/ids.ts';
+import { numberOf } from '../recordings/import/cast.ts';
 import type { Fields } from '../recordings/import/values.ts';
 import type { Agenda } from './agenda.ts';
 import { DEFINITE_ERRORS, type Message, STORE_ERRORS } from './protocol.ts';
 import type { Server } from './server.ts';
-import { numberOf, type TraceWriter } from './traceWriter.ts';
+import type { TraceWriter } from './traceWriter.ts';
 
 /** What came of an operation. */
 export interface Result {

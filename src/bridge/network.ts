@@ -1,13 +1,15 @@
 // The network between somebody's servers: it cuts links, and loses, delays and duplicates messages.
+
 import { between, chance, rand } from '../engine/base/rand.ts';
 import type { LinkRule, MessageKind } from '../model/command.ts';
 import { linkId, type NodeId } from '../model/ids.ts';
+import { numberOf } from '../recordings/import/cast.ts';
 import { requestNameOf } from '../recordings/import/oneWay.ts';
 import type { Agenda } from './agenda.ts';
 import type { Message } from './protocol.ts';
 import { createOpenRequests, type RaftMessage, raftMessageIn } from './raftMessage.ts';
 import type { Server } from './server.ts';
-import { numberOf, type TraceWriter } from './traceWriter.ts';
+import type { TraceWriter } from './traceWriter.ts';
 
 /** Messages of one kind in one direction. */
 export interface Way {

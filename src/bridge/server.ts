@@ -1,12 +1,14 @@
 // One server of somebody's cluster: its process through all its lives, and the lines between it and the tester.
+
 import { rand } from '../engine/base/rand.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Misconduct, Trouble } from '../model/program.ts';
+import { numberOf } from '../recordings/import/cast.ts';
 import type { Fields } from '../recordings/import/values.ts';
 import type { Agenda } from './agenda.ts';
 import type { Launch, Program } from './program.ts';
 import { type Message, messageIn, TESTER } from './protocol.ts';
-import { numberOf, type TraceWriter } from './traceWriter.ts';
+import type { TraceWriter } from './traceWriter.ts';
 
 /** What the servers of a run share. */
 export interface Surroundings {

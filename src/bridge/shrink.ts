@@ -82,7 +82,7 @@ export async function shrink(failure: Failure, { run, jobs, onSmaller }: Shrinki
       }
     }
   }
-  // What is left is always tidied up.
+  // The clients are renamed even if all runs are used up.
   runs = 0;
   const { deeds, clients } = withFirstClients(neededOf(best.trial));
   const setup = { ...best.plan.scenario.setup, clerks: Math.max(1, clients) };

@@ -1,5 +1,4 @@
 // Writes the trace of a run (docs/trace.md).
-import type { NodeId } from '../model/ids.ts';
 import { type Fields, isFields } from '../recordings/import/values.ts';
 
 export interface TraceWriter {
@@ -11,9 +10,6 @@ export interface TraceWriter {
   readonly size: () => number;
   readonly text: () => string;
 }
-
-/** A server in a trace. */
-export const numberOf = (id: NodeId): number => Number(id.slice(1));
 
 /** `now`: the time in ms. */
 export function createTraceWriter(now: () => number): TraceWriter {

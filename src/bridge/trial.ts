@@ -56,7 +56,7 @@ export async function runTrial(
     agenda.stop();
   }
 
-  /** Real time is dear, so the run ends soon after a rule is broken. Judging holds up all messages, so it's done ever more rarely. */
+  /** In real time, a run ends soon after a rule is broken. Judging holds up all messages, so the pauses between verdicts double. */
   function* earlyVerdicts(): Activity {
     for (let time = FIRST_VERDICT; ; time *= 2) {
       yield time - agenda.now();

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { RecordingInfo } from '../model/recording.ts';
-import { UnreadableFile } from '../recordings/import/importer.ts';
+import { atOnce, UnreadableFile } from '../recordings/import/importer.ts';
 import { open } from '../recordings/import/open.ts';
 import { examine } from '../recordings/replay/examine.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
@@ -17,10 +17,7 @@ function judge(path: string): Judgement {
   try {
     const opening = open(basename(path));
     opening.push(readFileSync(path));
-    const examining = examine(opening);
-    let next = examining.next();
-    while (!next.done) next = examining.next();
-    return next.value.info;
+    return atOnce(examine(opening)).info;
   } catch (error) {
     const name = basename(path);
     return error instanceof UnreadableFile ? problemText(name, error.problem) : internalErrorText(name, String(error));

@@ -1,4 +1,5 @@
 // The times in a line of a log. A prefix may add its own to that of the program.
+import { daysOf } from '../../model/calendar.ts';
 
 /** `2024-09-26T12:21:57.892+0530`, `2016/05/02 00:59:56`, or syslog's `Apr 29 15:35:29`. */
 const TIME =
@@ -37,11 +38,4 @@ function msOf(found: RegExpMatchArray): number {
 
 function clockMs([hours, minutes, seconds]: readonly (string | undefined)[]): number {
   return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds?.replace(',', '.'))) * 1000;
-}
-
-/** Days since 1970. Years begin in March here, so that the leap day is their last. */
-function daysOf(year: number, month: number, day: number): number {
-  const y = month > 2 ? year : year - 1;
-  const leapDays = Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400);
-  return y * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 719_469;
 }

@@ -6,6 +6,7 @@ import type { TraceLine } from './traceLine.ts';
 
 /** A server's name in the lab is a number. */
 export const serverId = (n: number): NodeId => `n${n}`;
+export const numberOf = (id: NodeId): number => Number(id.slice(1));
 
 export interface Cast {
   /** The servers by group, then the clients. */

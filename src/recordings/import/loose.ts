@@ -1,4 +1,5 @@
 // Numbers, times and servers, in the forms in which programs write them.
+import { daysOf } from '../../model/calendar.ts';
 import { RECORDING_LIMITS } from '../../model/recordingLimits.ts';
 import { pastLimit } from './importer.ts';
 
@@ -24,18 +25,12 @@ export function truthOf(value: unknown): boolean | undefined {
 
 const ISO_TIME = /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d(?:\.\d+)?) ?(?:Z|([+-])(\d\d):?(\d\d))?$/;
 
-/** Days from 1 March of the year 0 to 1 January 1970. */
-const DAYS_TO_1970 = 719_468;
-
 /** An ISO 8601 text in µs since 1970. Without a zone it's UTC, so that it's the same on every computer. */
 function isoTimeOf(text: string): number | undefined {
   const match = ISO_TIME.exec(text.replace(',', '.'));
   if (!match) return undefined;
   const part = (i: number) => Number(match[i] ?? 0);
-  // In a year that begins in March, the leap day is the last one, and every five months have 153 days.
-  const year = part(1) - (part(2) <= 2 ? 1 : 0);
-  const leapDays = Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400);
-  const days = year * 365 + leapDays + Math.floor((153 * ((part(2) + 9) % 12) + 2) / 5) + part(3) - 1 - DAYS_TO_1970;
+  const days = daysOf(part(1), part(2), part(3));
   const zone = (match[7] === '-' ? -1 : 1) * (part(8) * 60 + part(9));
   return ((days * 24 + part(4)) * 60 + part(5) - zone) * 60e6 + Math.round(part(6) * 1e6);
 }

@@ -6,7 +6,7 @@ import type { Op } from '../../model/kv.ts';
 import { opBytes } from '../../model/kv.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Remark } from '../../model/recording.ts';
-import { type Cast, serverId } from './cast.ts';
+import { type Cast, numberOf, serverId } from './cast.ts';
 import type { Weighed } from './evidence.ts';
 import { argsOf, type Chosen, ENTRY, replyOf, SERVER } from './fields.ts';
 import { changeOf, type HeldLog, NOTHING_HELD } from './heldLog.ts';
@@ -22,8 +22,6 @@ import { createServiceTeller } from './serviceLines.ts';
 import type { Tape } from './tape.ts';
 import type { CallId, TraceLine } from './traceLine.ts';
 import { boolAt, type Fields, intAt, intsAt, isFields, textOfValue, valueAt } from './values.ts';
-
-const numberOf = (id: NodeId) => Number(id.slice(1));
 
 /** What is known of a server while the lines are gone through. */
 interface Server {
