@@ -27,7 +27,8 @@ const PLAY_VIEWS = [
 ];
 
 /** Vitest turns every imported name into a getter, which makes the engine half as fast. So Node imports these files itself. */
-const IMPORTED_BY_NODE = /\/src\/(model|files|language|wire|wording|engine|recordings)\/.*(?<!\.test|\.fixture)\.ts$/;
+const IMPORTED_BY_NODE =
+  /\/src\/(model|files|language|wire|wording|engine|recordings|translations(?!\/load))\/.*(?<!\.test|\.fixture)\.ts$/;
 /** These replace such a file, which Vitest can do only if it imports all of them. */
 const MOCKING_TESTS = ['src/engine/undecided.test.ts'];
 

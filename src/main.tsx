@@ -6,6 +6,7 @@ import './ui/theme/controls.css';
 import './ui/theme/frame.css';
 import { App } from './ui/App.tsx';
 import { collectKeys } from './ui/actions/pendingKeys.ts';
+import { firstLanguage, speak } from './ui/app/language.ts';
 import { openPage } from './ui/app/openPage.ts';
 import { notify, PART_MISSING } from './ui/session/notices.ts';
 import { recall, SLOTS } from './ui/store/storage.ts';
@@ -19,7 +20,6 @@ if (!root) throw new Error('index.html has no element #root to draw into');
 collectKeys('page');
 watchFocus();
 watchMoreBelow();
-createRoot(root).render(<App />);
 
 // Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.
 addEventListener('unhandledrejection', ({ reason }) => {
@@ -34,5 +34,8 @@ pageStore.subscribe(({ world, step, shownAt }) => {
 });
 
 const preferences = import('./ui/store/preferences.ts').then(({ watchPreferences }) => watchPreferences());
-if (recall(SLOTS.preferences) === null) void openPage();
-else void preferences.catch(() => {}).then(openPage); // a run begins at the user's speed
+void speak(firstLanguage()).then(async () => {
+  createRoot(root).render(<App />);
+  if (recall(SLOTS.preferences) !== null) await preferences.catch(() => {}); // a run begins at the user's speed
+  await openPage();
+});

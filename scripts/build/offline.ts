@@ -1,5 +1,5 @@
 // Makes the built page work without a network: adds a service worker that keeps the files of the build; the large ones (a book,
-// the WebAssembly that runs what users write) only once they have been used, for most readers never want them.
+// the WebAssembly that runs what users write) and the translations only once they have been used, for most readers never want them.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,9 @@ const read = (name: string) => readFileSync(join(import.meta.dirname, name), 'ut
 
 const bytesOf = (output: Rolldown.OutputAsset | Rolldown.OutputChunk) =>
   ('code' in output ? output.code : output.source).length;
+
+const isCatalogue = (output: Rolldown.OutputAsset | Rolldown.OutputChunk): boolean =>
+  output.type === 'chunk' && output.moduleIds.some((id) => /\/src\/translations\/.*\.json$/.test(id));
 
 /** The plugin. Takes part in builds alone. */
 export function offline(): Plugin {
@@ -26,7 +29,7 @@ export function offline(): Plugin {
     transformIndexHtml: () => [{ tag: 'script', attrs: { src: './register.js', defer: true }, injectTo: 'head' }],
     generateBundle(_, bundle) {
       const built = Object.entries(bundle).flatMap(([name, output]) =>
-        name.endsWith('.map') || bytesOf(output) >= LARGE ? [] : [name],
+        name.endsWith('.map') || bytesOf(output) >= LARGE || isCatalogue(output) ? [] : [name],
       );
       // The picture for shared links is for other sites, which ask for it themselves.
       const given = readdirSync(publicDir).filter((name) => name !== 'social.png');

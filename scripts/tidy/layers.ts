@@ -4,18 +4,20 @@ import { isTest, type Source } from './source.ts';
 /** Each layer, the layers it may import, and the packages it may use. */
 const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; readonly packages: RegExp }>> = {
   model: { layers: [], packages: /^$/ },
+  translations: { layers: [], packages: /^$/ },
   files: { layers: ['model'], packages: /^$/ },
   language: { layers: ['model', 'files'], packages: /^$/ },
-  content: { layers: ['model', 'language'], packages: /^@stdlib\/datasets-/ },
+  content: { layers: ['model', 'translations', 'language'], packages: /^@stdlib\/datasets-/ },
   links: { layers: ['model', 'language', 'content'], packages: /^(fflate|valibot)$/ },
-  wording: { layers: ['model', 'files', 'language'], packages: /^$/ },
+  wording: { layers: ['model', 'translations', 'files', 'language'], packages: /^$/ },
   wire: { layers: ['model'], packages: /^$/ },
   'recordings/clusterLogs': { layers: ['model'], packages: /^$/ },
   'recordings/import': { layers: ['model', 'files', 'recordings/clusterLogs'], packages: /^fflate$/ },
-  'recordings/export': { layers: ['model', 'wording'], packages: /^$/ },
+  'recordings/export': { layers: ['model', 'translations', 'wording'], packages: /^$/ },
   engine: {
     layers: [
       'model',
+      'translations',
       'files',
       'language',
       'wording',
@@ -31,11 +33,12 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     packages: /^(quickjs-emscripten-core|@jitl\/quickjs-wasmfile-release-sync)$/,
   },
   'userCode/wasi': { layers: ['model', 'recordings/import', 'engine'], packages: /^$/ },
-  bridge: { layers: ['model', 'wording', 'recordings/import', 'engine'], packages: /^node:/ },
+  bridge: { layers: ['model', 'translations', 'wording', 'recordings/import', 'engine'], packages: /^node:/ },
   cli: {
     layers: [
       'bridge',
       'model',
+      'translations',
       'files',
       'language',
       'content',
@@ -48,7 +51,10 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     ],
     packages: /^node:/,
   },
-  ui: { layers: ['model', 'files', 'language', 'content', 'links', 'wording', 'wire'], packages: /^(?!node:)/ },
+  ui: {
+    layers: ['model', 'translations', 'files', 'language', 'content', 'links', 'wording', 'wire'],
+    packages: /^(?!node:)/,
+  },
   main: { layers: ['ui', 'model', 'language'], packages: /^react/ },
 };
 

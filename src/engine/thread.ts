@@ -1,6 +1,8 @@
 // The engine's thread: the entry of the Web Worker. It gives the run a clock and a port. Two things are loaded only when a request
 // needs them: the tools, and the sandbox for rules that the user has written.
 import { ownRulesIn } from '../model/scriptParts.ts';
+import type { Translation } from '../translations/catalogue.ts';
+import { setTranslation } from '../translations/translate.ts';
 import type { Numbered, Reply, Request } from '../wire/protocol.ts';
 import { ownDecisions, setOwnDecisions } from './raft/ownRules.ts';
 import { createRun, NOT_LOADED, needsTools } from './run.ts';
@@ -8,7 +10,7 @@ import type { Engine } from './tools.ts';
 
 /** The side of the port that this file needs; the page's types know the worker's scope as a window. */
 interface Port {
-  onmessage: ((message: MessageEvent<Numbered<Request>>) => void) | null;
+  onmessage: ((message: MessageEvent<Numbered<Request> & { readonly translation?: Translation }>) => void) | null;
   postMessage(reply: Numbered<Reply>): void;
 }
 
@@ -18,7 +20,9 @@ const run = createRun(clock);
 let engine: Engine | null = null;
 
 /** The page waits for the reply before it asks for anything else. */
-port.onmessage = async ({ data: { id, body } }) => {
+port.onmessage = async ({ data: { id, body, translation } }) => {
+  // Exports, and the scenarios that a search writes, are in the reader's language.
+  if (translation) setTranslation(translation);
   // Neither the run nor the tools throw, so an error is code that couldn't be fetched.
   port.postMessage({ id, body: await answer(body).catch(() => NOT_LOADED) });
 };

@@ -12,6 +12,7 @@ import {
   selectIsAtDebugStart,
   selectIsPresenting,
   selectIsWritingLesson,
+  selectLanguage,
 } from './store/selectors.ts';
 import { type DialogId, usePage } from './store/store.ts';
 import { FaultPage } from './views/notices/FaultPage.tsx';
@@ -51,7 +52,12 @@ const DIALOGS: Readonly<Record<DialogId, View>> = {
   palette: lazy(() => import('./views/palette/Palette.tsx')),
 };
 
+/** In another language, everything is drawn anew, so that no view keeps words of the old one. The run is in the store, and stays. */
 export function App() {
+  return <Page key={usePage(selectLanguage)} />;
+}
+
+function Page() {
   const phone = useMedia(ONE_PANEL);
   const fault = usePage(selectFault);
   const isPresenting = usePage(selectIsPresenting);

@@ -1,6 +1,11 @@
 // Building blocks of sentences: plain words, and mentions of things that the page can link or print in bold.
 import type { LogIndex, MessageId, NodeId } from '../model/ids.ts';
 import type { RuleId } from '../model/rule.ts';
+import { countText, listWords } from '../translations/formats.ts';
+import { gapBetween } from '../translations/spacing.ts';
+import { filled, type Template, translate } from '../translations/translate.ts';
+
+export { countText } from '../translations/formats.ts';
 
 /** A part of a sentence: plain words, a process, message or log entry to link, or words in bold. */
 export type TextSpan =
@@ -23,10 +28,19 @@ export interface Sentence {
 export type SentencePart = TextSpan | number | readonly TextSpan[];
 
 /**
- * Template tag for a sentence with mentions: write`${{ node: 'n1' }} **crashes**.` Words between two pairs of asterisks are bold.
- * Only the template's own asterisks count, so a value from a user stays as it is.
+ * Template tag for a sentence with mentions, in the reader's language: write`${{ node: 'n1' }} **crashes**.` Words between two pairs
+ * of asterisks are bold. Only the template's own asterisks count, so a value from a user stays as it is.
  */
 export function write(words: TemplateStringsArray, ...parts: readonly SentencePart[]): readonly TextSpan[] {
+  return spansOf(translate(words, parts, partText));
+}
+
+function partText(part: SentencePart): string {
+  if (typeof part === 'number') return String(part);
+  return Array.isArray(part) ? part.map(spanText).join('') : spanText(part as TextSpan);
+}
+
+function spansOf({ words, values: parts }: Template<SentencePart>): readonly TextSpan[] {
   const spans: TextSpan[] = [];
   let bold: string | null = null;
   const add = (span: TextSpan) => {
@@ -58,18 +72,22 @@ type Absent = false | null | undefined;
 
 /** Whole sentences, one after the other. Empty ones are left out. */
 export function sentences(...texts: readonly (string | Absent)[]): string {
-  return texts.filter(Boolean).join(' ');
+  return texts.reduce<string>((before, text) => {
+    if (!text) return before;
+    return before === '' ? text : before + gapBetween(before, ' ', text) + text;
+  }, '');
 }
 
 /** The same for sentences with mentions. */
 export function paragraph(...texts: readonly (string | readonly TextSpan[] | Absent)[]): readonly TextSpan[] {
   return texts.reduce<readonly TextSpan[]>((before, text) => {
     if (!text) return before;
-    return before.length === 0 ? write`${text}` : write`${before} ${text}`;
+    const gap = before.length === 0 ? '' : gapBetween(partText(before), ' ', partText(text));
+    return spansOf({ words: ['', gap, ''], values: [before, text] });
   }, []);
 }
 
-/** Chooses between the forms of a whole sentence or noun phrase for `n` things. The only place that knows English plurals. */
+/** Chooses between the two English forms of a whole sentence or noun phrase for `n` things. A catalogue can have more forms. */
 export function plural<T>(n: number, one: T, other: T): T {
   return n === 1 ? one : other;
 }
@@ -99,24 +117,19 @@ export function wayOf(message: MessageId): string {
   return way.replace('>', '→');
 }
 
-/** The items of a list with the words between them. The only place that knows English lists. */
-function separated<T>(items: readonly T[], last = ' and '): (T | string)[] {
-  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? last : ', ', item]));
-}
-
 /** The words as a list: `n1`, `n1 and n2`, `n1, n2 and n3`. */
 export function listed(words: readonly string[]): string {
-  return separated(words).join('');
+  return filled({ words: listWords(words, 'and'), values: words });
 }
 
 /** The words as alternatives: `a, b or c`. */
 export function eitherOf(words: readonly string[]): string {
-  return separated(words, ' or ').join('');
+  return filled({ words: listWords(words, 'or'), values: words });
 }
 
 /** Mentions of processes as a list. */
 export function nodes(ids: readonly NodeId[]): readonly TextSpan[] {
-  return separated(ids.map((node) => ({ node })));
+  return spansOf({ words: listWords(ids, 'and'), values: ids.map((node) => ({ node })) });
 }
 
 /** Mentions of a server's entries: `entry 4`, `entries 4 and 5`, `entries 4 to 6`. */
@@ -126,14 +139,11 @@ export function entries(node: NodeId, from: LogIndex, to: LogIndex): readonly Te
   return to === from + 1 ? write`entries ${first} and ${last}` : write`entries ${first} to ${last}`;
 }
 
-/** A number with thin spaces between thousands: `1 318`. */
-export function countText(n: number): string {
-  return String(n).replace(/\B(?=(\d{3})+$)/g, '\u2009');
-}
-
-/** `1 entry`, `2 entries`. */
+/** `1 entry`, `2 entries`. The nouns must be written out in the call: the catalogues have `{n} entries` for both forms. */
 export function count(n: number, one: string, many = `${one}s`): string {
-  return `${countText(n)} ${plural(n, one, many)}`;
+  const words = ['', ` ${many}`];
+  const said = translate(words, [countText(n)], String);
+  return said.words === words ? `${countText(n)} ${plural(n, one, many)}` : filled(said);
 }
 
 /** The text with a capital first letter, unless it begins with the name of a process. */

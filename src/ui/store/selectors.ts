@@ -5,6 +5,7 @@ import { countStops, isGoalOpen } from '../../model/director.ts';
 import { type Finding, hasImpliedLogs, type Missing } from '../../model/recording.ts';
 import type { Scenario, UserCommand } from '../../model/scenario.ts';
 import { type Node, nodeOf } from '../../model/world.ts';
+import type { Language } from '../../translations/languages.ts';
 import { hasRun } from './areas.ts';
 import type { PageState } from './store.ts';
 
@@ -38,6 +39,7 @@ export const selectSpeed = (state: PageState) => state.speed;
 export const selectSelection = (state: PageState) => state.selection;
 export const selectHover = (state: PageState) => state.hover;
 export const selectTheme = (state: PageState) => state.theme;
+export const selectLanguage = (state: PageState): Language => state.language;
 export const selectArea = (state: PageState) => state.area;
 export const selectIsPresenting = (state: PageState) => state.presenting !== null;
 export const selectIsWritingLesson = ({ area, isPreview, presenting }: PageState) =>

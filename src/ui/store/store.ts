@@ -14,6 +14,7 @@ import type { Scenario } from '../../model/scenario.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import type { BranchInfo, Milestone, Undone } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
+import type { Language } from '../../translations/languages.ts';
 import type { Judgement } from '../../wire/protocol.ts';
 import type { AreaId, TestTabId } from './areas.ts';
 import type { TabId } from './tabs.ts';
@@ -150,6 +151,7 @@ export interface PageState {
   readonly selection: Selection | null;
   readonly hover: Hover | null;
   readonly theme: Theme;
+  readonly language: Language;
   readonly area: AreaId;
   /** The area that the reader returns to after the presentation; null: nothing is being presented. */
   readonly presenting: AreaId | null;
@@ -213,6 +215,7 @@ export const createPageStore = () =>
         selection: null,
         hover: null,
         theme: 'system',
+        language: 'en',
         area: 'play',
         presenting: null,
         tab: 'logs',

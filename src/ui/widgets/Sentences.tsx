@@ -1,7 +1,5 @@
 // A text of several sentences, of which as many are shown as there is room for.
-
-/** The sentences of a text, each with the space after it. */
-export const sentencesOf = (text: string): readonly string[] => text.split(/(?<=[.!?]\s+)(?=\S)/);
+import { sentencesOf } from '../../translations/spacing.ts';
 
 /** Each sentence is an element, so that `showWhole` can hide it. */
 export const Sentences = ({ text }: { readonly text: string }) =>

@@ -1,6 +1,8 @@
 // The connection to an engine that runs in a worker. Requests are numbered and sent one at a time, in order. A worker that dies
 // or doesn't answer is replaced. The new one knows nothing, so whoever owns the run has to load it again (see `onLost`).
 
+import { ENGLISH } from '../../translations/catalogue.ts';
+import { currentTranslation } from '../../translations/translate.ts';
 import type { Numbered, Reply, Request } from '../../wire/protocol.ts';
 import { requestProblemText } from '../../wording/requestProblem.ts';
 
@@ -48,10 +50,13 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
   let worker: EngineWorker | null = null;
   let asked: { readonly id: number; readonly answer: (reply: RemoteReply) => void } | null = null;
   let nextId = 1;
+  /** The language that the worker speaks. */
+  let told = ENGLISH;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function connect(): EngineWorker {
     const fresh = start();
+    told = ENGLISH;
     fresh.onmessage = (message: MessageEvent<Numbered<Reply>>) => receive(message.data);
     fresh.onerror = (error: ErrorEvent) => lose(error.message || 'it couldn’t be started');
     fresh.onmessageerror = () => lose('its answer couldn’t be read');
@@ -78,7 +83,10 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
     asked = { id, answer: waiting.answer };
     timer = setTimeout(() => lose(`it hasn’t answered for ${timeout / 1000} seconds`), timeout);
     worker ??= connect();
-    worker.postMessage({ id, body: waiting.request() } satisfies Numbered<Request>);
+    const message: Numbered<Request> = { id, body: waiting.request() };
+    const translation = currentTranslation();
+    worker.postMessage(translation === told ? message : { ...message, translation });
+    told = translation;
   }
 
   function lose(reason: string): void {

@@ -4,6 +4,7 @@ import { type CSSProperties, type Ref, Suspense } from 'react';
 import { useStore } from 'zustand';
 import type { Tick } from '../../../model/ids.ts';
 import { serversOf, type World } from '../../../model/world.ts';
+import { sentencesOf } from '../../../translations/spacing.ts';
 import type { Difference } from '../../../wire/protocol.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
@@ -14,7 +15,6 @@ import type { Scene, Shown } from '../../lessons/scene.ts';
 import type { Comparison } from '../../sideRuns/comparison.ts';
 import { selectShownAt, selectWorld } from '../../store/selectors.ts';
 import { type PageState, type PageStore, pageStore, StoreContext } from '../../store/store.ts';
-import { sentencesOf } from '../../widgets/Sentences.tsx';
 import './compare.css';
 
 interface Props {

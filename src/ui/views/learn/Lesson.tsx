@@ -3,6 +3,7 @@ import { lazy, Suspense, useEffect, useLayoutEffect } from 'react';
 import { countStops } from '../../../model/director.ts';
 import type { Solving } from '../../../model/scenario.ts';
 import { serversOf, type World } from '../../../model/world.ts';
+import { sentencesOf } from '../../../translations/spacing.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
@@ -21,7 +22,7 @@ import {
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { focusMover } from '../../widgets/focusMover.ts';
-import { Sentences, sentencesOf, showWhole } from '../../widgets/Sentences.tsx';
+import { Sentences, showWhole } from '../../widgets/Sentences.tsx';
 import { useSize } from '../../widgets/useSize.ts';
 import { Choices, Hints } from './Choices.tsx';
 import { Controls } from './Controls.tsx';

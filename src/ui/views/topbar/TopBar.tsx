@@ -1,5 +1,5 @@
 // The top of the page: the areas, and what concerns the page as a whole.
-import { ChevronDown, Ellipsis, Share2, Undo2 } from 'lucide-react';
+import { ChevronDown, Ellipsis, Languages, Share2, Undo2 } from 'lucide-react';
 import { lazy } from 'react';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { SHARE } from '../../actions/pageActions.ts';
@@ -16,6 +16,8 @@ const loadAreas = () => import('./AreaMenu.tsx');
 const AreaMenu = lazy(loadAreas);
 const loadPageMenu = () => import('./PageMenu.tsx');
 const PageMenu = lazy(loadPageMenu);
+const loadLanguages = () => import('./LanguageMenu.tsx');
+const LanguageMenu = lazy(loadLanguages);
 
 /** Undo is only there once there's something to undo. */
 const selectHasCommands = (state: PageState) => selectIsShown(state) && state.canUndo;
@@ -55,6 +57,13 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
             <Undo2 aria-hidden />
           </ActionButton>
         ) : null}
+        <LazyMenu
+          menu={LanguageMenu}
+          load={loadLanguages}
+          className="button bare icon language-button"
+          label="Language"
+          look={<Languages aria-hidden />}
+        />
         <ActionButton
           action={SHARE}
           className={phone ? 'button icon' : 'button topbar-share'}

@@ -1,0 +1,86 @@
+// What a reader sees is marked for translation, and is translated when it's shown (docs/translations.md).
+import { countedWords, TRANSLATING, tagOf, wordsOf } from '../translations/texts.ts';
+import { isTest, lineAt, type Source, type Syntax, walk } from './source.ts';
+
+const FOLDERS = /^src\/(ui|wording|site)\//;
+
+/** Transcripts are for programs, and stay English. */
+const ENGLISH_ONLY = /^src\/wording\/(line|problemLine)\.ts$/;
+
+/** A word with a capital at the beginning, or three words in a row. A shorter text can't be told from a code. */
+const PROSE = /^[A-Z][a-z’]+([ .,:…?!]|$)|(^| )([a-z’]{2,}[,:]? ){2}[a-z’]{2}/;
+
+/** Names of keys on the keyboard. */
+const KEY =
+  /^(Alt|Backspace|Control|Delete|End|Enter|Escape|Home|Meta|Shift|Space|Tab|Period|Comma|Slash|Minus|Equal)$/;
+
+/** Attributes and properties whose values are for the browser. */
+const FOR_BROWSER = /^(class(Name)?|d|keys|transform|viewBox|rel|sandbox|allow|accept|style|aria-keyshortcuts)$/;
+
+/** Methods whose arguments are compared or looked up. */
+const LOOKING = /^(includes|startsWith|endsWith|has|querySelector(All)?|closest|matches|matchMedia|warn|error)$/;
+
+/** Whether what stands in this field of this node is never shown. */
+function isCode(parent: Syntax | null, field: string): boolean {
+  if (!parent) return false;
+  if (parent.type === 'TSLiteralType' || field === 'source' || field === 'key' || field === 'test') return true;
+  if (parent.type === 'BinaryExpression') return /[=!]==/.test(String(parent.operator));
+  if (parent.type === 'JSXAttribute') return FOR_BROWSER.test(String((parent.name as Syntax).name));
+  if (parent.type === 'Property') return FOR_BROWSER.test(String((parent.key as Syntax).name));
+  const callee = parent.callee as Syntax | undefined;
+  // The message of an `Error` is for programmers.
+  if (parent.type === 'NewExpression') return /^((Range|Type)?Error|RegExp)$/.test(String(callee?.name));
+  if (countedWords(parent)) return (parent.arguments as Syntax[])[0]?.type === 'Literal';
+  return field === 'arguments' && LOOKING.test(String((callee?.property as Syntax | undefined)?.name));
+}
+
+/** A string or template without a tag, or text in JSX. `words` has an x for each placeholder. */
+export interface BareText {
+  readonly node: Syntax;
+  readonly parent: Syntax;
+  readonly words: string;
+}
+
+export function bareTexts(tree: Syntax): BareText[] {
+  const found: BareText[] = [];
+  const code = new Set<Syntax | null>();
+  walk(tree, (node, parent, field) => {
+    if (code.has(parent) || isCode(parent, field)) return void code.add(node);
+    if (!parent || field === 'quasi' || countedWords(parent)) return;
+    const words = node.type === 'TemplateLiteral' ? wordsOf(node).join('x') : node.value;
+    if (/^(Literal|JSXText|TemplateLiteral)$/.test(node.type) && typeof words === 'string')
+      found.push({ node, parent, words: words.trim() });
+  });
+  return found;
+}
+
+export const isProse = ({ node, words }: BareText): boolean =>
+  node.type === 'JSXText' ? /[A-Za-z]{3}/.test(words) : PROSE.test(words) && !KEY.test(words);
+
+/** Where a text is translated while its module is loaded, so that it would keep the language of that moment. */
+function translatedTooEarly(tree: Syntax): Syntax[] {
+  const inFunction = new Set<Syntax | null>();
+  const found: Syntax[] = [];
+  walk(tree, (node, parent) => {
+    if (inFunction.has(parent) || node.type.includes('Function')) return void inFunction.add(node);
+    const called = node.type === 'CallExpression' ? (node.callee as Syntax).name : null;
+    if (TRANSLATING.includes(tagOf(node) ?? '') || /^(t|count|listed|eitherOf|scenarioText)$/.test(String(called)))
+      found.push(node);
+  });
+  return found;
+}
+
+export function unmarkedRule(sources: readonly Source[]): string[] {
+  return sources.flatMap(({ path, text, tree }) => {
+    if (!tree || !path.startsWith('src/') || isTest(path)) return [];
+    const at = (node: Syntax) => `${path}:${lineAt(text, node.start)}`;
+    const bare = FOLDERS.test(path) && !ENGLISH_ONLY.test(path) ? bareTexts(tree).filter(isProse) : [];
+    return [
+      ...bare.map(({ node }) => `${at(node)}: has words without a tag. Write t, later or verbatim before them.`),
+      ...translatedTooEarly(tree).map(
+        (node) =>
+          `${at(node)}: translates outside of a function. Mark the text with later, and call t where it’s shown.`,
+      ),
+    ];
+  });
+}

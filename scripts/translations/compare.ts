@@ -1,0 +1,105 @@
+// Compares a language's catalogues with the English texts: what is wrong in them, and how they look when they're up to date.
+import { type Catalogue, cutAtPlaceholders, keyOf, type Plural } from '../../src/translations/catalogue.ts';
+import { englishOf, PART_NAMES, SCENARIOS, type Text } from './texts.ts';
+
+/** By part. */
+export type Catalogues = Readonly<Record<string, Catalogue>>;
+
+/** A line of a catalogue. */
+interface Line {
+  readonly part: string;
+  readonly source: string;
+  readonly english: string;
+  readonly text: string | Plural;
+}
+
+const idOf = (part: string, words: readonly string[]): string => `${part === SCENARIOS} ${keyOf(words)}`;
+
+/** For each text, all the places that use it. */
+export function usesById(texts: readonly Text[]): Map<string, [Text, ...Text[]]> {
+  const uses = new Map<string, [Text, ...Text[]]>();
+  for (const text of texts) {
+    const id = idOf(text.part, text.words);
+    if (uses.has(id)) uses.get(id)?.push(text);
+    else uses.set(id, [text]);
+  }
+  return uses;
+}
+
+function linesOf(catalogues: Catalogues): Line[] {
+  return Object.entries(catalogues).flatMap(([part, catalogue]) =>
+    Object.entries(catalogue).flatMap(([source, texts]) =>
+      Object.entries(texts).map(([english, text]) => ({ part, source, english, text })),
+    ),
+  );
+}
+
+const idOfLine = ({ part, english }: Line): string => idOf(part, cutAtPlaceholders(english).words);
+
+const marksOf = (text: string): string => (text.match(/<\/?\w+>/g) ?? []).sort().join('');
+
+/** What is wrong with the placeholders or the markup of one translation. A value that the English repeats may come only once. */
+export function mismatches(english: string, translated: string, uses: readonly Text[]): string[] {
+  const { names } = cutAtPlaceholders(english);
+  const used = cutAtPlaceholders(translated).names;
+  const isSaid = (i: number) =>
+    names.some((name, j) => used.includes(name) && uses.every(({ values }) => values[i]?.code === values[j]?.code));
+  const asterisks = translated.split('**').length - 1;
+  return [
+    ...names.filter((_, i) => !isSaid(i)).map((name) => `lacks {${name}}`),
+    ...used.filter((name) => !names.includes(name)).map((name) => `has {${name}}, which the English hasn’t`),
+    ...(asterisks % 2 === 0 && (asterisks === 0 || english.includes('**')) ? [] : ['has a ** too many']),
+    ...(marksOf(english) === marksOf(translated) ? [] : ['has other <tags> than the English']),
+  ];
+}
+
+const formsOf = (text: string | Plural): string[] =>
+  typeof text === 'string' ? [text] : Object.entries(text).flatMap(([form, words]) => (form === 'by' ? [] : [words]));
+
+/** Whether two English texts share at least half of their words. */
+function areAlike(a: string, b: string): boolean {
+  const [first, second] = [a, b].map((text) => new Set(text.toLowerCase().match(/\w+/g))) as [Set<string>, Set<string>];
+  return 2 * [...first].filter((word) => second.has(word)).length >= Math.max(first.size, second.size);
+}
+
+/** One sentence for each text that is missing, has changed, has other placeholders, is in the wrong file, or isn't used. */
+export function problemsOf(texts: readonly Text[], catalogues: Catalogues): string[] {
+  const uses = usesById(texts);
+  const lines = linesOf(catalogues);
+  const byId = new Map(lines.map((line) => [idOfLine(line), line]));
+  const unused = new Set(lines.filter((line) => !uses.has(idOfLine(line)) || byId.get(idOfLine(line)) !== line));
+  const ofTexts = [...uses].flatMap(([id, places]) => {
+    const { part, source } = places[0];
+    const english = englishOf(places[0]);
+    const at = `${part}.json, ${source}: "${english}"`;
+    const line = byId.get(id);
+    if (!line?.text) {
+      const old = [...unused].find((one) => one.source === source && areAlike(one.english, english));
+      if (!old) return [`${at} has no translation.`];
+      unused.delete(old);
+      return [`${at} has changed since it was translated. It was "${old.english}".`];
+    }
+    if (line.part !== part) return [`${at} stands in ${line.part}.json.`];
+    return formsOf(line.text).flatMap((form) =>
+      mismatches(line.english, form, places).map((problem) => `${at}: its translation ${problem}.`),
+    );
+  });
+  return [...ofTexts, ...[...unused].map((line) => `${line.part}.json, ${line.source}: "${line.english}" isn’t used.`)];
+}
+
+/** Each text where it belongs, with "" if it's new. A translation that isn't used stays, because its English may only have changed. */
+export function upToDate(texts: readonly Text[], catalogues: Catalogues): Catalogues {
+  const uses = usesById(texts);
+  const old = linesOf(catalogues).filter(({ text }) => text !== '');
+  const byId = new Map(old.map((line) => [idOfLine(line), line]));
+  const lines = [...uses].map(([id, [first]]): Line => {
+    const { english = englishOf(first), text = '' } = byId.get(id) ?? {};
+    return { part: first.part, source: first.source, english, text };
+  });
+  const next: Record<string, Record<string, Record<string, string | Plural>>> = {};
+  for (const part of PART_NAMES) next[part] = {};
+  for (const { part, source, english, text } of [...lines, ...old.filter((line) => !uses.has(idOfLine(line)))]) {
+    next[part] = { ...next[part], [source]: { ...next[part]?.[source], [english]: text } };
+  }
+  return next;
+}

@@ -1,0 +1,98 @@
+// Finds the texts that the code has marked for translation.
+import { isTest, type Source, type Syntax, walk } from '../tidy/source.ts';
+
+/** An English text at one place. */
+export interface Text {
+  /** The catalogue that it belongs in: `page` for page.json. */
+  readonly part: string;
+  /** The heading under which it stands there: a file, or a scenario. */
+  readonly source: string;
+  /** The pieces between its placeholders. */
+  readonly words: readonly string[];
+  /** The code in each placeholder, and a name for it that tells a translator what it is. */
+  readonly values: readonly { readonly code: string; readonly name: string }[];
+}
+
+/** By the beginning of a file's path. A text that is used in several parts is kept in the first, because the page loads only some. */
+const PARTS: readonly (readonly [part: string, folders: RegExp])[] = [
+  ['page', /^src\/(ui\/|main)/],
+  ['wording', /^src\/(wording|recordings)\//],
+  ['content', /^src\/content\//],
+  ['shell', /^src\/(cli|bridge)\//],
+  ['site', /^src\/site\//],
+];
+
+export const SCENARIOS = 'scenarios';
+
+export const PART_NAMES: readonly string[] = [...PARTS.map(([part]) => part), SCENARIOS];
+
+/** The name of a template's tag, also where that is a call, such as `richWith({…})`. */
+export function tagOf(node: Syntax): string | null {
+  if (node.type !== 'TaggedTemplateExpression') return null;
+  const tag = node.tag as Syntax;
+  return String((tag.type === 'CallExpression' ? (tag.callee as Syntax) : tag).name);
+}
+
+/** The tags that translate at once. `later` and `varying` only mark. */
+export const TRANSLATING: readonly string[] = ['t', 'write', 'rich', 'richWith'];
+
+export function wordsOf(template: Syntax): string[] {
+  return (template.quasis as readonly { readonly value: { readonly cooked: string } }[]).map(
+    ({ value }) => value.cooked,
+  );
+}
+
+function nameFor(node: Syntax | undefined): string {
+  if (node?.type === 'Identifier') return String(node.name);
+  if (node?.type === 'MemberExpression') return nameFor((node.computed ? node.object : node.property) as Syntax);
+  if (node?.type === 'CallExpression') return nameFor((node.arguments as Syntax[])[0] ?? (node.callee as Syntax));
+  if (node?.type === 'ObjectExpression') return nameFor((node.properties as Syntax[])[0]?.value as Syntax);
+  const inner = node?.expression ?? node?.left;
+  return inner ? nameFor(inner as Syntax) : 'value';
+}
+
+/** `count(n, 'entry', 'entries')` is the text `{n} entries`. Null: this is no such call. */
+export function countedWords(node: Syntax): string[] | null {
+  if (node.type !== 'CallExpression' || (node.callee as Syntax).name !== 'count') return null;
+  const [, one, many] = (node.arguments as Syntax[]).map(({ value }) => value);
+  return typeof one === 'string' ? ['', ` ${many ?? `${one}s`}`] : null;
+}
+
+function textsIn({ path, text, tree }: Source, part: string): Text[] {
+  const found: Text[] = [];
+  if (!tree) return found;
+  walk(tree, (node) => {
+    const counted = countedWords(node);
+    if (counted) found.push({ part, source: path, words: counted, values: [{ code: 'n', name: 'n' }] });
+    const tag = tagOf(node);
+    if (tag === null || ![...TRANSLATING, 'later', 'varying'].includes(tag)) return;
+    const template = node.quasi as Syntax;
+    const values = (template.expressions as Syntax[]).map((value) => ({
+      code: text.slice(value.start, value.end),
+      name: nameFor(value).replace(/\W/g, ''),
+    }));
+    const words = wordsOf(template);
+    // Such as write`${node}`, which only makes spans.
+    if (!/[^\s*]/.test(words.join(''))) return;
+    found.push({ part: tag === 'varying' ? SCENARIOS : part, source: path, words, values });
+  });
+  return found;
+}
+
+/** Part by part, in the order of the files. */
+export function markedTexts(sources: readonly Source[]): Text[] {
+  return PARTS.flatMap(([part, folders]) =>
+    sources.filter(({ path }) => folders.test(path) && !isTest(path)).flatMap((source) => textsIn(source, part)),
+  );
+}
+
+/** As a catalogue has it: `{node} votes for {candidate}`. No name comes twice. */
+export function englishOf({ words, values }: Text): string {
+  const names: string[] = [];
+  for (const { name } of values) {
+    let n = 1;
+    while (names.includes(n === 1 ? name : `${name}${n}`)) n++;
+    names.push(n === 1 ? name : `${name}${n}`);
+  }
+  return words.map((word, i) => (i < names.length ? `${word}{${names[i]}}` : word)).join('');
+}

@@ -1,0 +1,30 @@
+// What our own scenarios say, in the reader's language. A scenario's text stays English, so that a link means one run in every
+// language. Its titles, captions and questions are translated where they're shown.
+import { GAP } from './catalogue.ts';
+import { applyEntry, currentTranslation, filled, perLanguage } from './translate.ts';
+
+/** Marks a scenario's sentence that has values, which differ from run to run: varying`Will ${id} win?`. It stays English here. */
+export const varying = (words: TemplateStringsArray, ...values: readonly (string | number)[]): string =>
+  filled({ words, values });
+
+/** A value in such a sentence: a number, or a name such as `n3`. A user's own words never match. */
+const VALUE = '([a-z]*\\d+)';
+
+const literal = (words: string): string => words.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+const patterns = perLanguage(() =>
+  [...currentTranslation().scenarios]
+    .filter(([key]) => key.includes(GAP))
+    .map(([key, entry]) => ({ entry, pattern: new RegExp(`^${key.split(GAP).map(literal).join(VALUE)}$`) })),
+);
+
+/** A title, caption, question, choice, reason or hint of a scenario. What a user has written has no translation, and stays. */
+export function scenarioText(english: string): string {
+  const exact = currentTranslation().scenarios.get(english);
+  if (exact?.names.length === 0) return filled(applyEntry(exact, [], String));
+  for (const { entry, pattern } of patterns()) {
+    const values = pattern.exec(english)?.slice(1);
+    if (values) return filled(applyEntry(entry, values, String));
+  }
+  return english;
+}

@@ -1,0 +1,57 @@
+// The languages of the page, each under its own name.
+import { MenuButton, MenuItemRadio, MenuProvider } from '@ariakit/react';
+import type { ReactNode } from 'react';
+import { LANGUAGES, type Language, nameOf } from '../../../translations/languages.ts';
+import { t } from '../../../translations/translate.ts';
+import { chooseLanguage } from '../../app/language.ts';
+import { selectLanguage } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
+import { richWith } from '../../widgets/Rich.tsx';
+
+/** The address of the project's repository, if the build knows it. */
+const REPOSITORY: string | undefined = import.meta.env.VITE_REPOSITORY;
+
+/** The whole page is drawn anew, so the focus has to be put on the new button. */
+async function choose(language: Language): Promise<void> {
+  await chooseLanguage(language);
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('.language-button')?.focus());
+}
+
+/** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
+export default function LanguageMenu(props: { readonly className: string; readonly children: ReactNode }) {
+  const language = usePage(selectLanguage);
+  const link = (words: ReactNode) =>
+    REPOSITORY ? (
+      <a className="text-button" href={`${REPOSITORY}/issues`} target="_blank" rel="noreferrer">
+        {words}
+      </a>
+    ) : (
+      words
+    );
+  return (
+    <MenuProvider defaultOpen values={{ language }}>
+      <MenuButton {...props} aria-label={t`Language`} />
+      <ButtonMenu className="language-menu" aria-label={t`Language`} aria-describedby="language-note">
+        {LANGUAGES.map((one) => (
+          <MenuItemRadio
+            key={one}
+            className="menu-item"
+            name="language"
+            value={one}
+            lang={one}
+            hideOnClick
+            onClick={() => void choose(one)}
+          >
+            {nameOf(one)}
+          </MenuItemRadio>
+        ))}
+        <p id="language-note" className="language-note" role="none">
+          {richWith({
+            link,
+          })`The translation was made by an AI model. No native reader has reviewed it. To correct a sentence, quote it in <link>an issue</link> in the project’s repository.`}
+        </p>
+      </ButtonMenu>
+    </MenuProvider>
+  );
+}
