@@ -1,5 +1,7 @@
 // Lab 2 of 2024: a key/value store on one server, without replication. Requests that are repeated run once, and to remember
 // them costs little memory: what the server remembers is looked at as the snapshot that it takes.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import { generic, kvSetup, type Plan, unreliableOneKey } from './kvScenarios.ts';
 import type { Lab } from './lab.ts';
 
@@ -7,7 +9,7 @@ const SUITE = 'Key/value 2024';
 const LAB = '2 (2024)';
 
 /** A test that is the generic scenario, with rounds of one second. */
-function kv(id: string, name: string, plan: Omit<Plan, 'servers'>, what: string, catches: string): Lab {
+function kv(id: string, name: string, plan: Omit<Plan, 'servers'>, what: Untranslated, catches: Untranslated): Lab {
   return {
     id: `2024/${id}`,
     suite: SUITE,
@@ -23,7 +25,14 @@ const LARGE = 1000;
 const VALUE = 'v'.repeat(LARGE);
 
 /** A test that looks at the server's memory. `script` stands between the choice of the leader and the last checks. */
-function memory(id: string, name: string, clients: number, script: string, what: string, catches: string): Lab {
+function memory(
+  id: string,
+  name: string,
+  clients: number,
+  script: string,
+  what: Untranslated,
+  catches: Untranslated,
+): Lab {
   const text = `raft 1
 title Lab ${LAB}: memory, ${name}
 ${kvSetup({ clients, servers: 1 })}
@@ -54,29 +63,29 @@ export const KV_2024: readonly Lab[] = [
     'basic',
     'Basic',
     { title: 'one client', clients: 1 },
-    'One client appends to its own key. Each append must return the value before it.',
-    'An append that returns the new value.',
+    later`One client appends to its own key. Each append must return the value before it.`,
+    later`An append that returns the new value.`,
   ),
   kv(
     'concurrent',
     'Concurrent',
     { title: 'many clients', clients: 5 },
-    'Five clients work at the same time, each with its own key.',
-    'A reply sent to the wrong client.',
+    later`Five clients work at the same time, each with its own key.`,
+    later`A reply sent to the wrong client.`,
   ),
   kv(
     'unreliable',
     'Unreliable',
     { title: 'unreliable net, many clients', clients: 5, unreliable: true },
-    'Five clients use a network that loses messages. A repeated append must get the same answer as the first time.',
-    'Appends that run twice, repeated appends that return the current value.',
+    later`Five clients use a network that loses messages. A repeated append must get the same answer as the first time.`,
+    later`Appends that run twice, repeated appends that return the current value.`,
   ),
   {
     id: '2024/unreliable-one-key',
     suite: SUITE,
     name: 'UnreliableOneKey',
-    what: 'Five clients each append ten times to the same key, and the network loses messages. The value returned by an append must not already contain it.',
-    catches: 'Appends that are lost or run twice, appends of one client in the wrong order.',
+    what: later`Five clients each append ten times to the same key, and the network loses messages. The value returned by an append must not already contain it.`,
+    catches: later`Appends that are lost or run twice, appends of one client in the wrong order.`,
     text: unreliableOneKey(LAB, 1),
   },
   memory(
@@ -92,8 +101,8 @@ call c2 put x ""
 await answered
 snapshot n1
 expect ${REMEMBERED} < ${LARGE}`,
-    'Two clients read a large value, which is then replaced. The server must not keep the old value as a stored answer. (Here 1,000 bytes stand for 10 MiB.)',
-    'Stored answers to reads.',
+    later`Two clients read a large value, which is then replaced. The server must not keep the old value as a stored answer. (Here 1,000 bytes stand for 10 MiB.)`,
+    later`Stored answers to reads.`,
   ),
   memory(
     'mem-put',
@@ -105,8 +114,8 @@ call c2 put x ""
 await answered
 snapshot n1
 expect ${REMEMBERED} < ${LARGE}`,
-    'A large value is replaced with an empty one. The server must not keep any of the old value. (Here 1,000 bytes stand for 10 MiB.)',
-    'Stored answers to writes that include the value.',
+    later`A large value is replaced with an empty one. The server must not keep any of the old value. (Here 1,000 bytes stand for 10 MiB.)`,
+    later`Stored answers to writes that include the value.`,
   ),
   memory(
     'mem-append',
@@ -118,8 +127,8 @@ call c2 append x ${VALUE}
 await answered
 snapshot n1
 expect ${REMEMBERED} <= ${3 * LARGE + 100}`,
-    'A client appends two large values. Besides the current value, the server may store only one old one. (Here 1,000 bytes stand for 10 MiB, plus 100 bytes for names and numbers.)',
-    'More than one stored old value.',
+    later`A client appends two large values. Besides the current value, the server may store only one old one. (Here 1,000 bytes stand for 10 MiB, plus 100 bytes for names and numbers.)`,
+    later`More than one stored old value.`,
   ),
   memory(
     'mem-put-many-clients',
@@ -133,8 +142,8 @@ ${each(`put x ${VALUE}`)}
 await answered
 snapshot n1
 expect ${REMEMBERED} - $before <= ${MANY * 200}`,
-    'Twenty clients each write 1,000 bytes to one key. The server may use at most 200 bytes per client. (The original has 100,000 clients.)',
-    'Memory per client that grows with what the client has written.',
+    later`Twenty clients each write 1,000 bytes to one key. The server may use at most 200 bytes per client. (The original has 100,000 clients.)`,
+    later`Memory per client that grows with what the client has written.`,
   ),
   memory(
     'mem-get-many-clients',
@@ -148,8 +157,8 @@ ${each('get x')}
 await answered
 snapshot n1
 expect ${REMEMBERED} - $before < ${MANY * 10}`,
-    'Twenty clients each read once. The server may use less than ten bytes for a client that has only read. (The original has 100,000 clients.)',
-    'Stored records of reads.',
+    later`Twenty clients each read once. The server may use less than ten bytes for a client that has only read. (The original has 100,000 clients.)`,
+    later`Stored records of reads.`,
   ),
   memory(
     'mem-many-appends',
@@ -162,7 +171,7 @@ expect ${REMEMBERED} - $before < ${MANY * 10}`,
 snapshot n1
 expect ${REMEMBERED} < 30000
 expect appends once`,
-    'One client appends 100 bytes, 100 times. The server may store less than three times the final value. (The original appends 1,000 bytes, 1,000 times.)',
-    'Old answers that are never deleted.',
+    later`One client appends 100 bytes, 100 times. The server may store less than three times the final value. (The original appends 1,000 bytes, 1,000 times.)`,
+    later`Old answers that are never deleted.`,
   ),
 ];

@@ -1,5 +1,7 @@
 // Lab 2 of 2025: a key/value store on one server, whose puts name the version that they replace, and a lock made of it. A
 // client that had to ask twice and finds another version cannot know whether it was its own first try that has written.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import { kvSetup } from './kvScenarios.ts';
 import type { Lab } from './lab.ts';
 
@@ -16,8 +18,8 @@ function lab(
   [suite, name]: readonly [string, string],
   setup: { readonly clients: number; readonly unreliable?: boolean },
   script: string,
-  what: string,
-  catches: string,
+  what: Untranslated,
+  catches: Untranslated,
 ): Lab {
   const text = `raft 1
 title Lab ${LAB}: ${suite === LOCK ? 'lock, ' : ''}${name}
@@ -142,16 +144,16 @@ ${done('get y')}
 expect answer c1 = none
 ${done('vput x b 1')}
 expect answer c1 = ok`,
-    'A put creates a key with version 0. Repeating it fails because the version has changed. A put of a missing key with version 1 fails too. Failed puts must not change anything: the first key still has version 1.',
-    'Wrong version numbers, keys created by a put that failed.',
+    later`A put creates a key with version 0. Repeating it fails because the version has changed. A put of a missing key with version 1 fails too. Failed puts must not change anything: the first key still has version 1.`,
+    later`Wrong version numbers, keys created by a put that failed.`,
   ),
   lab(
     'put-concurrent-reliable',
     [KV, 'PutConcurrentReliable'],
     { clients: CLIENTS.length },
     CONCURRENT,
-    'For more than a second, ten clients put with the same version at the same time. Only one succeeds each time, so the final version must equal the number of successful puts.',
-    'Lost updates, when two puts replace the same version.',
+    later`For more than a second, ten clients put with the same version at the same time. Only one succeeds each time, so the final version must equal the number of successful puts.`,
+    later`Lost updates, when two puts replace the same version.`,
   ),
   lab(
     'mem-put-many-clients-reliable',
@@ -162,47 +164,47 @@ let before = snapshotSize of n1 + state of n1
 ${Array.from({ length: 20 }, (_, i) => done(`vput x ${'v'.repeat(1000)} ${i}`, `c${i + 1}`)).join('\n')}
 snapshot n1
 expect snapshotSize of n1 + state of n1 - $before <= 4000`,
-    'Twenty clients each put 1,000 bytes. The server may use at most 200 bytes per client. (The original has 100,000 clients.)',
-    'Any memory per client: versions make it unnecessary.',
+    later`Twenty clients each put 1,000 bytes. The server may use at most 200 bytes per client. (The original has 100,000 clients.)`,
+    later`Any memory per client: versions make it unnecessary.`,
   ),
   lab(
     'unreliable-net',
     [KV, 'UnreliableNet'],
     { clients: 1, unreliable: true },
     UNRELIABLE,
-    'One client puts 100 versions over a network that loses messages, and retries each until it has an answer. At least once, it can’t know whether an earlier try worked.',
-    'Returning “maybe” for a first try, or a version error for a retry.',
+    later`One client puts 100 versions over a network that loses messages, and retries each until it has an answer. At least once, it can’t know whether an earlier try worked.`,
+    later`Returning “maybe” for a first try, or a version error for a retry.`,
   ),
   lab(
     'lock-one-client-reliable',
     [LOCK, 'OneClientReliable'],
     { clients: 1 },
     lock(['c1'], 110),
-    'One client acquires and releases the lock for two seconds.',
-    'A lock that’s never released.',
+    later`One client acquires and releases the lock for two seconds.`,
+    later`A lock that’s never released.`,
   ),
   lab(
     'lock-many-clients-reliable',
     [LOCK, 'ManyClientsReliable'],
     { clients: CLIENTS.length },
     lock(CLIENTS, 110),
-    'Ten clients compete for the lock for two seconds. Two clients must never hold it at the same time.',
-    'Two clients that hold the lock at the same time.',
+    later`Ten clients compete for the lock for two seconds. Two clients must never hold it at the same time.`,
+    later`Two clients that hold the lock at the same time.`,
   ),
   lab(
     'lock-one-client-unreliable',
     [LOCK, 'OneClientUnreliable'],
     { clients: 1, unreliable: true },
     lock(['c1'], 30),
-    'One client acquires and releases the lock over a network that loses messages. When it isn’t sure whether it has the lock, it reads the key.',
-    'A client that waits for ever for a lock it already holds.',
+    later`One client acquires and releases the lock over a network that loses messages. When it isn’t sure whether it has the lock, it reads the key.`,
+    later`A client that waits for ever for a lock it already holds.`,
   ),
   lab(
     'lock-many-clients-unreliable',
     [LOCK, 'ManyClientsUnreliable'],
     { clients: CLIENTS.length, unreliable: true },
     lock(CLIENTS, 30),
-    'Ten clients compete for the lock over a network that loses messages. A client that isn’t sure whether it has the lock reads the key first.',
-    'An unclear result treated as success, so two clients hold the lock, or as failure, so nobody releases it.',
+    later`Ten clients compete for the lock over a network that loses messages. A client that isn’t sure whether it has the lock reads the key first.`,
+    later`An unclear result treated as success, so two clients hold the lock, or as failure, so nobody releases it.`,
   ),
 ];

@@ -1,11 +1,13 @@
 // Lab 3A (4A since 2024): a replicated key/value store, its logs never compacted.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import { KV_PLANS, type KvTest, nameOf } from './kvPlans.ts';
 import { generic, speed, unreliableOneKey } from './kvScenarios.ts';
 import { onePartition } from './kvSpecial.ts';
 import type { Lab } from './lab.ts';
 
 /** A test that is the generic scenario with some switches on. */
-function kv(id: KvTest, what: string, catches: string): Lab {
+function kv(id: KvTest, what: Untranslated, catches: Untranslated): Lab {
   return {
     id: `3A/${id}`,
     suite: 'KV 3A (4A in 2024)',
@@ -20,8 +22,8 @@ const SPEED: Lab = {
   id: '3A/speed',
   suite: 'KV 3A (4A in 2024)',
   name: 'Speed',
-  what: 'One client appends 1,000 times, one call after the other. A call may take a third of a heartbeat interval (33.3 ms). Messages take 1 ms each way.',
-  catches: 'Entries that wait for the next heartbeat, a server that only checks for results at intervals.',
+  what: later`One client appends 1,000 times, one call after the other. A call may take a third of a heartbeat interval (33.3 ms). Messages take 1 ms each way.`,
+  catches: later`Entries that wait for the next heartbeat, a server that only checks for results at intervals.`,
   text: speed('3A'),
 };
 
@@ -29,8 +31,8 @@ const UNRELIABLE_ONE_KEY: Lab = {
   id: '3A/unreliable-one-key',
   suite: 'KV 3A (4A in 2024)',
   name: 'UnreliableOneKey',
-  what: 'Five clients each append ten times to the same key. The network loses messages.',
-  catches: 'Appends that are lost or run twice, appends of one client in the wrong order.',
+  what: later`Five clients each append ten times to the same key. The network loses messages.`,
+  catches: later`Appends that are lost or run twice, appends of one client in the wrong order.`,
   text: unreliableOneKey('3A', 3),
 };
 
@@ -38,8 +40,8 @@ const ONE_PARTITION: Lab = {
   id: '3A/one-partition',
   suite: 'KV 3A (4A in 2024)',
   name: 'OnePartition',
-  what: 'The leader and one follower are cut off, and there are clients on both sides. The majority side keeps working. Clients on the minority side get no answer until the network heals, and then get one within three seconds.',
-  catches: 'Answers from a leader without a majority, requests that are never answered after the leader steps down.',
+  what: later`The leader and one follower are cut off, and there are clients on both sides. The majority side keeps working. Clients on the minority side get no answer until the network heals, and then get one within three seconds.`,
+  catches: later`Answers from a leader without a majority, requests that are never answered after the leader steps down.`,
   text: onePartition('3A'),
 };
 
@@ -47,56 +49,60 @@ const ONE_PARTITION: Lab = {
 export const KV_3A: readonly Lab[] = [
   kv(
     'basic',
-    'One client appends to its own key and reads it, for three rounds of five seconds.',
-    'Replies that belong to another request, a read that doesn’t return the last value written.',
+    later`One client appends to its own key and reads it, for three rounds of five seconds.`,
+    later`Replies that belong to another request, a read that doesn’t return the last value written.`,
   ),
   SPEED,
-  kv('concurrent', 'Five clients work at the same time, each with its own key.', 'A reply sent to the wrong client.'),
+  kv(
+    'concurrent',
+    later`Five clients work at the same time, each with its own key.`,
+    later`A reply sent to the wrong client.`,
+  ),
   kv(
     'unreliable',
-    'Five clients use a network that loses one request in ten and one reply in ten.',
-    'Appends that run twice because the client had to retry.',
+    later`Five clients use a network that loses one request in ten and one reply in ten.`,
+    later`Appends that run twice because the client had to retry.`,
   ),
   UNRELIABLE_ONE_KEY,
   ONE_PARTITION,
   kv(
     'many-partitions-one-client',
-    'The network splits in two again and again, sometimes with no majority on either side. One client keeps sending requests.',
-    'A request that waits for ever at a leader without a majority.',
+    later`The network splits in two again and again, sometimes with no majority on either side. One client keeps sending requests.`,
+    later`A request that waits for ever at a leader without a majority.`,
   ),
   kv(
     'many-partitions-many-clients',
-    'Five clients keep sending requests while the network splits in two again and again.',
-    'A client that gets the answer to another entry at the same index.',
+    later`Five clients keep sending requests while the network splits in two again and again.`,
+    later`A client that gets the answer to another entry at the same index.`,
   ),
   kv(
     'persist-one-client',
-    'After each round, all servers crash and restart.',
-    'State that’s saved but not restored: a store that’s empty after a restart, or a log applied from the wrong index.',
+    later`After each round, all servers crash and restart.`,
+    later`State that’s saved but not restored: a store that’s empty after a restart, or a log applied from the wrong index.`,
   ),
   kv(
     'persist-concurrent',
-    'Five clients. After each round, all servers crash and restart.',
-    'The same mistakes as with one client, and clients that get mixed up when the log is applied again.',
+    later`Five clients. After each round, all servers crash and restart.`,
+    later`The same mistakes as with one client, and clients that get mixed up when the log is applied again.`,
   ),
   kv(
     'persist-concurrent-unreliable',
-    'The network loses messages, and all servers crash and restart after each round.',
-    'Appends that run twice because servers forget, after a restart, which requests already ran.',
+    later`The network loses messages, and all servers crash and restart after each round.`,
+    later`Appends that run twice because servers forget, after a restart, which requests already ran.`,
   ),
   kv(
     'persist-partition',
-    'The network splits during each round, and all servers crash and restart after it.',
-    'Logs that differ before the crash and aren’t repaired correctly after it.',
+    later`The network splits during each round, and all servers crash and restart after it.`,
+    later`Logs that differ before the crash and aren’t repaired correctly after it.`,
   ),
   kv(
     'persist-partition-unreliable',
-    'Lost messages and partitions during each round, and a crash of all servers after it.',
-    'Mistakes that only show with more than one kind of fault.',
+    later`Lost messages and partitions during each round, and a crash of all servers after it.`,
+    later`Mistakes that only show with more than one kind of fault.`,
   ),
   kv(
     'persist-partition-unreliable-linearizable',
-    'Fifteen clients share keys on seven servers, with every kind of fault. The history must be linearizable, as if there were a single store.',
-    'Stale reads, lost or repeated writes, operations in the wrong order.',
+    later`Fifteen clients share keys on seven servers, with every kind of fault. The history must be linearizable, as if there were a single store.`,
+    later`Stale reads, lost or repeated writes, operations in the wrong order.`,
   ),
 ];

@@ -4,6 +4,7 @@ import { print } from '../../language/print.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
 import { labScenario } from './labScenario.ts';
 import { LABS, labOf } from './labs.ts';
+import { SUITE_HEADINGS } from './suites.ts';
 
 /** The tests of the labs, by suite, as the labs name them. */
 const CATALOGUE: Readonly<Record<string, readonly string[]>> = {
@@ -213,6 +214,15 @@ describe('the labs', () => {
   it('of a suite stand together', () => {
     const suites = LABS.map(({ suite }) => suite).filter((suite, i, all) => suite !== all[i - 1]);
     expect(suites).toEqual([...new Set(suites)]);
+  });
+
+  it('have a heading to translate for each suite', () => {
+    expect(SUITE_HEADINGS).toEqual([...new Set(LABS.map(({ suite }) => suite))]);
+  });
+
+  it.each(['4B/challenge-1-delete', '5A/delete-basic'])('%s names the limit that it checks', (id) => {
+    const [, limit] = /(?:less than|at most) (\d+) bytes/.exec(String(labOf(id)?.what)) ?? [];
+    expect(labOf(id)?.text).toMatch(new RegExp(`expect .* ${limit}\\b`));
   });
 
   it.each(Object.entries(CATALOGUE))('has every test of %s', (suite, names) => {

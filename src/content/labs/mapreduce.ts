@@ -1,6 +1,8 @@
 // Lab 1: MapReduce. Since 2020 workers ask a coordinator for tasks; before that a master sent them. The labs' marker files, by
 // which a map sees how many others run, are totals of the engine here, and what the labs' plug-ins do besides (sleep, end their
 // process) is told by the job's line.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 const PULL = 'MapReduce 1';
@@ -13,8 +15,8 @@ interface Test {
   /** The job's line, without its first word. */
   readonly job: string;
   readonly script: string;
-  readonly what: string;
-  readonly catches: string;
+  readonly what: Untranslated;
+  readonly catches: Untranslated;
   /** See `Lab`. */
   readonly longest?: number;
 }
@@ -60,8 +62,8 @@ const PUSHED: readonly Lab[] = [
     job: `${NUMBERS}  splits 1  reduces 1  workers 1  coordinator push`,
     script: `${done(30_000)}
 expect attempts of map + attempts of reduce = 2`,
-    what: 'One map task and one reduce task sort 100,000 numbers as text. (The original runs them without workers. Here one worker runs both.)',
-    catches: 'Keys lost or changed in a file, output that isn’t sorted.',
+    what: later`One map task and one reduce task sort 100,000 numbers as text. (The original runs them without workers. Here one worker runs both.)`,
+    catches: later`Keys lost or changed in a file, output that isn’t sorted.`,
   },
   {
     id: 'sequential-many',
@@ -71,8 +73,8 @@ expect attempts of map + attempts of reduce = 2`,
 expect attempts of map = 5
 expect attempts of reduce = 3
 expect parallel of map + parallel of reduce = 2`,
-    what: 'Five map tasks and three reduce tasks run one after the other.',
-    catches: 'A reduce task that reads the output of only one map task, keys sent to the wrong reduce task.',
+    what: later`Five map tasks and three reduce tasks run one after the other.`,
+    catches: later`A reduce task that reads the output of only one map task, keys sent to the wrong reduce task.`,
   },
   {
     id: 'parallel-basic',
@@ -83,8 +85,8 @@ expect tasks of w1 >= 1
 expect tasks of w2 >= 1
 expect completed of map = 100
 expect completed of reduce = 50`,
-    what: 'Two workers that never crash run 100 map tasks and 50 reduce tasks. Both must get some of the work.',
-    catches: 'All tasks given to one worker, reduce tasks that start too early, a job reported as done too early.',
+    what: later`Two workers that never crash run 100 map tasks and 50 reduce tasks. Both must get some of the work.`,
+    catches: later`All tasks given to one worker, reduce tasks that start too early, a job reported as done too early.`,
   },
   {
     id: 'parallel-check',
@@ -93,8 +95,8 @@ expect completed of reduce = 50`,
     script: `${done(60_000)}
 expect parallel of map >= 2
 expect parallel of reduce >= 2`,
-    what: 'Like ParallelBasic, and at some point two tasks must run at the same time.',
-    catches: 'A coordinator that waits for one worker before it calls the next.',
+    what: later`Like ParallelBasic, and at some point two tasks must run at the same time.`,
+    catches: later`A coordinator that waits for one worker before it calls the next.`,
   },
   {
     id: 'one-failure',
@@ -105,8 +107,8 @@ crash w1
 ${done(90_000)}
 expect tasks of w1 >= 1
 expect tasks of w2 >= 1`,
-    what: 'One of two workers crashes after ten tasks.',
-    catches: 'A task lost with its worker, a crashed worker that keeps getting tasks.',
+    what: later`One of two workers crashes after ten tasks.`,
+    catches: later`A task lost with its worker, a crashed worker that keeps getting tasks.`,
   },
   {
     id: 'many-failures',
@@ -115,8 +117,8 @@ expect tasks of w2 >= 1`,
     script: `crash ${FIRST_WORKERS}
 ${TWO_MORE}
 ${done(90_000)}`,
-    what: 'Two new workers join every second, and each stops answering after ten tasks.',
-    catches: 'Workers that join late and never get a task, a coordinator that runs out of workers for good.',
+    what: later`Two new workers join every second, and each stops answering after ten tasks.`,
+    catches: later`Workers that join late and never get a task, a coordinator that runs out of workers for good.`,
   },
   {
     id: 'word-count',
@@ -124,16 +126,16 @@ ${done(90_000)}`,
     job: 'wordcount  reduces 3  workers 1  coordinator push',
     script: `${done(60_000)}
 expect completed of reduce = 3`,
-    what: 'One worker counts the words of a book with three reduce tasks. (The original checks only the ten most frequent words. Here all counts must be right.)',
-    catches: 'Text split into words incorrectly, counts that aren’t added up.',
+    what: later`One worker counts the words of a book with three reduce tasks. (The original checks only the ten most frequent words. Here all counts must be right.)`,
+    catches: later`Text split into words incorrectly, counts that aren’t added up.`,
   },
   {
     id: 'inverted-index',
     name: 'InvertedIndex',
     job: 'index  reduces 3  workers 1  coordinator push',
     script: done(60_000),
-    what: 'For each word of a book, the job lists the chapters that contain it, sorted and without duplicates.',
-    catches: 'Chapters listed twice or in the wrong order.',
+    what: later`For each word of a book, the job lists the chapters that contain it, sorted and without duplicates.`,
+    catches: later`Chapters listed twice or in the wrong order.`,
   },
 ].map((test) => lab({ ...test, suite: PUSH }));
 
@@ -155,16 +157,16 @@ const PULLED: readonly Lab[] = [
 await job done
 expect output matches
 await exits = 4`,
-    what: 'Three workers count the words of a book. Every process must exit, and the output must match a simple loop over the whole book.',
-    catches: 'Keys in the wrong bucket, lost or duplicated records, a coordinator that exits too early.',
+    what: later`Three workers count the words of a book. Every process must exit, and the output must match a simple loop over the whole book.`,
+    catches: later`Keys in the wrong bucket, lost or duplicated records, a coordinator that exits too early.`,
   },
   {
     id: 'indexer',
     name: 'Indexer',
     job: 'index  workers 2',
     script: done(45_000),
-    what: 'Two workers build an index of the chapters of a book.',
-    catches: 'Values that are lost, or not collected under their key.',
+    what: later`Two workers build an index of the chapters of a book.`,
+    catches: later`Values that are lost, or not collected under their key.`,
   },
   {
     id: 'map-parallelism',
@@ -175,8 +177,8 @@ expect parallel of map >= 2
 expect tasks of w1 >= 1
 expect tasks of w2 >= 1
 ${done(30_000)}`,
-    what: 'Each map task takes an extra second. Both workers must run map tasks, at some point at the same time.',
-    catches: 'Map tasks handed out one at a time, one worker that gets them all.',
+    what: later`Each map task takes an extra second. Both workers must run map tasks, at some point at the same time.`,
+    catches: later`Map tasks handed out one at a time, one worker that gets them all.`,
   },
   {
     id: 'reduce-parallelism',
@@ -184,8 +186,8 @@ ${done(30_000)}`,
     job: 'wordcount  workers 2  reduce-sleep 1000',
     script: `${done(45_000)}
 expect parallel of reduce >= 2`,
-    what: 'Each reduce task takes an extra second. At some point, two must run at the same time.',
-    catches: 'Reduce tasks handed out one at a time, a lock held for the whole task.',
+    what: later`Each reduce task takes an extra second. At some point, two must run at the same time.`,
+    catches: later`Reduce tasks handed out one at a time, a lock held for the whole task.`,
   },
   {
     id: 'job-count',
@@ -196,8 +198,8 @@ wait 1000
 restart w3, w4
 ${done(60_000)}
 expect attempts of map = 8`,
-    what: 'Each map task takes two to five extra seconds. There are four workers, and two of them join late. Exactly eight map tasks must run.',
-    catches: 'Workers given up too early, tasks that run twice for no reason.',
+    what: later`Each map task takes two to five extra seconds. There are four workers, and two of them join late. Exactly eight map tasks must run.`,
+    catches: later`Workers given up too early, tasks that run twice for no reason.`,
   },
   {
     id: 'early-exit',
@@ -206,9 +208,8 @@ expect attempts of map = 8`,
     script: `await exits >= 1 within 45000
 expect job done
 expect output matches`,
-    what: 'Some reduce tasks take three extra seconds. When the first process exits, the output must already be complete.',
-    catches:
-      'A worker that exits when there’s no free task, a coordinator that exits before the last reduce task is done.',
+    what: later`Some reduce tasks take three extra seconds. When the first process exits, the output must already be complete.`,
+    catches: later`A worker that exits when there’s no free task, a coordinator that exits before the last reduce task is done.`,
   },
   {
     id: 'crash',
@@ -221,8 +222,8 @@ expect job done
 expect now <= 60000 + 11000 times exits
 expect output matches`,
     longest: 600_000,
-    what: 'A third of the tasks crash their worker, and another third take up to ten extra seconds. A new worker replaces a crashed one every second. The output must still be correct. (In the original, only four of the ten reduce tasks have a key and can fail.)',
-    catches: 'A task lost with its worker, half-written files that get read.',
+    what: later`A third of the tasks crash their worker, and another third take up to ten extra seconds. A new worker replaces a crashed one every second. The output must still be correct. (In the original, only four of the ten reduce tasks have a key and can fail.)`,
+    catches: later`A task lost with its worker, half-written files that get read.`,
   },
 ].map((test) => lab({ ...test, suite: PULL }));
 

@@ -1,5 +1,7 @@
 // MapReduce beyond the labs: what their shell scripts cannot do, because they can neither stop a process in the middle of a
 // task, nor lose a message, nor fail the file system.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 const SUITE = 'MapReduce: more tests';
@@ -23,8 +25,8 @@ export const MAPREDUCE_FURTHER: readonly Lab[] = [
     {
       id: '1/late-result',
       name: 'LateResult',
-      what: 'A worker pauses in the middle of a map task until another worker has done the task. Then it resumes and reports its result.',
-      catches: 'A second result that counts, or that changes files others have already read.',
+      what: later`A worker pauses in the middle of a map task until another worker has done the task. Then it resumes and reports its result.`,
+      catches: later`A second result that counts, or that changes files others have already read.`,
     },
     `latency 1
 job wordcount`,
@@ -42,8 +44,8 @@ expect attempts of map = 9`,
     {
       id: '1/few-keys',
       name: 'FewKeys',
-      what: 'Four words for ten reduce tasks. Most have no input, but all must finish.',
-      catches: 'A reduce task that waits for a file nobody wrote, or that fails because the file is missing.',
+      what: later`Four words for ten reduce tasks. Most have no input, but all must finish.`,
+      catches: later`A reduce task that waits for a file nobody wrote, or that fails because the file is missing.`,
     },
     `latency 1
 job wordcount  input text "to be or\\nnot to be\\n"  splits 2`,
@@ -54,8 +56,8 @@ expect completed of reduce = 10`,
     {
       id: '1/lossy-network',
       name: 'LossyNetwork',
-      what: 'One message in ten is lost, and one in twenty arrives twice.',
-      catches: 'Requests that are sent only once, replies matched with the wrong request.',
+      what: later`One message in ten is lost, and one in twenty arrives twice.`,
+      catches: later`Requests that are sent only once, replies matched with the wrong request.`,
     },
     `loss 10%  duplicate 5%
 job wordcount`,
@@ -65,8 +67,8 @@ job wordcount`,
     {
       id: '1/lossy-push',
       name: 'LossyPush',
-      what: 'Like LossyNetwork, but the coordinator sends tasks to the workers without being asked.',
-      catches: 'A worker that never gets another task after one was lost on its way.',
+      what: later`Like LossyNetwork, but the coordinator sends tasks to the workers without being asked.`,
+      catches: later`A worker that never gets another task after one was lost on its way.`,
     },
     `loss 10%  duplicate 5%
 job wordcount  coordinator push`,
@@ -76,8 +78,8 @@ job wordcount  coordinator push`,
     {
       id: '1/store-crash',
       name: 'StoreCrash',
-      what: 'The file store crashes again and again, sometimes in the middle of a write. A half-written file must never appear under its final name.',
-      catches: 'Half-written files that get read as if they were complete.',
+      what: later`The file store crashes again and again, sometimes in the middle of a write. A half-written file must never appear under its final name.`,
+      catches: later`Half-written files that get read as if they were complete.`,
     },
     `latency 1
 job wordcount  store 50..200`,
@@ -88,8 +90,8 @@ await job done within 60000`,
     {
       id: '1/faults',
       name: 'Faults',
-      what: 'Workers crash, pause and get disconnected at random.',
-      catches: 'Mistakes that no other test looks for.',
+      what: later`Workers crash, pause and get disconnected at random.`,
+      catches: later`Mistakes that no other test looks for.`,
     },
     'job wordcount  workers 4',
     `nemesis every 1000..3000 until 60000
@@ -99,8 +101,8 @@ await job done within 119000`,
     {
       id: '1/crashes-and-loss',
       name: 'CrashesAndLoss',
-      what: 'Workers crash in the middle of tasks while messages are lost and duplicated. The word counts of a whole book must still be right.',
-      catches: 'A task lost twice: first with its worker, then with the message that assigns it again.',
+      what: later`Workers crash in the middle of tasks while messages are lost and duplicated. The word counts of a whole book must still be right.`,
+      catches: later`A task lost twice: first with its worker, then with the message that assigns it again.`,
     },
     `loss 10%  duplicate 5%
 job wordcount  workers 4`,
@@ -118,8 +120,8 @@ await job done within 110000`,
     {
       id: '1/coordinator-restart',
       name: 'CoordinatorRestart',
-      what: 'The only coordinator crashes in the middle of the job and restarts. Its list of tasks is lost, so the job starts over and writes the same files again.',
-      catches: 'Results from before the crash that count as new ones.',
+      what: later`The only coordinator crashes in the middle of the job and restarts. Its list of tasks is lost, so the job starts over and writes the same files again.`,
+      catches: later`Results from before the crash that count as new ones.`,
     },
     `latency 1
 job wordcount`,
@@ -134,8 +136,8 @@ expect attempts of map > 8`,
     {
       id: '1/replicated',
       name: 'ReplicatedCoordinator',
-      what: 'Three Raft servers replicate the coordinator’s list of tasks. The leader crashes three times, and once all three servers crash. The job must continue where it stopped, and no task may run twice.',
-      catches: 'Replies to workers before the change is committed, a new leader that knows less than the old one.',
+      what: later`Three Raft servers replicate the coordinator’s list of tasks. The leader crashes three times, and once all three servers crash. The job must continue where it stopped, and no task may run twice.`,
+      catches: later`Replies to workers before the change is committed, a new leader that knows less than the old one.`,
     },
     `job wordcount  coordinator replicated`,
     `await completed of map >= 2
@@ -159,8 +161,8 @@ expect attempts of reduce = 10`,
     {
       id: '1/replicated-faults',
       name: 'ReplicatedFaults',
-      what: 'Like ReplicatedCoordinator, with random faults: servers and workers crash, pause and get disconnected, and messages are lost and duplicated.',
-      catches: 'Mistakes that no other test looks for.',
+      what: later`Like ReplicatedCoordinator, with random faults: servers and workers crash, pause and get disconnected, and messages are lost and duplicated.`,
+      catches: later`Mistakes that no other test looks for.`,
     },
     `loss 5%  duplicate 5%  disk 2..10  snapshot 4000
 job wordcount  workers 4  coordinator replicated`,
@@ -171,8 +173,8 @@ await job done within 119000`,
     {
       id: '1/backups',
       name: 'Backups',
-      what: 'One of three workers is 20 times slower than the others. Near the end of each phase, its tasks are also given to other workers. The job must finish in less than half the time that the coordinator waits for a silent worker.',
-      catches: 'A job that waits for its slowest worker.',
+      what: later`One of three workers is 20 times slower than the others. Near the end of each phase, its tasks are also given to other workers. The job must finish in less than half the time that the coordinator waits for a silent worker.`,
+      catches: later`A job that waits for its slowest worker.`,
     },
     `latency 1
 job wordcount  backups on  speed 400`,

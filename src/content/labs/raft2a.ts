@@ -1,4 +1,6 @@
 // Lab 2A (3A since 2024): elections.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 /** The tests of part A, in their order. */
@@ -7,9 +9,8 @@ export const RAFT_2A: readonly Lab[] = [
     id: '2A/initial-election',
     suite: 'Raft 2A (3A since 2024)',
     name: 'InitialElection',
-    what: 'Three servers elect a leader. Nothing fails, so the term must still be the same two seconds later, with at most ten heartbeats per second to each follower.',
-    catches:
-      'No election timer, the same timeout on every server, heartbeats that are too rare or too frequent, two leaders in one term.',
+    what: later`Three servers elect a leader. Nothing fails, so the term must still be the same two seconds later, with at most ten heartbeats per second to each follower.`,
+    catches: later`No election timer, the same timeout on every server, heartbeats that are too rare or too frequent, two leaders in one term.`,
     text: `raft 1
 title Raft 2A: initial election
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -39,9 +40,8 @@ end
     id: '2A/re-election',
     suite: 'Raft 2A (3A since 2024)',
     name: 'ReElection',
-    what: 'The leader is disconnected, and another one is elected. When the old leader is back, it must not disturb the new one. Without a majority, there must be no leader.',
-    catches:
-      'An old leader that doesn’t step down when it sees a higher term, a candidate that wins without a majority, calls that block on a server that’s down.',
+    what: later`The leader is disconnected, and another one is elected. When the old leader is back, it must not disturb the new one. Without a majority, there must be no leader.`,
+    catches: later`An old leader that doesn’t step down when it sees a higher term, a candidate that wins without a majority, calls that block on a server that’s down.`,
     text: `raft 1
 title Raft 2A: election after network failure
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -85,9 +85,8 @@ end
     id: '2A/many-elections',
     suite: 'Raft 2A (3A since 2024)',
     name: 'ManyElections',
-    what: 'Up to three of seven servers are disconnected at a time, nine times in a row. The others must have a leader within five seconds.',
-    catches:
-      'A candidate that gets stuck after a split vote, a server that votes twice in a term, terms that increase too fast.',
+    what: later`Up to three of seven servers are disconnected at a time, nine times in a row. The others must have a leader within five seconds.`,
+    catches: later`A candidate that gets stuck after a split vote, a server that votes twice in a term, terms that increase too fast.`,
     text: `raft 1
 title Raft 2A: multiple elections
 nodes 7  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off

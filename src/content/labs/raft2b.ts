@@ -1,4 +1,6 @@
 // Lab 2B (3B since 2024): the log.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 /** A value of a thousand characters, the most that a scenario's line may hold; the labs send 10 of 5,000. */
@@ -10,9 +12,8 @@ export const RAFT_2B: readonly Lab[] = [
     id: '2B/basic-agree',
     suite: 'Raft 2B (3B since 2024)',
     name: 'BasicAgree',
-    what: 'Three values are submitted one after the other. No server may apply an index before its value is submitted, and all must have applied it within two seconds.',
-    catches:
-      'A log that starts at the wrong index, entries applied before they’re committed, followers that never learn what’s committed.',
+    what: later`Three values are submitted one after the other. No server may apply an index before its value is submitted, and all must have applied it within two seconds.`,
+    catches: later`A log that starts at the wrong index, entries applied before they’re committed, followers that never learn what’s committed.`,
     text: `raft 1
 title Raft 2B: basic agreement
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -35,8 +36,8 @@ end
     id: '2B/rpc-bytes',
     suite: 'Raft 2B (3B since 2024)',
     name: 'RPCBytes',
-    what: 'The values add up to 50,000 characters. Each has to be sent once to each of two followers. In total, the test allows twice that.',
-    catches: 'Entries sent to the same follower more than once, the whole log sent with every value or heartbeat.',
+    what: later`The values add up to 50,000 characters. Each has to be sent once to each of two followers. In total, the test allows twice that.`,
+    catches: later`Entries sent to the same follower more than once, the whole log sent with every value or heartbeat.`,
     text: `raft 1
 title Raft 2B: each value is sent to each follower just once
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -58,9 +59,8 @@ end
     id: '2B/follower-failure',
     suite: 'Raft 2B (3B since 2024)',
     name: 'FollowerFailure',
-    what: 'The followers are disconnected one by one. With one of two followers left, the leader still commits. Alone, it accepts a value but must never commit it.',
-    catches:
-      'Committing without a majority, a leader that counts itself twice, a majority of the connected servers instead of all.',
+    what: later`The followers are disconnected one by one. With one of two followers left, the leader still commits. Alone, it accepts a value but must never commit it.`,
+    catches: later`Committing without a majority, a leader that counts itself twice, a majority of the connected servers instead of all.`,
     text: `raft 1
 title Raft 2B: progressive failure of followers
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -87,8 +87,8 @@ end
     id: '2B/leader-failure',
     suite: 'Raft 2B (3B since 2024)',
     name: 'LeaderFailure',
-    what: 'One leader after another is disconnected. Then values are submitted to all three servers, and none may commit them.',
-    catches: 'Disconnected leaders that still commit, committing without a majority.',
+    what: later`One leader after another is disconnected. Then values are submitted to all three servers, and none may commit them.`,
+    catches: later`Disconnected leaders that still commit, committing without a majority.`,
     text: `raft 1
 title Raft 2B: failure of leaders
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -113,9 +113,8 @@ end
     id: '2B/fail-agree',
     suite: 'Raft 2B (3B since 2024)',
     name: 'FailAgree',
-    what: 'A follower misses several values while it’s disconnected. When it’s back, it must catch up, although its term is now higher.',
-    catches:
-      'Followers that never catch up, a high term that forces the leader out again and again, a candidate with an old log that wins.',
+    what: later`A follower misses several values while it’s disconnected. When it’s back, it must catch up, although its term is now higher.`,
+    catches: later`Followers that never catch up, a high term that forces the leader out again and again, a candidate with an old log that wins.`,
     text: `raft 1
 title Raft 2B: agreement after a follower reconnects
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -140,8 +139,8 @@ end
     id: '2B/fail-no-agree',
     suite: 'Raft 2B (3B since 2024)',
     name: 'FailNoAgree',
-    what: 'Three of five followers are disconnected, so nothing may be committed. When they’re back, the next value must get the right index, whether or not the uncommitted entry survived.',
-    catches: 'Committing without a majority, wrong indexes after an entry was replaced.',
+    what: later`Three of five followers are disconnected, so nothing may be committed. When they’re back, the next value must get the right index, whether or not the uncommitted entry survived.`,
+    catches: later`Committing without a majority, wrong indexes after an entry was replaced.`,
     text: `raft 1
 title Raft 2B: no agreement if too many followers disconnect
 clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -173,8 +172,8 @@ end
     id: '2B/concurrent-starts',
     suite: 'Raft 2B (3B since 2024)',
     name: 'ConcurrentStarts',
-    what: 'Five values are submitted to the leader at the same moment. Each must get its own index and be applied on every server. (The original tries up to five times in case the term changes. Here it can’t change.)',
-    catches: 'Two values with the same index, lost entries.',
+    what: later`Five values are submitted to the leader at the same moment. Each must get its own index and be applied on every server. (The original tries up to five times in case the term changes. Here it can’t change.)`,
+    catches: later`Two values with the same index, lost entries.`,
     text: `raft 1
 title Raft 2B: concurrent Starts
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -205,9 +204,8 @@ end
     id: '2B/rejoin',
     suite: 'Raft 2B (3B since 2024)',
     name: 'Rejoin',
-    what: 'A disconnected leader has entries that no other server has. It comes back when the next leader is disconnected.',
-    catches:
-      'Electing the server with the longest log, keeping entries that conflict with the leader’s, committing entries that were replaced.',
+    what: later`A disconnected leader has entries that no other server has. It comes back when the next leader is disconnected.`,
+    catches: later`Electing the server with the longest log, keeping entries that conflict with the leader’s, committing entries that were replaced.`,
     text: `raft 1
 title Raft 2B: rejoin of a partitioned leader
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -236,8 +234,8 @@ end
     id: '2B/backup',
     suite: 'Raft 2B (3B since 2024)',
     name: 'Backup',
-    what: 'Five logs differ by 50 entries and more, twice in a row. Each new leader must repair them quickly.',
-    catches: 'Mistakes in the fast way back to where the logs agree, AppendEntries that’s refused for ever.',
+    what: later`Five logs differ by 50 entries and more, twice in a row. Each new leader must repair them quickly.`,
+    catches: later`Mistakes in the fast way back to where the logs agree, AppendEntries that’s refused for ever.`,
     text: `raft 1
 title Raft 2B: leader backs up quickly over incorrect follower logs
 clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -284,9 +282,8 @@ end
     id: '2B/count',
     suite: 'Raft 2B (3B since 2024)',
     name: 'Count',
-    what: 'Counts the requests between servers: at most 30 for an election, at most 42 for twelve values submitted together, at most 60 in an idle second.',
-    catches:
-      'A separate message for every value, too many heartbeats, candidates that repeat their requests too often.',
+    what: later`Counts the requests between servers: at most 30 for an election, at most 42 for twelve values submitted together, at most 60 in an idle second.`,
+    catches: later`A separate message for every value, too many heartbeats, candidates that repeat their requests too often.`,
     text: `raft 1
 title Raft 2B: counts of requests are not too high
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off

@@ -1,4 +1,6 @@
 // Lab 2C (3C since 2024): persistence, and networks that cannot be relied upon.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 /**
@@ -81,24 +83,24 @@ export const RAFT_2C: readonly Lab[] = [
     id: '2C/persist-1',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Persist1',
-    what: 'All servers restart, then only the leader, then a leader and a follower that were disconnected. All five values must be committed.',
-    catches: 'A log or term that isn’t saved, or isn’t read after a restart.',
+    what: later`All servers restart, then only the leader, then a leader and a follower that were disconnected. All five values must be committed.`,
+    catches: later`A log or term that isn’t saved, or isn’t read after a restart.`,
     text: persist1('Raft 2C: basic persistence', 'disconnect'),
   },
   {
     id: '2C/persist-1-2025',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Persist1 (2025)',
-    what: 'Persist1 as of 2025: the leader and the follower that miss a value crash instead of being disconnected.',
-    catches: 'The same mistakes as Persist1, when only the disk has the data.',
+    what: later`Persist1 as of 2025: the leader and the follower that miss a value crash instead of being disconnected.`,
+    catches: later`The same mistakes as Persist1, when only the disk has the data.`,
     text: persist1('Raft 2C: basic persistence, crashes', 'crash'),
   },
   {
     id: '2C/persist-2',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Persist2',
-    what: 'In each of five rounds, two servers miss a value. Then the other three crash and restart one at a time. The first to restart is the only one up that has the value, so it must be the one that’s elected.',
-    catches: 'A leader elected without the last committed entry, terms forgotten after a restart.',
+    what: later`In each of five rounds, two servers miss a value. Then the other three crash and restart one at a time. The first to restart is the only one up that has the value, so it must be the one that’s elected.`,
+    catches: later`A leader elected without the last committed entry, terms forgotten after a restart.`,
     text: `raft 1
 title Raft 2C: more persistence
 clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -132,8 +134,8 @@ end
     id: '2C/persist-3',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Persist3',
-    what: 'Two servers have a committed entry, and both crash. One restarts, together with a third server that never had the entry.',
-    catches: 'A committed entry that’s lost when only one server that has it restarts.',
+    what: later`Two servers have a committed entry, and both crash. One restarts, together with a third server that never had the entry.`,
+    catches: later`A committed entry that’s lost when only one server that has it restarts.`,
     text: `raft 1
 title Raft 2C: partitioned leader and one follower crash, leader restarts
 nodes 3  clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -158,8 +160,8 @@ end
     id: '2C/figure-8',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Figure8',
-    what: 'A value is submitted a thousand times, and the leader that accepts it crashes immediately or half a second later. At the end, all five servers must agree.',
-    catches: 'Committing an entry from an earlier term by counting copies.',
+    what: later`A value is submitted a thousand times, and the leader that accepts it crashes immediately or half a second later. At the end, all five servers must agree.`,
+    catches: later`Committing an entry from an earlier term by counting copies.`,
     text: `raft 1
 title Raft 2C: Figure 8
 clerks 0  election 300..600  heartbeat 100  network labrpc long-delays  noop off
@@ -189,8 +191,8 @@ end
     id: '2C/unreliable-agree',
     suite: 'Raft 2C (3C since 2024)',
     name: 'UnreliableAgree',
-    what: 'The network loses one message in ten. There are 49 rounds of five values: the script submits one, and clients submit four and retry until they get an answer.',
-    catches: 'Messages that are never sent again, code that expects replies in the order of the requests.',
+    what: later`The network loses one message in ten. There are 49 rounds of five values: the script submits one, and clients submit four and retry until they get an answer.`,
+    catches: later`Messages that are never sent again, code that expects replies in the order of the requests.`,
     text: `raft 1
 title Raft 2C: agreement in an unreliable network
 clerks 4  election 300..600  heartbeat 100  network labrpc unreliable long-delays  noop off
@@ -212,9 +214,8 @@ end
     id: '2C/figure-8-unreliable',
     suite: 'Raft 2C (3C since 2024)',
     name: 'Figure8Unreliable',
-    what: 'Like Figure8, but leaders are disconnected instead of crashed, and messages are lost. From round 200 on, replies can be up to two seconds late. At the end, all five servers must agree within ten seconds on the same network.',
-    catches:
-      'Old replies treated as new ones, slow repair of logs that differ, old requests that truncate the log, election timers reset too often.',
+    what: later`Like Figure8, but leaders are disconnected instead of crashed, and messages are lost. From round 200 on, replies can be up to two seconds late. At the end, all five servers must agree within ten seconds on the same network.`,
+    catches: later`Old replies treated as new ones, slow repair of logs that differ, old requests that truncate the log, election timers reset too often.`,
     text: `raft 1
 title Raft 2C: Figure 8, unreliable
 clerks 0  election 300..600  heartbeat 100  network labrpc unreliable long-delays  noop off
@@ -256,16 +257,16 @@ end
     id: '2C/reliable-churn',
     suite: 'Raft 2C (3C since 2024)',
     name: 'ReliableChurn',
-    what: 'Three clients submit values for 14 seconds while servers crash, restart and get disconnected. Every value that was confirmed to a client must still be there at the end.',
-    catches: 'Committed entries or terms lost in a restart, late replies treated as new ones.',
+    what: later`Three clients submit values for 14 seconds while servers crash, restart and get disconnected. Every value that was confirmed to a client must still be there at the end.`,
+    catches: later`Committed entries or terms lost in a restart, late replies treated as new ones.`,
     text: churn('Raft 2C: churn', 'labrpc'),
   },
   {
     id: '2C/unreliable-churn',
     suite: 'Raft 2C (3C since 2024)',
     name: 'UnreliableChurn',
-    what: 'ReliableChurn on a network that loses one message in ten.',
-    catches: 'The same mistakes as ReliableChurn, and requests that run twice.',
+    what: later`ReliableChurn on a network that loses one message in ten.`,
+    catches: later`The same mistakes as ReliableChurn, and requests that run twice.`,
     text: churn('Raft 2C: unreliable churn', 'labrpc unreliable'),
   },
 ];

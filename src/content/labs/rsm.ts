@@ -1,12 +1,14 @@
 // Lab 4A of 2025: the layer between Raft and a service, which hands requests to the log and answers to those who wait. Its
 // service is a counter. Here a counter is a key that grows by one letter with each increment: an append tells how far it was.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import { bound, kvSetup } from './kvScenarios.ts';
 import type { Lab } from './lab.ts';
 
 const SUITE = 'Replicated state machine 2025';
 
 /** The counter at `n`. */
-function count(n: number): string {
+function counted(n: number): string {
   return 'i'.repeat(n);
 }
 
@@ -15,7 +17,7 @@ const INCREMENT = 'call c1 append x i';
 
 /** Lines that say what the last increment found. */
 function expectFound(n: number): string {
-  return `expect answer c1 = ${n === 0 ? 'none' : count(n)}`;
+  return `expect answer c1 = ${n === 0 ? 'none' : counted(n)}`;
 }
 
 /** A test; `script` stands between the choice of the leader and the last checks. */
@@ -24,8 +26,8 @@ function rsm(
   name: string,
   setup: { readonly clients: number; readonly maxraftstate?: number },
   script: string,
-  what: string,
-  catches: string,
+  what: Untranslated,
+  catches: Untranslated,
 ): Lab {
   const text = `raft 1
 title Lab ${id === 'snapshot' ? '4C' : '4A'} (2025): ${name}
@@ -45,7 +47,7 @@ const TEN_INCREMENTS = Array.from(
   (_, n) => `${INCREMENT}
 await answered
 ${expectFound(n)}
-await value x=${count(n + 1)} on servers`,
+await value x=${counted(n + 1)} on servers`,
 ).join('\n');
 
 const HUNDRED_INCREMENTS = `repeat 100 { ${INCREMENT}; await answered }`;
@@ -58,7 +60,7 @@ restart servers`;
 const ONE_MORE = `${INCREMENT}
 await answered
 ${expectFound(100)}
-await value x=${count(101)} on servers`;
+await value x=${counted(101)} on servers`;
 
 const PENDING = [2, 3, 4, 5, 6];
 
@@ -69,8 +71,8 @@ export const RSM: readonly Lab[] = [
     'Basic',
     { clients: 1 },
     TEN_INCREMENTS,
-    'A counter is incremented ten times. Each increment must see the result of the one before, and reach all three servers.',
-    'A reply that belongs to another request.',
+    later`A counter is incremented ten times. Each increment must see the result of the one before, and reach all three servers.`,
+    later`A reply that belongs to another request.`,
   ),
   rsm(
     'concurrent',
@@ -78,9 +80,9 @@ export const RSM: readonly Lab[] = [
     { clients: 20 },
     `${Array.from({ length: 50 }, (_, i) => `call c${(i % 20) + 1} append x i`).join('\n')}
 await answers = 50
-await value x=${count(50)} on servers`,
-    'Twenty clients make 50 increments, starting at the same time. None may be lost or counted twice.',
-    'A waiting request that’s never answered.',
+await value x=${counted(50)} on servers`,
+    later`Twenty clients make 50 increments, starting at the same time. None may be lost or counted twice.`,
+    later`A waiting request that’s never answered.`,
   ),
   rsm(
     'leader-failure',
@@ -96,8 +98,8 @@ ${expectFound(1)}
 await value x=ii on connected
 connect disconnected
 await value x=ii on servers`,
-    'The leader is disconnected. The other two servers keep counting, and the old leader catches up when it’s back.',
-    'Requests that hang when the leader is replaced.',
+    later`The leader is disconnected. The other two servers keep counting, and the old leader catches up when it’s back.`,
+    later`Requests that hang when the leader is replaced.`,
   ),
   rsm(
     'leader-partition',
@@ -126,11 +128,11 @@ expect open of clerks = ${PENDING.length}
 note The network heals. The clients waiting for the old leader must quickly get an answer from the new one.
 heal
 await answered within 1000
-await value x=${count(2 + PENDING.length)} on servers
+await value x=${counted(2 + PENDING.length)} on servers
 expect $old.lastIndex < $last + 100
 expect leader.lastIndex < $last + 100`,
-    'A leader that’s cut off accepts 100 values that must never be applied, and five clients wait for it. When the network heals, the values must be gone and the clients must get an answer within a second.',
-    'A client that gets the answer to another entry at the same index, or never gets one.',
+    later`A leader that’s cut off accepts 100 values that must never be applied, and five clients wait for it. When the network heals, the values must be gone and the clients must get an answer within a second.`,
+    later`A client that gets the answer to another entry at the same index, or never gets one.`,
   ),
   rsm(
     'restart-replay',
@@ -139,8 +141,8 @@ expect leader.lastIndex < $last + 100`,
     `${HUNDRED_INCREMENTS}
 ${RESTART}
 ${ONE_MORE}`,
-    'After 100 increments, all servers restart. The next increment must find the value 100.',
-    'A log that isn’t applied again after a restart, or is applied twice.',
+    later`After 100 increments, all servers restart. The next increment must find the value 100.`,
+    later`A log that isn’t applied again after a restart, or is applied twice.`,
   ),
   rsm(
     'shutdown',
@@ -153,8 +155,8 @@ wait 10
 expect open of clerks = 20
 ${RESTART}
 await answers = 100 within 11000`,
-    'All servers crash in the middle of 100 requests. Every request must finish within eleven seconds. (In the original, requests may fail. Here clients never give up, so the servers restart.)',
-    'Requests that hang for ever on a server that has stopped.',
+    later`All servers crash in the middle of 100 requests. Every request must finish within eleven seconds. (In the original, requests may fail. Here clients never give up, so the servers restart.)`,
+    later`Requests that hang for ever on a server that has stopped.`,
   ),
   rsm(
     'restart-submit',
@@ -173,9 +175,9 @@ await answers = 201 within 11000
 ${INCREMENT}
 await answered
 ${expectFound(101)}
-await value x=${count(102)} on servers`,
-    'All servers restart after 100 increments, and again in the middle of requests. After one more increment, the count must be right.',
-    'Request numbers that start again after a restart and are taken for old ones.',
+await value x=${counted(102)} on servers`,
+    later`All servers restart after 100 increments, and again in the middle of requests. After one more increment, the count must be right.`,
+    later`Request numbers that start again after a restart and are taken for old ones.`,
   ),
   rsm(
     'snapshot',
@@ -183,11 +185,11 @@ await value x=${count(102)} on servers`,
     { clients: 1, maxraftstate: 1000 },
     `${bound(1000)}
 ${HUNDRED_INCREMENTS}
-await value x=${count(100)} on servers
+await value x=${counted(100)} on servers
 expect snapshots > 0
 ${RESTART}
 ${ONE_MORE}`,
-    'Like RestartSubmit, but servers compact their logs. After the restart, the count comes from a snapshot and the rest of the log.',
-    'A snapshot and a log that don’t fit together after a restart.',
+    later`Like RestartSubmit, but servers compact their logs. After the restart, the count comes from a snapshot and the rest of the log.`,
+    later`A snapshot and a log that don’t fit together after a restart.`,
   ),
 ];

@@ -1,5 +1,7 @@
 // Stories that the labs' tests meet by chance, if at all, told exactly: who stands when, and which message gets through.
 // Timeouts are long, so that nobody stands for election unasked; they pass on every seed, for nothing in them is drawn.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { SCRIPTED_VOTES } from './scriptedVotes.ts';
 
@@ -53,8 +55,8 @@ export const SCRIPTED: readonly Lab[] = [
     id: 'scripted/figure-8',
     suite: 'Raft: more tests',
     name: 'Figure8Scripted',
-    what: 'Figure 8 of the paper, step by step. In term 4, a majority has an entry from term 2, and the leader of term 5 still replaces it.',
-    catches: 'Committing an entry from an earlier term by counting copies.',
+    what: later`Figure 8 of the paper, step by step. In term 4, a majority has an entry from term 2, and the leader of term 5 still replaces it.`,
+    catches: later`Committing an entry from an earlier term by counting copies.`,
     text: `${FIGURE_8.replace('TITLE', 'Figure 8, step by step')}expect applied 2 on exactly 0
 crash n1
 
@@ -77,9 +79,8 @@ end
     id: 'scripted/figure-8-own-term',
     suite: 'Raft: more tests',
     name: 'Figure8OwnTerm',
-    what: 'The other ending of Figure 8. The leader of term 4 commits an entry from its own term, and with it the old one. Now the server that has neither can’t be elected.',
-    catches:
-      'Never committing entries from earlier terms, not even together with later ones. Votes for a candidate with an older log.',
+    what: later`The other ending of Figure 8. The leader of term 4 commits an entry from its own term, and with it the old one. Now the server that has neither can’t be elected.`,
+    catches: later`Never committing entries from earlier terms, not even together with later ones. Votes for a candidate with an older log.`,
     text: `${FIGURE_8.replace('TITLE', 'Figure 8, with an entry of the leader’s own term')}expect applied 2 on exactly 0
 
 note n1 appends z in its own term. Once a majority has z, x is committed with it.
@@ -112,8 +113,8 @@ end
     id: 'scripted/commit-by-heartbeat',
     suite: 'Raft: more tests',
     name: 'CommitByHeartbeat',
-    what: 'A disconnected leader has entries that no other server has. When it’s back, the new leader’s heartbeat has a commit index beyond the entries that the two logs are known to share.',
-    catches: 'Committing up to the end of the log instead of the last entry that the request confirms.',
+    what: later`A disconnected leader has entries that no other server has. When it’s back, the new leader’s heartbeat has a commit index beyond the entries that the two logs are known to share.`,
+    catches: later`Committing up to the end of the log instead of the last entry that the request confirms.`,
     text: `raft 1
 title A heartbeat that commits too much
 nodes 3  clerks 0  latency 10  election 3000..4000  noop off
@@ -153,8 +154,8 @@ end
     id: 'scripted/late-snapshot',
     suite: 'Raft: more tests',
     name: 'LateSnapshot',
-    what: 'A snapshot arrives so late that the follower has already installed another copy and applied more entries.',
-    catches: 'Installing a snapshot that’s older than the applied state, so entries are applied again.',
+    what: later`A snapshot arrives so late that the follower has already installed another copy and applied more entries.`,
+    catches: later`Installing a snapshot that’s older than the applied state, so entries are applied again.`,
     text: `raft 1
 title A snapshot that arrives too late
 nodes 3  latency 10  election 3000..4000  noop off
@@ -192,8 +193,8 @@ end
     id: 'scripted/index-reuse',
     suite: 'Raft: more tests',
     name: 'IndexReuse',
-    what: 'One server leads twice and gives index 2 to two different requests. Another server then commits the first one. The client of the second must not be told that its request was committed.',
-    catches: 'Matching a waiting client with an entry by the index alone.',
+    what: later`One server leads twice and gives index 2 to two different requests. Another server then commits the first one. The client of the second must not be told that its request was committed.`,
+    catches: later`Matching a waiting client with an entry by the index alone.`,
     text: `raft 1
 title An index that’s used twice
 clerks 5  latency 10  election 3000..4000  retry 8000  noop off

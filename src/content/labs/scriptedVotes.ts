@@ -1,4 +1,6 @@
 // Stories about votes, told exactly: who has been promised one, and what a restart or a long way does to it.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 
 /** The stories about votes. */
@@ -7,8 +9,8 @@ export const SCRIPTED_VOTES: readonly Lab[] = [
     id: 'scripted/vote-and-restart',
     suite: 'Raft: more tests',
     name: 'VoteAndRestart',
-    what: 'A server votes and restarts. Then another candidate asks for its vote in the same term.',
-    catches: 'A vote that’s forgotten in a restart.',
+    what: later`A server votes and restarts. Then another candidate asks for its vote in the same term.`,
+    catches: later`A vote that’s forgotten in a restart.`,
     text: `raft 1
 title A vote and a restart
 nodes 3  clerks 0  latency 10  election 3000..4000  noop off
@@ -38,8 +40,8 @@ end
     id: 'scripted/vote-before-disk',
     suite: 'Raft: more tests',
     name: 'VoteBeforeDisk',
-    what: 'A server decides to vote, but crashes before the vote is on disk. No candidate can have received that vote, so the next one may get it.',
-    catches: 'Replies sent before what they promise is on disk.',
+    what: later`A server decides to vote, but crashes before the vote is on disk. No candidate can have received that vote, so the next one may get it.`,
+    catches: later`Replies sent before what they promise is on disk.`,
     text: `raft 1
 title A vote that isn’t on disk yet
 nodes 3  clerks 0  latency 10  election 3000..4000  noop off
@@ -70,8 +72,8 @@ end
     id: 'scripted/late-votes',
     suite: 'Raft: more tests',
     name: 'LateVotes',
-    what: 'Two votes arrive late. Their candidate is already in the next term, and another server has won that one.',
-    catches: 'Votes counted without checking their term.',
+    what: later`Two votes arrive late. Their candidate is already in the next term, and another server has won that one.`,
+    catches: later`Votes counted without checking their term.`,
     text: `raft 1
 title Votes that arrive too late
 clerks 0  latency 10  election 3000..4000  noop off

@@ -1,10 +1,12 @@
 // Lab 4A (5A since 2024): the shard controller. Three replicas, a reliable network, ten shards. The labs look whether shards
 // move that need not among groups which do not exist at that time; here they are looked for among those that do.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { lines, SHARDS, shardSetup } from './shardScenarios.ts';
 
 /** A test; `script` stands between the choice of the leader and the last checks. */
-function lab(id: string, name: string, script: string, what: string, catches: string): Lab {
+function lab(id: string, name: string, script: string, what: Untranslated, catches: Untranslated): Lab {
   const text = `raft 1
 title Shards 4A: ${name}
 ${shardSetup({ groups: 0, clerks: 10 })}
@@ -116,15 +118,15 @@ ${check(2)}
 ${change('leave 2')}
 ${check()}
 expect config = 4`,
-    'One group joins, then a second one, then both leave. Each time, the shards must be balanced between the remaining groups, and the configuration must list their servers.',
-    'Shards left with a group that’s gone, uneven shares, a last group that can’t leave.',
+    later`One group joins, then a second one, then both leave. Each time, the shards must be balanced between the remaining groups, and the configuration must list their servers.`,
+    later`Shards left with a group that’s gone, uneven shares, a last group that can’t leave.`,
   ),
   lab(
     'basic-historical-queries',
     'Basic: historical queries',
     HISTORY,
-    'Six old configurations are queried by number while one server after another is down. The answers must be the same as when the configurations were new.',
-    'Old configurations that change because they share a map with new ones, a history that only one server has.',
+    later`Six old configurations are queried by number while one server after another is down. The answers must be the same as when the configurations were new.`,
+    later`Old configurations that change because they share a map with new ones, a history that only one server has.`,
   ),
   lab(
     'basic-move',
@@ -138,8 +140,8 @@ ${lines(SHARDS, (i) => `expect owner ${i} = ${i < 5 ? 503 : 504}`)}
 ${change('leave 503')}
 ${change('leave 504')}
 ${check()}`,
-    'Each shard is moved to a chosen group and must stay there. A move to the group that already owns the shard must not create a new configuration.',
-    'A move that isn’t logged, or that’s undone at once by rebalancing.',
+    later`Each shard is moved to a chosen group and must stay there. A move to the group that already owns the shard must not create a new configuration.`,
+    later`A move that isn’t logged, or that’s undone at once by rebalancing.`,
   ),
   lab(
     'basic-concurrent-leave-join',
@@ -148,8 +150,8 @@ ${check()}`,
 await answered
 ${check(...TENS)}
 expect config = 30`,
-    'Ten clients at the same time each add two groups and remove one of them. Thirty changes must give thirty configurations, and ten groups with one shard each.',
-    'A change based on an old configuration that undoes another change, a change that’s made twice.',
+    later`Ten clients at the same time each add two groups and remove one of them. Thirty changes must give thirty configurations, and ten groups with one shard each.`,
+    later`A change based on an old configuration that undoes another change, a change that’s made twice.`,
   ),
   lab(
     'basic-minimal-joins',
@@ -157,8 +159,8 @@ expect config = 30`,
     `${change(`join ${named(...OLD)}`)}
 ${NEW.map((gid) => joinLeast(gid)).join('\n')}
 ${check(...OLD, ...NEW)}`,
-    'Five groups join, one after the other. Shards may only move to the new group, and only as many as it needs for its share.',
-    'Shards assigned from scratch, so that most of them move.',
+    later`Five groups join, one after the other. Shards may only move to the new group, and only as many as it needs for its share.`,
+    later`Shards assigned from scratch, so that most of them move.`,
   ),
   lab(
     'basic-minimal-leaves',
@@ -166,8 +168,8 @@ ${check(...OLD, ...NEW)}`,
     `${change(`join ${named(...OLD, ...NEW)}`)}
 ${NEW.map((gid) => leaveLeast(gid)).join('\n')}
 ${check(...OLD)}`,
-    'Five groups leave, one after the other. Only the shards of the leaving group may move.',
-    'Shards assigned from scratch, so that most of them move.',
+    later`Five groups leave, one after the other. Only the shards of the leaving group may move.`,
+    later`Shards assigned from scratch, so that most of them move.`,
   ),
   lab(
     'multi-leave-join',
@@ -182,8 +184,8 @@ ${check(2)}
 ${change('leave 2')}
 ${check()}
 expect config = 4`,
-    'Several groups join or leave in one call, which must create only one configuration.',
-    'One configuration for each group of a call, groups of a call that are ignored.',
+    later`Several groups join or leave in one call, which must create only one configuration.`,
+    later`One configuration for each group of a call, groups of a call that are ignored.`,
   ),
   lab(
     'multi-concurrent-leave-join',
@@ -192,8 +194,8 @@ expect config = 4`,
 await answered
 ${check(...THOUSANDS)}
 expect config = 20`,
-    'Ten clients at the same time each add three groups in one call and remove two of them in another.',
-    'Changes of several groups that undo one another.',
+    later`Ten clients at the same time each add three groups in one call and remove two of them in another.`,
+    later`Changes of several groups that undo one another.`,
   ),
   lab(
     'multi-minimal-joins',
@@ -201,8 +203,8 @@ expect config = 20`,
     `${change(`join ${named(...OLD)}`)}
 ${joinLeast(...NEW)}
 ${check(...OLD, ...NEW)}`,
-    'Five groups join in one call. Shards may only move to the new groups.',
-    'Groups of one call that are added one after the other, so shards move more than once. Shards assigned from scratch.',
+    later`Five groups join in one call. Shards may only move to the new groups.`,
+    later`Groups of one call that are added one after the other, so shards move more than once. Shards assigned from scratch.`,
   ),
   lab(
     'multi-minimal-leaves',
@@ -210,14 +212,14 @@ ${check(...OLD, ...NEW)}`,
     `${change(`join ${named(...OLD, ...NEW)}`)}
 ${leaveLeast(...NEW)}
 ${check(...OLD)}`,
-    'Five groups leave in one call. Only their shards may move.',
-    'Shards that move to a group which leaves in the same call. Shards assigned from scratch.',
+    later`Five groups leave in one call. Only their shards may move.`,
+    later`Shards that move to a group which leaves in the same call. Shards assigned from scratch.`,
   ),
   lab(
     'minimal-again',
     'MinimalAgain',
     AGAIN,
-    'A third group joins two others, then the first one leaves. Shards may only move to the group that joins or from the group that leaves, at most four of the ten.',
-    'Shards assigned from scratch, in an order that looks right in the other tests only by chance.',
+    later`A third group joins two others, then the first one leaves. Shards may only move to the group that joins or from the group that leaves, at most four of the ten.`,
+    later`Shards assigned from scratch, in an order that looks right in the other tests only by chance.`,
   ),
 ];

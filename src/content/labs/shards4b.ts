@@ -1,6 +1,7 @@
 // Lab 4B (5B since 2024): the sharded key/value store. Three groups of three servers, ten shards, and a shard controller that
 // stays up. One clerk writes a key in each shard and foretells what it reads; what all clerks saw must be linearizable besides.
 import { shardOf } from '../../model/shard.ts';
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { checkLogs, lines, SHARDS, type ShardPlan, shardSetup } from './shardScenarios.ts';
 import { CONCURRENT, UNRELIABLE_LOADS } from './shards4bLoads.ts';
@@ -13,8 +14,8 @@ function lab(
   name: string,
   plan: Omit<ShardPlan, 'groups'>,
   script: string,
-  what: string,
-  catches: string,
+  what: Untranslated,
+  catches: Untranslated,
 ): Lab {
   const { maxraftstate } = plan;
   const text = `raft 1
@@ -240,40 +241,40 @@ export const SHARDS_4B: readonly Lab[] = [
     'StaticShards',
     { clerks: 10 },
     STATIC,
-    'Two groups share the shards. While one of them is down, ten clients each read a key from a different shard: exactly five get an answer. When the group is back, all of them do.',
-    'Groups that store every shard, keys in the wrong shard, data lost in a restart.',
+    later`Two groups share the shards. While one of them is down, ten clients each read a key from a different shard: exactly five get an answer. When the group is back, all of them do.`,
+    later`Groups that store every shard, keys in the wrong shard, data lost in a restart.`,
   ),
   lab(
     'rejection',
     'Rejection',
     { clerks: 10 },
     REJECTION,
-    'Ten clients think that one of two groups owns every shard. The group must answer for its own five shards and refuse the others.',
-    'A group that trusts the configuration of its clients instead of its own.',
+    later`Ten clients think that one of two groups owns every shard. The group must answer for its own five shards and refuse the others.`,
+    later`A group that trusts the configuration of its clients instead of its own.`,
   ),
   lab(
     'join-leave',
     'JoinLeave',
     { clerks: 1 },
     JOIN_LEAVE,
-    'A second group joins, then the first one leaves and is shut down. Each time, clients must find all their data.',
-    'Shards that don’t move or move late, a group that still serves shards it has handed over.',
+    later`A second group joins, then the first one leaves and is shut down. Each time, clients must find all their data.`,
+    later`Shards that don’t move or move late, a group that still serves shards it has handed over.`,
   ),
   lab(
     'snapshot',
     'Snapshot',
     { clerks: 1, maxraftstate: 1000 },
     SNAPSHOT,
-    'Thirty keys move through three groups while servers compact their logs. Then all groups restart at the same time.',
-    'A snapshot without the configuration, the shards, or the moves in progress.',
+    later`Thirty keys move through three groups while servers compact their logs. Then all groups restart at the same time.`,
+    later`A snapshot without the configuration, the shards, or the moves in progress.`,
   ),
   lab(
     'miss-change',
     'MissChange',
     { clerks: 1, maxraftstate: 1000 },
     MISS_CHANGE,
-    'One server of each group misses several configuration changes. Later another server is down, so the first one is needed for a majority.',
-    'Configurations that are skipped, a server that can’t catch up with the changes it missed.',
+    later`One server of each group misses several configuration changes. Later another server is down, so the first one is needed for a majority.`,
+    later`Configurations that are skipped, a server that can’t catch up with the changes it missed.`,
   ),
   ...CONCURRENT,
   lab(
@@ -281,8 +282,8 @@ export const SHARDS_4B: readonly Lab[] = [
     'Unreliable1',
     { clerks: 1, unreliable: true, maxraftstate: 100 },
     UNRELIABLE_1,
-    'Shards move while the network loses one message in ten. Every read must return the right value.',
-    'Appends that run again at the new owner, moves that stop after a lost message.',
+    later`Shards move while the network loses one message in ten. Every read must return the right value.`,
+    later`Appends that run again at the new owner, moves that stop after a lost message.`,
   ),
   ...UNRELIABLE_LOADS,
   lab(
@@ -290,23 +291,23 @@ export const SHARDS_4B: readonly Lab[] = [
     'Challenge1Delete',
     { clerks: 1, maxraftstate: 1 },
     DELETE,
-    `Thirty values of ${LARGE} bytes move through three groups, twice. At the end, all servers together may store less than ${MOST_STORED} bytes: three copies and a little more.`,
-    'Shards that are never deleted by their old owner, client records that keep old values.',
+    later`Thirty values of 1000 bytes move through three groups, twice. At the end, all servers together may store less than 117000 bytes: three copies and a little more.`,
+    later`Shards that are never deleted by their old owner, client records that keep old values.`,
   ),
   lab(
     'challenge-2-unaffected',
     'Challenge2Unaffected',
     { clerks: 1, unreliable: true, maxraftstate: 100 },
     UNAFFECTED,
-    'A group has to take over the shards of a group that’s down. Meanwhile, it must keep serving its own shards. (The original confuses a key’s number with its shard’s, so it checks fewer keys than intended.)',
-    'A group that stops serving requests during a configuration change.',
+    later`A group has to take over the shards of a group that’s down. Meanwhile, it must keep serving its own shards. (The original confuses a key’s number with its shard’s, so it checks fewer keys than intended.)`,
+    later`A group that stops serving requests during a configuration change.`,
   ),
   lab(
     'challenge-2-partial',
     'Challenge2Partial',
     { clerks: 1, unreliable: true, maxraftstate: 100 },
     PARTIAL,
-    'A group has to take over the shards of two others, and one of those is down. It must serve each shard as soon as it has it.',
-    'A group that serves no new shard until it has all of them.',
+    later`A group has to take over the shards of two others, and one of those is down. It must serve each shard as soon as it has it.`,
+    later`A group that serves no new shard until it has all of them.`,
   ),
 ];

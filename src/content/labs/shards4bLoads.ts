@@ -1,5 +1,7 @@
 // The tests of lab 4B in which ten clerks append all the while, each to a key of its own, in a shard of its own; an eleventh
 // changes the configuration. In the end each value is what its clerk can foretell.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { checkLogs, shardSetup } from './shardScenarios.ts';
 
@@ -29,7 +31,7 @@ await answered`;
 }
 
 /** A test; `changes` are what happens while the clerks append, from the first group's joining to the last pause. */
-function lab(id: string, name: string, plan: Plan, changes: string, what: string, catches: string): Lab {
+function lab(id: string, name: string, plan: Plan, changes: string, what: Untranslated, catches: Untranslated): Lab {
   const { gap = '1..40', maxraftstate, randomKeys = false, unreliable = false } = plan;
   const load = randomKeys ? `keys 10 gap ${gap} get 9 append 10` : `keys own gap ${gap} get 0 put 0`;
   const text = `raft 1
@@ -85,8 +87,8 @@ ${change('join 100', 'leave 101')}
 wait 500
 ${change('join 101')}
 wait 1000`,
-    'Groups join and leave while clients work. All groups crash in the middle of this, and the configuration changes while they’re down.',
-    'Shards that stop moving when a leader crashes, a former owner that still accepts writes, appends that run at two owners.',
+    later`Groups join and leave while clients work. All groups crash in the middle of this, and the configuration changes while they’re down.`,
+    later`Shards that stop moving when a leader crashes, a former owner that still accepts writes, appends that run at two owners.`,
   ),
   lab(
     'concurrent-2',
@@ -103,8 +105,8 @@ crash group 101, group 102
 wait 1000
 restart group 101, group 102
 wait 2000`,
-    'Groups join and leave in turn while clients work. Two of them, one of which owns every shard, go down for a second.',
-    'A restarted group that no longer knows where its shards come from or have to go.',
+    later`Groups join and leave in turn while clients work. Two of them, one of which owns every shard, go down for a second.`,
+    later`A restarted group that no longer knows where its shards come from or have to go.`,
   ),
   lab(
     'concurrent-3',
@@ -124,8 +126,8 @@ ${change('leave 101', 'leave 102').replace(/^/gm, '    ')}
 }
 expect now - $begun >= 12000
 wait 2000`,
-    'For 12 seconds, groups join and leave while all servers of the store restart again and again.',
-    'State that only the leader had in memory, leaders that wait for an entry from an earlier term.',
+    later`For 12 seconds, groups join and leave while all servers of the store restart again and again.`,
+    later`State that only the leader had in memory, leaders that wait for an entry from an earlier term.`,
   ),
 ];
 
@@ -148,15 +150,15 @@ export const UNRELIABLE_LOADS: readonly Lab[] = [
     'Unreliable2',
     { unreliable: true, maxraftstate: 100 },
     WANDERING,
-    'Ten clients append without a pause while shards move and the network loses one message in ten.',
-    'An append that runs at the old owner, loses its answer, and runs again at the new one. A shard deleted before the new owner has committed it.',
+    later`Ten clients append without a pause while shards move and the network loses one message in ten.`,
+    later`An append that runs at the old owner, loses its answer, and runs again at the new one. A shard deleted before the new owner has committed it.`,
   ),
   lab(
     'unreliable-3',
     'Unreliable3',
     { unreliable: true, maxraftstate: 100, randomKeys: true },
     WANDERING,
-    'Like Unreliable2, but all clients share ten keys and also read and put. The history must be linearizable.',
-    'Reads at the old owner while the new one accepts writes.',
+    later`Like Unreliable2, but all clients share ten keys and also read and put. The history must be linearizable.`,
+    later`Reads at the old owner while the new one accepts writes.`,
   ),
 ];

@@ -1,6 +1,8 @@
 // What the labs of the sharded store of 2025 share (lab 5, the "shardgrp"): twelve shards that are handed over by the clerk that
 // changes the configuration, which stands in a versioned key/value store on one server. The labs' sixty clients that look whether
 // a group is needed are twelve here, one for each shard: a scenario has at most twenty clerks.
+
+import type { Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { lines } from './shardScenarios.ts';
 
@@ -57,8 +59,8 @@ export function lab5(
   name: string,
   plan: Plan,
   script: string,
-  what: string,
-  catches: string,
+  what: Untranslated,
+  catches: Untranslated,
 ): Lab {
   const text = `raft 1
 title Lab ${part} (2025): ${name}

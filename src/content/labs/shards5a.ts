@@ -1,5 +1,7 @@
 // Lab 5A of 2025: the sharded store whose shards are moved by a client that changes the configuration, while nothing befalls that
 // client itself.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { lines } from './shardScenarios.ts';
 import { CONCURRENT_CLERKS } from './shards5aLoads.ts';
@@ -20,7 +22,7 @@ import {
   SHARDS,
 } from './shards5Scenarios.ts';
 
-function lab(id: string, name: string, plan: Plan, script: string, what: string, catches: string): Lab {
+function lab(id: string, name: string, plan: Plan, script: string, what: Untranslated, catches: Untranslated): Lab {
   return lab5('5A', id, name, plan, script, what, catches);
 }
 
@@ -172,80 +174,80 @@ export const SHARDS_5A: readonly Lab[] = [
     'InitQuery',
     { groups: 1 },
     INIT_QUERY,
-    'The first group joins, then a client queries the configuration. It must have number 1, with all shards at that group.',
-    'A configuration that changes when it’s stored and read again.',
+    later`The first group joins, then a client queries the configuration. It must have number 1, with all shards at that group.`,
+    later`A configuration that changes when it’s stored and read again.`,
   ),
   lab(
     'static-one-shard-group',
     'StaticOneShardGroup',
     { groups: 1 },
     STATIC,
-    'One group owns every shard. Sixty keys are written and read. Then its leader goes down, and they’re read again.',
-    'A client that never tries another server, writes that only the leader has.',
+    later`One group owns every shard. Sixty keys are written and read. Then its leader goes down, and they’re read again.`,
+    later`A client that never tries another server, writes that only the leader has.`,
   ),
   lab(
     'join-basic',
     'JoinBasic',
     { groups: 2 },
     JOIN,
-    'A second group joins and gets half of the shards. Then each group is shut down in turn, and only its own shards may be unavailable. (The original checks with 60 clients. Here there are 12, one for each shard, and the number of answers must be exact.)',
-    'A configuration that changes while the data stays where it was.',
+    later`A second group joins and gets half of the shards. Then each group is shut down in turn, and only its own shards may be unavailable. (The original checks with 60 clients. Here there are 12, one for each shard, and the number of answers must be exact.)`,
+    later`A configuration that changes while the data stays where it was.`,
   ),
   lab(
     'delete-basic',
     'DeleteBasic',
     { groups: 2, maxraftstate: 1 },
     DELETE,
-    `Sixty values of ${LARGE} bytes are written, then a second group joins. The snapshots of both groups together may be at most ${MOST_MORE} bytes larger than the first group’s snapshot was before.`,
-    'Shards that their old owner never deletes.',
+    later`Sixty values of 1000 bytes are written, then a second group joins. The snapshots of both groups together may be at most 10000 bytes larger than the first group’s snapshot was before.`,
+    later`Shards that their old owner never deletes.`,
   ),
   lab(
     'join-leave-basic',
     'JoinLeaveBasic',
     { groups: 2 },
     JOIN_LEAVE,
-    'One group joins, and the other one leaves and is shut down. Then it restarts and joins again. Each time, clients must find all their data.',
-    'A group that’s still needed after it has left, or that comes back with old data.',
+    later`One group joins, and the other one leaves and is shut down. Then it restarts and joins again. Each time, clients must find all their data.`,
+    later`A group that’s still needed after it has left, or that comes back with old data.`,
   ),
   lab(
     'many-join-leave-reliable',
     'ManyJoinLeaveReliable',
     { groups: 9 },
     manyJoinLeave(false),
-    'Eight groups join, one after the other, and leave again. All data must be there, and every put must have run once.',
-    'Shards that get lost between many groups, puts that run twice.',
+    later`Eight groups join, one after the other, and leave again. All data must be there, and every put must have run once.`,
+    later`Shards that get lost between many groups, puts that run twice.`,
   ),
   lab(
     'many-join-leave-unreliable',
     'ManyJoinLeaveUnreliable',
     { groups: 9, unreliable: true },
     manyJoinLeave(true),
-    'Like ManyJoinLeaveReliable, but the network loses one message in ten.',
-    'A move that’s abandoned or done twice when an answer is lost.',
+    later`Like ManyJoinLeaveReliable, but the network loses one message in ten.`,
+    later`A move that’s abandoned or done twice when an answer is lost.`,
   ),
   lab(
     'shutdown',
     'Shutdown',
     { groups: 3, maxraftstate: 1000 },
     SHUTDOWN,
-    'Three groups share the shards and compact their logs. Then they’re all shut down and restarted.',
-    'A group that forgets in a restart which shards it owns.',
+    later`Three groups share the shards and compact their logs. Then they’re all shut down and restarted.`,
+    later`A group that forgets in a restart which shards it owns.`,
   ),
   lab(
     'progress-shutdown',
     'ProgressShutdown',
     { groups: 5 },
     PROGRESS_SHUTDOWN,
-    'Two of five groups are down. All keys of the other three must be readable within two seconds.',
-    'Clients delayed by groups they don’t need.',
+    later`Two of five groups are down. All keys of the other three must be readable within two seconds.`,
+    later`Clients delayed by groups they don’t need.`,
   ),
   lab(
     'progress-join',
     'ProgressJoin',
     { groups: 6 },
     PROGRESS_JOIN,
-    'A sixth group keeps joining and leaving. Meanwhile, clients must be able to read the shards that don’t move at least 100 times in four seconds, even from groups that are handing over other shards.',
-    'A group that stops serving requests while it hands over a shard.',
+    later`A sixth group keeps joining and leaving. Meanwhile, clients must be able to read the shards that don’t move at least 100 times in four seconds, even from groups that are handing over other shards.`,
+    later`A group that stops serving requests while it hands over a shard.`,
   ),
   ...CONCURRENT_CLERKS,
 ];

@@ -1,4 +1,6 @@
 // The tests of lab 5A of 2025 in which clerks read and write all the while, for twenty seconds, and groups join and leave.
+
+import { later, type Untranslated } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { change, lab5, others } from './shards5Scenarios.ts';
 
@@ -6,7 +8,14 @@ import { change, lab5, others } from './shards5Scenarios.ts';
 const MANY = others(8);
 
 /** One test. The labs' clients put the version that they have read; ours append, so that what runs twice is seen. */
-function lab(id: string, name: string, clerks: number, unreliable: boolean, what: string, catches: string): Lab {
+function lab(
+  id: string,
+  name: string,
+  clerks: number,
+  unreliable: boolean,
+  what: Untranslated,
+  catches: Untranslated,
+): Lab {
   const who = Array.from({ length: clerks }, (_, i) => `c${i + 1}`).join(', ');
   const script = `let begun = now
 workload ${who} keys 60 gap 1..${20 + 4 * clerks} put 0
@@ -30,31 +39,31 @@ export const CONCURRENT_CLERKS: readonly Lab[] = [
     'OneConcurrentClerkReliable',
     1,
     false,
-    'One client reads and writes 60 keys for 20 seconds while eight groups join and leave.',
-    'A frozen shard that still accepts writes, a client that never finds the new owner.',
+    later`One client reads and writes 60 keys for 20 seconds while eight groups join and leave.`,
+    later`A frozen shard that still accepts writes, a client that never finds the new owner.`,
   ),
   lab(
     'many-concurrent-clerk-reliable',
     'ManyConcurrentClerkReliable',
     10,
     false,
-    'Like OneConcurrentClerkReliable, with ten clients. The history must be linearizable.',
-    'A frozen shard that still accepts writes, which are then lost.',
+    later`Like OneConcurrentClerkReliable, with ten clients. The history must be linearizable.`,
+    later`A frozen shard that still accepts writes, which are then lost.`,
   ),
   lab(
     'one-concurrent-clerk-unreliable',
     'OneConcurrentClerkUnreliable',
     1,
     true,
-    'Like OneConcurrentClerkReliable, but the network loses one message in ten.',
-    'A write that runs at the old owner, loses its answer, and runs again at the new one.',
+    later`Like OneConcurrentClerkReliable, but the network loses one message in ten.`,
+    later`A write that runs at the old owner, loses its answer, and runs again at the new one.`,
   ),
   lab(
     'many-concurrent-clerk-unreliable',
     'ManyConcurrentClerkUnreliable',
     10,
     true,
-    'Like ManyConcurrentClerkReliable, but the network loses one message in ten.',
-    'Writes that run twice, a repeated request to freeze a shard that’s answered without its data.',
+    later`Like ManyConcurrentClerkReliable, but the network loses one message in ten.`,
+    later`Writes that run twice, a repeated request to freeze a shard that’s answered without its data.`,
   ),
 ];

@@ -1,4 +1,6 @@
 // Lab 5B of 2025: a group is down, or the client that moves the shards is cut off in the midst of it.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { lines } from './shardScenarios.ts';
 import { comesAndGoes } from './shards5Recovery.ts';
@@ -67,8 +69,8 @@ export const SHARDS_5B: readonly Lab[] = [
     'JoinLeave',
     { groups: 2 },
     JOIN_LEAVE,
-    'A group that’s down has to give away or receive shards. The change must wait until the group is back, and finish soon after. (The original waits for only two nanoseconds, by mistake. Here it’s two seconds, and the test also checks that the old configuration stays in force and that waiting shards are still served.)',
-    'A change that’s abandoned when a group doesn’t answer, a configuration published before the data has moved, a group that stops serving while one of its shards is frozen.',
+    later`A group that’s down has to give away or receive shards. The change must wait until the group is back, and finish soon after. (The original waits for only two nanoseconds, by mistake. Here it’s two seconds, and the test also checks that the old configuration stays in force and that waiting shards are still served.)`,
+    later`A change that’s abandoned when a group doesn’t answer, a configuration published before the data has moved, a group that stops serving while one of its shards is frozen.`,
   ),
   lab5(
     '5B',
@@ -76,7 +78,7 @@ export const SHARDS_5B: readonly Lab[] = [
     'RecoverCtrler',
     { groups: 2, admins: 6 },
     RECOVER,
-    'Five times, a client that adds and removes a group is cut off halfway. Another client must finish the change.',
-    'A change that nobody else can finish, shards that stay frozen for ever.',
+    later`Five times, a client that adds and removes a group is cut off halfway. Another client must finish the change.`,
+    later`A change that nobody else can finish, shards that stay frozen for ever.`,
   ),
 ];

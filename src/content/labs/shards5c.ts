@@ -1,5 +1,7 @@
 // Lab 5C of 2025: several clients change the configuration at the same time, and one that was cut off comes back when another has
 // gone on in its place. The labs' titles still speak of a leased lock; the last form of the assignment needs none.
+
+import { later } from '../../translations/translate.ts';
 import type { Lab } from './lab.ts';
 import { comesAndGoes } from './shards5Recovery.ts';
 import { ADMINS, FIRST, GET, GET_AGAIN, lab5, PUT, PUT_AGAIN } from './shards5Scenarios.ts';
@@ -73,6 +75,18 @@ ${clerks ? `repeat ${MINUTE / 100} {\n  if now - $begun < ${MINUTE} { wait 100 }
 ${GET}`;
 }
 
+/** What happens in each of the four tests. */
+const RECOVERIES = {
+  NoClerk: {
+    Reliable: later`Five times, a client is cut off in the middle of a change. Another client finishes the change, then the first one comes back.`,
+    Unreliable: later`Five times, a client is cut off in the middle of a change. Another client finishes the change, then the first one comes back. The network loses one message in ten.`,
+  },
+  Clerks: {
+    Reliable: later`Three times, a client is cut off in the middle of a change. Another client finishes the change, then the first one comes back. Meanwhile, five clients read and write one key for a minute.`,
+    Unreliable: later`Three times, a client is cut off in the middle of a change. Another client finishes the change, then the first one comes back. Meanwhile, five clients read and write one key for a minute. The network loses one message in ten.`,
+  },
+} as const;
+
 function partitionRecovery(unreliable: boolean, clerks: boolean): Lab {
   const net = unreliable ? 'Unreliable' : 'Reliable';
   const load = clerks ? 'Clerks' : 'NoClerk';
@@ -82,8 +96,8 @@ function partitionRecovery(unreliable: boolean, clerks: boolean): Lab {
     `PartitionRecovery${net}${load}`,
     { groups: 2, admins: 2, unreliable },
     recovery(clerks ? 3 : 5, clerks, unreliable),
-    `${clerks ? 'Three' : 'Five'} times, a client is cut off in the middle of a change. Another client finishes the change, then the first one comes back.${clerks ? ' Meanwhile, five clients read and write one key for a minute.' : ''}${unreliable ? ' The network loses one message in ten.' : ''}`,
-    'A client that comes back and continues its old change, although the configuration is a newer one.',
+    RECOVERIES[load][net],
+    later`A client that comes back and continues its old change, although the configuration is a newer one.`,
   );
 }
 
@@ -95,8 +109,8 @@ export const SHARDS_5C: readonly Lab[] = [
     'ConcurrentReliable',
     { groups: 5, admins: 4 },
     concurrent(false),
-    'For two seconds, four clients at the same time each add and remove their own group.',
-    'Two clients that publish different configurations with the same number.',
+    later`For two seconds, four clients at the same time each add and remove their own group.`,
+    later`Two clients that publish different configurations with the same number.`,
   ),
   lab5(
     '5C',
@@ -104,8 +118,8 @@ export const SHARDS_5C: readonly Lab[] = [
     'AcquireLockConcurrentUnreliable',
     { groups: 5, admins: 4, unreliable: true },
     concurrent(true),
-    'Like ConcurrentReliable, but the network loses one message in ten. (There’s no lock here: the client that first announces the next configuration goes ahead, and the others help.)',
-    'A client that isn’t sure whether its announcement came first, but continues as if it had.',
+    later`Like ConcurrentReliable, but the network loses one message in ten. (There’s no lock here: the client that first announces the next configuration goes ahead, and the others help.)`,
+    later`A client that isn’t sure whether its announcement came first, but continues as if it had.`,
   ),
   lab5(
     '5C',
@@ -113,8 +127,8 @@ export const SHARDS_5C: readonly Lab[] = [
     'PartitionControllerJoin',
     { groups: 2, admins: 2 },
     PARTITION_JOIN,
-    'A client adds a group that’s down, and is then cut off. The group restarts, another client finishes the change, and the first client comes back. Its old requests must have no effect. (Here all keys are also written again in the meantime, unlike in the original.)',
-    'Old requests from a client that was cut off, applied after another client has taken over.',
+    later`A client adds a group that’s down, and is then cut off. The group restarts, another client finishes the change, and the first client comes back. Its old requests must have no effect. (Here all keys are also written again in the meantime, unlike in the original.)`,
+    later`Old requests from a client that was cut off, applied after another client has taken over.`,
   ),
   partitionRecovery(false, false),
   partitionRecovery(true, false),
