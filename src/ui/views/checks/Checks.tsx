@@ -7,9 +7,11 @@ import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules } from '../../../model/invariants.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
-import { type Invariant, invariantOf, invariantsFor } from '../../../wording/invariants.ts';
+import { type Invariant, invariantName, invariantsFor } from '../../../wording/invariants.ts';
 import { progressWarnings } from '../../../wording/progress.ts';
+import { plural, sentences } from '../../../wording/richText.ts';
 import { scriptProblemText } from '../../../wording/scriptProblem.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { violationText } from '../../../wording/violation.ts';
@@ -18,10 +20,8 @@ import { selectIsRecording, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { select } from '../../store/view.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import './checks.css';
-
-const NOT_SURE =
-  'A dash means “not found broken”: not everything can be checked in a recording. The view Findings also has the decisions of single servers.';
 
 /** The invariants. */
 export default function Checks() {
@@ -31,11 +31,9 @@ export default function Checks() {
   const { ghost, director, setup } = world;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a list without buttons must be scrolled by keyboard, too
-    <section className="checks" aria-label="Rules" tabIndex={0}>
+    <section className="checks" aria-label={t`Rules`} tabIndex={0}>
       <p className={ghost.violations.length > 0 ? 'checks-summary broken' : 'checks-summary'}>
-        {isRecording
-          ? `${ghost.violations.length === 0 ? 'None of these rules was' : 'The rules with a warning sign were'} found broken up to this moment. ${NOT_SURE}`
-          : summary(world)}
+        {isRecording ? recordingSummary(ghost.violations) : summary(world)}
       </p>
       {isRecording ? null : <Warnings texts={progressWarnings(world)} />}
       <Failures failures={failuresAsWritten(director)} />
@@ -72,35 +70,39 @@ function VerdictLine({ verdict, isSure }: { readonly verdict: InvariantVerdict; 
   return (
     <li className={first ? 'promise broken' : 'promise'}>
       {first ? (
-        <TriangleAlert aria-label="Broken" />
+        <TriangleAlert aria-label={t`Broken [as rule]`} />
       ) : isSure ? (
-        <Check aria-label="Holds" />
+        <Check aria-label={t`Holds`} />
       ) : (
-        <Minus aria-label="Not found broken" />
+        <Minus aria-label={t`Not found broken`} />
       )}
       <p>
-        <b>{name}</b> <span className="promise-id">{id}</span>
-        <span className="promise-statement">{statement}</span>
+        <b>{t(name)}</b> <span className="promise-id">{id}</span>
+        <span className="promise-statement">{t(statement)}</span>
         {first ? <span className="promise-detail">{violationText(first)}</span> : null}
       </p>
       <p className="promise-end">
         {first ? (
-          <button type="button" className="button small" onClick={go}>
-            Broken at {secondsText(first.at)} s
-          </button>
+          <button type="button" className="button small" onClick={go}>{t`Broken at ${secondsText(first.at)} s`}</button>
         ) : null}
         {alarms > 1 ? <span>{count(alarms - 1, 'more time')}</span> : null}
-        <span>{source.replace(/^Raft paper, /, '')}</span>
+        <span>{shortSource(t(source))}</span>
       </p>
     </li>
   );
+}
+
+/** Most rules are from the Raft paper, so its name is left out, with the comma after it. */
+function shortSource(source: string): string {
+  const paper = t`Raft paper`;
+  return source.startsWith(paper) ? source.slice(paper.length).replace(/^[,\uff0c]?\s*/, '') : source;
 }
 
 /** What isn't a broken rule, but shouldn't go on like this either. */
 function Warnings({ texts }: { readonly texts: readonly string[] }) {
   return texts.map((text) => (
     <p key={text} className="checks-warning">
-      <b>No progress.</b> {text} This breaks no rule.
+      {rich`<b>No progress.</b> ${text} This breaks no rule.`}
     </p>
   ));
 }
@@ -111,15 +113,17 @@ function Failures({ failures }: { readonly failures: readonly Failure[] }) {
     <ul className="promises failures">
       {failures.map(({ place, line, problem, step, at }) => (
         <li key={`${place} ${step}`} className="promise broken">
-          <TriangleAlert aria-label="Failed" />
+          <TriangleAlert aria-label={t`Failed`} />
           <p>
-            <b>Line {line} of the scenario</b>
+            <b>{t`Line ${line} of the scenario`}</b>
             <span className="promise-detail">{scriptProblemText(problem)}</span>
           </p>
           <p className="promise-end">
-            <button type="button" className="button small" onClick={() => void session.seek({ step })}>
-              Failed at {secondsText(at)} s
-            </button>
+            <button
+              type="button"
+              className="button small"
+              onClick={() => void session.seek({ step })}
+            >{t`Failed at ${secondsText(at)} s`}</button>
           </p>
         </li>
       ))}
@@ -158,14 +162,38 @@ export function summary({
 }: Pick<World, 'ghost' | 'step' | 'director' | 'setup'>): string {
   const all = invariantsFor(setup).length;
   const ids = brokenRules(ghost.violations);
-  const broken = ids.length;
+  if (step === 0) return t`${all} rules will be checked after every step.`;
   const [worst] = ids;
   const failed = failuresAsWritten(director).length;
-  const checked = `checked after ${step === 1 ? 'the first step' : `each of ${step} steps`}`;
-  const most = worst && broken > 1 ? ` The most serious one is ${invariantOf(worst)?.name}.` : '';
-  const hold =
-    broken === 0 ? `All ${all} rules hold` : `${broken} of ${all} rules ${broken === 1 ? 'is' : 'are'} broken`;
-  const expectations =
-    failed === 0 ? '' : ` ${failed} ${failed === 1 ? 'expectation' : 'expectations'} of the scenario failed.`;
-  return step === 0 ? `${all} rules will be checked after every step.` : `${hold}, ${checked}.${most}${expectations}`;
+  return sentences(
+    holdText(ids.length, all, step),
+    worst && ids.length > 1 && t`The most serious one is ${invariantName(worst)}.`,
+    failed > 0 &&
+      plural(failed, t`1 expectation of the scenario failed.`, t`${failed} expectations of the scenario failed.`),
+  );
+}
+
+function holdText(broken: number, all: number, step: number): string {
+  if (broken === 0) {
+    return step === 1
+      ? t`All ${all} rules hold, checked after the first step.`
+      : t`All ${all} rules hold, checked after each of ${step} steps.`;
+  }
+  if (broken === 1) {
+    return step === 1
+      ? t`1 of ${all} rules is broken, checked after the first step.`
+      : t`1 of ${all} rules is broken, checked after each of ${step} steps.`;
+  }
+  return step === 1
+    ? t`${broken} of ${all} rules are broken, checked after the first step.`
+    : t`${broken} of ${all} rules are broken, checked after each of ${step} steps.`;
+}
+
+function recordingSummary(violations: readonly Violation[]): string {
+  return sentences(
+    violations.length === 0
+      ? t`None of these rules was found broken up to this moment.`
+      : t`The rules with a warning sign were found broken up to this moment.`,
+    t`A dash means “not found broken”: not everything can be checked in a recording. The view Findings also has the decisions of single servers.`,
+  );
 }

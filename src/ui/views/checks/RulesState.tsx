@@ -3,8 +3,10 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import { failuresAsWritten } from '../../../model/director.ts';
 import { brokenRules } from '../../../model/invariants.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { invariantsFor } from '../../../wording/invariants.ts';
+import { plural, sentences } from '../../../wording/richText.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
 import { selectHasPassed } from '../../session/passed.ts';
 import { selectIsRecording, selectIsStateless } from '../../store/selectors.ts';
@@ -27,12 +29,12 @@ function useTrouble(): { readonly text: string; readonly tab: TabId } | null {
   const isIllegal = usePage((state) => selectVerdict(state)?.verdict === 'illegal');
   const isOdd = usePage((state) => selectIsRecording(state) && state.recording?.findings.length !== 0);
   const outcome = usePage((state) => (selectIsRecording(state) ? state.recording?.outcome : undefined));
-  if (failed > 0) return { text: `${count(failed, 'expectation')} failed`, tab: 'checks' };
-  if (isIllegal) return { text: 'Not linearizable', tab: 'history' };
-  if (outcome === 'fail') return { text: 'The test failed', tab: 'findings' };
-  if (outcome === 'unchecked') return { text: 'Nothing checked', tab: 'findings' };
-  if (isOdd) return { text: 'Something looks odd', tab: 'findings' };
-  return outcome === 'part' ? { text: 'Not all checked', tab: 'findings' } : null;
+  if (failed > 0) return { text: t`${count(failed, 'expectation')} failed [as expectations]`, tab: 'checks' };
+  if (isIllegal) return { text: t`Not linearizable`, tab: 'history' };
+  if (outcome === 'fail') return { text: t`The test failed`, tab: 'findings' };
+  if (outcome === 'unchecked') return { text: t`Nothing checked`, tab: 'findings' };
+  if (isOdd) return { text: t`Something looks odd`, tab: 'findings' };
+  return outcome === 'part' ? { text: t`Not all checked`, tab: 'findings' } : null;
 }
 
 /** It's a button where it's the only way to what is wrong. A broken rule of a simulated run has its alarm on the stage. */
@@ -44,7 +46,7 @@ export default function RulesState() {
   const hasPassed = usePage(selectHasPassed);
   const isStateless = usePage(selectIsStateless);
   if (broken === null || isStateless) return null;
-  const brokenText = `${count(broken, 'rule')} broken`;
+  const brokenText = t`${count(broken, 'rule')} broken`;
   const wrong = broken === 0 ? trouble : isRecording ? ({ text: brokenText, tab: 'findings' } as const) : null;
   const className = broken > 0 ? 'rules-state broken' : 'rules-state';
   if (wrong) {
@@ -55,15 +57,21 @@ export default function RulesState() {
       </button>
     );
   }
-  const checked = isRecording ? 'those that the recording tells enough for' : rules === 1 ? 'one' : `all ${rules}`;
-  const allHold = isRecording ? 'No broken rule found' : hasPassed ? 'Test passed' : 'All rules hold';
+  const allHold = isRecording ? t`No broken rule found` : hasPassed ? t`Test passed` : t`All rules hold`;
   return (
-    <p
-      className={className}
-      title={`A correct cluster never breaks certain rules, such as “at most one leader per term”. The page checks ${checked} after every step. The view Rules lists them.`}
-    >
+    <p className={className} title={aboutRules(rules, isRecording)}>
       {broken > 0 ? <TriangleAlert aria-hidden="true" /> : <Check aria-hidden="true" />}
       {broken > 0 ? brokenText : allHold}
     </p>
+  );
+}
+
+function aboutRules(rules: number, isRecording: boolean): string {
+  return sentences(
+    t`A correct cluster never breaks certain rules, such as “at most one leader per term”.`,
+    isRecording
+      ? t`The page checks those that the recording tells enough for after every step.`
+      : plural(rules, t`The page checks one after every step.`, t`The page checks all ${rules} after every step.`),
+    t`The view Rules lists them.`,
   );
 }

@@ -8,6 +8,7 @@ import { groupIds } from '../../../model/processes.ts';
 import { LIMITS, type Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP } from '../../../model/shard.ts';
 import { type ClerkNode, clerksOf, serversOf, type World } from '../../../model/world.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { errorText } from '../../../wording/scenario/errors.ts';
 import { session } from '../../session/pageSession.ts';
 
@@ -20,7 +21,7 @@ export function CallForm({ world }: { readonly world: World }) {
   const message = useId();
   const set = (change: Partial<CallDraft>) => setDraft((old) => ({ ...old, ...change }));
   const clerk = callerOf(world, draft.clerk);
-  if (!clerk) return <p className="secondary">There’s no client in this run. You can add some in the settings.</p>;
+  if (!clerk) return <p className="secondary">{t`There’s no client in this run. You can add some in the settings.`}</p>;
 
   const errors = tried ? callErrors(draft) : {};
   const field = { 'aria-describedby': message, spellCheck: false, autoComplete: 'off', autoCapitalize: 'off' } as const;
@@ -34,22 +35,22 @@ export function CallForm({ world }: { readonly world: World }) {
 
   return (
     <CallLine
-      name="Send a request"
+      name={t`Send a request`}
       world={world}
       clerk={clerk}
       choice={draft}
       set={set}
-      kinds={['Operation', OPS]}
+      kinds={[t`Operation`, OPS]}
       byControl={false}
-      servers={['Server', world.setup.shards > 0 ? 'the owner it knows' : 'the leader it knows']}
+      servers={[t`Server`, world.setup.shards > 0 ? t`the owner it knows` : t`the leader it knows`]}
       told={errors.key ?? errors.value ?? errors.expected ?? ''}
       message={message}
       send={send}
     >
       <input
         className="field code key"
-        aria-label="Key"
-        placeholder="key"
+        aria-label={t`Key [as of a store]`}
+        placeholder={t`key [as of a store]`}
         value={draft.key}
         aria-invalid={errors.key !== undefined}
         {...field}
@@ -58,9 +59,9 @@ export function CallForm({ world }: { readonly world: World }) {
       {draft.type === 'cas' ? (
         <input
           className="field code"
-          aria-label="Expected value, or empty if the key must not exist"
-          title="The value the key must have. Leave it empty if the key must not exist"
-          placeholder="no such key"
+          aria-label={t`Expected value, or empty if the key must not exist`}
+          title={t`The value the key must have. Leave it empty if the key must not exist`}
+          placeholder={t`no such key`}
           value={draft.expectsNone ? '' : draft.expected}
           aria-invalid={errors.expected !== undefined}
           {...field}
@@ -70,8 +71,8 @@ export function CallForm({ world }: { readonly world: World }) {
       {draft.type === 'get' ? null : (
         <input
           className="field code"
-          aria-label={draft.type === 'cas' ? 'New value' : 'Value'}
-          placeholder="value"
+          aria-label={draft.type === 'cas' ? t`New value` : t`Value`}
+          placeholder={t`value`}
           value={draft.value}
           aria-invalid={errors.value !== undefined}
           {...field}
@@ -123,14 +124,19 @@ function callerOf(world: World, id: string): ClerkNode | undefined {
 /** The form, in one line. */
 function CallLine<T extends string>(props: CallLineProps<T>) {
   const { name, world, clerk, choice, set, kinds, byControl, servers, told, message, send, children } = props;
-  const down = clerk.health === 'down' ? `${clerk.id} has crashed.` : null;
+  const down = clerk.health === 'down' ? t`${clerk.id} has crashed.` : null;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (down === null) send();
   };
   return (
     <form className="call-form" aria-label={name} onSubmit={submit} noValidate>
-      <select className="field" aria-label="Client" value={clerk.id} onChange={(e) => set({ clerk: e.target.value })}>
+      <select
+        className="field"
+        aria-label={t`Client`}
+        value={clerk.id}
+        onChange={(e) => set({ clerk: e.target.value })}
+      >
         {clerksOf(world).map(({ id }) => (
           <option key={id}>{id}</option>
         ))}
@@ -147,7 +153,7 @@ function CallLine<T extends string>(props: CallLineProps<T>) {
       </select>
       {children}
       <label className="call-to">
-        to
+        {t`to [as before the receiver]`}
         <select
           className="field"
           aria-label={servers[0]}
@@ -158,14 +164,14 @@ function CallLine<T extends string>(props: CallLineProps<T>) {
           {serversOf(world).map(({ id, group }) =>
             isAsked(group, byControl) ? (
               <option key={id} value={id}>
-                {id} only
+                {t`${id} only`}
               </option>
             ) : null,
           )}
         </select>
       </label>
       <button type="submit" className="button solid" aria-disabled={down !== null}>
-        Send <CornerDownLeft aria-hidden="true" />
+        {t`Send`} <CornerDownLeft aria-hidden="true" />
       </button>
       <p id={message} className="call-told" role="status">
         {down ?? told}
@@ -203,9 +209,9 @@ type CallErrors = { readonly [F in 'key' | 'value' | 'expected']?: string };
 
 /** What is wrong with a draft; an empty object: nothing. */
 export function callErrors({ type, key, value, expected, expectsNone }: CallDraft): CallErrors {
-  const long = `Use at most ${LIMITS.word} characters.`;
+  const long = t`Use at most ${LIMITS.word} characters.`;
   return {
-    ...(key === '' ? { key: 'Enter a key.' } : key.length > LIMITS.word ? { key: long } : {}),
+    ...(key === '' ? { key: t`Enter a key.` } : key.length > LIMITS.word ? { key: long } : {}),
     ...(type !== 'get' && value.length > LIMITS.word ? { value: long } : {}),
     ...(type === 'cas' && !expectsNone && expected.length > LIMITS.word ? { expected: long } : {}),
   };
@@ -241,13 +247,18 @@ const CALLS: readonly ControlCall['type'][] = ['join', 'leave', 'move', 'query']
 /** Where clerks hand shards over, one can end what another has begun. */
 const CALLS_OF_CLERKS: typeof CALLS = [...CALLS, 'recover'];
 
-/** What each field is called, and what stands in it while it is empty. */
+/** What each field is called, and what stands in it while it is empty (null: an example). */
 const FIELDS = {
-  groups: { label: 'Groups', hint: '100, 101' },
-  shard: { label: 'Shard', hint: 'shard' },
-  gid: { label: 'Group', hint: 'group' },
-  num: { label: 'Number of the configuration, or empty for the latest', hint: 'latest' },
+  groups: { label: later`Groups`, hint: null },
+  shard: { label: later`Shard`, hint: later`shard` },
+  gid: { label: later`Group`, hint: later`group` },
+  num: { label: later`Number of the configuration, or empty for the latest`, hint: later`latest` },
 } as const;
+
+function hintOf(field: keyof typeof FIELDS): string {
+  const { hint } = FIELDS[field];
+  return hint === null ? `${FIRST_GROUP}, ${FIRST_GROUP + 1}` : t(hint);
+}
 
 /** The form. */
 export function ControlForm({ world }: { readonly world: World }) {
@@ -268,14 +279,14 @@ export function ControlForm({ world }: { readonly world: World }) {
 
   return (
     <CallLine
-      name="Send a request to the shard controller"
+      name={t`Send a request to the shard controller`}
       world={world}
       clerk={clerk}
       choice={draft}
       set={set}
-      kinds={['Call', world.setup.handover === 'clerk' ? CALLS_OF_CLERKS : CALLS]}
+      kinds={[t`Call`, world.setup.handover === 'clerk' ? CALLS_OF_CLERKS : CALLS]}
       byControl
-      servers={['Server of the shard controller', 'the leader it knows']}
+      servers={[t`Server of the shard controller`, t`the leader it knows`]}
       told={error ?? ''}
       message={message}
       send={send}
@@ -284,9 +295,9 @@ export function ControlForm({ world }: { readonly world: World }) {
         <input
           key={field}
           className={`field code ${field}`}
-          aria-label={FIELDS[field].label}
-          title={FIELDS[field].label}
-          placeholder={FIELDS[field].hint}
+          aria-label={t(FIELDS[field].label)}
+          title={t(FIELDS[field].label)}
+          placeholder={hintOf(field)}
           list={field === 'groups' || field === 'gid' ? groups : undefined}
           value={draft[field]}
           aria-invalid={error !== null}
@@ -331,10 +342,10 @@ export const FIRST_CONTROL: ControlDraft = {
 };
 
 /** What is missing, where the field must not be empty. */
-const NEEDED: { readonly [F in 'groups' | 'shard' | 'gid']: string } = {
-  groups: `Which groups? For example ${FIRST_GROUP}, ${FIRST_GROUP + 1}.`,
-  shard: 'Which shard?',
-  gid: 'To which group?',
+const NEEDED: { readonly [F in 'groups' | 'shard' | 'gid']: () => string } = {
+  groups: () => t`Which groups? For example ${FIRST_GROUP}, ${FIRST_GROUP + 1}.`,
+  shard: () => t`Which shard?`,
+  gid: () => t`To which group?`,
 };
 
 /** The fields that each call takes, in the order in which a scenario writes them. */
@@ -353,7 +364,7 @@ export function readControl(
 ): { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly error: string } {
   const { clerk, type, groups, shard, gid, num, server } = draft;
   for (const field of CONTROL_FIELDS[type]) {
-    if (field !== 'num' && draft[field].trim() === '') return { ok: false, error: NEEDED[field] };
+    if (field !== 'num' && draft[field].trim() === '') return { ok: false, error: NEEDED[field]() };
   }
   const asked = { join: groups, leave: groups, move: `${shard} to ${gid}`, recover: '', query: num }[type];
   const via = server === '' ? '' : ` via ${server}`;

@@ -6,9 +6,11 @@ import { countCompleted } from '../../../model/jobTable.ts';
 import { dataOf, type MachineState } from '../../../model/kv.ts';
 import { groupIds } from '../../../model/processes.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { configText, heldText, wordText } from '../../../wording/op.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { Mention } from '../../widgets/SentenceText.tsx';
 import { CallForm, ControlForm } from './CallForm.tsx';
 import { History } from './History.tsx';
@@ -56,20 +58,16 @@ function Machine({ world, gid }: { readonly world: World; readonly gid: GroupId 
   const machine = server.machine.kind === 'shardController' && services ? groupMachine(world, gid) : server.machine;
   const applied = services ? (services.states[server.id]?.index ?? 0) : server.raft.lastApplied;
   if (!machine) return null;
+  const name = nameOf(machine);
+  const mention = <Mention target={{ kind: 'node', id: server.id }}>{server.id}</Mention>;
+  const role = leader && (actingLeaders(world, gid).includes(leader) ? t`leader` : t`old leader`);
+  const progress = applied === 0 ? t`nothing applied yet` : t`applied up to entry ${applied}`;
+  const state = role ? t`${role}, ${progress}` : progress;
   return (
-    <section className="machine" aria-label={nameOf(machine)}>
+    <section className="machine" aria-label={name}>
       <h3>
-        {machine.kind === 'kv' ? null : `${nameOf(machine)}: `}
-        <Mention target={{ kind: 'node', id: server.id }}>{server.id}</Mention>
-        <span className="muted">
-          {' '}
-          {leader ? `${actingLeaders(world, gid).includes(leader) ? '' : 'old '}leader, ` : ''}
-          {services?.withoutRaft.includes(gid)
-            ? null
-            : applied === 0
-              ? 'nothing applied yet'
-              : `applied up to entry ${applied}`}
-        </span>
+        {machine.kind === 'kv' ? mention : rich`${name}: ${mention}`}
+        <span className="muted"> {services?.withoutRaft.includes(gid) ? role : state}</span>
       </h3>
       <Contents machine={machine} />
     </section>
@@ -79,17 +77,17 @@ function Machine({ world, gid }: { readonly world: World; readonly gid: GroupId 
 function Contents({ machine }: { readonly machine: MachineState }) {
   if (machine.kind === 'shardController') {
     const newest = machine.configs.at(-1);
-    return <p className="muted">{newest ? `Configuration ${configText(newest)}` : null}</p>;
+    return <p className="muted">{newest ? t`Configuration ${configText(newest)}` : null}</p>;
   }
   if (machine.kind === 'coordinator') {
     const { map, reduce } = countCompleted(machine);
     return (
-      <p className="muted">{`${map} of ${machine.maps.length} maps and ${reduce} of ${machine.reduces.length} reduces done`}</p>
+      <p className="muted">{t`${map} of ${machine.maps.length} maps and ${reduce} of ${machine.reduces.length} reduces done`}</p>
     );
   }
   const data = dataOf(machine);
   const keys = Object.keys(data).sort();
-  if (keys.length === 0) return <p className="faint">The store is empty.</p>;
+  if (keys.length === 0) return <p className="faint">{t`The store is empty.`}</p>;
   return (
     <dl>
       {keys.map((key) => (
@@ -105,13 +103,13 @@ function Contents({ machine }: { readonly machine: MachineState }) {
 function nameOf(machine: MachineState): string {
   switch (machine.kind) {
     case 'kv':
-      return 'Key/value store';
+      return t`Key/value store`;
     case 'shardKv':
-      return `Group ${machine.gid}`;
+      return t`Group ${machine.gid}`;
     case 'shardController':
-      return 'Shard controller';
+      return t`Shard controller`;
     case 'coordinator':
-      return 'Tasks';
+      return t`Tasks`;
   }
 }
 

@@ -5,9 +5,11 @@ import { at } from '../../../model/list.ts';
 import type { Operation } from '../../../model/operation.ts';
 import { triesOf } from '../../../model/tries.ts';
 import { type ClerkNode, clerksOf, hasLoad, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { count, span } from '../../../wording/amounts.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { opText, resultText } from '../../../wording/op.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { inspect } from '../../actions/inspect.ts';
 import { selectSelection } from '../../store/selectors.ts';
@@ -24,19 +26,19 @@ export function History({ world }: { readonly world: World }) {
   if (rows.length === 0) {
     const clerks = clerksOf(world);
     const canSend = !world.ghost.services && clerks.length > 0 && !clerks.some((clerk) => hasLoad(clerk, world.now));
-    return <p className="empty">No requests yet.{canSend ? ' Send one above, or start a load.' : null}</p>;
+    return <p className="empty">{sentences(t`No requests yet.`, canSend && t`Send one above, or start a load.`)}</p>;
   }
   return (
     <div className="history-scroll">
       <table className="history">
         <thead>
           <tr>
-            <th scope="col">Sent</th>
-            <th scope="col">Client</th>
-            <th scope="col">Request</th>
-            <th scope="col">Answer</th>
-            <th scope="col">Took</th>
-            <th scope="col">Tries</th>
+            <th scope="col">{t`Sent [as column]`}</th>
+            <th scope="col">{t`Client`}</th>
+            <th scope="col">{t`Request`}</th>
+            <th scope="col">{t`Answer [as to a client]`}</th>
+            <th scope="col">{t`Took`}</th>
+            <th scope="col">{t`Tries`}</th>
           </tr>
         </thead>
         <tbody>
@@ -94,7 +96,7 @@ const selectWholeInstant = (state: PageState) => Math.floor(state.shownAt);
 
 function Waiting({ since }: { readonly since: number }) {
   const now = useThrottled('tab', selectWholeInstant);
-  return <span className="faint">{span(now - since)} so far</span>;
+  return <span className="faint">{t`${span(now - since)} so far`}</span>;
 }
 
 // The calls of all clerks as the clients see them, newest first.
@@ -142,7 +144,7 @@ function queuedRows({ id, queue }: ClerkNode): CallRow[] {
     op: opText(op),
     calledAt: null,
     state: 'queued',
-    text: `queued: ${id} is busy`,
+    text: t`queued: ${id} is busy`,
     took: null,
     tries: null,
   }));
@@ -157,7 +159,8 @@ function callRow(
   const { clerk: id, op, calledAt, returnedAt, result, server } = operation;
   const common = { offset, key: String(offset), clerk: id, op: opText(op), calledAt };
   if (returnedAt !== null) {
-    const text = `${result ? resultText(op, result) : 'refused'}${server ? `, by ${server}` : ''}`;
+    const answer = result ? resultText(op, result) : t`refused [as answer]`;
+    const text = server ? t`${answer}, by ${server}` : answer;
     return { ...common, state: 'answered', text, took: returnedAt - calledAt };
   }
   const clerk = clerks.find((c) => c.id === id);
@@ -167,7 +170,7 @@ function callRow(
   return {
     ...common,
     state: 'lost',
-    text: clerk?.health === 'up' && isRecorded ? 'no answer' : `${id} crashed`,
+    text: clerk?.health === 'up' && isRecorded ? t`no answer [as to a client]` : t`${id} crashed`,
     took: null,
   };
 }

@@ -3,19 +3,21 @@ import { type FormEvent, useId, useState } from 'react';
 import { BOUNDS, DEFAULT_LOAD } from '../../../language/bounds.ts';
 import type { Load } from '../../../model/command.ts';
 import { clerksOf, hasLoad, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { session } from '../../session/pageSession.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { callFigures } from './History.tsx';
 
-const FIELDS: readonly { readonly id: keyof LoadDraft; readonly label: string; readonly after: string }[] = [
-  { id: 'keys', label: 'keys', after: 'keys, every' },
-  { id: 'gapMin', label: 'shortest pause in ms', after: 'to' },
-  { id: 'gapMax', label: 'longest pause in ms', after: 'ms; shares: get' },
-  { id: 'get', label: 'share of get', after: 'put' },
-  { id: 'put', label: 'share of put', after: 'append' },
-  { id: 'append', label: 'share of append', after: 'cas' },
-  { id: 'cas', label: 'share of cas', after: '' },
-];
+const LABELS: Readonly<Record<keyof LoadDraft, Untranslated>> = {
+  keys: later`keys [as their number]`,
+  gapMin: later`shortest pause in ms`,
+  gapMax: later`longest pause in ms`,
+  get: later`share of get`,
+  put: later`share of put`,
+  append: later`share of append`,
+  cas: later`share of cas`,
+};
 
 /** The switch of the load, its figures, and on request the form of what it does. */
 export function LoadForm({ world }: { readonly world: World }) {
@@ -34,30 +36,31 @@ export function LoadForm({ world }: { readonly world: World }) {
     else if (typeof load !== 'string') session.performAndPlay({ type: 'workload', clerks: [{ kind: 'clerks' }], load });
   };
 
+  const input = (id: keyof LoadDraft) => (
+    <input
+      className="field number"
+      inputMode="numeric"
+      aria-label={t(LABELS[id])}
+      aria-describedby={message}
+      value={draft[id]}
+      onChange={(e) => setDraft({ ...draft, [id]: e.target.value })}
+    />
+  );
+  const [keys, gapMin, gapMax] = [input('keys'), input('gapMin'), input('gapMax')];
+  const [get, put, append, cas] = [input('get'), input('put'), input('append'), input('cas')];
+
   return (
-    <form className="load-form" aria-label="Load" onSubmit={submit} noValidate>
+    <form className="load-form" aria-label={t`Load [as requests]`} onSubmit={submit} noValidate>
       <button type="submit" className="button" aria-disabled={!isLoaded && error !== null} aria-pressed={isLoaded}>
-        {isLoaded ? 'Stop load' : 'Start load'}
+        {isLoaded ? t`Stop load` : t`Start load`}
       </button>
       <button type="button" className="button bare" aria-expanded={open} onClick={() => setOpen(!open)}>
-        {open ? 'Done' : 'Adjust'}
+        {open ? t`Done [as button]` : t`Adjust`}
       </button>
       <Figures world={world} />
       {open ? (
         <p className="load-fields">
-          {FIELDS.map(({ id, label, after }) => (
-            <label key={id}>
-              <input
-                className="field number"
-                inputMode="numeric"
-                aria-label={label}
-                aria-describedby={message}
-                value={draft[id]}
-                onChange={(e) => setDraft({ ...draft, [id]: e.target.value })}
-              />
-              {after}
-            </label>
-          ))}
+          {rich`${keys} keys, every ${gapMin} to ${gapMax} ms; shares: get ${get} put ${put} append ${append} cas ${cas}`}
         </p>
       ) : null}
       <p id={message} className="call-told" role="status">
@@ -71,10 +74,13 @@ function Figures({ world }: { readonly world: World }) {
   const { calls, answered, median } = callFigures(world);
   if (calls === 0) return null;
   const total = world.operations.size;
+  const share =
+    calls === total
+      ? t`${answered} of ${count(calls, 'request')} answered`
+      : t`${answered} of the last ${calls} requests answered`;
   return (
-    <p className="load-figures number" title={total > calls ? `Of the last ${calls} requests` : undefined}>
-      {answered} of {calls === total ? count(calls, 'request') : `the last ${calls} requests`} answered
-      {median === null ? '' : `, median ${median} ms`}
+    <p className="load-figures number" title={total > calls ? t`Of the last ${calls} requests` : undefined}>
+      {median === null ? share : t`${share}, median ${median} ms`}
     </p>
   );
 }
@@ -111,11 +117,11 @@ export function readLoad(draft: LoadDraft): Load | string {
   const mix = { get: whole(draft.get), put: whole(draft.put), append: whole(draft.append), cas: whole(draft.cas) };
   const shares = Object.values(mix);
   if (!(keys >= BOUNDS.keys[0] && keys <= BOUNDS.keys[1]))
-    return `Keys: enter a whole number from ${BOUNDS.keys[0]} to ${BOUNDS.keys[1]}.`;
-  if (!gap.every(Number.isInteger)) return 'Pause: enter whole milliseconds.';
-  if (gap[0] > gap[1]) return 'Pause: the first number must not be larger than the second.';
+    return t`Keys: enter a whole number from ${BOUNDS.keys[0]} to ${BOUNDS.keys[1]}.`;
+  if (!gap.every(Number.isInteger)) return t`Pause: enter whole milliseconds.`;
+  if (gap[0] > gap[1]) return t`Pause: the first number must not be larger than the second.`;
   if (!shares.every((share) => share <= BOUNDS.share[1]))
-    return `Shares: enter whole numbers from 0 to ${BOUNDS.share[1]}.`;
-  if (shares.every((share) => share === 0)) return 'Shares: at least one must be greater than 0.';
+    return t`Shares: enter whole numbers from 0 to ${BOUNDS.share[1]}.`;
+  if (shares.every((share) => share === 0)) return t`Shares: at least one must be greater than 0.`;
   return { keys, gap, mix, until: null };
 }

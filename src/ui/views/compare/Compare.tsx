@@ -4,7 +4,9 @@ import { useStore } from 'zustand';
 import type { Tick } from '../../../model/ids.ts';
 import type { Cursor } from '../../../model/scenario.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Difference } from '../../../wire/protocol.ts';
+import { unitsKept } from '../../../wording/amounts.ts';
 import { HIDDEN_FIELDS, hiddenValueText } from '../../../wording/hiddenDifference.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';
@@ -13,6 +15,7 @@ import { selectScenario, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
+import { rich } from '../../widgets/Rich.tsx';
 import { Clock, Stages } from './Runs.tsx';
 
 /** How far beyond the run's end a difference is searched for, in virtual ms. */
@@ -35,7 +38,7 @@ export default function Compare() {
   const rules = rulesOf(setup);
   return (
     <Dialog
-      title="Compare without bugs"
+      title={t`Compare without bugs`}
       className="compare"
       onClose={() => openDialog(null)}
       foot={found && <Clock comparison={comparison} playButton={focus} />}
@@ -44,9 +47,9 @@ export default function Compare() {
         <Found difference={found} rules={rules} />
       ) : (
         <p role="status">
-          {state === 'searching' && 'Looking for the first difference…'}
+          {state === 'searching' && t`Looking for the first difference…`}
           {state === 'none' &&
-            `By ${rules}, the same happens, also in the next 60 s. Crash a server or cut a link, and compare again.`}
+            t`By ${rules}, the same happens, also in the next 60 s. Crash a server or cut a link, and compare again.`}
           {problem}
         </p>
       )}
@@ -56,31 +59,41 @@ export default function Compare() {
 
 /** What the rules without bugs are called. No paper is about moving shards. */
 function rulesOf({ profile, shards }: Setup): string {
-  if (shards > 0) return 'the correct rules';
-  return profile === 'etcd' ? 'etcd’s rules' : 'the paper’s rules';
+  if (shards > 0) return t`the correct rules`;
+  return profile === 'etcd' ? t`etcd’s rules` : t`the paper’s rules`;
 }
 
 function Found({ difference, rules }: { readonly difference: Difference; readonly rules: string }) {
   const { at, runs, cause } = difference;
+  const instant = <Instant tick={at} />;
   return (
     <>
       <p role="status">
-        The first difference{cause && ' that you can see'} is at <Instant tick={at} />.{' '}
+        {cause
+          ? rich`The first difference that you can see is at ${instant}.`
+          : rich`The first difference is at ${instant}.`}{' '}
         <OpenMoment cursor={runs[0].event ? { step: runs[0].step } : { tick: at }} />
       </p>
-      {cause && (
-        <p>
-          Its cause is earlier, at <Instant tick={cause.at} />: from then on, {cause.node}’s {HIDDEN_FIELDS[cause.what]}{' '}
-          is <b>{hiddenValueText(cause.values[0])}</b> in this run, but <b>{hiddenValueText(cause.values[1])}</b> by{' '}
-          {rules}. <OpenMoment cursor={{ step: cause.step }} />
-        </p>
-      )}
-      <Stages comparison={comparison} titles={['This run', `By ${rules}`]} />
+      {cause && <Cause cause={cause} rules={rules} />}
+      <Stages comparison={comparison} titles={[t`This run`, t`By ${rules}`]} />
     </>
   );
 }
 
-const Instant = ({ tick }: { readonly tick: Tick }) => <b className="number">{secondsText(tick)}&nbsp;s</b>;
+function Cause({ cause, rules }: { readonly cause: NonNullable<Difference['cause']>; readonly rules: string }) {
+  const { at, node, what, values, step } = cause;
+  const instant = <Instant tick={at} />;
+  const field = t(HIDDEN_FIELDS[what]);
+  const [here, there] = values.map(hiddenValueText);
+  return (
+    <p>
+      {rich`Its cause is earlier, at ${instant}: from then on, ${node}’s ${field} is <b>${here}</b> in this run, but <b>${there}</b> by ${rules}.`}{' '}
+      <OpenMoment cursor={{ step }} />
+    </p>
+  );
+}
+
+const Instant = ({ tick }: { readonly tick: Tick }) => <b className="number">{unitsKept(`${secondsText(tick)} s`)}</b>;
 
 /** Shows the page's run at this moment. */
 function OpenMoment({ cursor }: { readonly cursor: Cursor }) {
@@ -88,9 +101,5 @@ function OpenMoment({ cursor }: { readonly cursor: Cursor }) {
     openDialog(null);
     void session.seek(cursor);
   };
-  return (
-    <button type="button" className="text-button" onClick={open}>
-      Open this moment
-    </button>
-  );
+  return <button type="button" className="text-button" onClick={open}>{t`Open this moment`}</button>;
 }

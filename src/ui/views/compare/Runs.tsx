@@ -5,8 +5,10 @@ import { useStore } from 'zustand';
 import type { Tick } from '../../../model/ids.ts';
 import { serversOf, type World } from '../../../model/world.ts';
 import { sentencesOf } from '../../../translations/spacing.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Difference } from '../../../wire/protocol.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { violationText } from '../../../wording/violation.ts';
@@ -62,13 +64,13 @@ function told({ world, shownAt }: PageState, difference: Difference | null, offs
   const [event, other] = [difference.runs[offset]?.event, difference.runs[1 - offset]?.event];
   if (event) return plain(sentence(event));
   if (world.ghost.violations.at(-1)?.at === now) return headline(world, now);
-  return other ? 'What happens in the other run doesn’t happen here.' : 'Nothing happens.';
+  return other ? t`What happens in the other run doesn’t happen here.` : t`Nothing happens.`;
 }
 
 /** The name of a broken rule means little to a learner, so what has happened comes with it. */
 function headline(world: World, now: Tick): string {
   const { title, violation } = situation(world, now);
-  return violation ? `${title} ${sentencesOf(violationText(violation))[0] ?? ''}` : title;
+  return sentences(title, violation && sentencesOf(violationText(violation))[0]);
 }
 
 interface RunProps {
@@ -91,7 +93,7 @@ function Run({ title, store, shown, textOf }: RunProps) {
       {/* Only to look at: what can be done on a stage is done to the page's run. */}
       <div className="compare-stage" inert>
         <StoreContext value={store}>
-          {shown !== 'logs' && <Slot name="The stage" view={Stage} />}
+          {shown !== 'logs' && <Slot name={t`The stage`} view={Stage} />}
           {shown !== 'servers' && world && (
             <div className="compare-logs" style={{ '--rows': serversOf(world).length } as CSSProperties}>
               <Suspense fallback={null}>
@@ -118,7 +120,7 @@ export function Clock(props: Omit<Props, 'titles'> & { readonly playButton?: Ref
         ref={playButton}
         type="button"
         className="button icon solid"
-        aria-label={isPlaying ? 'Pause' : 'Play'}
+        aria-label={isPlaying ? t`Pause` : t`Play`}
         onClick={() => void comparison.togglePlay()}
       >
         <Sign aria-hidden fill="currentColor" />
@@ -126,8 +128,8 @@ export function Clock(props: Omit<Props, 'titles'> & { readonly playButton?: Ref
       <div className="compare-time" style={{ '--at': (difference?.at ?? 0) / end } as CSSProperties}>
         <input
           type="range"
-          aria-label="Time, in milliseconds"
-          aria-valuetext={`${secondsText(shownAt)} seconds`}
+          aria-label={t`Time, in milliseconds`}
+          aria-valuetext={t`${secondsText(shownAt)} seconds`}
           min={0}
           max={end}
           value={Math.floor(shownAt)}
@@ -137,14 +139,18 @@ export function Clock(props: Omit<Props, 'titles'> & { readonly playButton?: Ref
       </div>
       <span className="number">{secondsText(shownAt)} s</span>
       {difference && (
-        <button type="button" className="button" onClick={() => void comparison.showDifference(difference)}>
-          First difference
-        </button>
+        <button
+          type="button"
+          className="button"
+          onClick={() => void comparison.showDifference(difference)}
+        >{t`First difference`}</button>
       )}
       {brokenAt !== null && (
-        <button type="button" className="button" onClick={() => void comparison.seekTick(brokenAt)}>
-          What it breaks
-        </button>
+        <button
+          type="button"
+          className="button"
+          onClick={() => void comparison.seekTick(brokenAt)}
+        >{t`What it breaks`}</button>
       )}
     </div>
   );

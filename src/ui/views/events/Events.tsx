@@ -3,6 +3,7 @@
 import { ListFilter } from 'lucide-react';
 import { type KeyboardEvent, memo, type ReactNode, useCallback, useId, useRef, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
+import { t } from '../../../translations/translate.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption } from '../../../wording/caption.ts';
 import { spanText, type TextSpan } from '../../../wording/richText.ts';
@@ -64,16 +65,16 @@ export default function Events() {
   );
 
   return (
-    <section className="panel events" aria-label="Events" ref={panel}>
+    <section className="panel events" aria-label={t`Events`} ref={panel}>
       <header className="events-head">
-        <h2>Events</h2>
-        <p>Pick one to see why</p>
+        <h2>{t`Events`}</h2>
+        <p>{t`Pick one to see why`}</p>
         <Filter topics={topics} onChange={setTopics} />
       </header>
       {shown.length === 0 ? (
         <p className="empty">
-          {!hasEarlier && (topics === FIRST_TOPICS ? 'Nothing has happened yet.' : 'No events of this kind yet.')}
-          {hasEarlier && 'No events of this kind lately. Go back in time to see earlier ones.'}
+          {!hasEarlier && (topics === FIRST_TOPICS ? t`Nothing has happened yet.` : t`No events of this kind yet.`)}
+          {hasEarlier && t`No events of this kind lately. Go back in time to see earlier ones.`}
         </p>
       ) : (
         <EventRows onScroll={onScroll} areNewest={oldest === null && first > 0}>
@@ -81,9 +82,7 @@ export default function Events() {
             <EventRow key={`${event.step}.${event.n}`} event={event} count={count} selected={isOf(selected, event)} />
           ))}
           {first === 0 && hasEarlier && (
-            <p className="empty" aria-hidden>
-              Earlier events aren’t listed here. Go back in time to see them.
-            </p>
+            <p className="empty" aria-hidden>{t`Earlier events aren’t listed here. Go back in time to see them.`}</p>
           )}
         </EventRows>
       )}
@@ -104,7 +103,7 @@ function EventRows(props: {
     <div
       className="event-rows"
       role="listbox"
-      aria-label="Events, newest first"
+      aria-label={t`Events, newest first`}
       tabIndex={0}
       onScroll={props.onScroll}
       onKeyDown={walk}
@@ -150,12 +149,12 @@ const EventRow = memo(function EventRow(props: {
         choose();
       }}
     >
-      <time className="event-time number" title={`Step ${countText(step)}`}>
+      <time className="event-time number" title={t`Step ${countText(step)}`}>
         {secondsText(at)}
       </time>
       <span>
         {sentence(event).text.map(plainSpan)}
-        {count > 1 ? <span className="event-count"> {count - 1} more like this.</span> : null}
+        {count > 1 ? <span className="event-count"> {t`${count - 1} more like this.`}</span> : null}
       </span>
     </div>
   );
@@ -178,21 +177,21 @@ function Filter(props: { readonly topics: readonly Topic[]; readonly onChange: (
       <button
         type="button"
         className="button bare small icon"
-        aria-label="Filter events"
-        title="Filter events"
+        aria-label={t`Filter events`}
+        title={t`Filter events`}
         popoverTarget={menuId}
       >
         <ListFilter aria-hidden />
       </button>
-      <fieldset id={menuId} popover="auto" className="menu topics" aria-label="Kinds of event">
+      <fieldset id={menuId} popover="auto" className="menu topics" aria-label={t`Kinds of event`}>
         {offered.map(({ id, label, about }) => (
-          <label key={id} className="menu-item" title={about}>
+          <label key={id} className="menu-item" title={t(about)}>
             <input
               type="checkbox"
               checked={topics.includes(id)}
               onChange={({ target }) => onChange(target.checked ? [...topics, id] : topics.filter((one) => one !== id))}
             />
-            {label}
+            {t(label)}
           </label>
         ))}
         <hr className="menu-line" />
@@ -201,7 +200,7 @@ function Filter(props: { readonly topics: readonly Topic[]; readonly onChange: (
           className="menu-item"
           onClick={() => onChange(isAll ? FIRST_TOPICS : TOPICS.map(({ id }) => id))}
         >
-          {isAll ? 'Show only the important events' : 'Show all events'}
+          {isAll ? t`Show only the important events` : t`Show all events`}
         </button>
       </fieldset>
     </>

@@ -4,6 +4,8 @@ import type { Op } from '../../../model/kv.ts';
 import type { AppendEntriesReply } from '../../../model/raft.ts';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
+import { entriesOf } from '../../../translations/catalogue.ts';
+import { withTranslation } from '../../../translations/translate.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { entry, envelope } from '../../sampleWorld.fixture.ts';
 import {
@@ -158,6 +160,15 @@ describe('the listing', () => {
     expect(eventsOf(listEvents(EMPTY_LISTING, events, FIRST_TOPICS))).toEqual([down, events[2]]);
     const later = { ...note(telling), at: 20 };
     expect(eventsOf(listEvents(EMPTY_LISTING, [down, later], FIRST_TOPICS))).toEqual([down, later]);
+  });
+  it('leaves such a caption out whether it is in English or in the reader’s language', () => {
+    const down = crash();
+    const events = [down, event({ type: 'NoteShown', text: plain(sentence(down)), line: 1 })];
+    const texts = entriesOf([{ events: { '{node} **crashes**.': '{node} **崩溃了**。' } }]);
+    withTranslation({ language: 'zh-Hans', texts, scenarios: new Map() }, () => {
+      events.push(event({ type: 'NoteShown', text: 'n1 崩溃了。', line: 2 }));
+      expect(eventsOf(listEvents(EMPTY_LISTING, events, FIRST_TOPICS))).toEqual([down]);
+    });
   });
   it('says that it was the script that crashed a server, once the user has given a command', () => {
     const command = (line: number) =>

@@ -5,6 +5,7 @@ import type { Event } from '../../../model/event.ts';
 import { isHeartbeat } from '../../../model/messageTraits.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { isShardOp } from '../../../model/shard.ts';
+import { inEnglish, later } from '../../../translations/translate.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 
 /** A line of the list: an event, and how often it or one like it has happened. */
@@ -49,11 +50,15 @@ function repeatOf(event: Event, topics: readonly Topic[]): string | null {
   }
 }
 
-/** Whether a caption says what is already listed for its instant. Scenarios from the search for bugs tell their steps that way. */
+/**
+ * Whether a caption says what is already listed for its instant. Scenarios from the search for bugs tell their steps that way.
+ * Their captions are in the language of whoever searched, so English is tried, too.
+ */
 function isSaid(event: Event, rows: readonly Row[]): boolean {
   if (event.type !== 'NoteShown') return false;
   const now = rows.slice(rows.findLastIndex((row) => row.event.at < event.at) + 1);
-  return now.some((row) => plain(sentence(row.event)).includes(event.text));
+  const isAmongRows = () => now.some((row) => plain(sentence(row.event)).includes(event.text));
+  return isAmongRows() || inEnglish(isAmongRows);
 }
 
 /** The rows, and after them the events; repeats are counted. */
@@ -146,21 +151,25 @@ export function rowFor(key: string, here: number, rows: number): number | null {
 
 /** The interests, in the order of the filter. */
 export const TOPICS = [
-  { id: 'elections', label: 'Elections', about: 'Candidates, votes, terms, leaders' },
-  { id: 'replication', label: 'Replication', about: 'Entries, commits, snapshots' },
-  { id: 'clients', label: 'Clients', about: 'Requests and their answers' },
+  { id: 'elections', label: later`Elections`, about: later`Candidates, votes, terms, leaders` },
+  { id: 'replication', label: later`Replication`, about: later`Entries, commits, snapshots` },
+  { id: 'clients', label: later`Clients`, about: later`Requests and their answers` },
   {
     id: 'shards',
-    label: 'Shards',
-    about: 'New configurations, and shards that move',
+    label: later`Shards`,
+    about: later`New configurations, and shards that move`,
   },
-  { id: 'tasks', label: 'Tasks', about: 'MapReduce tasks and files' },
-  { id: 'faults', label: 'Faults', about: 'Crashes, cuts, lost messages, commands' },
-  { id: 'details', label: 'Each vote and copy', about: 'What every single server does for an election or an entry' },
-  { id: 'messages', label: 'Messages', about: 'Every message sent and delivered' },
-  { id: 'machinery', label: 'Timers and disk', about: 'Timers that fired, disk writes that finished' },
-  { id: 'printed', label: 'Printed lines', about: 'What the recorded program printed' },
-  { id: 'heartbeats', label: 'Heartbeats', about: 'AppendEntries without entries, and the replies' },
+  { id: 'tasks', label: later`Tasks`, about: later`MapReduce tasks and files` },
+  { id: 'faults', label: later`Faults`, about: later`Crashes, cuts, lost messages, commands` },
+  {
+    id: 'details',
+    label: later`Each vote and copy`,
+    about: later`What every single server does for an election or an entry`,
+  },
+  { id: 'messages', label: later`Messages`, about: later`Every message sent and delivered` },
+  { id: 'machinery', label: later`Timers and disk`, about: later`Timers that fired, disk writes that finished` },
+  { id: 'printed', label: later`Printed lines`, about: later`What the recorded program printed` },
+  { id: 'heartbeats', label: later`Heartbeats`, about: later`AppendEntries without entries, and the replies` },
 ] as const;
 
 /** One interest; `always` is for what nobody may miss: captions, failures, broken invariants. `never`: said twice otherwise. */

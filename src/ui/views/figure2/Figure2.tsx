@@ -2,6 +2,7 @@
 // moment at which it applies.
 import { useEffect, useRef } from 'react';
 import type { Event } from '../../../model/event.ts';
+import { t } from '../../../translations/translate.ts';
 import { FIGURE2, FIGURE2_STATE, lineIn } from '../../../wording/figure2.ts';
 import { meaningOf } from '../../../wording/glossary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
@@ -27,7 +28,8 @@ const selectLast = ({ events }: PageState): Event | null => {
 
 /** Where and when: `n3, 0.492 s`. It may be some steps ago. */
 function placeText(event: Event): string {
-  return `${'node' in event && event.node !== null ? `${event.node}, ` : ''}${secondsText(event.at)} s`;
+  const time = `${secondsText(event.at)} s`;
+  return 'node' in event && event.node !== null ? t`${event.node}, ${time}` : time;
 }
 
 /** The tab "Figure 2". */
@@ -42,20 +44,20 @@ export default function Figure2() {
   }, [last]);
   return (
     <div className="figure2" ref={list}>
-      {isPlay && <ActionButton action={EDIT_RULE} className="button small" label="Change a rule in JavaScript" />}
+      {isPlay && <ActionButton action={EDIT_RULE} className="button small" label={t`Change a rule in JavaScript`} />}
       {FIGURE2.map(({ title, lines }) => (
-        <section key={title}>
-          <h3 className="heading">{title}</h3>
+        <section key={t(title)}>
+          <h3 className="heading">{t(title)}</h3>
           <ul>
             {lines.map(({ id, text }) => (
               <li key={id}>
                 <button
                   type="button"
-                  title="Go to the next moment at which this applies"
+                  title={t`Go to the next moment at which this applies`}
                   aria-current={id === last ? 'step' : undefined}
                   onClick={() => void session.jumpToLine(id)}
                 >
-                  {text}
+                  {t(text)}
                   {event && id === last && <span className="figure2-place"> {placeText(event)}</span>}
                 </button>
               </li>
@@ -64,8 +66,8 @@ export default function Figure2() {
         </section>
       ))}
       {FIGURE2_STATE.map(({ title, fields }) => (
-        <section key={title}>
-          <h3 className="heading">{title}</h3>
+        <section key={t(title)}>
+          <h3 className="heading">{t(title)}</h3>
           <dl>
             {fields.map((field) => (
               <div key={field}>

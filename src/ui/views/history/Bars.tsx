@@ -2,6 +2,7 @@
 import { type CSSProperties, Fragment, type KeyboardEvent as ReactKeyboardEvent, useMemo } from 'react';
 import { at } from '../../../model/list.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { type Bar, type HistoryLayout, visibleBars } from './layout.ts';
@@ -71,6 +72,7 @@ export function Bars(props: BarsProps) {
         const operation = at(operations, offset);
         if (!operation) return null;
         const rank = order?.get(offset);
+        const call = callText(operation);
         return (
           <button
             key={offset}
@@ -82,7 +84,7 @@ export function Bars(props: BarsProps) {
             data-illegal={piece.includes(offset)}
             data-ordered={rank !== undefined}
             aria-pressed={chosen === offset}
-            aria-label={`${callText(operation)}${piece.includes(offset) ? ', contradicts other answers' : ''}`}
+            aria-label={piece.includes(offset) ? t`${call}, contradicts other answers` : call}
             tabIndex={offset === active ? 0 : -1}
             style={place({ '--x': `${bar.x}px`, '--end': `${bar.end}px`, '--lane': bar.lane })}
             onClick={() => onPick(offset)}

@@ -16,9 +16,11 @@ import { keyOf } from '../../../model/kv.ts';
 import { at, toArray } from '../../../model/list.ts';
 import type { Operation } from '../../../model/operation.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { span } from '../../../wording/amounts.ts';
 import { opPhrase, outcomeText } from '../../../wording/op.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { hasLostAll } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { inspect } from '../../actions/inspect.ts';
@@ -69,13 +71,13 @@ function Story({ world }: { readonly world: World }) {
     return (
       <p className="empty">
         {hasClients
-          ? `No requests yet.${world.ghost.services ? '' : ' Send some in the Clients tab.'}`
-          : 'There’s no client in this run.'}
+          ? sentences(t`No requests yet.`, !world.ghost.services && t`Send some in the Clients tab.`)
+          : t`There’s no client in this run.`}
       </p>
     );
   }
   return (
-    <section className="story" aria-label="History">
+    <section className="story" aria-label={t`History`}>
       <header className="story-head">
         <Verdict judgement={judgement} operations={operations} />
         {chosen === null ? null : <Chosen offset={chosen} world={world} onLead={lead(chosen)} />}
@@ -119,10 +121,10 @@ function Chosen({ offset, world, onLead }: ChosenProps) {
   const entry = entryOf(world, operation);
   const noEntry =
     op.type === 'get'
-      ? 'No log has an entry for this request. It may have been compacted'
-      : 'No log has an entry for this request at this moment';
+      ? t`No log has an entry for this request. It may have been compacted`
+      : t`No log has an entry for this request at this moment`;
   return (
-    <div className="story-chosen" role="toolbar" aria-label="Selected request">
+    <div className="story-chosen" role="toolbar" aria-label={t`Selected request`}>
       <p>
         <b>{clerk}</b> <code>{opPhrase(op)}</code>
       </p>
@@ -130,26 +132,22 @@ function Chosen({ offset, world, onLead }: ChosenProps) {
         type="button"
         className="button small"
         onClick={() => void session.seek({ step: returnedStep ?? calledStep })}
-      >
-        Go to this moment
-      </button>
+      >{t`Go to this moment`}</button>
       <button
         type="button"
         className="button small"
         aria-disabled={entry === null}
-        title={entry === null ? noEntry : `Index ${entry.index} in the log of ${entry.node}`}
+        title={entry === null ? noEntry : t`Index ${entry.index} in the log of ${entry.node}`}
         onClick={() => entry && onLead({ kind: 'entry', ...entry })}
-      >
-        Log entry
-      </button>
+      >{t`Log entry`}</button>
       <button
         type="button"
         className="button small"
         aria-disabled={server === null}
-        title={server === null ? 'No server has answered' : 'The server that answered'}
+        title={server === null ? t`No server has answered` : t`The server that answered`}
         onClick={() => server && onLead({ kind: 'node', id: server })}
       >
-        {server ?? 'No answer'}
+        {server ?? t`No answer [as to a client]`}
       </button>
     </div>
   );
@@ -193,16 +191,16 @@ function Tip({ offset, operations, judgement, scroll }: TipProps) {
       </p>
       <p>{answerText(operation)}</p>
       {values ? <code>{aroundText(key, values)}</code> : null}
-      {isLeftOut ? <p>This answer contradicts the others.</p> : null}
+      {isLeftOut ? <p>{t`This answer contradicts the others.`}</p> : null}
     </div>,
     document.body,
   );
 }
 
 function answerText({ op, calledAt, returnedAt, result, server }: Operation): string {
-  if (returnedAt === null || result === null) return `sent at ${secondsText(calledAt)} s, no answer yet`;
-  const by = server === null ? '' : ` · ${server}`;
-  return `${outcomeText(op, result)}${by} · ${secondsText(calledAt)} to ${secondsText(returnedAt)} s, ${span(returnedAt - calledAt)}`;
+  if (returnedAt === null || result === null) return t`sent at ${secondsText(calledAt)} s, no answer yet`;
+  const times = t`${secondsText(calledAt)} to ${secondsText(returnedAt)} s, ${span(returnedAt - calledAt)}`;
+  return [outcomeText(op, result), ...(server === null ? [] : [server]), times].join(' · ');
 }
 
 // Whether one order of all calls explains their answers; where none does, the way to the moment at which that was so first.
@@ -226,14 +224,18 @@ function Verdict({ judgement, operations }: VerdictProps) {
         <CircleQuestionMark aria-hidden="true" />
       )}
       <p>
-        {verdictText(judgement, operations)}
-        {verdict === 'illegal' && isEmptied ? ' All data was lost when the last group left.' : null}
+        {sentences(
+          verdictText(judgement, operations),
+          verdict === 'illegal' && isEmptied && t`All data was lost when the last group left.`,
+        )}
       </p>
       {judgement?.verdict === 'illegal' ? (
         <>
-          <button type="button" className="button small" onClick={() => jump(judgement.piece, judgement.at)}>
-            Go to the first error
-          </button>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => jump(judgement.piece, judgement.at)}
+          >{t`Go to the first error`}</button>
           <Piece offsets={judgement.piece} operations={operations} />
         </>
       ) : null}
@@ -265,7 +267,7 @@ function Piece({
           key={offset}
           type="button"
           className="button small quiet"
-          aria-label={`Go to ${callText(operation)}`}
+          aria-label={t`Go to ${callText(operation)} [as request]`}
           title={callText(operation)}
           onClick={() => select({ kind: 'operation', offset })}
         >

@@ -5,11 +5,15 @@ import { firstWhere } from '../../../model/firstWhere.ts';
 import type { NodeId, StepIndex, Tick } from '../../../model/ids.ts';
 import { keyOf } from '../../../model/kv.ts';
 import type { Operation } from '../../../model/operation.ts';
+import { perLanguage } from '../../../translations/translate.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { type BarText, barText } from './text.ts';
 
 /** Lengths in CSS px at the usual root font size. */
-const CHARACTER = 7.2;
+const FONT_SIZE = 12;
+/** Three letters. */
+const SHORTEST_TEXT = 21.6;
 const PADDING = 18;
 /** Between two bars of a lane. */
 const BETWEEN = 5;
@@ -55,10 +59,8 @@ export function layoutHistory(operations: readonly Operation[], unit = 1): Histo
   const keys = new Set(operations.map(({ op }) => keyOf(op)));
   const toneOf = new Map([...keys].map((key, i) => [key, i % TONES]));
   const lane = Int32Array.from(operations, ({ clerk }) => laneOf.get(clerk) ?? 0);
-  const texts = operations.map(textOf);
-  const width = Float64Array.from(texts, ({ op, answer }) => {
-    return (Math.max(3, op.length + answer.length) * CHARACTER + PADDING) * unit;
-  });
+  const labels = operations.map(labelOf);
+  const width = Float64Array.from(labels, (label) => (Math.max(SHORTEST_TEXT, label.width) + PADDING) * unit);
   const start = new Float64Array(size);
   const end = new Float64Array(size).fill(-1);
   /** Where the next bar of each lane may begin. */
@@ -102,23 +104,29 @@ export function layoutHistory(operations: readonly Operation[], unit = 1): Histo
       x: start[i] as number,
       end: drawn,
       isOpen,
-      text: texts[i] as BarText,
+      text: (labels[i] as Label).text,
       tone: toneOf.get(keyOf(op)) ?? 0,
     };
   });
   return { bars, lanes, width: right + BETWEEN * unit, ticks, reach };
 }
 
-/** Operations are shared from moment to moment, and so are their texts. */
-const known = new WeakMap<Operation, BarText>();
+interface Label {
+  readonly text: BarText;
+  readonly width: number;
+}
 
-function textOf(operation: Operation): BarText {
-  let text = known.get(operation);
-  if (text === undefined) {
-    text = barText(operation);
-    known.set(operation, text);
+/** Operations are shared from moment to moment, and so are their labels. */
+const known = perLanguage(() => new WeakMap<Operation, Label>());
+
+function labelOf(operation: Operation): Label {
+  let label = known().get(operation);
+  if (label === undefined) {
+    const text = barText(operation);
+    label = { text, width: textWidth(text.op + text.answer, FONT_SIZE, { font: 'code' }) };
+    known().set(operation, label);
   }
-  return text;
+  return label;
 }
 
 /** Visits the places of the axis: all that returns at one step, then all that is called at it, as the judge has it. */

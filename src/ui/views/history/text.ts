@@ -5,10 +5,12 @@ import { isUnanswered } from '../../../model/kvState.ts';
 import { at, type List, last, toArray } from '../../../model/list.ts';
 import type { Operation } from '../../../model/operation.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Judgement } from '../../../wire/protocol.ts';
 import { span } from '../../../wording/amounts.ts';
 import { mismatchText } from '../../../wording/mismatch.ts';
 import { opText, resultText } from '../../../wording/op.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 
 /** What stands in a bar: the op and, where there is something to tell, the answer. */
@@ -40,38 +42,45 @@ export function barText({ op, result }: Operation): BarText {
 
 /** A call in a sentence, for screen readers and above its picture: `c1: get x, answered old by n1 after 40 ms`. */
 export function callText({ clerk, op, calledAt, returnedAt, result, server }: Operation): string {
-  const call = `${clerk}: ${short(opText(op))}, sent at ${secondsText(calledAt)} s`;
-  if (returnedAt === null || result === null) return `${call}, no answer yet`;
-  if (isUnanswered(result))
-    return `${call}, ended with ${shortValue(resultText(op, result))} after ${span(returnedAt - calledAt)}`;
-  const by = server === null ? '' : ` by ${server}`;
-  return `${call}, answered ${shortValue(resultText(op, result))}${by} after ${span(returnedAt - calledAt)}`;
+  const request = short(opText(op));
+  const time = secondsText(calledAt);
+  if (returnedAt === null || result === null) return t`${clerk}: ${request}, sent at ${time} s, no answer yet`;
+  const answer = shortValue(resultText(op, result));
+  const took = span(returnedAt - calledAt);
+  if (isUnanswered(result)) return t`${clerk}: ${request}, sent at ${time} s, ended with ${answer} after ${took}`;
+  return server === null
+    ? t`${clerk}: ${request}, sent at ${time} s, answered ${answer} after ${took}`
+    : t`${clerk}: ${request}, sent at ${time} s, answered ${answer} by ${server} after ${took}`;
 }
 
 /** A verdict in a sentence. A request that is still waiting has no answer to speak of. */
 export function verdictText(judgement: Judgement | null, operations: List<Operation>): string {
-  if (operations.size === 0) return 'No requests yet.';
-  if (judgement === null) return 'Checking…';
+  if (operations.size === 0) return t`No requests yet.`;
+  if (judgement === null) return t`Checking…`;
   switch (judgement.verdict) {
     case 'linearizable': {
       const answers = toArray(operations).filter(isAnswered).length;
-      if (answers === 0) return 'No answers yet.';
-      return answers === 1
-        ? 'Linearizable: the only answer so far could have come from a single store.'
-        : `Linearizable: ${answers === 2 ? 'both answers' : `all ${answers} answers`} could have come from a single store.`;
+      if (answers === 0) return t`No answers yet.`;
+      if (answers === 1) return t`Linearizable: the only answer so far could have come from a single store.`;
+      return answers === 2
+        ? t`Linearizable: both answers could have come from a single store.`
+        : t`Linearizable: all ${answers} answers could have come from a single store.`;
     }
     case 'illegal': {
       const calls = judgement.piece.map((offset) => at(operations, offset)).filter(isAnswered);
       const [only] = calls;
       // The answer to an append has the old value, which is told nowhere else.
       if (calls.length === 1 && only?.op.type === 'append' && only.result?.value)
-        return `Not linearizable: the answer says that ${only.op.key} was ${shortValue(only.result.value)} before, which can’t be.`;
+        return t`Not linearizable: the answer says that ${only.op.key} was ${shortValue(only.result.value)} before, which can’t be.`;
       return calls.length === 1
-        ? 'Not linearizable: a single store could never give this answer.'
-        : `Not linearizable: these ${calls.length} answers contradict each other.`;
+        ? t`Not linearizable: a single store could never give this answer.`
+        : t`Not linearizable: these ${calls.length} answers contradict each other.`;
     }
     case 'unknown':
-      return `Unknown. ${judgement.failure ?? mismatchText({ code: 'too-many-orders', key: judgement.key, budget: judgement.budget })}`;
+      return sentences(
+        t`Unknown.`,
+        judgement.failure ?? mismatchText({ code: 'too-many-orders', key: judgement.key, budget: judgement.budget }),
+      );
   }
 }
 
@@ -135,8 +144,9 @@ function valueAfter({ op, result }: Operation, before: string | null): string | 
 
 /** `x: old → new`, `x: still old`; values cut short. */
 export function aroundText(key: string, { before, after }: Around): string {
-  const told = (value: string | null) => (value === null ? 'none' : shortValue(value === '' ? '""' : value));
-  return before === after ? `${key} stays ${told(after)}` : `${key}: ${told(before)} → ${told(after)}`;
+  const told = (value: string | null) =>
+    value === null ? t`none [as value]` : shortValue(value === '' ? '""' : value);
+  return before === after ? t`${key} stays ${told(after)}` : `${key}: ${told(before)} → ${told(after)}`;
 }
 
 /** An entry of a log: whose, and where. */

@@ -1,6 +1,7 @@
 // The most useful actions for what's selected, and a button for the menu of all others.
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { keyOf } from '../../actions/registry.ts';
 import {
@@ -40,7 +41,7 @@ export function ActionRow({ target, ids }: { readonly target: Target; readonly i
       </div>
       {menu.length > 1 ? <MoreButton target={target} /> : null}
       <p className="refusal" role="status">
-        {reason === null ? '' : `Not available: ${reason}.`}
+        {reason === null ? '' : t`Not available: ${reason}.`}
       </p>
     </div>
   );
@@ -55,7 +56,7 @@ function TargetButton(props: { readonly action: OfferedAction; readonly onClick:
       type="button"
       className="button small"
       aria-disabled={unavailable !== null}
-      title={`${unavailable === null ? about : `Not available: ${unavailable}.`}${key ? `  ${keyText(key)}` : ''}`}
+      title={`${unavailable === null ? about : t`Not available: ${unavailable}.`}${key ? `  ${keyText(key)}` : ''}`}
       onClick={() => {
         onClick();
         if (unavailable === null) void session.perform(command);
@@ -76,8 +77,8 @@ function MoreButton({ target }: { readonly target: Target }) {
       type="button"
       className="button small icon"
       aria-haspopup="menu"
-      aria-label={`All actions for ${targetName(target)}`}
-      title="More actions"
+      aria-label={t`All actions for ${targetName(target)}`}
+      title={t`More actions`}
       onClick={open}
     >
       <Ellipsis aria-hidden="true" />

@@ -4,6 +4,7 @@ import type { CoordinatorNode, JobNode, StoreNode, WorkerNode } from '../../../m
 import type { leaseOf } from '../../../model/lease.ts';
 import { taskName } from '../../../model/mapreduce.ts';
 import type { ClerkNode, Node, ServerNode } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { until } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';
 import { type PageState, usePage } from '../../store/store.ts';
@@ -36,8 +37,8 @@ export function Countdowns({
 }
 
 function leaseDue({ armedAt, firesAt }: NonNullable<ReturnType<typeof leaseOf>>): Due {
-  const about = 'Until then, no other server can be elected, so it answers reads at once';
-  return { label: 'lease ends', from: armedAt, at: firesAt, about, isOutside: true };
+  const about = t`Until then, no other server can be elected, so it answers reads at once`;
+  return { label: t`lease ends`, from: armedAt, at: firesAt, about, isOutside: true };
 }
 
 /** Time goes on while a process is paused, but it does nothing before it resumes. Its disk and its lease don't need it. */
@@ -48,7 +49,7 @@ function Countdown({ due, now, isPaused }: { readonly due: Due; readonly now: nu
       <dt title={due.about}>{due.label}</dt>
       <dd className="countdown">
         <span className="countdown-text">
-          {isPaused && !due.isOutside ? 'not before it resumes' : until(due.at, now)}
+          {isPaused && !due.isOutside ? t`not before it resumes` : until(due.at, now)}
         </span>
         <span className="countdown-track" aria-hidden="true">
           <span className="countdown-left" style={{ transform: `scaleX(${left})` }} />
@@ -94,41 +95,41 @@ function dueOnServer({ raft, electionTimer, heartbeatTimer, mover, disk, bugs }:
   const due: Due[] = [];
   if (electionTimer) {
     due.push({
-      label: 'election timer',
+      label: t`election timer`,
       from: Math.min(electionTimer.armedAt, electionTimer.firesAt - longest),
       at: electionTimer.firesAt,
       about:
         raft.role.kind === 'leader'
           ? raft.role.transferTo === undefined
-            ? 'Then it checks whether a majority still answers'
-            : `If ${raft.role.transferTo} hasn’t taken over by then, it gives up handing over`
-          : 'If it hears from no leader by then, it starts an election',
+            ? t`Then it checks whether a majority still answers`
+            : t`If ${raft.role.transferTo} hasn’t taken over by then, it gives up handing over`
+          : t`If it hears from no leader by then, it starts an election`,
     });
   }
   // With this bug, nothing is sent while the disk is writing.
   const isHeldBack = bugs.includes('block-on-fsync') && (disk.writing?.doneAt ?? 0) > (heartbeatTimer?.firesAt ?? 0);
   if (heartbeatTimer && !isHeldBack) {
     due.push({
-      label: 'heartbeat',
+      label: t`heartbeat`,
       from: heartbeatTimer.armedAt,
       at: heartbeatTimer.firesAt,
-      about: 'Then it sends the next heartbeat to its followers',
+      about: t`Then it sends the next heartbeat to its followers`,
     });
   }
   if (mover?.timer) {
     due.push({
-      label: 'shard check',
+      label: t`shard check`,
       from: mover.timer.armedAt,
       at: mover.timer.firesAt,
-      about: 'Then it asks for the next configuration and resends shards that have to move',
+      about: t`Then it asks for the next configuration and resends shards that have to move`,
     });
   }
   if (disk.writing) {
     due.push({
-      label: 'disk write',
+      label: t`disk write`,
       from: disk.writing.startedAt,
       at: disk.writing.doneAt,
-      about: disk.next ? 'Then the data is on disk. Another write is waiting' : 'Then the data is on disk',
+      about: disk.next ? t`Then the data is on disk. Another write is waiting` : t`Then the data is on disk`,
       isOutside: true,
     });
   }
@@ -139,17 +140,17 @@ function dueOnClerk({ retryTimer, loadTimer }: ClerkNode): Due[] {
   const due: Due[] = [];
   if (retryTimer)
     due.push({
-      label: 'retry',
+      label: t`retry`,
       from: retryTimer.armedAt,
       at: retryTimer.firesAt,
-      about: 'If there’s no answer by then, it tries the next server',
+      about: t`If there’s no answer by then, it tries the next server`,
     });
   if (loadTimer)
     due.push({
-      label: 'next request',
+      label: t`next request`,
       from: loadTimer.armedAt,
       at: loadTimer.firesAt,
-      about: 'Then it sends the next request of its load',
+      about: t`Then it sends the next request of its load`,
     });
   return due;
 }
@@ -182,16 +183,16 @@ function dueOnCoordinator({ watches, job, endTimer }: CoordinatorNode): Due[] {
         label,
         from: timer.armedAt,
         at: timer.firesAt,
-        about: 'If there’s no result by then, another worker gets the task',
+        about: t`If there’s no result by then, another worker gets the task`,
       },
     ];
   });
   if (endTimer)
     due.push({
-      label: 'exit',
+      label: t`exit [as timer]`,
       from: endTimer.armedAt,
       at: endTimer.firesAt,
-      about: 'Until then, it tells workers that the job is done',
+      about: t`Until then, it tells workers that the job is done`,
     });
   return due;
 }
@@ -200,17 +201,17 @@ function dueOnWorker({ runTimer, retryTimer, request }: WorkerNode): Due[] {
   const due: Due[] = [];
   if (runTimer) {
     due.push({
-      label: 'task ends',
+      label: t`task ends`,
       from: runTimer.armedAt,
       at: runTimer.firesAt,
-      about: 'Then its output is ready',
+      about: t`Then its output is ready`,
     });
   }
   if (retryTimer) {
     const about = request
-      ? 'If there’s no answer by then, it sends the request again'
-      : 'Then it asks for a task again';
-    due.push({ label: 'retry', from: retryTimer.armedAt, at: retryTimer.firesAt, about });
+      ? t`If there’s no answer by then, it sends the request again`
+      : t`Then it asks for a task again`;
+    due.push({ label: t`retry`, from: retryTimer.armedAt, at: retryTimer.firesAt, about });
   }
   return due;
 }
@@ -220,6 +221,6 @@ function dueOnStore({ work }: StoreNode): Due[] {
     label: `${messageName(message)}, ${from}`,
     from: startedAt,
     at: doneAt,
-    about: 'Then the store answers',
+    about: t`Then the store answers`,
   }));
 }

@@ -1,4 +1,6 @@
 // A log entry: its operation, which servers have it, and whether it's committed.
+
+import type { ReactNode } from 'react';
 import { committedAt } from '../../../model/ghost.ts';
 import { groupMembers } from '../../../model/group.ts';
 import type { GroupId, LogIndex } from '../../../model/ids.ts';
@@ -7,9 +9,12 @@ import { indexOnDisk } from '../../../model/onDisk.ts';
 import type { Entry } from '../../../model/raft.ts';
 import { sameEntry } from '../../../model/sameEntry.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes } from '../../../wording/amounts.ts';
 import { leaderWithout } from '../../../wording/lostEntries.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { session } from '../../session/pageSession.ts';
+import { rich, richWith } from '../../widgets/Rich.tsx';
 import { Mention } from '../../widgets/SentenceText.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { FactList, fact, Head, Section } from './Facts.tsx';
@@ -30,38 +35,28 @@ export function EntryPanel({
     const compacted = server?.kind === 'server' && index <= server.raft.log.base;
     return (
       <>
-        <Head name={`Index ${index}`} phrase={`in the log of ${node}`} />
+        <Head name={t`Index ${index}`} phrase={t`in the log of ${node}`} />
         <p className="secondary">
-          {compacted ? `A snapshot has replaced this entry on ${node}.` : `${node} has no entry at this index.`}
+          {compacted ? t`A snapshot has replaced this entry on ${node}.` : t`${node} has no entry at this index.`}
         </p>
       </>
     );
   }
   return (
     <>
-      <Head mark={<TermBadge term={entry.term} />} name={`Entry ${index}`} phrase={`in the log of ${node}`} />
-      <FactList facts={[...opFacts(entry.op), fact('term', entry.term), fact('size', bytes(entry.bytes))]} />
+      <Head mark={<TermBadge term={entry.term} />} name={t`Entry ${index}`} phrase={t`in the log of ${node}`} />
+      <FactList facts={[...opFacts(entry.op), fact(t`term`, entry.term), fact(t`size`, bytes(entry.bytes))]} />
       {entry.op.type === 'noop' && (
-        <p className="secondary">
-          A new leader adds this empty entry, so that it can commit the entries of earlier terms at once (§8). Figure 2
-          doesn’t ask for it.
-        </p>
+        <p className="secondary">{t`A new leader adds this empty entry, so that it can commit the entries of earlier terms at once (§8). Figure 2 doesn’t ask for it.`}</p>
       )}
       <Safety world={world} server={server} entry={entry} />
       <Repeated server={server} entry={entry} />
-      <Section title="Who has it">
+      <Section title={t`Who has it`}>
         <ul className="holders">
-          {holders(world, server.group, entry).map(({ id, holding, term, durable, down }) => (
-            <li key={id} data-holding={holding}>
-              <Mention target={{ kind: 'entry', node: id, index }}>{id}</Mention>
-              <span>
-                {holding === 'other' ? `another entry, of term ${term}` : HOLDING_TEXT[holding]}
-                {down
-                  ? ', and it’s down'
-                  : durable || holding === 'missing' || holding === 'other'
-                    ? ''
-                    : ', only in memory'}
-              </span>
+          {holders(world, server.group, entry).map((holder) => (
+            <li key={holder.id} data-holding={holder.holding}>
+              <Mention target={{ kind: 'entry', node: holder.id, index }}>{holder.id}</Mention>
+              <span>{holderText(holder)}</span>
             </li>
           ))}
         </ul>
@@ -73,12 +68,9 @@ export function EntryPanel({
 /** Says that a client has sent the request of an entry before. Servers that keep sessions don't execute it again. */
 function Repeated({ server, entry }: { readonly server: ServerNode; readonly entry: Entry }) {
   const first = firstOf(server, entry);
-  return first === null ? null : (
-    <p className="secondary">
-      The client has sent this request before: it’s the same as in{' '}
-      <Mention target={{ kind: 'entry', node: server.id, index: first }}>{`entry ${first}`}</Mention>.
-    </p>
-  );
+  if (first === null) return null;
+  const earlier = <Mention target={{ kind: 'entry', node: server.id, index: first }}>{t`entry ${first}`}</Mention>;
+  return <p className="secondary">{rich`The client has sent this request before: it’s the same as in ${earlier}.`}</p>;
 }
 
 /** Index of the first entry with the same request of the same client; null: this one is the first. */
@@ -93,27 +85,34 @@ export function firstOf(server: ServerNode, { index, op }: Entry): LogIndex | nu
 function Safety(props: { readonly world: World; readonly server: ServerNode; readonly entry: Entry }) {
   const { world, server, entry } = props;
   const committed = commitment(world, server.group, entry);
-  if (committed === null) return <p className="secondary">Not committed yet. A new leader may still replace it.</p>;
+  if (committed === null)
+    return <p className="secondary">{t`Not committed yet. A new leader may still replace it.`}</p>;
   if (committed === 'other')
     return (
       <p className="secondary">
-        A different entry was committed at this index.{' '}
-        {server.raft.lastApplied >= entry.index
-          ? 'This server has already applied an entry at this index.'
-          : 'So this one has to be replaced.'}
+        {sentences(
+          t`A different entry was committed at this index.`,
+          server.raft.lastApplied >= entry.index
+            ? t`This server has already applied an entry at this index.`
+            : t`So this one has to be replaced.`,
+        )}
       </p>
     );
   const without = leaderWithout(world, server.group, { entry, commitTerm: committed.term });
+  const link = (words: ReactNode) => (
+    <button type="button" className="mention" onClick={() => void session.seek({ step: committed.step })}>
+      {words}
+    </button>
+  );
   return (
     <p className="secondary">
-      Committed by the leader of term {committed.term}.{' '}
-      <button type="button" className="mention" onClick={() => void session.seek({ step: committed.step })}>
-        Go to this moment
-      </button>
-      .{' '}
       {without
-        ? `It has been lost since then: ${without.id} leads term ${without.raft.currentTerm} without it.`
-        : 'Every later leader must have it.'}
+        ? richWith({
+            link,
+          })`Committed by the leader of term ${committed.term}. <link>Go to this moment</link>. It has been lost since then: ${without.id} leads term ${without.raft.currentTerm} without it.`
+        : richWith({
+            link,
+          })`Committed by the leader of term ${committed.term}. <link>Go to this moment</link>. Every later leader must have it.`}
     </p>
   );
 }
@@ -131,15 +130,20 @@ interface Holder {
   readonly down: boolean;
 }
 
-const HOLDING_TEXT: Readonly<Record<Holding, string>> = {
-  applied: 'applied',
-  committed: 'committed, not applied yet',
-  stored: 'has it',
-  unaware: 'has it, doesn’t know it’s committed',
-  compacted: 'in its snapshot',
-  other: 'another entry',
-  missing: 'doesn’t have it',
+const HOLDING_TEXT: Readonly<Record<Exclude<Holding, 'other'>, Untranslated>> = {
+  applied: later`applied [as state of an entry]`,
+  committed: later`committed, not applied yet`,
+  stored: later`has it`,
+  unaware: later`has it, doesn’t know it’s committed`,
+  compacted: later`in its snapshot`,
+  missing: later`doesn’t have it`,
 };
+
+function holderText({ holding, term, durable, down }: Holder): string {
+  const state = holding === 'other' ? t`another entry, of term ${term ?? 0}` : t(HOLDING_TEXT[holding]);
+  if (down) return t`${state}, and it’s down`;
+  return durable || holding === 'missing' || holding === 'other' ? state : t`${state}, only in memory`;
+}
 
 /** Null: there's none, or a snapshot has replaced it. */
 function entryAt(server: ServerNode, index: number): Entry | null {

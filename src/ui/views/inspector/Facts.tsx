@@ -1,10 +1,11 @@
 // The parts that all panels of the inspector use: heading, sections, and lists of facts. A changed value is shown as `5 → 6`.
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { inspect } from '../../actions/inspect.ts';
 
 /** Fields with short values. Two of them share a line. */
-const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'step', 'seed'];
+const SHORT: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];
 
 /** `before`: the same facts before the last step. */
 export function FactList({
@@ -17,8 +18,8 @@ export function FactList({
   if (facts.length === 0) return null;
   return (
     <dl className="facts">
-      {withBefore(facts, before).map(({ label, parts, about }) => (
-        <div key={label} className={SHORT.includes(label) ? 'fact short' : 'fact'}>
+      {withBefore(facts, before).map(({ label, parts, about, isShort = SHORT.includes(label) }) => (
+        <div key={label} className={isShort ? 'fact short' : 'fact'}>
           <dt title={about ?? undefined}>{label}</dt>
           <dd>
             {parts.map((part) => (
@@ -39,12 +40,12 @@ function PartValue({ part: { name, text, was } }: { readonly part: FactValue }) 
         text
       ) : (
         <span className="changed">
-          <span className="unseen">was </span>
+          <span className="unseen">{t`was [as old value]`} </span>
           <span className="was">{was}</span>
           <span className="arrow" aria-hidden="true">
             →
           </span>
-          <span className="unseen"> is now </span>
+          <span className="unseen"> {t`is now [as new value]`} </span>
           {text}
         </span>
       )}
@@ -79,8 +80,8 @@ export function ClearButton() {
     <button
       type="button"
       className="button small bare icon"
-      aria-label="Clear the selection"
-      title="Clear the selection  Esc"
+      aria-label={t`Clear the selection`}
+      title={t`Clear the selection  Esc`}
       onClick={() => inspect(null)}
     >
       <X aria-hidden="true" />
@@ -111,6 +112,8 @@ export interface Fact {
   readonly parts: readonly FactValue[];
   /** The tooltip that explains the field. */
   readonly about: string | null;
+  /** It shares a line, like the short fields. */
+  readonly isShort?: boolean;
 }
 
 export function fact(label: string, text: string | number, about: string | null = null): Fact {

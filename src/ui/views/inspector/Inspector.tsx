@@ -1,5 +1,6 @@
 // The inspector: everything about what's selected.
 import { useEffect, useRef } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { selectBefore, selectPlaying, selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -18,11 +19,11 @@ export default function Inspector() {
     panel.current?.scrollTo(0, 0);
   }, [selection]);
   return (
-    <section className="panel inspector more-below" aria-label="Inspector" ref={panel}>
+    <section className="panel inspector more-below" aria-label={t`Inspector`} ref={panel}>
       {world && selection ? (
         <Selected selection={selection} world={world} before={before} />
       ) : (
-        <p className="empty">Pick a server, a message or an entry to see its details.</p>
+        <p className="empty">{t`Pick a server, a message or an entry to see its details.`}</p>
       )}
     </section>
   );

@@ -1,12 +1,14 @@
 // A process of a MapReduce job: coordinator, worker or store.
 import type { JobNode } from '../../../model/jobNodes.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
-import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { t } from '../../../translations/translate.ts';
 import { workerFacts as cardOf, coordinatorWord, storeWord } from '../../../wording/jobNodeText.ts';
 import { ActionRow } from './ActionRow.tsx';
+import { BugList } from './BugList.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, Head } from './Facts.tsx';
 import { coordinatorFacts, storeFacts, workerFacts } from './jobFacts.ts';
+import { withCommas } from './phrases.ts';
 
 interface Props {
   readonly node: JobNode;
@@ -33,11 +35,7 @@ export function JobPanel({ node, world, before }: Props) {
       />
       <FactList facts={factsOf(node, world)} before={wasIt} />
       <Countdowns node={node} />
-      {bugs.length > 0 ? (
-        <p className="secondary">
-          <b>With a bug:</b> {bugs.map((bug) => BUG_TEXTS[bug].title).join('; ')}.
-        </p>
-      ) : null}
+      <BugList bugs={bugs} />
     </>
   );
 }
@@ -59,9 +57,9 @@ function phraseOf(node: JobNode, world: World): string {
       return coordinatorWord(node, world.tally);
     case 'worker': {
       const { word, remark } = cardOf(node);
-      return `worker, ${word}${remark ? `, ${remark}` : ''}`;
+      return withCommas(t`worker`, word, remark);
     }
     case 'store':
-      return storeWord(node) === 'store' ? 'file store' : storeWord(node);
+      return node.health === 'up' && node.work.length === 0 ? t`file store` : storeWord(node);
   }
 }

@@ -2,11 +2,13 @@
 import { useEffect, useState } from 'react';
 import type { LinkRule } from '../../../model/command.ts';
 import { linkRule, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { percent, range } from '../../../wording/amounts.ts';
 import { only } from '../../actions/action.ts';
 import { session } from '../../session/pageSession.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, factOf, Head } from './Facts.tsx';
+import { yesOrNo } from './phrases.ts';
 
 export function LinkPanel(props: {
   readonly from: string;
@@ -32,16 +34,23 @@ export function LinkPanel(props: {
     });
   return (
     <>
-      <Head name={`${from} – ${to}`} phrase="link" />
+      <Head name={`${from} – ${to}`} phrase={t`link [as network link]`} />
       <ActionRow target={{ kind: 'link', from, to }} ids={['cut', 'cut-both', 'mend']} />
       <FactList
         facts={linkFacts(world, from, to)}
         before={before && before !== world ? linkFacts(before, from, to) : null}
       />
       <div className="sliders">
-        <Slider label="Lose" value={rule.loss} max={1000} step={50} text={percent} onSet={(loss) => set({ loss })} />
         <Slider
-          label="Duplicate"
+          label={t`Lose [as slider]`}
+          value={rule.loss}
+          max={1000}
+          step={50}
+          text={percent}
+          onSet={(loss) => set({ loss })}
+        />
+        <Slider
+          label={t`Duplicate [as slider]`}
           value={rule.duplicate}
           max={1000}
           step={50}
@@ -49,14 +58,14 @@ export function LinkPanel(props: {
           onSet={(duplicate) => set({ duplicate })}
         />
         <Slider
-          label="Slow down by"
+          label={t`Slow down by`}
           value={Math.max(0, rule.latency[0] - world.link.latency[0])}
           max={300}
           step={10}
           text={(ms) => `${ms} ms`}
           onSet={(ms) => set({ latency: [world.link.latency[0] + ms, world.link.latency[1] + ms] })}
         />
-        <p className="secondary">The sliders change both directions.</p>
+        <p className="secondary">{t`The sliders change both directions.`}</p>
       </div>
     </>
   );
@@ -103,12 +112,12 @@ export function linkFacts(world: World, from: string, to: string): Fact[] {
   const there = linkRule(world, from, to);
   const back = linkRule(world, to, from);
   return [
-    sides('cut', from, to, there, back, (rule) => (rule.cut ? 'yes' : 'no')),
-    sides('latency', from, to, there, back, (rule) => range(rule.latency)),
-    sides('lost', from, to, there, back, (rule) => percent(rule.loss)),
-    sides('duplicated', from, to, there, back, (rule) => percent(rule.duplicate)),
+    sides(t`cut [as state of a link]`, from, to, there, back, (rule) => yesOrNo(rule.cut)),
+    sides(t`latency`, from, to, there, back, (rule) => range(rule.latency)),
+    sides(t`lost [as share of messages]`, from, to, there, back, (rule) => percent(rule.loss)),
+    sides(t`duplicated [as share of messages]`, from, to, there, back, (rule) => percent(rule.duplicate)),
     fact(
-      'in flight',
+      t`in flight`,
       world.bus.filter((e) => (e.from === from && e.to === to) || (e.from === to && e.to === from)).length,
     ),
     ...toldLater(world, from, to),
@@ -121,7 +130,7 @@ function toldLater({ labrpc }: World, from: string, to: string): Fact[] {
   const theirs = labrpc.failed.filter(
     ({ caller, server }) => (caller === from && server === to) || (caller === to && server === from),
   );
-  return [fact('failed, caller not told yet', theirs.length)];
+  return [fact(t`failed, caller not told yet`, theirs.length)];
 }
 
 /** One value if both directions have the same, otherwise one for each. */

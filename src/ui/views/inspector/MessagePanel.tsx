@@ -1,4 +1,5 @@
 // A message: its route and times, and all its fields under their names in the paper.
+
 import { dataOf } from '../../../model/kv.ts';
 import type { OpResult } from '../../../model/kvState.ts';
 import { type JobMessage, taskName } from '../../../model/mapreduce.ts';
@@ -6,6 +7,7 @@ import { type Envelope, type Message, messageId } from '../../../model/message.t
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
 import type { Entry } from '../../../model/raft.ts';
 import { endsAtCut, nodeOf, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count, span, until } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { messageName } from '../../../wording/message.ts';
@@ -15,10 +17,12 @@ import { inFlight } from '../../actions/networkActions.ts';
 import { selectEvents } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { Mention } from '../../widgets/SentenceText.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, Head } from './Facts.tsx';
+import { withCommas, yesOrNo } from './phrases.ts';
 import { carriedFacts, writtenFacts } from './shardFacts.ts';
 
 const selectWholeInstant = (state: PageState) => Math.floor(state.shownAt);
@@ -32,7 +36,7 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
     return (
       <>
         <Head name={id} phrase="" />
-        <p className="secondary">This message doesn’t exist at this moment.</p>
+        <p className="secondary">{t`This message doesn’t exist at this moment.`}</p>
       </>
     );
   }
@@ -44,7 +48,9 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
       <Head
         mark={term === null ? null : <TermBadge term={term} />}
         name={messageName(message)}
-        phrase={isHeartbeat(message) ? (isReply(message) ? 'reply to a heartbeat' : 'a heartbeat') : ''}
+        phrase={
+          isHeartbeat(message) ? (isReply(message) ? t`reply to a heartbeat` : t`a heartbeat [as kind of message]`) : ''
+        }
       />
       <ActionRow target={{ kind: 'message', id }} ids={['deliver', 'delay', 'duplicate', 'drop']} />
       <Way world={world} envelope={envelope} ended={ended ? { type: ended.type, at: ended.at } : null} />
@@ -64,10 +70,10 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
   );
 }
 
-const ENDINGS: Readonly<Record<string, string>> = {
-  MessageDelivered: 'arrived',
-  MessageHeld: 'waiting at its paused receiver since',
-  MessageLost: 'lost',
+const ENDINGS: Readonly<Record<string, Untranslated>> = {
+  MessageDelivered: later`arrived [as label]`,
+  MessageHeld: later`waiting at its paused receiver since`,
+  MessageLost: later`lost [as label of a time]`,
 };
 
 /** What becomes of a message on its way, unless something changes before it's due: a label and a text. */
@@ -75,9 +81,9 @@ export function prospect(world: World, envelope: Envelope, now: number): readonl
   const { to, deliverAt } = envelope;
   const due = until(deliverAt, now);
   const health = nodeOf(world, to)?.health;
-  if (health === 'down') return ['will be lost', `${due}: ${to} has crashed`];
-  if (endsAtCut(world, envelope)) return ['will be lost', `${due}: the link is cut`];
-  return ['arrives', health === 'paused' ? `${due}, but ${to} is paused` : due];
+  if (health === 'down') return [t`will be lost`, t`${due}: ${to} has crashed`];
+  if (endsAtCut(world, envelope)) return [t`will be lost`, t`${due}: the link is cut`];
+  return [t`arrives [as label]`, health === 'paused' ? t`${due}, but ${to} is paused` : due];
 }
 
 function Way({
@@ -92,31 +98,27 @@ function Way({
   const now = useThrottled('inspector', selectWholeInstant);
   const { from, to, sentAt } = envelope;
   const [fate, when] = ended
-    ? [ENDINGS[ended.type] ?? 'last seen', `${secondsText(ended.at)} s`]
+    ? [t(ENDINGS[ended.type] ?? later`last seen`), `${secondsText(ended.at)} s`]
     : prospect(world, envelope, now);
+  const sender = <Mention target={{ kind: 'node', id: from }}>{from}</Mention>;
+  const receiver = <Mention target={{ kind: 'node', id: to }}>{to}</Mention>;
+  const link = <Mention target={{ kind: 'link', from, to }}>{t`link [as network link]`}</Mention>;
   return (
     <dl className="facts">
       <div className="fact">
-        <dt>route</dt>
+        <dt>{t`route`}</dt>
         <dd>
-          <span>
-            <Mention target={{ kind: 'node', id: from }}>{from}</Mention> to{' '}
-            <Mention target={{ kind: 'node', id: to }}>{to}</Mention>
-            {', '}
-            <Mention target={{ kind: 'link', from, to }}>link</Mention>
-          </span>
+          <span>{rich`${sender} to ${receiver}, ${link} [as route]`}</span>
         </dd>
       </div>
       <div className="fact">
-        <dt>sent</dt>
-        <dd>
-          {secondsText(sentAt)} s, {span(now - sentAt)} ago
-        </dd>
+        <dt>{t`sent [as label]`}</dt>
+        <dd>{t`${secondsText(sentAt)} s, ${span(now - sentAt)} ago`}</dd>
       </div>
       {envelope.leftAt === undefined ? null : (
         <div className="fact">
-          <dt>transfer</dt>
-          <dd>{span(envelope.leftAt - sentAt)}, with the messages before it</dd>
+          <dt>{t`transfer [as time to send]`}</dt>
+          <dd>{t`${span(envelope.leftAt - sentAt)}, with the messages before it`}</dd>
         </div>
       )}
       <div className="fact">
@@ -127,77 +129,83 @@ function Way({
   );
 }
 
+const SHARD_VERDICTS = {
+  installed: later`installed [as reply about a shard]`,
+  waiting: later`waiting [as reply about a shard]`,
+  'not-leader': later`not-leader [as reply about a shard]`,
+} as const;
+
 /** In the order of Figures 2 and 13, without the entries (see `messageEntries`). */
 export function messageFacts(message: Message): Fact[] {
   switch (message.type) {
     case 'RequestVote':
     case 'PreVote':
       return [
-        fact('term', message.term, 'The term that the candidate wants to lead'),
+        fact('term', message.term, t`The term that the candidate wants to lead`),
         fact('candidateId', message.candidateId),
-        fact('lastLogIndex', message.lastLogIndex, 'Where the candidate’s log ends (§5.4.1)'),
-        fact('lastLogTerm', message.lastLogTerm, 'Term of that entry'),
+        fact('lastLogIndex', message.lastLogIndex, t`Where the candidate’s log ends (§5.4.1)`),
+        fact('lastLogTerm', message.lastLogTerm, t`Term of that entry`),
       ];
     case 'TimeoutNow':
-      return [fact('term', message.term, 'The leader’s term')];
+      return [fact('term', message.term, t`The leader’s term`)];
     case 'ReadIndex':
-      return [fact('term', message.term, 'The follower’s term'), fact('read', opText(message.op))];
+      return [fact('term', message.term, t`The follower’s term`), fact(t`read [as label]`, opText(message.op))];
     case 'ReadIndexReply':
       return [
-        fact('term', message.term, 'The leader’s term'),
+        fact('term', message.term, t`The leader’s term`),
         fact(
           'readIndex',
-          message.readIndex ?? 'none: not the leader',
-          'The follower must apply so much before it answers',
+          message.readIndex ?? t`none: not the leader`,
+          t`The follower must apply so much before it answers`,
         ),
       ];
     case 'Heartbeat':
       return [
-        fact('term', message.term, 'The leader’s term'),
+        fact('term', message.term, t`The leader’s term`),
         fact('leaderId', message.leaderId),
-        fact('leaderCommit', message.leaderCommit, 'The leader’s commitIndex, as far as the receiver’s log agrees'),
+        fact('leaderCommit', message.leaderCommit, t`The leader’s commitIndex, as far as the receiver’s log agrees`),
       ];
     case 'HeartbeatReply':
-      return [fact('term', message.term, 'The receiver’s term')];
+      return [fact('term', message.term, t`The receiver’s term`)];
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return [
-        fact('term', message.term, 'The voter’s term'),
+        fact('term', message.term, t`The voter’s term`),
         fact('voteGranted', String(message.voteGranted)),
-        fact('electionTerm', message.electionTerm, 'The term of the request, so old votes don’t count'),
+        fact('electionTerm', message.electionTerm, t`The term of the request, so old votes don’t count`),
       ];
     case 'AppendEntries':
       return [
-        fact('term', message.term, 'The leader’s term'),
+        fact('term', message.term, t`The leader’s term`),
         fact('leaderId', message.leaderId),
-        fact('prevLogIndex', message.prevLogIndex, 'Index of the entry before the new ones'),
-        fact('prevLogTerm', message.prevLogTerm, 'Its term. The receiver’s entry must have the same (§5.3)'),
+        fact('prevLogIndex', message.prevLogIndex, t`Index of the entry before the new ones`),
+        fact('prevLogTerm', message.prevLogTerm, t`Its term. The receiver’s entry must have the same (§5.3)`),
         fact(
           'entries',
-          message.entries.length === 0 ? 'none: a heartbeat' : count(message.entries.length, 'entry', 'entries'),
+          message.entries.length === 0 ? t`none: a heartbeat` : count(message.entries.length, 'entry', 'entries'),
         ),
-        fact('leaderCommit', message.leaderCommit, 'The leader’s commitIndex'),
+        fact('leaderCommit', message.leaderCommit, t`The leader’s commitIndex`),
       ];
     case 'AppendEntriesReply':
       return [
-        fact('term', message.term, 'The receiver’s term'),
+        fact('term', message.term, t`The receiver’s term`),
         fact('success', String(message.success)),
-        fact('prevLogIndex', message.prevLogIndex, 'Echoes the request'),
+        fact('prevLogIndex', message.prevLogIndex, t`Echoes the request`),
         ...(message.success
-          ? [fact('matchIndex', message.matchIndex, 'The logs match up to this index')]
+          ? [fact('matchIndex', message.matchIndex, t`The logs match up to this index`)]
           : [
-              fact('conflictIndex', message.conflictIndex, 'Where the leader can continue (§5.3, end)'),
-              fact('conflictTerm', message.conflictTerm === 0 ? '0 if the log is too short' : message.conflictTerm),
+              fact('conflictIndex', message.conflictIndex, t`Where the leader can continue (§5.3, end)`),
+              fact('conflictTerm', message.conflictTerm === 0 ? t`0 if the log is too short` : message.conflictTerm),
             ]),
       ];
     case 'InstallSnapshot':
       return [
-        fact('term', message.term, 'The leader’s term'),
+        fact('term', message.term, t`The leader’s term`),
         fact('leaderId', message.leaderId),
         fact(
           'lastIncludedIndex',
           message.snapshot.lastIncludedIndex,
-          'The snapshot replaces the log up to this index (§7)',
+          t`The snapshot replaces the log up to this index (§7)`,
         ),
         fact('lastIncludedTerm', message.snapshot.lastIncludedTerm),
         fact(
@@ -206,54 +214,54 @@ export function messageFacts(message: Message): Fact[] {
         ),
         ...(message.part
           ? [
-              fact('offset', message.part.offset, 'Where this part of the snapshot begins, in bytes'),
-              fact('size', bytes(message.part.bytes), 'Of this part'),
+              fact('offset', message.part.offset, t`Where this part of the snapshot begins, in bytes`),
+              fact(t`size`, bytes(message.part.bytes), t`Of this part`),
             ]
           : []),
       ];
     case 'InstallSnapshotReply':
       return [
-        fact('term', message.term, 'The receiver’s term'),
+        fact('term', message.term, t`The receiver’s term`),
         message.received === undefined
-          ? fact('matchIndex', message.matchIndex, 'The logs match up to this index')
-          : fact('received', bytes(message.received), 'It needs the next part of the snapshot'),
+          ? fact('matchIndex', message.matchIndex, t`The logs match up to this index`)
+          : fact(t`received [as label]`, bytes(message.received), t`It needs the next part of the snapshot`),
       ];
     case 'ClerkRequest':
       return [
-        fact('op', opText(message.op)),
+        fact(t`op`, opText(message.op)),
         ...writtenFacts(message.op),
         fact('clientId', message.op.clientId),
         fact(
           'requestId',
           message.op.requestId,
-          'If the client repeats a request, the id stays the same and it runs only once',
+          t`If the client repeats a request, the id stays the same and it runs only once`,
         ),
       ];
     case 'ClerkReply':
       return [
         fact('requestId', message.requestId),
-        fact('result', message.result ? resultOf(message.result) : 'refused: it isn’t the leader'),
-        fact('leaderId', message.leaderId ?? 'unknown', 'The leader, as far as the server knows'),
+        fact(t`result`, message.result ? resultOf(message.result) : t`refused: it isn’t the leader`),
+        fact('leaderId', message.leaderId ?? t`unknown`, t`The leader, as far as the server knows`),
       ];
     case 'InstallShard':
       return [
-        fact('shard', message.shard),
-        fact('gid', message.gid, 'The group it’s moving to'),
-        fact('config', message.num, 'The configuration that moves it to its new owner'),
+        fact(t`shard`, message.shard),
+        fact('gid', message.gid, t`The group it’s moving to`),
+        fact(t`config`, message.num, t`The configuration that moves it to its new owner`),
         ...carriedFacts(message.kv),
       ];
     case 'InstallShardReply':
       return [
-        fact('shard', message.shard),
-        fact('config', message.num),
-        fact('verdict', message.verdict),
-        fact('leaderId', message.leaderId ?? 'unknown', 'The leader, as far as the server knows'),
+        fact(t`shard`, message.shard),
+        fact(t`config`, message.num),
+        fact(t`verdict [as reply]`, t(SHARD_VERDICTS[message.verdict])),
+        fact('leaderId', message.leaderId ?? t`unknown`, t`The leader, as far as the server knows`),
       ];
     case 'ForeignMessage':
       return [
-        ...(message.op ? [fact('asks for', opText(message.op))] : []),
+        ...(message.op ? [fact(t`asks for [as label]`, opText(message.op))] : []),
         ...(message.term === null ? [] : [fact('term', message.term)]),
-        ...(message.verdict === null ? [] : [fact('verdict', message.verdict ? 'yes' : 'no')]),
+        ...(message.verdict === null ? [] : [fact(t`verdict [as reply]`, yesOrNo(message.verdict))]),
         ...Object.entries(message.fields).map(([name, value]) => fact(name, value)),
       ];
     default:
@@ -263,10 +271,10 @@ export function messageFacts(message: Message): Fact[] {
 
 function resultOf(result: OpResult): string {
   const { ok, value, refusal } = result;
-  if (refusal) return 'refused: its group doesn’t serve the shard';
+  if (refusal) return t`refused: its group doesn’t serve the shard`;
   const config = configInResult(result);
-  if (config) return `configuration ${configText(config)}`;
-  return value === null ? (ok ? 'ok' : 'no such key') : wordText(value);
+  if (config) return t`configuration ${configText(config)}`;
+  return value === null ? (ok ? 'ok' : t`no such key`) : wordText(value);
 }
 
 function messageEntries(message: Message): readonly Entry[] {
@@ -286,8 +294,8 @@ function requestFact({ requestId, type }: JobMessage): Fact {
   const isPushed = type === 'AssignTask' && requestId === 0;
   return fact(
     'requestId',
-    isPushed ? 'none: sent without a request' : requestId,
-    'The reply has the number of its request',
+    isPushed ? t`none: sent without a request` : requestId,
+    t`The reply has the number of its request`,
   );
 }
 
@@ -295,34 +303,34 @@ function ownFacts(message: JobMessage): Fact[] {
   switch (message.type) {
     case 'AssignTask': {
       const { task, attempt, life, inputs } = message.assignment;
-      return [...attemptFacts(taskName(task), attempt, life), fact('inputs', fileList(inputs), 'The files to read')];
+      return [...attemptFacts(taskName(task), attempt, life), fact(t`inputs`, fileList(inputs), t`The files to read`)];
     }
     case 'TaskDone':
       return attemptFacts(taskName(message.task), message.attempt, message.life);
     case 'TurnedAway':
-      return [fact('leaderId', message.leaderId ?? 'unknown', 'The leader, as far as this server knows')];
+      return [fact('leaderId', message.leaderId ?? t`unknown`, t`The leader, as far as this server knows`)];
     case 'ReadFiles':
-      return [fact('names', fileList(message.names))];
+      return [fact(t`names [as of files]`, fileList(message.names))];
     case 'FilesRead': {
       const there = message.files.filter((file) => file !== null);
       const lacking = message.files.length - there.length;
       const partial = there.filter((file) => file.partial).length;
       return [
-        fact('files', `${count(there.length, 'file')}, ${bytes(sum(there))}`),
-        ...(lacking > 0 ? [fact('missing', count(lacking, 'file'))] : []),
-        ...(partial > 0 ? [fact('partial', count(partial, 'file'), 'It was read before it was complete')] : []),
+        fact(t`files`, withCommas(count(there.length, 'file'), bytes(sum(there)))),
+        ...(lacking > 0 ? [fact(t`missing [as label]`, count(lacking, 'file'))] : []),
+        ...(partial > 0 ? [fact(t`partial`, count(partial, 'file'), t`It was read before it was complete`)] : []),
       ];
     }
     case 'WriteFiles':
       return [
-        fact('files', fileList(message.files.map(({ name }) => name))),
-        fact('size', bytes(sum(message.files))),
-        ...(message.append ? [fact('append', 'yes', 'It’s added after the existing text')] : []),
+        fact(t`files`, fileList(message.files.map(({ name }) => name))),
+        fact(t`size`, bytes(sum(message.files))),
+        ...(message.append ? [fact(t`append [as label]`, yesOrNo(true), t`It’s added after the existing text`)] : []),
       ];
     case 'RenameFiles':
       return [
-        fact('from', fileList(message.renames.map(({ from }) => from))),
-        fact('to', fileList(message.renames.map(({ to }) => to)), 'Each file is renamed in one step'),
+        fact(t`from [as old name]`, fileList(message.renames.map(({ from }) => from))),
+        fact(t`to [as new name]`, fileList(message.renames.map(({ to }) => to)), t`Each file is renamed in one step`),
       ];
     default:
       return [];
@@ -331,10 +339,16 @@ function ownFacts(message: JobMessage): Fact[] {
 
 function attemptFacts(task: string, attempt: number, life: number): Fact[] {
   return [
-    fact('task', task),
-    fact('assignment', attempt, 'Each time a worker gets a task, that has a new number'),
+    fact(t`task`, task),
+    fact(t`assignment`, attempt, t`Each time a worker gets a task, that has a new number`),
     ...(life > 1
-      ? [fact('life', life, 'How often the coordinator was started. Attempts are numbered again each time')]
+      ? [
+          fact(
+            t`life [as of the coordinator]`,
+            life,
+            t`How often the coordinator was started. Attempts are numbered again each time`,
+          ),
+        ]
       : []),
   ];
 }

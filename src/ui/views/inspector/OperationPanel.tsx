@@ -8,6 +8,7 @@ import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { triesOf } from '../../../model/tries.ts';
 import type { Pending } from '../../../model/world.ts';
 import { type ClerkNode, clerksOf, nodeOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { span } from '../../../wording/amounts.ts';
 import { loadText } from '../../../wording/command.ts';
 import { groupName } from '../../../wording/groupWords.ts';
@@ -20,6 +21,7 @@ import { useThrottled } from '../../store/throttle.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, fact, factOf, Head } from './Facts.tsx';
+import { withCommas } from './phrases.ts';
 import { clerkStanding } from './standing.ts';
 
 /** `offset`: in world.operations. */
@@ -28,8 +30,8 @@ export function OperationPanel({ offset, world }: { readonly offset: number; rea
   if (!operation) {
     return (
       <>
-        <Head name="Call" phrase="" />
-        <p className="secondary">This request hasn’t been sent yet at this moment.</p>
+        <Head name={t`Call`} phrase="" />
+        <p className="secondary">{t`This request hasn’t been sent yet at this moment.`}</p>
       </>
     );
   }
@@ -37,17 +39,21 @@ export function OperationPanel({ offset, world }: { readonly offset: number; rea
   const waiting = waitingClerk(world, offset);
   return (
     <>
-      <Head name={opText(op)} phrase={`sent by ${clerk}`} />
+      <Head name={opText(op)} phrase={t`sent by ${clerk}`} />
       <FactList facts={operationFacts(world, operation, offset)} />
       {waiting && <WaitsFor clerk={waiting} world={world} />}
       <div className="action-row">
-        <button type="button" className="button small" onClick={() => void session.seek({ step: calledStep })}>
-          Go to the request
-        </button>
+        <button
+          type="button"
+          className="button small"
+          onClick={() => void session.seek({ step: calledStep })}
+        >{t`Go to the request`}</button>
         {returnedStep === null ? null : (
-          <button type="button" className="button small" onClick={() => void session.seek({ step: returnedStep })}>
-            Go to the answer
-          </button>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => void session.seek({ step: returnedStep })}
+          >{t`Go to the answer`}</button>
         )}
       </div>
     </>
@@ -69,7 +75,7 @@ export function ClerkPanel(props: { readonly clerk: ClerkNode; readonly world: W
   const factsOf = world.ghost.services ? recordedClerkFacts : clerkFacts;
   return (
     <>
-      <Head name={clerk.id} phrase={`client, ${clerkStanding(clerk)}`} />
+      <Head name={clerk.id} phrase={withCommas(t`client`, clerkStanding(clerk))} />
       <ActionRow
         target={{ kind: 'node', id: clerk.id }}
         ids={['put', 'get', clerk.load ? 'load-stop' : 'load-start', down ? 'restart' : 'crash']}
@@ -97,25 +103,27 @@ function operationFacts(world: World, operation: Operation, offset: number): Fac
           fact(
             'requestId',
             op.requestId,
-            'If the client repeats the request, the id stays the same and it runs only once',
+            t`If the client repeats the request, the id stays the same and it runs only once`,
           ),
         ]),
-    fact('sent', `${secondsText(calledAt)} s`),
+    fact(t`sent [as label]`, `${secondsText(calledAt)} s`),
     fact(
-      'answered',
-      returnedAt === null ? 'not yet' : `${secondsText(returnedAt)} s, after ${span(returnedAt - calledAt)}`,
+      t`answered [as label]`,
+      returnedAt === null
+        ? t`not yet [as answered]`
+        : t`${secondsText(returnedAt)} s, after ${span(returnedAt - calledAt)}`,
     ),
-    ...(result ? [fact('answer', resultText(op, result))] : []),
-    ...(server ? [fact('by', server)] : []),
-    ...(tries === null ? [] : [fact('tries', tries)]),
+    ...(result ? [fact(t`answer [as to a client]`, resultText(op, result))] : []),
+    ...(server ? [fact(t`by [as server that answered]`, server)] : []),
+    ...(tries === null ? [] : [fact(t`tries`, tries)]),
   ];
 }
 
 /** The server that the client asked last or asks next. */
 function askedFact({ server, group, backingOff }: Pending): Fact {
-  const of = group === CLUSTER ? server : `${server} of ${groupName(group)}`;
-  if (backingOff === 'not-leader') return fact('asks next', of, 'The last server isn’t the leader');
-  return fact('asked last', backingOff === 'wrong-group' ? `${of}, which refused` : of);
+  const asked = group === CLUSTER ? server : t`${server} of ${groupName(group)} [as server of a group]`;
+  if (backingOff === 'not-leader') return fact(t`asks next`, asked, t`The last server isn’t the leader`);
+  return fact(t`asked last`, backingOff === 'wrong-group' ? t`${asked}, which refused` : asked);
 }
 
 /** The group that has the key, as far as the client knows. */
@@ -123,54 +131,56 @@ function keyFacts({ op }: Pending, config: ShardConfig | null): Fact[] {
   if (config === null || !isKvOp(op)) return [];
   const shard = shardOf(op.key, config.shards.length);
   const owner = config.shards[shard] ?? NOBODY;
-  const owns = owner === NOBODY ? 'nobody' : groupName(owner);
   return [
     fact(
-      'shard',
-      `${shard}, owned by ${owns} in configuration ${config.num}`,
-      'The latest configuration that the client knows',
+      t`shard`,
+      owner === NOBODY
+        ? t`${shard}, owned by nobody in configuration ${config.num}`
+        : t`${shard}, owned by ${groupName(owner)} in configuration ${config.num}`,
+      t`The latest configuration that the client knows`,
     ),
   ];
 }
 
 function leadersFact(leaders: ClerkNode['leaders']): Fact {
-  const about = 'The server that answered last';
+  const about = t`The server that answered last`;
   const known = Object.entries(leaders);
-  if (known.length === 0) return fact('asks first', 'any server', about);
-  if (known.every(([gid]) => Number(gid) === CLUSTER)) return fact('asks first', known[0]?.[1] ?? '', about);
+  if (known.length === 0) return fact(t`asks first [as client]`, t`any server`, about);
+  if (known.every(([gid]) => Number(gid) === CLUSTER))
+    return fact(t`asks first [as client]`, known[0]?.[1] ?? '', about);
   const parts = known.map(([gid, server]): [string, string] => [
-    Number(gid) === CONTROLLER_GROUP ? 'controller' : gid,
+    Number(gid) === CONTROLLER_GROUP ? t`controller` : gid,
     server,
   ]);
-  return factOf('asks first', parts, `${about}, of each group`);
+  return factOf(t`asks first [as client]`, parts, t`The server that answered last, of each group`);
 }
 
 function recordedClerkFacts({ pending }: ClerkNode): Fact[] {
   const asked =
-    pending && pending.attempts > 0 ? [fact('asked last', pending.server), fact('tries', pending.attempts)] : [];
-  return [fact('busy with', pending ? opText(pending.op) : 'nothing'), ...asked];
+    pending && pending.attempts > 0 ? [fact(t`asked last`, pending.server), fact(t`tries`, pending.attempts)] : [];
+  return [fact(t`busy with`, pending ? opText(pending.op) : t`nothing [as value]`), ...asked];
 }
 
 export function clerkFacts(clerk: ClerkNode): Fact[] {
   const { pending, queue, leaders, config, nextRequestId, load, rate, inbox } = clerk;
   return [
-    fact('busy with', pending ? opText(pending.op) : 'nothing'),
+    fact(t`busy with`, pending ? opText(pending.op) : t`nothing [as value]`),
     ...(pending
       ? [
           askedFact(pending),
           ...keyFacts(pending, config),
-          fact('tries', pending.attempts),
-          ...(pending.via ? [fact('asks only', pending.via, 'This request is only for this server')] : []),
+          fact(t`tries`, pending.attempts),
+          ...(pending.via ? [fact(t`asks only`, pending.via, t`This request is only for this server`)] : []),
         ]
       : []),
     ...(queue.length > 0
-      ? [fact('queue', queue.map(({ op }) => opText(op)).join(', '), 'Requests waiting for this one')]
+      ? [fact(t`queue`, queue.map(({ op }) => opText(op)).join(', '), t`Requests waiting for this one`)]
       : []),
     leadersFact(leaders),
-    ...(config ? [fact('config', configText(config), 'The latest configuration it knows')] : []),
-    fact('next number', nextRequestId, 'The number of its next request. It’s never used twice, even after a crash'),
-    ...(load ? [fact('load', loadText(load))] : []),
-    ...(rate !== 1000 ? [fact('clock', `${rate / 1000}× speed`)] : []),
-    ...(inbox.length > 0 ? [fact('inbox', String(inbox.length), 'Messages that arrived during the pause')] : []),
+    ...(config ? [fact(t`config`, configText(config), t`The latest configuration it knows`)] : []),
+    fact(t`next number`, nextRequestId, t`The number of its next request. It’s never used twice, even after a crash`),
+    ...(load ? [fact(t`load [as requests]`, loadText(load))] : []),
+    ...(rate !== 1000 ? [fact(t`clock`, t`${rate / 1000}× speed`)] : []),
+    ...(inbox.length > 0 ? [fact(t`inbox`, String(inbox.length), t`Messages that arrived during the pause`)] : []),
   ];
 }

@@ -1,4 +1,6 @@
 // The moment shown in figures, and what its last step did.
+
+import { t } from '../../../translations/translate.ts';
 import { countText } from '../../../wording/timeText.ts';
 import { selectBefore, selectIsRecording, selectPlaying, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -14,12 +16,13 @@ export default function Overview() {
   const isPlaying = usePage(selectPlaying);
   const isRecording = usePage(selectIsRecording);
   if (!world) return null;
-  const seed = isRecording ? [] : [fact('seed', world.setup.seed, 'All chance in the run follows from it')];
+  const step = { ...fact(t`step [as label]`, countText(world.step)), isShort: true };
+  const seed = { ...fact(t`seed`, world.setup.seed, t`All chance in the run follows from it`), isShort: true };
   return (
     <div className="overview">
       <Section title={overviewTitle(world)}>
         <FactList
-          facts={[fact('step', countText(world.step)), ...seed, ...overviewFacts(world, isPlaying)]}
+          facts={[step, ...(isRecording ? [] : [seed]), ...overviewFacts(world, isPlaying)]}
           before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
         />
       </Section>

@@ -1,20 +1,23 @@
 // Everything about what's selected: its details, or the answer to "why?". Each has all the room in turn.
 import { ChevronLeft } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { listed } from '../../../wording/richText.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { targetName } from '../../actions/targets.ts';
 import { selectEvents, selectIsRecording, selectIsStateless, selectPlaying } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { richWith } from '../../widgets/Rich.tsx';
 import { EntryPanel } from './EntryPanel.tsx';
 import { ClearButton, Head } from './Facts.tsx';
 import { JobPanel } from './JobPanels.tsx';
 import { LinkPanel } from './LinkPanel.tsx';
 import { MessagePanel } from './MessagePanel.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';
+import { withCommas } from './phrases.ts';
 import { MachinePart, ServerPanel } from './ServerPanel.tsx';
 import { ServicePart } from './ServicePart.tsx';
 import { Why, WhyCard } from './Why.tsx';
@@ -25,6 +28,8 @@ interface Props {
   readonly world: World;
   readonly before: World | null;
 }
+
+const unseen = (words: ReactNode) => <span className="unseen">{words}</span>;
 
 export function Selected({ selection, world, before }: Props) {
   const events = useThrottled('inspector', selectEvents);
@@ -37,7 +42,7 @@ export function Selected({ selection, world, before }: Props) {
   /** The reader has asked why. That holds for the next selection, too, so that a chain of causes can be followed. */
   const [isAsking, setAsking] = useState(false);
   if (isStateless && selection.kind === 'node' && !world.ghost.services)
-    return <Head name={selection.id} phrase="Its state isn’t in this file." />;
+    return <Head name={selection.id} phrase={t`Its state isn’t in this file.`} />;
   if (explained && selection.kind === 'event') {
     return (
       <>
@@ -52,8 +57,7 @@ export function Selected({ selection, world, before }: Props) {
         <header className="inspector-head why-head">
           <button type="button" className="button bare small" onClick={() => setAsking(false)}>
             <ChevronLeft aria-hidden />
-            <span className="unseen">Details of </span>
-            {targetName(selection)}
+            {richWith({ unseen })`<unseen>Details of </unseen>${targetName(selection)}`}
           </button>
           <ClearButton />
         </header>
@@ -76,9 +80,9 @@ function SelectedHead({ selection, world, before }: Props) {
   switch (selection.kind) {
     case 'node': {
       const node = nodeOf(world, selection.id);
-      if (!node) return <p className="secondary">There’s no {selection.id} in this run.</p>;
+      if (!node) return <p className="secondary">{t`There’s no ${selection.id} in this run.`}</p>;
       if (node.kind === 'server' && world.ghost.services?.withoutRaft.includes(node.group))
-        return <Head name={node.id} phrase={node.health === 'down' ? 'crashed' : 'a server without Raft'} />;
+        return <Head name={node.id} phrase={node.health === 'down' ? t`crashed` : t`a server without Raft`} />;
       if (node.kind === 'server') return <ServerPanel server={node} world={world} before={before} />;
       if (node.kind === 'clerk') return <ClerkPanel clerk={node} world={world} before={before} />;
       return <JobPanel node={node} world={world} before={before} />;
@@ -101,14 +105,14 @@ function EventPanel({ event, isLater }: { readonly event: Event | null; readonly
   if (!event) {
     return (
       <>
-        <Head name="Event" phrase="" />
+        <Head name={t`Event`} phrase="" />
         <p className="secondary">
-          {isLater ? 'It hasn’t happened yet at this moment.' : 'It was long ago. Go back in time to see it.'}
+          {isLater ? t`It hasn’t happened yet at this moment.` : t`It was long ago. Go back in time to see it.`}
         </p>
       </>
     );
   }
   const place = event.type === 'InvariantViolated' ? listed(event.violation.nodes) : placeOf(event);
-  const phrase = [place, `step ${countText(event.step)}`].filter(Boolean).join(', ');
+  const phrase = withCommas(place, t`step ${countText(event.step)}`);
   return <Head name={`${secondsText(event.at)} s`} phrase={phrase} />;
 }

@@ -17,8 +17,8 @@ import type { Missing } from '../../../model/recording.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { configIn } from '../../../model/shard.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { bytes, count, range } from '../../../wording/amounts.ts';
-import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { meaningOf } from '../../../wording/glossary.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { heldText, membersText } from '../../../wording/op.ts';
@@ -27,8 +27,10 @@ import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { ActionRow } from './ActionRow.tsx';
+import { BugList } from './BugList.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, fact, factOf, Head, Section } from './Facts.tsx';
+import { morePart, withCommas } from './phrases.ts';
 import { ownerFacts, shardSessionFacts, storeFacts } from './shardFacts.ts';
 import { serverStanding } from './standing.ts';
 
@@ -54,16 +56,16 @@ export function ServerPanel(props: {
       <Head
         mark={<TermBadge term={down ? server.disk.durable.currentTerm : server.raft.currentTerm} />}
         name={server.id}
-        phrase={world.setup.shards === 0 ? standing : `${standing}, ${groupName(server.group)}`}
+        phrase={world.setup.shards === 0 ? standing : withCommas(standing, groupName(server.group))}
       />
       <ActionRow
         target={target}
         ids={[down ? 'restart' : 'crash', server.health === 'paused' ? 'resume' : 'pause', 'timeout', 'snapshot']}
       />
-      {down ? <p className="secondary">Its memory is lost. This is what’s on its disk:</p> : null}
+      {down ? <p className="secondary">{t`Its memory is lost. This is what’s on its disk:`}</p> : null}
       <FactList facts={factsOf(server)} before={old && factsOf(old)} />
       <Countdowns node={server} lease={down ? null : leaseOf(server, world.setup)} />
-      {server.bugs.length > 0 ? <ReplacedRules server={server} /> : null}
+      <BugList bugs={server.bugs} />
     </>
   );
 }
@@ -75,25 +77,23 @@ const FIELD_NEEDS: Readonly<Record<string, Missing>> = { votedFor: 'votes', log:
 function asRecorded(facts: readonly Fact[], untold: readonly Missing[]): Fact[] {
   return facts.map((one) =>
     untold.some((what) => what === FIELD_NEEDS[one.label])
-      ? fact(one.label, 'unknown', 'It isn’t in the recording')
+      ? fact(one.label, t`unknown`, t`It isn’t in the recording`)
       : one,
   );
 }
 
-function ReplacedRules({ server }: { readonly server: ServerNode }) {
-  return (
-    <p className="secondary">
-      <b>With a bug:</b> {server.bugs.map((bug) => BUG_TEXTS[bug].title).join('; ')}.
-    </p>
-  );
+function machineTitle({ machine, raft: { lastApplied } }: ServerNode): string {
+  switch (machine.kind) {
+    case 'kv':
+      return t`Key/value store after entry ${lastApplied}`;
+    case 'shardKv':
+      return t`Shards after entry ${lastApplied}`;
+    case 'shardController':
+      return t`Configurations after entry ${lastApplied}`;
+    case 'coordinator':
+      return t`Tasks after entry ${lastApplied}`;
+  }
 }
-
-const MACHINES = {
-  kv: 'Key/value store',
-  shardKv: 'Shards',
-  shardController: 'Configurations',
-  coordinator: 'Tasks',
-} as const;
 
 export function MachinePart(props: { readonly server: ServerNode; readonly before: World | null }) {
   const { server, before } = props;
@@ -101,19 +101,19 @@ export function MachinePart(props: { readonly server: ServerNode; readonly befor
   const old = serverBefore(server, before);
   const data = machineFacts(server);
   return (
-    <Section title={`${MACHINES[server.machine.kind]} after entry ${server.raft.lastApplied}`}>
+    <Section title={machineTitle(server)}>
       {data.length === 0 ? (
         <p className="secondary">
           {server.machine.kind === 'kv' && server.raft.lastApplied > 0
-            ? 'It’s empty, because no entry so far has set a key.'
-            : 'It’s empty.'}
+            ? t`It’s empty, because no entry so far has set a key.`
+            : t`It’s empty.`}
         </p>
       ) : (
         <FactList facts={data} before={old && machineFacts(old)} />
       )}
       {sessionFacts(server).length > 0 ? (
         <details className="sessions">
-          <summary>Last request of each client</summary>
+          <summary>{t`Last request of each client`}</summary>
           <FactList facts={sessionFacts(server)} before={old && sessionFacts(old)} />
         </details>
       ) : null}
@@ -152,42 +152,42 @@ export function serverFacts(
 function persistedFacts({ currentTerm, votedFor, log, snapshot }: Persisted, setup: Pick<Setup, 'snapshot'>): Fact[] {
   const facts = [
     fact('currentTerm', currentTerm, meaningOf('currentTerm')),
-    fact('votedFor', votedFor ?? 'nobody', meaningOf('votedFor')),
+    fact('votedFor', votedFor ?? t`nobody [as votedFor]`, meaningOf('votedFor')),
     logFact(log, setup.snapshot),
   ];
-  if (snapshot) facts.push(fact('snapshot', snapshotText(snapshot), 'Replaces all log entries up to this index'));
+  if (snapshot) facts.push(fact(t`snapshot`, snapshotText(snapshot), t`Replaces all log entries up to this index`));
   return facts;
 }
 
 /** After a snapshot, their number says less than their indexes. */
 function entriesPart({ base, entries: { size } }: Log): [string, string | number] {
-  if (base === 0 || size === 0) return ['entries', size];
-  return size === 1 ? ['entry', base + 1] : ['entries', `${base + 1} to ${base + size}`];
+  if (base === 0 || size === 0) return [t`entries [as their number]`, size];
+  return size === 1 ? [t`entry`, base + 1] : [t`entries`, t`${base + 1} to ${base + size}`];
 }
 
 function logFact(log: Log, threshold: number): Fact {
   const size = bytes(persistedBytes(log));
   return factOf(
     'log',
-    [entriesPart(log), ['size', threshold > 0 ? `${size} of ${bytes(threshold)}` : size]],
-    'Entries since the last snapshot, and the size of the state to save: the log, currentTerm and votedFor. Close to its limit, the server takes a snapshot',
+    [entriesPart(log), [t`size`, threshold > 0 ? t`${size} of ${bytes(threshold)} [as size and limit]` : size]],
+    t`Entries since the last snapshot, and the size of the state to save: the log, currentTerm and votedFor. Close to its limit, the server takes a snapshot`,
   );
 }
 
 function snapshotText({ lastIncludedIndex, lastIncludedTerm, bytes: size }: Snapshot): string {
-  return `to ${lastIncludedIndex}, term ${lastIncludedTerm} · ${bytes(size)}`;
+  return t`to ${lastIncludedIndex}, term ${lastIncludedTerm} · ${bytes(size)}`;
 }
 
 function roleFacts({ role }: RaftState, window: number): Fact[] {
   switch (role.kind) {
     case 'follower':
-      return [fact('leader', role.leaderId ?? 'unknown', 'The leader it follows')];
+      return [fact(t`leader`, role.leaderId ?? t`unknown`, t`The leader it follows`)];
     case 'candidate':
       return [
         factOf(
-          'votes',
-          Object.entries(role.votes).map(([voter, granted]) => [voter, granted ? 'yes' : 'no']),
-          'Answers this candidate has received',
+          t`votes [as label]`,
+          Object.entries(role.votes).map(([voter, granted]) => [voter, granted ? t`yes [as vote]` : t`no [as vote]`]),
+          t`Answers this candidate has received`,
         ),
       ];
     case 'leader': {
@@ -211,23 +211,29 @@ function roleFacts({ role }: RaftState, window: number): Fact[] {
         ...(window > 1
           ? [
               factOf(
-                'sending',
+                t`sending [as mode]`,
                 grouped(peers.map((p) => [p.id, p.flow?.state ?? 'probe'])),
-                `probe: one batch at a time. replicate: up to ${window} without an answer. snapshot: nothing else until it’s installed`,
+                t`probe: one batch at a time. replicate: up to ${window} without an answer. snapshot: nothing else until it’s installed`,
               ),
             ]
           : []),
         ...(rounds
           ? [
               factOf(
-                `round ${rounds.round}`,
-                [['answers', rounds.answered.length]],
-                'Its last round of heartbeats. With answers from a majority, it knows that it still leads',
+                t`round ${rounds.round}`,
+                [[t`answers [as of servers]`, rounds.answered.length]],
+                t`Its last round of heartbeats. With answers from a majority, it knows that it still leads`,
               ),
             ]
           : []),
         ...(sending.length > 0
-          ? [factOf('unanswered', grouped(sending), 'What the leader is sending them. No answer has confirmed it yet')]
+          ? [
+              factOf(
+                t`unanswered`,
+                grouped(sending),
+                t`What the leader is sending them. No answer has confirmed it yet`,
+              ),
+            ]
           : []),
       ];
     }
@@ -240,11 +246,11 @@ function unansweredText({ inFlight, flow, sending }: Progress): string {
     const { unanswered } = flow;
     return unanswered.length === 0
       ? ''
-      : `${count(unanswered.length, 'batch', 'batches')} up to entry ${unanswered.at(-1)}`;
+      : t`${count(unanswered.length, 'batch', 'batches')} up to entry ${unanswered.at(-1) ?? 0}`;
   }
   if (inFlight === 0) return '';
-  if (sending) return `snapshot from byte ${sending.offset} of ${sending.snapshot.bytes}`;
-  return flow ? 'snapshot' : `up to entry ${inFlight}`;
+  if (sending) return t`snapshot from byte ${sending.offset} of ${sending.snapshot.bytes}`;
+  return flow ? t`snapshot` : t`up to entry ${inFlight}`;
 }
 
 /** Groups the servers that have the same value: `n2 n3 up to entry 7`. */
@@ -259,24 +265,24 @@ function diskFacts(server: ServerNode): Fact[] {
   const { raft, disk } = server;
   const last = lastIndex(raft.log);
   const durable = indexOnDisk(server);
-  const text = durable >= last && !disk.writing ? 'all of it' : `to ${durable} of ${last}`;
+  const text = durable >= last && !disk.writing ? t`all of it` : t`to ${durable} of ${last}`;
   if (disk.fault?.kind === 'lying')
-    return [fact('on disk', text, 'Its disk says that it has everything. A crash loses what it doesn’t have')];
+    return [fact(t`on disk`, text, t`Its disk says that it has everything. A crash loses what it doesn’t have`)];
   if (!disk.writing && !mayLoseWrites(server)) return [];
-  return [fact('on disk', text, 'How much of its log is on disk. A crash loses the rest')];
+  return [fact(t`on disk`, text, t`How much of its log is on disk. A crash loses the rest`)];
 }
 
 const READ_WAITS: Readonly<Record<ReadWait, (round: number, readIndex: number) => string>> = {
-  'own-entry': () => 'entry of its term',
-  round: (round) => `round ${round}`,
-  leader: () => 'the leader',
-  apply: (_round, readIndex) => `entry ${readIndex}`,
+  'own-entry': () => t`entry of its term`,
+  round: (round) => t`round ${round}`,
+  leader: () => t`the leader`,
+  apply: (_round, readIndex) => t`entry ${readIndex}`,
 };
 
 /** A client that tries again and again can have dozens of entries. They would push "why?" out of sight. */
 function waiterParts(waiters: ServerNode['waiters']): [string, string][] {
-  const listed = waiters.slice(0, 4).map(({ index, clerk }): [string, string] => [`entry ${index}`, clerk]);
-  return waiters.length > listed.length ? [...listed, ['and', `${waiters.length - listed.length} more`]] : listed;
+  const listed = waiters.slice(0, 4).map(({ index, clerk }): [string, string] => [t`entry ${index}`, clerk]);
+  return waiters.length > listed.length ? [...listed, morePart(waiters.length - listed.length)] : listed;
 }
 
 /** Only what's unusual, like a restart or another clock speed. */
@@ -284,31 +290,37 @@ export function processFacts(server: ServerNode, setup: Setup): Fact[] {
   const facts: Fact[] = [];
   const { rate, inbox, incarnation, waiters, raft, disk } = server;
   if (waiters.length > 0) {
-    facts.push(factOf('waiting', waiterParts(waiters), 'Clients that get their answer when the entry is applied'));
+    facts.push(
+      factOf(t`waiting [as clients]`, waiterParts(waiters), t`Clients that get their answer when the entry is applied`),
+    );
   }
   if (server.reads) {
     const waits = server.reads.map(
       ({ op, waitsFor, round, readIndex }) => [op.clientId, READ_WAITS[waitsFor](round, readIndex)] as const,
     );
-    facts.push(factOf('reads', waits, 'Reads that it can’t answer yet, and what each is waiting for'));
+    facts.push(
+      factOf(t`reads [as waiting reads]`, waits, t`Reads that it can’t answer yet, and what each is waiting for`),
+    );
   }
   if (inbox.length > 0)
-    facts.push(fact('inbox', count(inbox.length, 'message'), 'Messages that arrived during the pause'));
-  if (rate !== 1000) facts.push(fact('clock', `${rate / 1000}× speed`, 'The speed of its clock'));
+    facts.push(fact(t`inbox`, count(inbox.length, 'message'), t`Messages that arrived during the pause`));
+  if (rate !== 1000) facts.push(fact(t`clock`, t`${rate / 1000}× speed`, t`The speed of its clock`));
   if (disk.delay[0] !== setup.disk[0] || disk.delay[1] !== setup.disk[1]) {
-    facts.push(fact('disk delay', disk.delay[1] === 0 ? 'none' : range(disk.delay)));
+    facts.push(fact(t`disk delay`, disk.delay[1] === 0 ? t`none [as value]` : range(disk.delay)));
   }
-  if (disk.fault) facts.push(fact('disk', disk.fault.kind === 'lying' ? 'lies about its writes' : 'next write fails'));
+  if (disk.fault)
+    facts.push(fact(t`disk`, disk.fault.kind === 'lying' ? t`lies about its writes` : t`next write fails`));
   if (disk.backup) {
     const { currentTerm, log } = disk.backup;
     facts.push(
-      fact('backup', `to ${lastIndex(log)}, term ${currentTerm}`, 'The copy of its disk ends with this entry'),
+      fact(t`backup`, t`to ${lastIndex(log)}, term ${currentTerm}`, t`The copy of its disk ends with this entry`),
     );
   }
-  if (incarnation > 1) facts.push(fact('started', `${incarnation} times`, 'How often it has been started'));
+  if (incarnation > 1)
+    facts.push(fact(t`started [as how often]`, t`${incarnation} times`, t`How often it has been started`));
   const { members } = raft;
   if (members.index > 0 || members.voters.length !== memberIds(processesOf(setup), server.group).length)
-    facts.push(fact('members', membersText(members), `Named by entry ${members.index}`));
+    facts.push(fact(t`members`, membersText(members), t`Named by entry ${members.index}`));
   return facts;
 }
 
@@ -324,14 +336,28 @@ export function machineFacts({ machine }: ServerNode): Fact[] {
 
 function valueText(value: string): string {
   if (configIn(value)) return heldText(value);
-  return value === '' ? '(empty)' : value;
+  return value === '' ? t`(empty)` : value;
 }
+
+const TASK_STATUSES = {
+  idle: later`idle [as status of a task]`,
+  'in-progress': later`in-progress [as status of a task]`,
+  completed: later`completed [as status of a task]`,
+} as const;
 
 /** If the state machine is a job's table: the progress of its tasks. */
 function tableFacts({ maps, reduces }: JobState): Fact[] {
   return [...maps, ...reduces].flatMap((task) => {
     const last = task.attempts.at(-1);
-    return last ? [fact(taskName(task), `${task.status}, ${last.worker}`, `Attempt ${task.attempts.length}`)] : [];
+    return last
+      ? [
+          fact(
+            taskName(task),
+            withCommas(t(TASK_STATUSES[task.status]), last.worker),
+            t`Attempt ${task.attempts.length}`,
+          ),
+        ]
+      : [];
   });
 }
 
@@ -339,5 +365,5 @@ function tableFacts({ maps, reduces }: JobState): Fact[] {
 export function sessionFacts({ machine }: ServerNode): Fact[] {
   if (machine.kind === 'shardKv') return shardSessionFacts(machine);
   if (machine.kind === 'coordinator') return [];
-  return Object.entries(machine.sessions).map(([clerk, { requestId }]) => fact(clerk, `request ${requestId}`));
+  return Object.entries(machine.sessions).map(([clerk, { requestId }]) => fact(clerk, t`request ${requestId}`));
 }

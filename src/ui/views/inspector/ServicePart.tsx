@@ -2,7 +2,9 @@
 import type { NodeId } from '../../../model/ids.ts';
 import type { ServiceState } from '../../../model/recordedServices.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { type Fact, FactList, fact, factOf, Section } from './Facts.tsx';
+import { morePart } from './phrases.ts';
 
 export function ServicePart(props: { readonly id: NodeId; readonly world: World; readonly before: World | null }) {
   const { id, world, before } = props;
@@ -11,9 +13,9 @@ export function ServicePart(props: { readonly id: NodeId; readonly world: World;
   const isData = ({ label }: Fact) => Number(label === world.ghost.services?.dataField);
   const facts = serviceFacts(state, old).sort((a, b) => isData(b) - isData(a));
   return (
-    <Section title={state.index === 0 ? 'Its service' : `Its service after entry ${state.index}`}>
+    <Section title={state.index === 0 ? t`Its service` : t`Its service after entry ${state.index}`}>
       {facts.length === 0 ? (
-        <p className="secondary">Its fields are empty.</p>
+        <p className="secondary">{t`Its fields are empty.`}</p>
       ) : (
         <div className="service-fields">
           <FactList facts={facts} before={old && old !== state ? serviceFacts(old, state) : null} />
@@ -32,7 +34,7 @@ const LONGEST = 48;
 /** One fact for each field. Of a large one, the values that differ from `other` come first. */
 export function serviceFacts({ fields }: ServiceState, other?: ServiceState): Fact[] {
   const text = (value: string) =>
-    value === '' ? '(empty)' : value.length > LONGEST ? `…${value.slice(-LONGEST)}` : value;
+    value === '' ? t`(empty)` : value.length > LONGEST ? `…${value.slice(-LONGEST)}` : value;
   return Object.entries(fields).map(([name, values]) => {
     const all = withListsJoined(Object.entries(values));
     const [first] = all;
@@ -44,7 +46,7 @@ export function serviceFacts({ fields }: ServiceState, other?: ServiceState): Fa
     const shown = all
       .filter((part) => kept.has(part))
       .map(([way, value]) => [way.replace(/^\./, ''), text(value)] as const);
-    return factOf(name, all.length > shown.length ? [...shown, ['and', `${all.length - shown.length} more`]] : shown);
+    return factOf(name, all.length > shown.length ? [...shown, morePart(all.length - shown.length)] : shown);
   });
 }
 

@@ -1,5 +1,6 @@
 // The sentences of the step that is shown.
 import type { Event } from '../../../model/event.ts';
+import { t } from '../../../translations/translate.ts';
 import { sentence } from '../../../wording/sentence.ts';
 import { countText } from '../../../wording/timeText.ts';
 import { selectEvents, selectIsRecording, selectPlaying, selectStep } from '../../store/selectors.ts';
@@ -21,11 +22,9 @@ export function WhatChanged() {
   const isSilent = all.length === 0 && step > 0 && !isRecording;
   if (here.length === 0 && !isSilent) return null;
   return (
-    <Section title={`What step ${countText(step)} did`}>
+    <Section title={t`What step ${countText(step)} did`}>
       {isSilent && (
-        <p className="secondary">
-          Nothing in the cluster. Some lines of a scenario only wait for something or check it.
-        </p>
+        <p className="secondary">{t`Nothing in the cluster. Some lines of a scenario only wait for something or check it.`}</p>
       )}
       <ul className="moment">
         {here.map((event) => (
@@ -41,9 +40,11 @@ function MomentLine({ event: { step, n, cause }, event }: { readonly event: Even
     <li>
       <SentenceText text={sentence(event).text} />{' '}
       {cause === null ? null : (
-        <button type="button" className="mention ask" onClick={() => select({ kind: 'event', ref: { step, n } })}>
-          Why?
-        </button>
+        <button
+          type="button"
+          className="mention ask"
+          onClick={() => select({ kind: 'event', ref: { step, n } })}
+        >{t`Why?`}</button>
       )}
     </li>
   );

@@ -4,7 +4,7 @@ import { type CSSProperties, useEffect, useState } from 'react';
 import type { Event, EventOf } from '../../../model/event.ts';
 import type { Message } from '../../../model/message.ts';
 import { isHeartbeat, isReply } from '../../../model/messageTraits.ts';
-import { invariantOf } from '../../../wording/invariants.ts';
+import { invariantName } from '../../../wording/invariants.ts';
 import { opPhrase } from '../../../wording/op.ts';
 import { RULES } from '../../../wording/ruleTitles.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
@@ -18,7 +18,10 @@ import { SentenceText } from '../../widgets/SentenceText.tsx';
 import { answerOf, eventTerm, type Reason, reasons, sameEvent } from './why.ts';
 import './why.css';
 import { serversOf } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
+import { count } from '../../../wording/amounts.ts';
 import { whyWithBugs } from '../../../wording/whyWithBugs.ts';
+import { withCommas } from './phrases.ts';
 
 /** While time runs, the shortest time between two questions to the engine, in wall ms. */
 const PATIENCE = 300;
@@ -58,12 +61,12 @@ export function Why({ event, playing }: { readonly event: Event; readonly playin
       {general ? <p className="why-general">{general}</p> : null}
       <h4 className="why-before">
         {causes.length > 0 || known === null
-          ? 'What led to it'
+          ? t`What led to it`
           : explained.type === 'ExpectationFailed'
-            ? 'The events before it show what led to it.'
+            ? t`The events before it show what led to it.`
             : isRecording
-              ? 'The recording doesn’t say what led to it.'
-              : 'Nothing earlier caused it.'}
+              ? t`The recording doesn’t say what led to it.`
+              : t`Nothing earlier caused it.`}
       </h4>
       <ol className="why">
         {shown.map((reason) => (
@@ -72,7 +75,7 @@ export function Why({ event, playing }: { readonly event: Event; readonly playin
       </ol>
       {causes.length > shown.length ? (
         <button type="button" className="button small bare why-more" onClick={() => setWhole(true)}>
-          {causes.length - shown.length} earlier {causes.length - shown.length === 1 ? 'cause' : 'causes'}
+          {count(causes.length - shown.length, 'earlier cause')}
         </button>
       ) : null}
     </section>
@@ -89,18 +92,14 @@ function WhyLine({ reason: { event, transit } }: { readonly reason: Reason }) {
   return (
     <li style={{ '--dot': term === null ? undefined : termColor(term) } as CSSProperties}>
       {transit ? <p className="transit">{transit}</p> : null}
-      <button type="button" className="why-time number" title="Go to this moment" onClick={go}>
+      <button type="button" className="why-time number" title={t`Go to this moment`} onClick={go}>
         {secondsText(event.at)}
       </button>
       <div className="why-step">
         <p className="why-text">
           <SentenceText text={text} />
         </p>
-        {rule ? (
-          <p className="why-source">
-            {RULES[rule].title}, {RULES[rule].source}
-          </p>
-        ) : null}
+        {rule ? <p className="why-source">{withCommas(t(RULES[rule].title), t(RULES[rule].source))}</p> : null}
       </div>
     </li>
   );
@@ -130,87 +129,88 @@ function useChain(event: Event, playing: boolean): readonly Event[] | null {
 export function question(event: Event): string {
   switch (event.type) {
     case 'BecameLeader':
-      return `Why did ${event.node} become the leader of term ${event.term}?`;
+      return t`Why did ${event.node} become the leader of term ${event.term}?`;
     case 'BecameCandidate':
-      return `Why did ${event.node} start an election?`;
+      return t`Why did ${event.node} start an election?`;
     case 'BecameFollower':
-      return `Why did ${event.node} become a follower?`;
+      return t`Why did ${event.node} become a follower?`;
     case 'TermAdopted':
-      return `Why did currentTerm become ${event.to}?`;
+      return t`Why did currentTerm become ${event.to}?`;
     case 'VoteGranted':
-      return `Why did ${event.node} vote for ${event.candidate}?`;
+      return t`Why did ${event.node} vote for ${event.candidate}?`;
     case 'VoteRefused':
-      return `Why didn’t ${event.node} vote for ${event.candidate}?`;
+      return t`Why didn’t ${event.node} vote for ${event.candidate}?`;
     case 'VoteCounted':
-      return event.granted ? `Why did ${event.voter} vote for ${event.node}?` : `Why did ${event.voter} refuse?`;
+      return event.granted ? t`Why did ${event.voter} vote for ${event.node}?` : t`Why did ${event.voter} refuse?`;
     case 'CommitAdvanced':
-      return `Why did commitIndex become ${event.to}?`;
+      return t`Why did commitIndex become ${event.to}?`;
     case 'CommitWithheld':
-      return `Why wasn’t entry ${event.index} committed?`;
+      return t`Why wasn’t entry ${event.index} committed?`;
     case 'EntryApplied':
-      return `Why was entry ${event.entry.index} applied?`;
+      return t`Why was entry ${event.entry.index} applied?`;
     case 'EntryProposed':
-      return `Why was entry ${event.entry.index} added to the log?`;
+      return t`Why was entry ${event.entry.index} added to the log?`;
     case 'AppendAccepted':
-      return event.count === 0 ? 'Why was this heartbeat accepted?' : `Why did ${event.node} accept the entries?`;
+      return event.count === 0 ? t`Why was this heartbeat accepted?` : t`Why did ${event.node} accept the entries?`;
     case 'AppendRefused':
-      return `Why did ${event.node} refuse the entries?`;
+      return t`Why did ${event.node} refuse the entries?`;
     case 'EntriesTruncated':
       return event.from === event.to
-        ? `Why was entry ${event.from} deleted?`
-        : `Why were entries ${event.from} to ${event.to} deleted?`;
+        ? t`Why was entry ${event.from} deleted?`
+        : t`Why were entries ${event.from} to ${event.to} deleted?`;
     case 'MatchAdvanced':
-      return `Why did matchIndex of ${event.follower} become ${event.to}?`;
+      return t`Why did matchIndex of ${event.follower} become ${event.to}?`;
     case 'NextBackedUp':
-      return `Why did nextIndex of ${event.follower} go back to ${event.to}?`;
+      return t`Why did nextIndex of ${event.follower} go back to ${event.to}?`;
     case 'SnapshotTaken':
-      return `Why did ${event.node} take a snapshot?`;
+      return t`Why did ${event.node} take a snapshot?`;
     case 'SnapshotInstalled':
-      return `Why did ${event.node} install a snapshot?`;
+      return t`Why did ${event.node} install a snapshot?`;
     case 'SnapshotIgnored':
-      return `Why did ${event.node} ignore the snapshot?`;
+      return t`Why did ${event.node} ignore the snapshot?`;
     case 'OperationCalled':
-      return `Why did ${event.operation.clerk} send this request?`;
+      return t`Why did ${event.operation.clerk} send this request?`;
     case 'OperationRetried':
-      return `Why did ${event.clerk} retry?`;
+      return t`Why did ${event.clerk} retry?`;
     case 'OperationReturned':
-      return `Why did ${event.operation.clerk} get its answer to ${opPhrase(event.operation.op)}?`;
+      return t`Why did ${event.operation.clerk} get its answer to ${opPhrase(event.operation.op)}?`;
     case 'RequestRefused':
-      return `Why did ${event.node} refuse ${event.clerk}?`;
+      return t`Why did ${event.node} refuse ${event.clerk}?`;
     case 'MessageLost':
-      return `Why was ${lostText(event)} lost at ${secondsText(event.at)} s?`;
+      return lostQuestion(event);
     case 'CallFailed':
-      return `Why did this call to ${event.server} fail?`;
+      return t`Why did this call to ${event.server} fail?`;
     case 'MessageSent':
     case 'MessageDelivered':
     case 'MessageDuplicated':
     case 'MessageHeld':
     case 'MessageDelayed':
-      return `Why was this ${kindText(event.envelope.message)} sent?`;
+      return sentQuestion(event.envelope.message);
     case 'InvariantViolated':
-      return `Why is the rule ${invariantOf(event.violation.invariant)?.name ?? event.violation.invariant} broken?`;
+      return t`Why is the rule ${invariantName(event.violation.invariant)} broken?`;
     case 'MistakeFound':
-      return event.finding.kind === 'rule' ? 'What went wrong?' : 'What looks odd?';
+      return event.finding.kind === 'rule' ? t`What went wrong?` : t`What looks odd?`;
     case 'NodeCrashed':
-      return `Why did ${event.node} crash?`;
+      return t`Why did ${event.node} crash?`;
     case 'NodeRestarted':
-      return `Why did ${event.node} restart?`;
+      return t`Why did ${event.node} restart?`;
     case 'NodePaused':
-      return `Why was ${event.node} paused?`;
+      return t`Why was ${event.node} paused?`;
     case 'TimerFired':
-      return 'Why did this timer fire?';
+      return t`Why did this timer fire?`;
     default:
-      return 'Why did this happen?';
+      return t`Why did this happen?`;
   }
 }
 
-function kindText(message: Message): string {
-  if (isReply(message)) return 'reply';
-  return isHeartbeat(message) ? 'heartbeat' : 'message';
+function sentQuestion(message: Message): string {
+  if (isReply(message)) return t`Why was this reply sent?`;
+  return isHeartbeat(message) ? t`Why was this heartbeat sent?` : t`Why was this message sent?`;
 }
 
 /** Names the message, because the question is also asked about a link, where nobody has chosen a message. */
-function lostText({ envelope: { message, from, to } }: EventOf<'MessageLost'>): string {
-  const name = isHeartbeat(message) && !isReply(message) ? 'heartbeat' : message.type;
-  return `the ${name} from ${from} to ${to}`;
+function lostQuestion({ envelope: { message, from, to }, at }: Event & EventOf<'MessageLost'>): string {
+  return isHeartbeat(message) && !isReply(message)
+    ? t`Why was the heartbeat from ${from} to ${to} lost at ${secondsText(at)} s?`
+    : t`Why was the ${message.type} from ${from} to ${to} lost at ${secondsText(at)} s?`;
 }

@@ -7,6 +7,7 @@ import { type JobState, type KnownWorker, type TaskKind, taskName } from '../../
 import type { NodeBase } from '../../../model/nodeBase.ts';
 import type { World } from '../../../model/world.ts';
 import { workersOf } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count, range, sizeText, span } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
@@ -14,12 +15,14 @@ import { messageName } from '../../../wording/message.ts';
 import { missingInputText } from '../../../wording/missingInput.ts';
 import { listed } from '../../../wording/richText.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
+import { withCommas } from './phrases.ts';
 
 /** `5 of 8 done, 2 handed out`. The coordinator doesn't know whether a worker is still there. */
 function tasksText(table: JobState, kind: TaskKind): string {
   const tasks = kind === 'map' ? table.maps : table.reduces;
   const running = tasks.filter(({ status }) => status === 'in-progress').length;
-  return `${countCompleted(table)[kind]} of ${tasks.length} done${running > 0 ? `, ${running} handed out` : ''}`;
+  const done = countCompleted(table)[kind];
+  return running > 0 ? t`${done} of ${tasks.length} done, ${running} handed out` : t`${done} of ${tasks.length} done`;
 }
 
 export function coordinatorFacts(node: CoordinatorNode, { setup }: Pick<World, 'setup'>): Fact[] {
@@ -29,51 +32,81 @@ export function coordinatorFacts(node: CoordinatorNode, { setup }: Pick<World, '
     task.attempts.filter(({ status }) => status === 'running').map(({ worker }) => [taskName(task), worker] as const),
   );
   return [
-    fact('maps', tasksText(job, 'map'), 'Finished tasks, and tasks that a worker has'),
-    fact('reduces', tasksText(job, 'reduce'), 'They start when all map tasks are done (§3.1)'),
+    fact(t`maps [as label]`, tasksText(job, 'map'), t`Finished tasks, and tasks that a worker has`),
+    fact(t`reduces [as label]`, tasksText(job, 'reduce'), t`They start when all map tasks are done (§3.1)`),
     ...(running.length > 0
-      ? [factOf('running', running, 'Which worker has which task, as far as the coordinator knows')]
+      ? [factOf(t`running [as tasks]`, running, t`Which worker has which task, as far as the coordinator knows`)]
       : []),
     ...(job.workers.length > 0
-      ? [factOf('workers', job.workers.map(knownText), 'What it knows about them. Nobody tells it when one crashes.')]
+      ? [factOf(t`workers`, job.workers.map(knownText), t`What it knows about them. Nobody tells it when one crashes.`)]
       : []),
     fact(
-      'task timeout',
+      t`task timeout`,
       span(setup.job?.taskTimeout ?? 0),
-      'How long it waits before another worker gets the task (§3.3)',
+      t`How long it waits before another worker gets the task (§3.3)`,
     ),
-    fact('next assignment', job.nextAttempt, 'Each time a worker gets a task, that has a new number'),
-    ...(incarnation > 1 ? [fact('started', `${incarnation} times`, 'The list of tasks is lost each time')] : []),
+    fact(t`next assignment`, job.nextAttempt, t`Each time a worker gets a task, that has a new number`),
+    ...(incarnation > 1
+      ? [fact(t`started [as how often]`, t`${incarnation} times`, t`The list of tasks is lost each time`)]
+      : []),
     ...processFacts(node),
   ];
 }
 
+const STANDINGS: Readonly<Record<KnownWorker['standing'], Untranslated>> = {
+  free: later`free [as worker]`,
+  busy: later`busy [as worker]`,
+  silent: later`silent [as worker]`,
+};
+
 function knownText({ id, standing, attempt }: KnownWorker): readonly [string, string] {
-  return [id, attempt === null ? standing : `${standing}, assignment ${attempt}`];
+  return [id, withCommas(t(STANDINGS[standing]), attempt !== null && t`assignment ${attempt}`)];
 }
+
+const PHASES: Readonly<Record<WorkerNode['phase'], Untranslated>> = {
+  asking: later`asking [as phase]`,
+  waiting: later`waiting [as phase]`,
+  idle: later`idle [as phase]`,
+  reading: later`reading [as phase]`,
+  running: later`running [as phase]`,
+  writing: later`writing [as phase]`,
+  renaming: later`renaming [as phase]`,
+  reporting: later`reporting [as phase]`,
+  ended: later`ended [as phase]`,
+  crashed: later`crashed [as phase]`,
+};
 
 export function workerFacts(node: WorkerNode): Fact[] {
   const { phase, assignment, input, output, request, done, leaderId, incarnation } = node;
   return [
-    fact('phase', phase, 'What it’s doing now'),
-    fact('task', assignment ? taskName(assignment.task) : 'none'),
-    ...(assignment ? [fact('reads', fileList(assignment.inputs), 'Its input files')] : []),
-    ...(input ? [fact('has read', bytes(input.reduce((sum, file) => sum + file.bytes, 0)))] : []),
+    fact(t`phase`, t(PHASES[phase]), t`What it’s doing now`),
+    fact(t`task`, assignment ? taskName(assignment.task) : t`none [as value]`),
+    ...(assignment ? [fact(t`reads [as input files]`, fileList(assignment.inputs), t`Its input files`)] : []),
+    ...(input ? [fact(t`has read`, bytes(input.reduce((sum, file) => sum + file.bytes, 0)))] : []),
     ...(output
-      ? [fact('writes', fileList(output.map(({ name }) => name)), 'The files have these names until they’re complete')]
+      ? [
+          fact(
+            t`writes [as output files]`,
+            fileList(output.map(({ name }) => name)),
+            t`The files have these names until they’re complete`,
+          ),
+        ]
       : []),
     ...(request
       ? [
           fact(
-            'asks',
-            `${request.to}: ${messageName(request.message)}${request.attempts > 1 ? `, try ${request.attempts}` : ''}`,
-            'The request it’s waiting for',
+            t`asks [as request]`,
+            withCommas(
+              t`${request.to}: ${messageName(request.message)}`,
+              request.attempts > 1 && t`try ${request.attempts}`,
+            ),
+            t`The request it’s waiting for`,
           ),
         ]
       : []),
-    fact('tasks done', done, 'Since it was last started'),
-    ...(leaderId ? [fact('coordinator', leaderId, 'The server that answered last')] : []),
-    ...(incarnation > 1 ? [fact('started', `${incarnation} times`)] : []),
+    fact(t`tasks done`, done, t`Since it was last started`),
+    ...(leaderId ? [fact(t`coordinator`, leaderId, t`The server that answered last`)] : []),
+    ...(incarnation > 1 ? [fact(t`started [as how often]`, t`${incarnation} times`)] : []),
     ...processFacts(node),
   ];
 }
@@ -84,27 +117,33 @@ export function storeFacts(node: StoreNode, world: World): Fact[] {
   const reduces = counted.outputs.length;
   const unfinished = files.filter(({ partial }) => partial).length;
   return [
-    fact('files', `${count(files.length, 'file')}, ${sizeText(files.reduce((sum, file) => sum + file.bytes, 0))}`),
-    fact('input', count(counted.parts.length, 'split')),
+    fact(t`files`, withCommas(count(files.length, 'file'), sizeText(files.reduce((sum, file) => sum + file.bytes, 0)))),
+    fact(t`input`, count(counted.parts.length, 'split')),
     fact(
-      'intermediate',
-      `${counted.partsThere} of ${counted.parts.length * reduces}`,
-      'One from each map task to each reduce task',
+      t`intermediate`,
+      t`${counted.partsThere} of ${counted.parts.length * reduces} [as part and total]`,
+      t`One from each map task to each reduce task`,
     ),
-    fact('output', `${counted.outputsThere} of ${reduces}`),
+    fact(t`output`, t`${counted.outputsThere} of ${reduces} [as part and total]`),
     ...(unfinished > 0
-      ? [fact('unfinished', count(unfinished, 'file'), 'They’re still being written, or a crash interrupted the write')]
+      ? [
+          fact(
+            t`unfinished`,
+            count(unfinished, 'file'),
+            t`They’re still being written, or a crash interrupted the write`,
+          ),
+        ]
       : []),
     ...(node.work.length > 0
       ? [
           factOf(
-            'works on',
+            t`works on`,
             node.work.map(({ from, message }) => [from, message.type]),
-            'Requests in progress',
+            t`Requests in progress`,
           ),
         ]
       : []),
-    fact('takes', range(node.delay), 'Time for each request'),
+    fact(t`takes [as time]`, range(node.delay), t`Time for each request`),
     ...processFacts(node),
   ];
 }
@@ -112,9 +151,9 @@ export function storeFacts(node: StoreNode, world: World): Fact[] {
 function processFacts({ rate, inbox }: Pick<NodeBase, 'rate' | 'inbox'>): Fact[] {
   return [
     ...(inbox.length > 0
-      ? [fact('inbox', count(inbox.length, 'message'), 'Messages that arrived during the pause')]
+      ? [fact(t`inbox`, count(inbox.length, 'message'), t`Messages that arrived during the pause`)]
       : []),
-    ...(rate === 1000 ? [] : [fact('clock', `${rate / 1000}× speed`, 'The speed of its clock')]),
+    ...(rate === 1000 ? [] : [fact(t`clock`, t`${rate / 1000}× speed`, t`The speed of its clock`)]),
   ];
 }
 
@@ -128,22 +167,24 @@ export function jobOverviewFacts(world: World): Fact[] {
   const lost = tasks.filter((task) => taskState(world, task) === 'lost');
   const spare = tally.attempts.map + tally.attempts.reduce - tasks.length;
   return [
-    ...(setup.job ? [fact('job', jobTitle(setup.job))] : []),
-    ...(table ? [fact('maps', tasksText(table, 'map')), fact('reduces', tasksText(table, 'reduce'))] : []),
-    ...(job?.missing ? [fact('missing', missingInputText(job.missing))] : []),
-    fact('busy', busy.length === 0 ? 'no worker' : namedOf(idsOf(busy), workers.length)),
-    ...(down.length > 0 && tally.doneAt === null ? [fact('workers down', namedOf(idsOf(down), workers.length))] : []),
+    ...(setup.job ? [fact(t`job`, jobTitle(setup.job))] : []),
+    ...(table
+      ? [fact(t`maps [as label]`, tasksText(table, 'map')), fact(t`reduces [as label]`, tasksText(table, 'reduce'))]
+      : []),
+    ...(job?.missing ? [fact(t`missing [as label]`, missingInputText(job.missing))] : []),
+    fact(t`busy [as workers]`, busy.length === 0 ? t`no worker` : namedOf(idsOf(busy), workers.length)),
+    ...(down.length > 0 && tally.doneAt === null ? [fact(t`workers down`, namedOf(idsOf(down), workers.length))] : []),
     ...(lost.length > 0
       ? [
           fact(
-            'lost',
+            t`lost [as tasks]`,
             namedOf(lost.map(taskName), tasks.length),
-            'Their workers have crashed, and the coordinator doesn’t know yet',
+            t`Their workers have crashed, and the coordinator doesn’t know yet`,
           ),
         ]
       : []),
     ...(spare > 0 && tally.doneAt !== null
-      ? [fact('extra', count(spare, 'attempt'), 'More than one for each task')]
+      ? [fact(t`extra [as attempts]`, count(spare, 'attempt'), t`More than one for each task`)]
       : []),
   ];
 }
@@ -156,5 +197,5 @@ function idsOf(nodes: readonly WorkerNode[]): string[] {
 const NAMED = 8;
 
 function namedOf(names: readonly string[], all: number): string {
-  return names.length > NAMED ? `${names.length} of ${all}` : listed(names);
+  return names.length > NAMED ? t`${names.length} of ${all} [as part and total]` : listed(names);
 }

@@ -6,7 +6,8 @@ import { NEVER, type Term } from '../../../model/ids.ts';
 import { groupIds } from '../../../model/processes.ts';
 import { CLUSTER } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
-import { clerksOf, cutWays, type World } from '../../../model/world.ts';
+import { clerksOf, cutWays, type Node, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { count, unitsKept } from '../../../wording/amounts.ts';
 import { committed, names } from '../../../wording/clusterSummary.ts';
 import { conditionText } from '../../../wording/condition.ts';
@@ -14,21 +15,24 @@ import { lostText } from '../../../wording/lostEntries.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { type Fact, fact } from './Facts.tsx';
 import { jobOverviewFacts } from './jobFacts.ts';
+import { withCommas } from './phrases.ts';
 
 function leadership(world: World): string {
   const acting = actingLeaders(world, CLUSTER);
   const old = leadersOf(world).filter((server) => !acting.includes(server));
   const terms = [...new Set(acting.map((s) => s.raft.currentTerm))];
-  const leaders = terms.map((term) => `${names(acting.filter((s) => s.raft.currentTerm === term))}, term ${term}`);
-  const others = old.map((s) => `${s.id} still thinks it is, in term ${s.raft.currentTerm}`);
-  return [leaders.join('. ') || 'none', ...others].join('. ');
+  const leaders = terms.map((term) => t`${names(acting.filter((s) => s.raft.currentTerm === term))}, term ${term}`);
+  const others = old.map((s) => t`${s.id} still thinks it is, in term ${s.raft.currentTerm}`);
+  return [...(leaders.length > 0 ? leaders : [t`none [as value]`]), ...others].reduce((a, b) => t`${a}. ${b}`);
 }
 
 /** Servers that have been removed may go on with elections, in terms that the members never hear of. */
 function highestText(world: World, term: Term): string {
   const highest = Math.max(...groupMembers(world, CLUSTER).map(({ raft }) => raft.currentTerm));
-  return highest > term ? `${term}. Removed servers: ${highest}` : `${term}`;
+  return highest > term ? t`${term}. Removed servers: ${highest}` : `${term}`;
 }
+
+const notUpText = ({ id, health }: Node): string => (health === 'down' ? t`${id} (down)` : t`${id} (paused)`);
 
 /** Who leads, then what's different from a healthy cluster, then the most important numbers: a low panel hides the last ones. */
 export function overviewFacts(world: World, isPlaying = false): Fact[] {
@@ -46,20 +50,28 @@ export function overviewFacts(world: World, isPlaying = false): Fact[] {
       : world.setup.shards > 0
         ? groupFacts(world)
         : [
-            fact('leader', leadership(world)),
-            ...(term === (leader?.raft.currentTerm ?? 0) ? [] : [fact('highest term', highestText(world, term))]),
+            fact(t`leader`, leadership(world)),
+            ...(term === (leader?.raft.currentTerm ?? 0) ? [] : [fact(t`highest term`, highestText(world, term))]),
           ]),
-    ...(notUp.length > 0 ? [fact('not running', notUp.map((node) => `${node.id} (${node.health})`).join(', '))] : []),
+    ...(notUp.length > 0 ? [fact(t`not running`, withCommas(...notUp.map(notUpText)))] : []),
     ...linkFacts(world),
     ...(world.setup.servers > 0 && world.setup.shards === 0
-      ? [fact('committed', committedText(world), 'The most that any leader has committed')]
+      ? [fact(t`committed`, committedText(world), t`The most that any leader has committed`)]
       : []),
     ...scriptFacts(world),
     ...(waiting.length > 0
-      ? [fact('waiting', waiting.map(({ id }) => id).join(', '), 'Clients that are waiting for an answer')]
+      ? [
+          fact(
+            t`waiting [as clients]`,
+            waiting.map(({ id }) => id).join(', '),
+            t`Clients that are waiting for an answer`,
+          ),
+        ]
       : []),
     // While time runs, this number would never be the one in the picture.
-    ...(isPlaying ? [] : [fact('in flight', world.bus.length === 0 ? 'nothing' : count(world.bus.length, 'message'))]),
+    ...(isPlaying
+      ? []
+      : [fact(t`in flight`, world.bus.length === 0 ? t`nothing [as value]` : count(world.bus.length, 'message'))]),
   ];
 }
 
@@ -70,9 +82,9 @@ function scriptFacts({ director, script, now }: World): Fact[] {
   if (handStep === null || awaitUntil === null || line === null) return [];
   const action = nextStatement(director, script)?.action;
   const awaited = action?.do === 'await' ? conditionText(action.condition, director.names) : null;
-  const what = awaited === null ? `waits at line ${line}` : `waits until ${awaited}`;
-  const end = awaitUntil === NEVER ? '' : `. If not, it ends at ${secondsText(awaitUntil)} s`;
-  return [fact('scenario', unitsKept(what + end), `It’s line ${line} in the view Scenario`)];
+  const what = awaited === null ? t`waits at line ${line}` : t`waits until ${awaited}`;
+  const text = awaitUntil === NEVER ? what : t`${what}. If not, it ends at ${secondsText(awaitUntil)} s`;
+  return [fact(t`scenario`, unitsKept(text), t`It’s line ${line} in the view Scenario`)];
 }
 
 function linkFacts(world: World): Fact[] {
@@ -80,14 +92,14 @@ function linkFacts(world: World): Fact[] {
   // On the stage, both directions are one line.
   const cut = cutWays(world).map((way) => way.split('>').sort().join());
   return [
-    ...(cut.length > 0 ? [fact('cut links', new Set(cut).size)] : []),
-    ...(unplugged.length > 0 ? [fact('disconnected', unplugged.join(', '))] : []),
+    ...(cut.length > 0 ? [fact(t`cut links`, new Set(cut).size)] : []),
+    ...(unplugged.length > 0 ? [fact(t`disconnected`, unplugged.join(', '))] : []),
   ];
 }
 
 export function overviewTitle({ setup }: World): string {
-  if (setup.job !== null) return 'The job';
-  return setup.shards > 0 ? 'The sharded store' : 'The cluster';
+  if (setup.job !== null) return t`The job`;
+  return setup.shards > 0 ? t`The sharded store` : t`The cluster`;
 }
 
 /** For each group, its leader and term. */
@@ -98,14 +110,15 @@ function groupFacts(world: World): Fact[] {
     : groupIds(world.processes);
   return gids.map((gid) => {
     const [leader] = actingLeaders(world, gid);
-    const said = leader ? `${leader.id} leads, term ${leader.raft.currentTerm}` : 'no leader';
-    return fact(gid === CONTROLLER_GROUP ? 'controller' : `group ${gid}`, said);
+    const said = leader ? t`${leader.id} leads, term ${leader.raft.currentTerm}` : t`no leader`;
+    return fact(gid === CONTROLLER_GROUP ? t`controller` : t`group ${gid}`, said);
   });
 }
 
 /** How many entries leaders have committed: the highest index. */
 function committedText(world: World): string {
   const { index, known } = committed(world);
-  const remark = lostText(world, CLUSTER) || (known < index ? `running servers know of ${known || 'none'}` : '');
-  return index === 0 ? 'nothing yet' : `${count(index, 'entry', 'entries')}${remark && `, ${remark}`}`;
+  if (index === 0) return t`nothing yet`;
+  const behind = known === 0 ? t`running servers know of none` : t`running servers know of ${known}`;
+  return withCommas(count(index, 'entry', 'entries'), lostText(world, CLUSTER) || (known < index && behind));
 }

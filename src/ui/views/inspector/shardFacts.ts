@@ -2,26 +2,41 @@
 import { kvBytes, type MachineState, type Op } from '../../../model/kv.ts';
 import type { KvState } from '../../../model/kvState.ts';
 import type { JobState } from '../../../model/mapreduce.ts';
-import { CONTROLLER_GROUP, configIn, gidsOf, type ShardKvState, type ShardPhase } from '../../../model/shard.ts';
+import {
+  CONTROLLER_GROUP,
+  configIn,
+  gidsOf,
+  NOBODY,
+  type ShardKvState,
+  type ShardPhase,
+} from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { ServerNode } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
-import { configText, opText } from '../../../wording/op.ts';
+import { configText, opText, ownersText } from '../../../wording/op.ts';
 import { ownedBy } from '../../../wording/shardSummary.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
+import { morePart } from './phrases.ts';
 
 /** As far as this server has applied its log. Empty without a sharded store. */
 export function ownerFacts({ machine, mover, health }: ServerNode): Fact[] {
   if (machine.kind === 'kv' || machine.kind === 'coordinator' || health === 'down') return [];
   if (machine.kind === 'shardController') {
     const newest = machine.configs.at(-1);
-    return newest ? [fact('newest', configText(newest), 'The latest configuration this server has applied')] : [];
+    return newest
+      ? [fact(t`newest [as configuration]`, configText(newest), t`The latest configuration this server has applied`)]
+      : [];
   }
   return [
     ...(machine.nums
       ? []
-      : [fact('config', machine.config.num, 'The latest configuration of its group that this server has applied')]),
-    fact('serves', shardNumbers(machine, 'serving') || 'nothing', 'Shards that clients can read and write here'),
+      : [fact(t`config`, machine.config.num, t`The latest configuration of its group that this server has applied`)]),
+    fact(
+      t`serves [as shards]`,
+      shardNumbers(machine, 'serving') || t`nothing [as value]`,
+      t`Shards that clients can read and write here`,
+    ),
     ...awaited(machine),
     ...leaving(machine),
     ...(mover?.timer ? [askedServers(mover)] : []),
@@ -30,16 +45,17 @@ export function ownerFacts({ machine, mover, health }: ServerNode): Fact[] {
 
 function awaited(machine: ShardKvState): Fact[] {
   const shards = shardNumbers(machine, 'arriving');
-  return shards === '' ? [] : [fact('waiting for', shards, 'Shards it owns but hasn’t received yet')];
+  return shards === '' ? [] : [fact(t`waiting for [as shards]`, shards, t`Shards it owns but hasn’t received yet`)];
 }
 
 function leaving({ config, shards, nums }: ShardKvState): Fact[] {
-  const way = (id: number) => (nums ? `for configuration ${nums[id]}` : `to ${config.shards[id]}`);
+  const way = (id: number) =>
+    nums ? t`for configuration ${nums[id] ?? 0}` : t`to ${config.shards[id] ?? NOBODY} [as new owner]`;
   const parts = Object.entries(shards).flatMap(([id, { phase }]): [string, string][] =>
     phase === 'leaving' ? [[id, way(Number(id))]] : [],
   );
   if (parts.length === 0) return [];
-  return [factOf('hands over', parts, 'Frozen shards, kept until the new owner has committed them')];
+  return [factOf(t`hands over [as shards]`, parts, t`Frozen shards, kept until the new owner has committed them`)];
 }
 
 function shardNumbers({ shards }: ShardKvState, wanted: ShardPhase): string {
@@ -51,11 +67,13 @@ function shardNumbers({ shards }: ShardKvState, wanted: ShardPhase): string {
 /** The servers of other groups that the leader's `mover` sends shards to. */
 function askedServers({ asks, silent }: NonNullable<ServerNode['mover']>): Fact {
   const parts = Object.entries(asks).map(([gid, server]): [string, string] => [
-    Number(gid) === CONTROLLER_GROUP ? 'controller' : gid,
-    silent.includes(Number(gid)) ? `${server}, no answer yet` : server,
+    Number(gid) === CONTROLLER_GROUP ? t`controller` : gid,
+    silent.includes(Number(gid)) ? t`${server}, no answer yet` : server,
   ]);
-  const about = 'The servers it asks for the next configuration and sends shards to.';
-  return parts.length === 0 ? fact('asks', 'none yet', about) : factOf('asks', parts, about);
+  const about = t`The servers it asks for the next configuration and sends shards to.`;
+  return parts.length === 0
+    ? fact(t`asks [as servers]`, t`none yet`, about)
+    : factOf(t`asks [as servers]`, parts, about);
 }
 
 /** How many configurations are listed. */
@@ -67,18 +85,14 @@ export function storeFacts(machine: Exclude<MachineState, KvState | JobState>): 
     return machine.configs
       .slice(-NEWEST)
       .reverse()
-      .map((config) => ({ ...fact(`${config.num}`, ownersText(config)), about: `Configuration ${config.num}` }));
+      .map((config) => ({ ...fact(`${config.num}`, ownersText(config)), about: t`Configuration ${config.num}` }));
   }
   return Object.entries(machine.shards).map(([id, { phase, kv }]) => {
     const keys = pairs(kv);
-    const about = `Shard ${id}`;
-    if (phase === 'arriving') return fact(`shard ${id}`, 'not here yet', about);
-    return keys.length === 0 ? fact(`shard ${id}`, 'empty', about) : factOf(`shard ${id}`, keys, about);
+    const about = t`Shard ${id}`;
+    if (phase === 'arriving') return fact(t`shard ${id}`, t`not here yet`, about);
+    return keys.length === 0 ? fact(t`shard ${id}`, t`empty [as shard]`, about) : factOf(t`shard ${id}`, keys, about);
   });
-}
-
-function ownersText(config: ShardConfig): string {
-  return configText(config).slice(`${config.num}: `.length);
 }
 
 /** How many keys of a shard are listed. */
@@ -88,15 +102,15 @@ function pairs({ data }: KvState): [string, string][] {
   const keys = Object.keys(data).sort();
   const shown = keys
     .slice(0, KEYS)
-    .map((key): [string, string] => [key, data[key] === '' ? '(empty)' : (data[key] ?? '')]);
-  return keys.length > KEYS ? [...shown, ['and', `${keys.length - KEYS} more`]] : shown;
+    .map((key): [string, string] => [key, data[key] === '' ? t`(empty)` : (data[key] ?? '')]);
+  return keys.length > KEYS ? [...shown, morePart(keys.length - KEYS)] : shown;
 }
 
 /** The last request of each client on each shard. It moves with the shard. */
 export function shardSessionFacts({ shards }: ShardKvState): Fact[] {
   return Object.entries(shards).flatMap(([id, { kv, phase }]) => {
     const clerks = Object.entries(kv.sessions).map(([clerk, { requestId }]): [string, number] => [clerk, requestId]);
-    return clerks.length === 0 || phase === 'arriving' ? [] : [factOf(`shard ${id}`, clerks)];
+    return clerks.length === 0 || phase === 'arriving' ? [] : [factOf(t`shard ${id}`, clerks)];
   });
 }
 
@@ -104,14 +118,14 @@ export function carriedFacts(kv: KvState): Fact[] {
   const keys = pairs(kv);
   const clerks = Object.entries(kv.sessions).map(([clerk, { requestId }]): [string, string] => [
     clerk,
-    `request ${requestId}`,
+    t`request ${requestId}`,
   ]);
   return [
-    fact('data', `${bytes(kvBytes(kv))} · ${count(Object.keys(kv.data).length, 'key')}`),
-    ...(keys.length === 0 ? [] : [factOf('keys', keys)]),
+    fact(t`data`, `${bytes(kvBytes(kv))} · ${count(Object.keys(kv.data).length, 'key')}`),
+    ...(keys.length === 0 ? [] : [factOf(t`keys`, keys)]),
     ...(clerks.length === 0
       ? []
-      : [factOf('sessions', clerks, 'The last request of each client, so a repeated request runs only once')]),
+      : [factOf(t`sessions`, clerks, t`The last request of each client, so a repeated request runs only once`)]),
   ];
 }
 
@@ -119,33 +133,33 @@ export function opFacts(op: Op): Fact[] {
   switch (op.type) {
     case 'reconfigure':
       return [
-        fact('config', op.config.num, 'From this entry on, the group uses this configuration'),
+        fact(t`config`, op.config.num, t`From this entry on, the group uses this configuration`),
         ...owningFacts(op.config),
       ];
     case 'freezeShard':
       return [
-        fact('shard', op.shard, 'From this entry on, it’s frozen so a client can move it'),
-        fact('config', op.num, 'The configuration that moves it away'),
+        fact(t`shard`, op.shard, t`From this entry on, it’s frozen so a client can move it`),
+        fact(t`config`, op.num, t`The configuration that moves it away`),
       ];
     case 'installShard':
       return [
-        fact('shard', op.shard, 'From this entry on, clients can use it here'),
-        fact('config', op.num, 'The configuration that moves it to this group'),
-        fact('from', op.from, 'The server that sent it and waits for a reply'),
+        fact(t`shard`, op.shard, t`From this entry on, clients can use it here`),
+        fact(t`config`, op.num, t`The configuration that moves it to this group`),
+        fact(t`from [as sender]`, op.from, t`The server that sent it and waits for a reply`),
         ...carriedFacts(op.kv),
       ];
     case 'deleteShard':
       return [
-        fact('shard', op.shard, 'The new owner has it, so it’s deleted here'),
-        fact('config', op.num, 'The configuration that moves it away'),
+        fact(t`shard`, op.shard, t`The new owner has it, so it’s deleted here`),
+        fact(t`config`, op.num, t`The configuration that moves it away`),
       ];
     case 'value':
       return [
-        fact('op', opText(op)),
-        ...(op.means === undefined ? [] : [fact('command', op.value, 'As it was recorded')]),
+        fact(t`op`, opText(op)),
+        ...(op.means === undefined ? [] : [fact(t`command [as recorded]`, op.value, t`As it was recorded`)]),
       ];
     default:
-      return [fact('op', opText(op)), ...writtenFacts(op)];
+      return [fact(t`op`, opText(op)), ...writtenFacts(op)];
   }
 }
 
@@ -159,9 +173,9 @@ function owningFacts(config: ShardConfig): Fact[] {
   return gidsOf(config).map((gid) => {
     const owned = ownedBy(config.shards, gid);
     return fact(
-      `group ${gid}`,
-      owned.length === 0 ? 'no shard' : owned.join(', '),
-      'The shards it owns in this configuration',
+      t`group ${gid}`,
+      owned.length === 0 ? t`no shard` : owned.join(', '),
+      t`The shards it owns in this configuration`,
     );
   });
 }

@@ -4,6 +4,7 @@ import type { EventRef } from '../../../model/ids.ts';
 import { at } from '../../../model/list.ts';
 import { messageId } from '../../../model/message.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { span } from '../../../wording/amounts.ts';
 import { messageName } from '../../../wording/message.ts';
 import type { Selection } from '../../store/store.ts';
@@ -177,7 +178,7 @@ export function reasons(chain: readonly Event[]): Reason[] {
     if (carries && i > 0 && i < chain.length - 1) {
       if (event.type === 'MessageDelivered') {
         const { from, to, sentAt, message } = event.envelope;
-        transit = `${messageName(message)}, ${from} to ${to}, ${span(event.at - sentAt)} on the way`;
+        transit = t`${messageName(message)}, ${from} to ${to}, ${span(event.at - sentAt)} on the way`;
       }
       return;
     }

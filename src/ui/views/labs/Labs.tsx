@@ -2,11 +2,14 @@
 import { useMemo, useState } from 'react';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { LABS } from '../../../content/labs/labs.ts';
+import { suiteHeading } from '../../../content/labs/suites.ts';
 import { BUG_IDS, type BugId } from '../../../model/setup.ts';
+import { inEnglish, t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { session } from '../../session/pageSession.ts';
 import { rateText, suitesOf, tallyText, total } from '../../sideRuns/labResults.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { type LabsState, MOST_SEEDS, run, seekLabs, setBug, setSeeds, stop, useLabs } from './runs.ts';
 import { SuiteRows } from './SuiteRows.tsx';
 import './labs.css';
@@ -24,24 +27,24 @@ export default function Labs() {
   const sought = useLabs(selectSought);
   const found = useMemo(() => labsWith(LABS, sought), [sought]);
   return (
-    <section className="labs" aria-label="Labs">
+    <section className="labs" aria-label={t`Labs`}>
       <Head found={found} />
       <div className="labs-scroll">
         <table className="lab-table">
-          <caption className="unseen">Tests of the MIT labs</caption>
+          <caption className="unseen">{t`Tests of the MIT labs`}</caption>
           <thead className="unseen">
             <tr>
-              <th scope="col">Test</th>
-              <th scope="col">What it does and which mistakes it finds</th>
-              <th scope="col">Runs</th>
-              <th scope="col">Actions</th>
+              <th scope="col">{t`Test [as of a lab]`}</th>
+              <th scope="col">{t`What it does and which mistakes it finds`}</th>
+              <th scope="col">{t`Runs [as column]`}</th>
+              <th scope="col">{t`Actions`}</th>
             </tr>
           </thead>
           {suitesOf(found).map(({ suite, labs }) => (
             <SuiteRows key={suite} suite={suite} labs={labs} isSought={found !== LABS} />
           ))}
         </table>
-        {found.length === 0 ? <p className="empty">No test matches your search.</p> : null}
+        {found.length === 0 ? <p className="empty">{t`No test matches your search.`}</p> : null}
       </div>
     </section>
   );
@@ -51,7 +54,7 @@ function Head({ found }: { readonly found: readonly Lab[] }) {
   const isRunning = useLabs(selectIsRunning);
   const spoken = useLabs(selectSpoken);
   const bug = useLabs(selectBug);
-  const what = found === LABS ? `all ${LABS.length} tests` : count(found.length, 'test');
+  const runLabel = found === LABS ? t`Run all ${LABS.length} tests` : t`Run ${count(found.length, 'test')} [as tests]`;
   return (
     <header className="labs-head">
       <button
@@ -60,29 +63,27 @@ function Head({ found }: { readonly found: readonly Lab[] }) {
         aria-disabled={!isRunning && found.length === 0}
         onClick={() => (isRunning ? stop(LABS) : run(found))}
       >
-        {isRunning ? 'Stop' : `Run ${what}`}
+        {isRunning ? t`Stop [as verb]` : runLabel}
       </button>
       <Seeds />
       <label className="labs-field labs-rules">
-        Bug
+        {t`Bug`}
         <select
           className="field"
           value={bug ?? ''}
-          title={bug === null ? undefined : BUG_TEXTS[bug].what}
+          title={bug === null ? undefined : t(BUG_TEXTS[bug].what)}
           onChange={(e) => setBug(e.target.value === '' ? null : (e.target.value as BugId))}
         >
-          <option value="">none</option>
+          <option value="">{t`none [as value]`}</option>
           {BUG_IDS.map((id) => (
             <option key={id} value={id}>
-              {BUG_TEXTS[id].title}
+              {t(BUG_TEXTS[id].title)}
             </option>
           ))}
         </select>
       </label>
       {bug === null ? null : (
-        <button type="button" className="button small" onClick={() => void session.showBug(bug)}>
-          Show me
-        </button>
+        <button type="button" className="button small" onClick={() => void session.showBug(bug)}>{t`Show me`}</button>
       )}
       <Find />
       <Totals />
@@ -101,18 +102,19 @@ function Seeds() {
     setTyped(text);
     if (/^\d+$/.test(text.trim())) setSeeds(Number(text));
   };
+  const last = (
+    <input
+      className="field number"
+      inputMode="numeric"
+      aria-label={t`Last seed, at most ${MOST_SEEDS}`}
+      value={typed ?? String(seeds)}
+      onChange={(e) => take(e.target.value)}
+      onBlur={() => setTyped(null)}
+    />
+  );
   return (
-    <label className="labs-field">
-      on seeds 1 to
-      <input
-        className="field number"
-        inputMode="numeric"
-        aria-label={`Last seed, at most ${MOST_SEEDS}`}
-        value={typed ?? String(seeds)}
-        onChange={(e) => take(e.target.value)}
-        onBlur={() => setTyped(null)}
-      />
-    </label>
+    // biome-ignore lint/a11y/noLabelWithoutControl: the field is in the sentence
+    <label className="labs-field">{rich`on seeds 1 to ${last}`}</label>
   );
 }
 
@@ -123,8 +125,8 @@ function Find() {
     <input
       type="search"
       className="field labs-find"
-      aria-label="Search tests"
-      placeholder="Search tests"
+      aria-label={t`Search tests`}
+      placeholder={t`Search tests`}
       value={sought}
       onChange={(e) => seekLabs(e.target.value)}
     />
@@ -140,27 +142,36 @@ function Totals() {
   if (sum.wanted === 0) {
     return (
       <p className="labs-total">
-        {bug === null ? 'This page’s own Raft should pass every test.' : 'With this bug, some tests should fail.'}
+        {bug === null ? t`This page’s own Raft should pass every test.` : t`With this bug, some tests should fail.`}
       </p>
     );
   }
   return (
     <div className="labs-total number">
       <p>{tallyText(sum)}</p>
-      <p className="faint">{now === undefined ? rateText(sum) : `running ${now}`}</p>
-      {now === undefined ? null : <progress aria-label="All runs" max={sum.wanted} value={sum.passed + sum.failed} />}
+      <p className="faint">{now === undefined ? rateText(sum) : t`running ${now} [as test]`}</p>
+      {now === undefined ? null : (
+        <progress aria-label={t`All runs`} max={sum.wanted} value={sum.passed + sum.failed} />
+      )}
     </div>
   );
 }
 
 // Which labs are spoken of: by name, by what they do, by the mistakes that they catch. Pure.
 
-/** The labs in whose texts every word of this one occurs, wherever and in whatever case; all of them for an empty text. */
+/**
+ * The labs in whose texts every word of this one occurs, wherever and in whatever case, in English or in the reader's language; all of
+ * them for an empty text.
+ */
 export function labsWith(labs: readonly Lab[], text: string): readonly Lab[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return labs;
-  return labs.filter(({ suite, name, id, what, catches }) => {
-    const told = `${suite} ${name} ${id} ${what} ${catches}`.toLowerCase();
+  return labs.filter((lab) => {
+    const told = `${textsOf(lab)} ${inEnglish(() => textsOf(lab))}`.toLowerCase();
     return words.every((word) => told.includes(word));
   });
+}
+
+function textsOf({ suite, name, id, what, catches }: Lab): string {
+  return [suiteHeading(suite), name, id, t(what), t(catches)].join(' ');
 }

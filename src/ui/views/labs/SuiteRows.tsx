@@ -2,7 +2,10 @@
 import { Check, ChevronRight, TriangleAlert } from 'lucide-react';
 import { Fragment, memo, useId } from 'react';
 import type { Lab } from '../../../content/labs/lab.ts';
+import { suiteHeading } from '../../../content/labs/suites.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
+import { plural } from '../../../wording/richText.ts';
 import { failureText, type LabFailure, type LabResult, noRuns, rateText, total } from '../../sideRuns/labResults.ts';
 import { findsBug, type LabsState, run, showFailure, stop, toggleSuite, useLabs, watch } from './runs.ts';
 
@@ -28,13 +31,12 @@ export function SuiteRows({ suite, labs, isSought }: SuiteRowsProps) {
   const rows = useId();
   const bug = useLabs(selectBug);
   const finding = labs.filter((lab) => findsBug(bug, lab)).length;
+  const title = suiteHeading(suite);
+  const tests = count(labs.length, 'test');
+  const [runLabel, stopLabel] = isSought ? [t`Run these`, t`Stop these`] : [t`Run suite`, t`Stop suite`];
   const name = (
     <span className="lab-name">
-      {suite}{' '}
-      <span className="faint">
-        {count(labs.length, 'test')}
-        {finding > 0 ? `, ${finding} recommended for this bug` : null}
-      </span>
+      {title} <span className="faint">{finding > 0 ? t`${tests}, ${finding} recommended for this bug` : tests}</span>
     </span>
   );
   return (
@@ -52,16 +54,16 @@ export function SuiteRows({ suite, labs, isSought }: SuiteRowsProps) {
             )}
           </th>
           <td>
-            <Tally name={suite} result={total(labs.map(({ id }) => results[id]))} />
+            <Tally name={title} result={total(labs.map(({ id }) => results[id]))} />
           </td>
           <td className="lab-actions">
             <button
               type="button"
               className="button small"
-              aria-label={`${isRunning ? 'Stop' : 'Run'} ${suite}`}
+              aria-label={isRunning ? t`Stop ${title} [as tests]` : t`Run ${title} [as tests]`}
               onClick={() => (isRunning ? stop(labs) : run(labs))}
             >
-              {`${isRunning ? 'Stop' : 'Run'} ${isSought ? 'these' : 'suite'}`}
+              {isRunning ? stopLabel : runLabel}
             </button>
           </td>
         </tr>
@@ -98,14 +100,16 @@ const LabRow = memo(function LabRow(props: LabRowProps) {
           <span className="lab-id">{lab.id}</span>
         </th>
         <td className="lab-what">
-          <p>{lab.what}</p>
-          <p className="faint">Finds: {lab.catches}</p>
+          <p>{t(lab.what)}</p>
+          <p className="faint">{t`Finds: ${t(lab.catches)}`}</p>
           {finds ? (
             <p>
-              This test is recommended: it finds the bug.{' '}
-              <button type="button" className="text-button" onClick={() => void showFailure(lab)}>
-                Show where it fails
-              </button>
+              {t`This test is recommended: it finds the bug.`}{' '}
+              <button
+                type="button"
+                className="text-button"
+                onClick={() => void showFailure(lab)}
+              >{t`Show where it fails`}</button>
             </p>
           ) : null}
         </td>
@@ -117,18 +121,16 @@ const LabRow = memo(function LabRow(props: LabRowProps) {
           <button
             type="button"
             className="button small"
-            aria-label={`Watch ${lab.name}`}
+            aria-label={t`Watch ${lab.name}`}
             onClick={() => void watch(lab)}
-          >
-            Watch
-          </button>
+          >{t`Watch`}</button>
           <button
             type="button"
             className="button small"
-            aria-label={`${isQueued ? 'Stop' : 'Run'} ${lab.name}`}
+            aria-label={isQueued ? t`Stop ${lab.name} [as tests]` : t`Run ${lab.name} [as tests]`}
             onClick={() => (isQueued ? stop([lab]) : run([lab]))}
           >
-            {isQueued ? 'Stop' : 'Run'}
+            {isQueued ? t`Stop [as verb]` : t`Run [as verb]`}
           </button>
         </td>
       </tr>
@@ -160,17 +162,17 @@ const TOLD = 5;
 function Failures({ lab, result: { failures } }: { readonly lab: Lab; readonly result: LabResult }) {
   const others = failures.slice(TOLD);
   return (
-    <ul aria-label={`Runs of ${lab.name} that failed`}>
+    <ul aria-label={t`Runs of ${lab.name} that failed`}>
       {failures.slice(0, TOLD).map((failure) => (
         <li key={failure.seed}>
-          <SeedLink failure={failure} text={`seed ${failure.seed}`} />
+          <SeedLink failure={failure} text={t`seed ${failure.seed}`} />
           <b className={failure.alarm ? 'lab-alarm' : undefined}>{failure.where}</b>
           <span>{failure.message}</span>
         </li>
       ))}
       {others.length === 0 ? null : (
         <li className="lab-others">
-          and on {others.length === 1 ? 'seed' : 'seeds'}
+          {plural(others.length, t`and on seed`, t`and on seeds`)}
           {others.map((failure) => (
             <SeedLink key={failure.seed} failure={failure} text={String(failure.seed)} />
           ))}
@@ -185,7 +187,7 @@ function SeedLink({ failure, text }: { readonly failure: LabFailure; readonly te
   const { seed, link } = failure;
   if (link === null) return <span>{text}</span>;
   return (
-    <a href={link} title={failureText(failure)} aria-label={`seed ${seed}`}>
+    <a href={link} title={failureText(failure)} aria-label={t`seed ${seed}`}>
       {text}
     </a>
   );
@@ -202,12 +204,10 @@ function Tally({ name, result }: { readonly name: string; readonly result: LabRe
     <div className="lab-tally" data-done={done === wanted}>
       <p className="number">
         {failed > 0 ? <TriangleAlert aria-hidden="true" /> : done === wanted ? <Check aria-hidden="true" /> : null}
-        <span>
-          {passed} passed{failed > 0 ? ',' : ''}
-        </span>{' '}
-        {failed > 0 ? <b>{failed} failed</b> : null}
+        <span>{failed > 0 ? t`${passed} passed,` : t`${passed} passed`}</span>{' '}
+        {failed > 0 ? <b>{t`${failed} failed`}</b> : null}
       </p>
-      {done < wanted ? <progress aria-label={`Runs of ${name}`} max={wanted} value={done} /> : null}
+      {done < wanted ? <progress aria-label={t`Runs of ${name}`} max={wanted} value={done} /> : null}
     </div>
   );
 }

@@ -3,6 +3,8 @@ import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import { decodeLink, scenarioOfLink } from '../../../links/link.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
+import { entriesOf } from '../../../translations/catalogue.ts';
+import { later, withTranslation } from '../../../translations/translate.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
 import {
   failureOf,
@@ -20,8 +22,8 @@ const lab = (id: string, suite: string): Lab => ({
   id,
   suite,
   name: id,
-  what: '',
-  catches: '',
+  what: later``,
+  catches: later``,
   text: 'raft 1\ntitle T\nnodes 3\n\nawait leader\nexpect no violation\nend\n',
 });
 const LAB = lab('2A/one', 'Raft 2A');
@@ -80,8 +82,8 @@ describe('a lab on a seed', () => {
 
 describe('labs that are sought', () => {
   const labs = [
-    { ...lab('2A/one', 'Raft 2A'), what: 'Three servers choose a leader.', catches: 'Votes given twice.' },
-    { ...lab('4B/two', 'Shards 4B'), what: 'Groups join.', catches: 'A vote that counts for all groups.' },
+    { ...lab('2A/one', 'Raft 2A'), what: later`Three servers choose a leader.`, catches: later`Votes given twice.` },
+    { ...lab('4B/two', 'Shards 4B'), what: later`Groups join.`, catches: later`A vote that counts for all groups.` },
   ];
   const ids = (text: string) => labsWith(labs, text).map(({ id }) => id);
 
@@ -90,6 +92,14 @@ describe('labs that are sought', () => {
     expect(ids('vote group')).toEqual(['4B/two']);
     expect(ids(' 2a  leader ')).toEqual(['2A/one']);
     expect(ids('paxos')).toEqual([]);
+  });
+
+  it('are found by English words and by those of the reader’s language', () => {
+    const texts = entriesOf([{ labs: { 'Votes given twice.': '重复投票。' } }]);
+    withTranslation({ language: 'zh-Hans', texts, scenarios: new Map() }, () => {
+      expect(ids('投票')).toEqual(['2A/one']);
+      expect(ids('投票 twice')).toEqual(['2A/one']);
+    });
   });
 
   it('are all, and the same list, while nothing is typed', () => {

@@ -5,6 +5,7 @@ import { foundBy, LAB_SEEDS } from '../../../content/bugs/found.ts';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
 import type { BugId } from '../../../model/setup.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { openArea } from '../../app/areas.ts';
 import { notify } from '../../session/notices.ts';
@@ -42,7 +43,7 @@ const labsStore = createStore<LabsState>()(() => ({
   queue: [],
   asked: [],
   sought: '',
-  open: ['Raft 2A (3A since 2024)'],
+  open: [verbatim`Raft 2A (3A since 2024)`],
   spoken: '',
 }));
 
@@ -106,8 +107,8 @@ export function stop(labs: readonly Lab[]): void {
     const { passed, failed } = results[id] ?? noRuns(0);
     cut[id] = { ...(results[id] ?? noRuns(0)), wanted: passed + failed };
   }
-  const told = tallyText(total(asked.map((id) => cut[id]))) || 'No tests were run';
-  labsStore.setState({ queue: left, results: cut, ...(left.length === 0 && { spoken: `Stopped. ${told}.` }) });
+  const told = tallyText(total(asked.map((id) => cut[id]))) || t`No tests were run`;
+  labsStore.setState({ queue: left, results: cut, ...(left.length === 0 && { spoken: t`Stopped. ${told}.` }) });
 }
 
 /** Runs the first lab of the queue, seed by seed, until the queue is empty. */
@@ -137,7 +138,7 @@ async function runOne(lab: Lab): Promise<void> {
     const queue = state.queue.slice(1);
     if (queue.length > 0) return { queue };
     const done = total(state.asked.map((id) => state.results[id]));
-    return { queue, spoken: `${count(state.asked.length, 'test')}: ${tallyText(done)}` };
+    return { queue, spoken: t`${count(state.asked.length, 'test')}: ${tallyText(done)}` };
   });
   if (labsStore.getState().queue.length === 0) tellElsewhere();
 }
@@ -150,8 +151,8 @@ function tellElsewhere(): void {
   notify(pageStore, {
     tone: failed > 0 ? 'warning' : 'info',
     title: spoken,
-    detail: failed > 0 ? 'Each failure links to the moment it happened.' : '',
-    action: { label: 'Show the results', run: () => void openArea('test') },
+    detail: failed > 0 ? t`Each failure links to the moment it happened.` : '',
+    action: { label: t`Show the results`, run: () => void openArea('test') },
   });
 }
 

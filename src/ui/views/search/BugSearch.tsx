@@ -7,10 +7,12 @@ import { runningSetup } from '../../../model/runningSetup.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { ownRulesIn } from '../../../model/scriptParts.ts';
 import { BUG_IDS, type BugId, DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
 import type { FoundRun } from '../../../wire/protocol.ts';
 import { count } from '../../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { foundDetail, foundTitle } from '../../../wording/foundRun.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { seenText } from '../../../wording/seen.ts';
 import { countText } from '../../../wording/timeText.ts';
 import { areaOfRun } from '../../app/leaveRun.ts';
@@ -39,7 +41,7 @@ interface Choice {
 }
 
 /** It stays as it is when the reader comes back from a run, as the result does. */
-let lastChoice: Choice = { start: 'setup', bug: '', hasCondition: false, text: 'count of leaders >= 2' };
+let lastChoice: Choice = { start: 'setup', bug: '', hasCondition: false, text: verbatim`count of leaders >= 2` };
 
 const selectAll = (search: Search) => search;
 
@@ -62,10 +64,10 @@ export default function BugSearch() {
   const world = usePage(selectWorld);
   const setup = world ? runningSetup(world) : scenario.setup;
   const area = usePage(areaOfRun);
-  const place = AREAS.find(({ id }) => id === area)?.label;
+  const label = AREAS.find(({ id }) => id === area)?.label;
+  const place = label ? t(label) : '';
   const isSearchable = area !== 'debug' && setup.job === null && setup.shards === 0 && setup.network === 'plain';
   const hasOwnRules = ownRulesIn(withUserCommands(pageStore.getState())).length > 0;
-  const rules = hasOwnRules ? ', with your rules' : setup.bugs.length > 0 ? ', with its bugs' : '';
   // A lesson has no way to go through a run step by step.
   const hasMoment = isSearchable && area === 'play';
   const start = !isSearchable ? 'plain' : chosen === 'moment' && !hasMoment ? 'setup' : chosen;
@@ -93,11 +95,8 @@ export default function BugSearch() {
     setError(null);
   };
   return (
-    <section className="bug-search" aria-label="Search for bugs">
-      <p className="bug-search-about">
-        The computer tries thousands of runs. In each one, messages, timeouts and crashes come in a different order. If
-        something goes wrong, you get the shortest run that shows it.
-      </p>
+    <section className="bug-search" aria-label={t`Search for bugs`}>
+      <p className="bug-search-about">{t`The computer tries thousands of runs. In each one, messages, timeouts and crashes come in a different order. If something goes wrong, you get the shortest run that shows it.`}</p>
       <form
         className="bug-search-form"
         onSubmit={(event) => {
@@ -107,7 +106,7 @@ export default function BugSearch() {
         }}
       >
         <label>
-          Start with
+          {t`Start with`}
           <select
             className="field"
             value={start}
@@ -115,40 +114,41 @@ export default function BugSearch() {
           >
             {area === 'debug' ? null : (
               <option value="setup" disabled={!isSearchable}>
-                the cluster in {place}
-                {isSearchable ? rules : ' (not with shards, a job or labrpc)'}
+                {isSearchable
+                  ? clusterText(place, hasOwnRules, setup)
+                  : t`the cluster in ${place} (not with shards, a job or labrpc)`}
               </option>
             )}
-            {hasMoment ? <option value="moment">the moment shown in {place}</option> : null}
-            <option value="plain">five new servers</option>
+            {hasMoment ? <option value="moment">{t`the moment shown in ${place}`}</option> : null}
+            <option value="plain">{t`five new servers`}</option>
           </select>
         </label>
         {isMoment ? null : (
           <label>
-            {base.bugs.length > 0 ? 'One more bug' : 'Bug'}
+            {base.bugs.length > 0 ? t`One more bug` : t`Bug`}
             <select className="field" value={bug} onChange={(e) => choose({ bug: e.target.value as BugId | '' })}>
-              <option value="">none</option>
+              <option value="">{t`none [as value]`}</option>
               {RAFT_BUGS.map((id) => (
                 <option key={id} value={id}>
-                  {BUG_TEXTS[id].title}
+                  {t(BUG_TEXTS[id].title)}
                 </option>
               ))}
             </select>
           </label>
         )}
         <label>
-          Search for
+          {t`Search for`}
           <select
             className="field"
             value={hasCondition ? 'condition' : 'failures'}
             onChange={(e) => choose({ hasCondition: e.target.value === 'condition' })}
           >
-            <option value="failures">anything that goes wrong</option>
-            <option value="condition">a condition</option>
+            <option value="failures">{t`anything that goes wrong`}</option>
+            <option value="condition">{t`a condition`}</option>
           </select>
         </label>
         <button type="submit" className="button solid">
-          {search.isRunning ? 'Stop' : 'Search'}
+          {search.isRunning ? t`Stop [as verb]` : t`Search`}
         </button>
         {hasCondition ? (
           <div className="bug-search-condition">
@@ -156,7 +156,7 @@ export default function BugSearch() {
               field={field}
               text={text}
               error={error}
-              about="You get a short run that ends where this becomes true."
+              about={t`You get a short run that ends where this becomes true.`}
               examples={examplesFor(searched)}
               onChange={type}
             />
@@ -180,6 +180,12 @@ export default function BugSearch() {
   );
 }
 
+/** `place`: the name of the area that has the cluster. */
+function clusterText(place: string, hasOwnRules: boolean, { bugs }: Setup): string {
+  if (hasOwnRules) return t`the cluster in ${place}, with your rules`;
+  return bugs.length > 0 ? t`the cluster in ${place}, with its bugs` : t`the cluster in ${place}`;
+}
+
 /** They need more than a plain cluster. */
 const OTHERS: readonly BugId[] = [...SHARD_BUGS, ...CARRIER_BUGS, ...MEMBER_BUGS, ...JOB_BUG_IDS];
 const RAFT_BUGS = BUG_IDS.filter((bug) => !OTHERS.includes(bug));
@@ -188,15 +194,16 @@ const RAFT_BUGS = BUG_IDS.filter((bug) => !OTHERS.includes(bug));
 function Progress({ search }: { readonly search: Search }) {
   const { isRunning, about, runs, found, seen, share, problem } = search;
   if (problem !== null) return <p role="status">{problem}</p>;
-  if (runs === 0) return <p role="status">{isRunning ? 'The search begins…' : ''}</p>;
-  const verdict = `${found.length > 0 ? 'Found' : isRunning ? 'Nothing found yet' : 'Nothing found'} ${about}.`;
+  if (runs === 0) return <p role="status">{isRunning ? t`The search begins…` : ''}</p>;
+  const nothing = isRunning ? t`Nothing found yet ${about}.` : t`Nothing found ${about}.`;
+  const verdict = found.length > 0 ? t`Found ${about}.` : nothing;
   return (
     <div className="bug-search-progress">
-      <progress aria-label="The search" value={share} aria-hidden={!isRunning} />
-      <p role="status">{isRunning && found.length > 0 ? 'Found. Looking for a shorter run…' : verdict}</p>
+      <progress aria-label={t`The search`} value={share} aria-hidden={!isRunning} />
+      <p role="status">{isRunning && found.length > 0 ? t`Found. Looking for a shorter run…` : verdict}</p>
       <p className="faint number">
-        {count(runs, 'run')}.{/* What never happened in them may still go wrong. */}
-        {found.length === 0 && ` ${seenText(seen, runs)}`}
+        {/* What never happened in them may still go wrong. */}
+        {sentences(t`${count(runs, 'run')}.`, found.length === 0 && seenText(seen, runs))}
       </p>
     </div>
   );
@@ -209,21 +216,19 @@ function FoundCard({ run, servers }: { readonly run: FoundRun; readonly servers:
     <li className="bug-search-card">
       <h2>{foundTitle(run.failure, run.goal)}</h2>
       {detail === null ? null : <p>{detail}</p>}
-      <p className="faint">{`${serversText(run.servers, servers)}, ends at step ${countText(run.at.step)}`}</p>
+      <p className="faint">{t`${serversText(run.servers, servers)}, ends at step ${countText(run.at.step)}`}</p>
       <p className="bug-search-links">
         {run.from === null ? (
-          <button type="button" className="button small" onClick={() => void playText(run.text)}>
-            Watch from the beginning
-          </button>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => void playText(run.text)}
+          >{t`Watch from the beginning`}</button>
         ) : (
           // All of it happens at one instant, so it would be over at once.
-          <a className="button small" href={linkTo(run, run.from)}>
-            Step through it
-          </a>
+          <a className="button small" href={linkTo(run, run.from)}>{t`Step through it`}</a>
         )}
-        <a className="button small" href={linkTo(run, run.at)}>
-          Show the last step
-        </a>
+        <a className="button small" href={linkTo(run, run.at)}>{t`Show the last step`}</a>
       </p>
     </li>
   );

@@ -1,0 +1,11 @@
+// The bugs that a process has been given.
+import type { BugId } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
+import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { rich } from '../../widgets/Rich.tsx';
+
+export function BugList({ bugs }: { readonly bugs: readonly BugId[] }) {
+  if (bugs.length === 0) return null;
+  const titles = bugs.map((bug) => t(BUG_TEXTS[bug].title)).reduce((a, b) => t`${a}; ${b}`);
+  return <p className="secondary">{rich`<b>With a bug:</b> ${titles}.`}</p>;
+}
