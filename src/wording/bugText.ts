@@ -1,15 +1,16 @@
 // What is said about each bug.
 import type { RuleId } from '../model/rule.ts';
+import type { Untranslated } from '../translations/translate.ts';
 import type { Sighting } from './sightings.ts';
 
 /** A bug in words. */
 export interface BugText {
   /** What a server with this bug does, in a few words. */
-  readonly title: string;
+  readonly title: Untranslated;
   /** What the paper says, in one sentence. */
-  readonly right: string;
+  readonly right: Untranslated;
   /** What happens instead, and where it leads. */
-  readonly what: string;
+  readonly what: Untranslated;
   readonly rule: RuleId;
   /** The rule that it breaks first; null if only clients notice. */
   readonly alarm: string | null;

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { call, named, order, runTo, runUntil, type Sample, sample } from '../engine/world/sample.fixture.ts';
 import type { NodeId } from '../model/ids.ts';
 import { serversOf, type World } from '../model/world.ts';
-import { situation } from './caption.ts';
+import { entriesOf } from '../translations/catalogue.ts';
+import { withTranslation } from '../translations/translate.ts';
+import { scriptCaption, situation } from './caption.ts';
 
 /** Title and detail of a run as it stands. */
 function seen({ world }: Sample, at = world.now): string {
@@ -380,5 +382,29 @@ describe('the caption says', () => {
     // The script has told something newer since.
     const director = { ...run.world.director, captionStep: 10 };
     expect(seen({ ...run, world: { ...run.world, ghost, director } })).toMatch(/^n1 leads term 1\./);
+  });
+});
+
+describe('a caption in Chinese', () => {
+  const texts = {
+    '{id} will time out first, in {ms} ms.': '{id} 将在 {ms} ms 后最先超时。',
+    'Nothing committed.': '还没有提交任何条目。',
+  };
+  const chinese = {
+    language: 'zh-Hans',
+    texts: entriesOf([{ texts }]),
+    scenarios: entriesOf([{ notes: { 'Three servers.': '三个节点。' } }]),
+  } as const;
+  const { world } = sample({ servers: 3, election: [150, 150] });
+
+  it('leaves out the remarks that have no room, although its sentences end without a space', () => {
+    const detail = (most: number) => withTranslation(chinese, () => situation(world, 0, most).detail);
+    expect(detail(2)).toBe('n1 将在 150 ms 后最先超时。还没有提交任何条目。');
+    expect(detail(1)).toBe('n1 将在 150 ms 后最先超时。');
+  });
+
+  it('is the translation of the scenario’s note', () => {
+    const noted = { ...world, director: { ...world.director, caption: 'Three servers.' } };
+    expect(withTranslation(chinese, () => scriptCaption(noted))).toBe('三个节点。');
   });
 });

@@ -11,6 +11,9 @@ import { majority } from '../model/quorum.ts';
 import type { Action, Statement } from '../model/scenario.ts';
 import { CLUSTER } from '../model/setup.ts';
 import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { scenarioText } from '../translations/scenarioText.ts';
+import { sentencesOf } from '../translations/spacing.ts';
+import { t } from '../translations/translate.ts';
 import {
   type ClusterSummary,
   committed,
@@ -23,7 +26,7 @@ import {
   term,
 } from './clusterSummary.ts';
 import { electionSituation } from './electionCaption.ts';
-import { invariantOf } from './invariants.ts';
+import { invariantName } from './invariants.ts';
 import { jobSituation } from './jobCaption.ts';
 import { leaderSituation } from './leaderCaption.ts';
 import { lostText } from './lostEntries.ts';
@@ -40,14 +43,14 @@ import { repeatedRequest, stuckRequest } from './waiting.ts';
 export type { Situation };
 
 /**
- * The scenario's own caption, as long as it's true. It describes what the script does, so it ends with the script or with the
- * user's first command, and gives way at the step that breaks a rule or an expectation. Null: show the situation instead.
+ * The scenario's own caption in the reader's language, as long as it's true. It describes what the script does, so it ends with the script
+ * or with the user's first command, and gives way at the step that breaks a rule or an expectation. Null: show the situation instead.
  */
 export function scriptCaption({ director, ghost, now, script, step }: World): string | null {
   if (director.ended && now > director.lineAt) return null;
   if (isNextCaptionDue(director, script, now)) return null;
   const isNews = ghost.violations.at(-1)?.step === step || director.failures.at(-1)?.step === step;
-  return director.handStep !== null || isNews ? null : director.caption;
+  return director.handStep !== null || isNews || director.caption === null ? null : scenarioText(director.caption);
 }
 
 /** The rest of the block that the script is in. */
@@ -78,12 +81,12 @@ export function situation(world: World, at: Tick, most = Number.POSITIVE_INFINIT
   // With shards, clients retry all the time and each group has its own indexes, so the remarks below would be noise.
   const { services } = world.ghost;
   if (world.setup.shards > 0) return services ? recordedShardSituation(world) : shardSituation(world);
-  if (services?.withoutRaft.length) return { title: 'This service runs without Raft.', detail: '' };
+  if (services?.withoutRaft.length) return { title: t`This service runs without Raft.`, detail: '' };
   const said = clusterSituation(world, at);
   let detail = sentences(recoveredText(world), said.detail, ...progressWarnings(world));
   for (const remark of [stuckRequest(world, at), repeatedRequest(world), committedText(world)]) {
     const longer = sentences(detail, remark);
-    if (longer.split(/[.!?] /).length <= most) detail = longer;
+    if (sentencesOf(longer).length <= most) detail = longer;
   }
   return { title: said.title, detail };
 }
@@ -101,14 +104,14 @@ function clusterSituation(world: World, at: Tick): Situation {
 
 function committedText(world: World): string {
   const { index, known } = committed(world);
-  if (index === 0) return 'Nothing committed.';
+  if (index === 0) return t`Nothing committed.`;
   const entries = count(index, 'entry', 'entries');
   const lost = lostText(world, CLUSTER);
-  if (lost) return `${entries} committed (${lost}).`;
-  if (known === index || !serversOf(world).some(({ health }) => health === 'up')) return `${entries} committed.`;
+  if (lost) return t`${entries} committed (${lost}).`;
+  if (known === index || !serversOf(world).some(({ health }) => health === 'up')) return t`${entries} committed.`;
   return known === 0
-    ? `${entries} committed (no running server knows it yet).`
-    : `${entries} committed (running servers only know of ${known}).`;
+    ? t`${entries} committed (no running server knows it yet).`
+    : t`${entries} committed (running servers only know of ${known}).`;
 }
 
 /** In ms. After this time the caption goes back to the present. The alarm still names the broken rule. */
@@ -130,21 +133,21 @@ function broken(world: World): Situation | null {
   const time = secondsText(first.at);
   const others = brokenRules(violations).filter((rule) => rule !== first.invariant);
   const before = brokenRules(violations.filter(({ step }) => step < world.step));
-  const told = { title: `Broken rule: ${ruleName(first.invariant)}.`, violation: first };
+  const told = { title: t`Broken rule: ${invariantName(first.invariant)}.`, violation: first };
   // Playback has halted for a less serious rule, so that is the news.
   const fresh = bySeverity(violations.filter(({ step }) => step === world.step && step > first.step));
   const news = fresh.find(({ invariant }) => !before.includes(invariant)) ?? fresh[0];
   if (news) {
-    const added = others.filter((rule) => !before.includes(rule)).map((rule) => `“${ruleName(rule)}”`);
+    const added = others.filter((rule) => !before.includes(rule)).map((rule) => `“${invariantName(rule)}”`);
     const now =
       added.length === 0
-        ? `Now “${ruleName(news.invariant)}” is broken again.`
-        : plural(added.length, `Now ${listed(added)} is broken, too.`, `Now ${listed(added)} are broken, too.`);
-    return { ...told, detail: sentences(`That was at ${time} s.`, now, violationText(news)) };
+        ? t`Now “${invariantName(news.invariant)}” is broken again.`
+        : plural(added.length, t`Now ${listed(added)} is broken, too.`, t`Now ${listed(added)} are broken, too.`);
+    return { ...told, detail: sentences(t`That was at ${time} s.`, now, violationText(news)) };
   }
   const where = listed([...new Set(first.nodes)]);
-  const when = first.nodes.length === 0 ? `It happened at ${time} s.` : `It happened at ${time} s on ${where}.`;
-  const again = isAgain && `It was first broken at ${secondsText(worst.at)} s.`;
+  const when = first.nodes.length === 0 ? t`It happened at ${time} s.` : t`It happened at ${time} s on ${where}.`;
+  const again = isAgain && t`It was first broken at ${secondsText(worst.at)} s.`;
   return { ...told, detail: sentences(violationText(first), when, again, othersText(others)) };
 }
 
@@ -152,17 +155,15 @@ function broken(world: World): Situation | null {
 function failed({ director, now }: World): Situation | null {
   const failure = failuresAsWritten(director).at(-1);
   if (failure?.at !== now) return null;
-  return { title: `Line ${failure.line} of the scenario has failed.`, detail: scriptProblemText(failure.problem) };
+  return { title: t`Line ${failure.line} of the scenario has failed.`, detail: scriptProblemText(failure.problem) };
 }
 
 function othersText([first, ...more]: readonly string[]): string {
   if (first === undefined) return '';
   return more.length === 0
-    ? `“${ruleName(first)}” is broken, too.`
-    : `Another ${more.length + 1} rules are broken, too.`;
+    ? t`“${invariantName(first)}” is broken, too.`
+    : t`Another ${more.length + 1} rules are broken, too.`;
 }
-
-const ruleName = (id: string) => invariantOf(id)?.name ?? id;
 
 function noMajority({ world, servers, lists, leader }: ClusterSummary): Situation | null {
   const up = servers.filter((s) => s.health === 'up');
@@ -171,8 +172,8 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): Situatio
   if (only && others.length === 0) {
     return {
       title:
-        only.health === 'paused' ? 'The only server is paused. It hasn’t crashed.' : 'The only server has crashed.',
-      detail: 'Nothing can be committed.',
+        only.health === 'paused' ? t`The only server is paused. It hasn’t crashed.` : t`The only server has crashed.`,
+      detail: t`Nothing can be committed.`,
     };
   }
   const [voters = [], old] = lists;
@@ -180,9 +181,9 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): Situatio
     const running = (list: readonly NodeId[]) => up.filter(({ id }) => list.includes(id)).length;
     return {
       title: isEnough([voters], up)
-        ? `No majority of the old members: ${runningText(running(old), old.length)}.`
-        : `No majority of the new members: ${runningText(running(voters), voters.length)}.`,
-      detail: `The members are changing. For now, it takes ${majorityText(lists)} to elect a leader or commit an entry.`,
+        ? t`No majority of the old members: ${runningText(running(old), old.length)}.`
+        : t`No majority of the new members: ${runningText(running(voters), voters.length)}.`,
+      detail: t`The members are changing. For now, it takes ${majorityText(lists)} to elect a leader or commit an entry.`,
     };
   }
   const outside = serversOf(world).filter((server) => server.health === 'up' && !servers.includes(server));
@@ -190,12 +191,12 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): Situatio
   const parts = partsOf(world, CLUSTER);
   const voteless = outside.filter((one) => one !== leader && (leader !== null || parts.get(one.id) !== 'voter'));
   return {
-    title: `No majority: ${runningText(up.length, servers.length, outside.length > 0 ? 'voters' : 'servers')}.`,
+    title: t`No majority: ${runningText(up.length, servers.length, outside.length > 0 ? 'voters' : 'servers')}.`,
     detail: sentences(
-      `It takes ${majority(servers.length)} to elect a leader or commit an entry.`,
-      leader && outside.includes(leader) && `${leader.id} is being removed, so it doesn’t count.`,
+      t`It takes ${majority(servers.length)} to elect a leader or commit an entry.`,
+      leader && outside.includes(leader) && t`${leader.id} is being removed, so it doesn’t count.`,
       voteless.length > 0 &&
-        plural(voteless.length, `${names(voteless)} has no vote.`, `${names(voteless)} have no vote.`),
+        plural(voteless.length, t`${names(voteless)} has no vote.`, t`${names(voteless)} have no vote.`),
     ),
   };
 }
@@ -206,14 +207,14 @@ function staleLeader(summary: ClusterSummary): Situation | null {
   if (!leader || !old) return null;
   if (term(old) === term(leader)) {
     return {
-      title: `Two leaders in term ${term(old)}: ${leader.id} and ${old.id}.`,
-      detail: 'Raft allows only one leader per term.',
+      title: t`Two leaders in term ${term(old)}: ${leader.id} and ${old.id}.`,
+      detail: t`Raft allows only one leader per term.`,
     };
   }
   if (actingLeaders(summary.world, CLUSTER).includes(old)) {
     return {
-      title: `Two leaders: ${leader.id} (term ${term(leader)}) and ${old.id} (term ${term(old)}).`,
-      detail: 'Each of them has a majority of its own, which Raft should never allow.',
+      title: t`Two leaders: ${leader.id} (term ${term(leader)}) and ${old.id} (term ${term(old)}).`,
+      detail: t`Each of them has a majority of its own, which Raft should never allow.`,
     };
   }
   // The new leader can't commit either. The reason for that matters more.
@@ -221,7 +222,7 @@ function staleLeader(summary: ClusterSummary): Situation | null {
   return {
     title: stillThinks(old),
     detail: sentences(
-      `The new leader is ${leader.id}, in term ${term(leader)}.`,
+      t`The new leader is ${leader.id}, in term ${term(leader)}.`,
       movedOn(summary, old),
       misledText(summary.world, leader, old),
     ),
@@ -241,20 +242,24 @@ function misledText(world: World, leader: ServerNode, old: ServerNode): string {
   );
   if (misled.length === 0) return '';
   const who = listed(misled.map(({ id }) => id));
-  return plural(misled.length, `${who} hasn’t heard of ${leader.id} yet.`, `${who} haven’t heard of ${leader.id} yet.`);
+  return plural(
+    misled.length,
+    t`${who} hasn’t heard of ${leader.id} yet.`,
+    t`${who} haven’t heard of ${leader.id} yet.`,
+  );
 }
 
-const stillThinks = (old: ServerNode) => `${old.id} still thinks it’s the leader (term ${term(old)}).`;
+const stillThinks = (old: ServerNode) => t`${old.id} still thinks it’s the leader (term ${term(old)}).`;
 
 /** How many servers are in a later term than an old leader. */
 function movedOn({ servers, lists }: ClusterSummary, old: ServerNode): string {
   const later = servers.filter((s) => term(s) > term(old));
   return isEnough(lists, later)
-    ? `${old.id} can’t commit anything, because a majority (${names(later)}) has moved on to a later term.`
+    ? t`${old.id} can’t commit anything, because a majority (${names(later)}) has moved on to a later term.`
     : plural(
         later.length,
-        `So far only ${names(later)} has moved on to a later term.`,
-        `So far only ${names(later)} have moved on to a later term.`,
+        t`So far only ${names(later)} has moved on to a later term.`,
+        t`So far only ${names(later)} have moved on to a later term.`,
       );
 }
 
@@ -267,12 +272,12 @@ function waiting(summary: ClusterSummary, at: Tick): Situation {
   );
   if (takeover)
     return {
-      title: `No leader: ${takeover.from} has asked ${takeover.to} to take over.`,
-      detail: `When the request arrives, ${takeover.to} starts an election at once.`,
+      title: t`No leader: ${takeover.from} has asked ${takeover.to} to take over.`,
+      detail: t`When the request arrives, ${takeover.to} starts an election at once.`,
     };
   if (old) return { title: stillThinks(old), detail: sentences(movedOn(summary, old), next) };
   const hasTimers = servers.some((s) => s.health === 'up' && (s.electionTimer?.firesAt ?? NEVER) <= at + SOON);
-  if (!hasTimers) return { title: 'No server leads.', detail: '' };
+  if (!hasTimers) return { title: t`No server leads.`, detail: '' };
   return { title: waitingTitle(summary), detail: sentences(removedText(world), next) };
 }
 
@@ -280,17 +285,17 @@ function waitingTitle({ world, servers }: ClusterSummary): string {
   const members = [...new Set([...servers, ...clusterMembers(world)])];
   const running = members.filter((s) => s.health === 'up');
   const timed = running.filter((s) => s.electionTimer !== null); // a new server doesn't know yet that it's a member
-  if (timed.length < running.length) return `No leader: only ${names(timed)} can start an election.`;
+  if (timed.length < running.length) return t`No leader: only ${names(timed)} can start an election.`;
   const isAsking = serversOf(world).some(({ health, raft }) => health === 'up' && raft.role.kind === 'candidate');
   const isEveryServer = members.length === serversOf(world).length && !isAsking;
   if (running.length < members.length) {
     return isEveryServer
-      ? 'No leader: every running server is waiting for its election timeout.'
-      : 'No leader: every running member is waiting for its election timeout.';
+      ? t`No leader: every running server is waiting for its election timeout.`
+      : t`No leader: every running member is waiting for its election timeout.`;
   }
   return isEveryServer
-    ? 'No leader: every server is waiting for its election timeout.'
-    : 'No leader: every member is waiting for its election timeout.';
+    ? t`No leader: every server is waiting for its election timeout.`
+    : t`No leader: every member is waiting for its election timeout.`;
 }
 
 /** Messages that may lead to a restart of any server's election timer. */
@@ -318,14 +323,16 @@ function nextTimer(world: World, at: Tick): string {
   const mayRestartTimer = ({ from, to, message }: Envelope) =>
     !linkRule(world, from, to).cut &&
     (OF_ELECTIONS.includes(message.type) || (isFromLeader(message) && !servers.some((s) => s.id === to && isKept(s))));
-  if (world.bus.some(mayRestartTimer)) return 'The first server to time out will start an election.';
+  if (world.bus.some(mayRestartTimer)) return t`The first server to time out will start an election.`;
   const mayChange =
     world.director.awaitUntil !== null ||
     Math.min(world.director.wakeAt, world.nemesis?.nextAt ?? NEVER) < firesAt(first);
   const ms = Math.max(0, Math.ceil(firesAt(first) - at));
   if (world.director.wakeAt < firesAt(first) && plansTimeout(world))
-    return `${first.id} would time out first, in ${ms} ms, but the scenario plans a timeout of its own.`;
-  return mayChange ? `${first.id} would time out first, in ${ms} ms.` : `${first.id} will time out first, in ${ms} ms.`;
+    return t`${first.id} would time out first, in ${ms} ms, but the scenario plans a timeout of its own.`;
+  return mayChange
+    ? t`${first.id} would time out first, in ${ms} ms.`
+    : t`${first.id} will time out first, in ${ms} ms.`;
 }
 
 /** Whether the script makes a server time out before it next waits for something to happen. */

@@ -15,6 +15,7 @@ import { isNewer } from '../model/raft.ts';
 import { hasCheckQuorum } from '../model/reads.ts';
 import { CLUSTER } from '../model/setup.ts';
 import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { count, listed, plural, sentences } from './richText.ts';
 
 /** The facts that captions are written from. */
@@ -44,8 +45,8 @@ export function votersOf(world: World, group?: GroupId): ServerNode[] {
 /** What it takes: `2 of 3 servers`, or during joint consensus `2 of n1, n2 and n3, and 2 of n1, n4 and n5`. */
 export function majorityText(lists: VotingLists): string {
   const [voters = [], old] = lists;
-  if (!old) return `${majority(voters.length)} of ${count(voters.length, 'server')}`;
-  return `${majority(old.length)} of ${listed(old)}, and ${majority(voters.length)} of ${listed(voters)}`;
+  if (!old) return t`${majority(voters.length)} of ${count(voters.length, 'server')} [as majority]`;
+  return t`${majority(old.length)} of ${listed(old)}, and ${majority(voters.length)} of ${listed(voters)}`;
 }
 
 export function summarize(world: World): ClusterSummary {
@@ -140,11 +141,11 @@ function answersInTime(world: World, candidate: ServerNode, voter: ServerNode): 
 /** A whole clause for after a colon: `only 2 of 5 servers are running`. `who`: whether there are also servers without a vote. */
 export function runningText(running: number, all: number, who: 'servers' | 'voters' = 'servers'): string {
   if (who === 'voters') {
-    if (running === 0) return plural(all, 'the only voter isn’t running', `none of the ${all} voters is running`);
-    return plural(running, `only 1 of ${all} voters is running`, `only ${running} of ${all} voters are running`);
+    if (running === 0) return plural(all, t`the only voter isn’t running`, t`none of the ${all} voters is running`);
+    return plural(running, t`only 1 of ${all} voters is running`, t`only ${running} of ${all} voters are running`);
   }
-  if (running === 0) return plural(all, 'the only server isn’t running', `none of the ${all} servers is running`);
-  return plural(running, `only 1 of ${all} servers is running`, `only ${running} of ${all} servers are running`);
+  if (running === 0) return plural(all, t`the only server isn’t running`, t`none of the ${all} servers is running`);
+  return plural(running, t`only 1 of ${all} servers is running`, t`only ${running} of ${all} servers are running`);
 }
 
 /** `1 of the 3 votes it needs`; during joint consensus, also what it has and needs from the old voters. */
@@ -187,19 +188,19 @@ export function removedText(world: World): string {
   const removed = gone.some(({ id, raft }) => partOf(raft.members, id) === 'none')
     ? plural(
         gone.length,
-        `${who} has been removed, but doesn’t know for sure yet.`,
-        `${who} have been removed, but don’t know for sure yet.`,
+        t`${who} has been removed, but doesn’t know for sure yet.`,
+        t`${who} have been removed, but don’t know for sure yet.`,
       )
     : plural(
         gone.length,
-        `${who} has been removed, but doesn’t know it yet.`,
-        `${who} have been removed, but don’t know it yet.`,
+        t`${who} has been removed, but doesn’t know it yet.`,
+        t`${who} have been removed, but don’t know it yet.`,
       );
   const asking = gone.filter(({ raft }) => raft.role.kind === 'candidate');
   return sentences(
     removed,
     asking.length > 0 &&
-      plural(asking.length, `So ${names(asking)} still asks for votes.`, `So ${names(asking)} still ask for votes.`),
+      plural(asking.length, t`So ${names(asking)} still asks for votes.`, t`So ${names(asking)} still ask for votes.`),
   );
 }
 
@@ -274,7 +275,7 @@ export function whyNoVotes(world: World, candidate: ServerNode): string {
   const voters = everyVoter(members);
   // It asks only once, so those that were away then won't answer, even if they are back.
   const away = silent.filter((id) => !isWithin(world, candidate, id));
-  if (away.length > 0 && away.length === voters.length - 1) return 'No other voter can answer it.';
+  if (away.length > 0 && away.length === voters.length - 1) return t`No other voter can answer it.`;
   const elsewhere: Record<NodeId, NodeId[]> = {};
   const newer: NodeId[] = [];
   const refused = [
@@ -291,13 +292,13 @@ export function whyNoVotes(world: World, candidate: ServerNode): string {
   }
   return sentences(
     ...Object.entries(elsewhere).map(([choice, ids]) =>
-      ids.every((id) => id === choice) ? `${choice} voted for itself.` : `${listed(ids)} voted for ${choice}.`,
+      ids.every((id) => id === choice) ? t`${choice} voted for itself.` : t`${listed(ids)} voted for ${choice}.`,
     ),
     newer.length > 0 &&
       plural(
         newer.length,
-        `${listed(newer)} refused because its log is newer.`,
-        `${listed(newer)} refused because their logs are newer.`,
+        t`${listed(newer)} refused because its log is newer.`,
+        t`${listed(newer)} refused because their logs are newer.`,
       ),
     silenceText(world, candidate.id, silent, away),
   );
@@ -307,11 +308,12 @@ export function whyNoVotes(world: World, candidate: ServerNode): string {
 function silenceText(world: World, candidate: NodeId, silent: readonly NodeId[], away: readonly NodeId[]): string {
   if (silent.length === 0) return '';
   if (away.length < silent.length)
-    return `${candidate} got no answer from ${listed(silent)}, and won’t ask again until it times out.`;
+    return t`${candidate} got no answer from ${listed(silent)}, and won’t ask again until it times out.`;
   const cut = away.filter((id) => nodeOf(world, id)?.health === 'up');
   return sentences(
-    `It can’t get an answer from ${listed(away)}.`,
-    cut.length > 0 && plural(cut.length, `Its link to ${listed(cut)} is cut.`, `Its links to ${listed(cut)} are cut.`),
+    t`It can’t get an answer from ${listed(away)}.`,
+    cut.length > 0 &&
+      plural(cut.length, t`Its link to ${listed(cut)} is cut.`, t`Its links to ${listed(cut)} are cut.`),
   );
 }
 

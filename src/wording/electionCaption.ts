@@ -2,6 +2,7 @@
 import { isEnough } from '../model/group.ts';
 import type { Tick } from '../model/ids.ts';
 import type { ServerNode } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import {
   asksFirst,
   type ClusterSummary,
@@ -33,21 +34,21 @@ export function electionSituation(summary: ClusterSummary, at: Tick, nextTimeout
     const why =
       candidates.length === 1
         ? whyNoVotes(world, first)
-        : apart.length === candidates.length && 'None of them can reach a majority.';
+        : apart.length === candidates.length && t`None of them can reach a majority.`;
     const isSplit = candidates.length > 1 && apart.length === 0;
     return { title: failedTitle(summary, first, isSplit), detail: sentences(tally, why, nextTimeout()) };
   }
   const wanted = wantedTerm(first);
   const others = sentences(
-    beaten.length > 0 && `${names(beaten)} can’t win any more.`,
-    leader && `${leader.id} still leads term ${term(leader)}.`,
+    beaten.length > 0 && t`${names(beaten)} can’t win any more.`,
+    leader && t`${leader.id} still leads term ${term(leader)}.`,
     removedText(world), // they may ask for votes, too
   );
   if (asksFirst(first)) {
     const title = plural(
       candidates.length,
-      `${names(candidates)} asks who would vote for it in term ${wanted}.`,
-      `${names(candidates)} ask who would vote for them in term ${wanted}.`,
+      t`${names(candidates)} asks who would vote for it in term ${wanted}.`,
+      t`${names(candidates)} ask who would vote for them in term ${wanted}.`,
     );
     return { title, detail: sentences(tally, others) };
   }
@@ -56,16 +57,16 @@ export function electionSituation(summary: ClusterSummary, at: Tick, nextTimeout
   const wait = waiting && voteWait(waiting, at);
   if (asking.length === 0)
     return {
-      title: `${names(candidates)} can’t ask for votes in term ${wanted} yet.`,
+      title: t`${names(candidates)} can’t ask for votes in term ${wanted} yet.`,
       detail: sentences(wait, others),
     };
   const title = plural(
     asking.length,
-    `Election: ${names(asking)} asks for votes in term ${wanted}.`,
-    `Election: ${names(asking)} ask for votes in term ${wanted}.`,
+    t`Election: ${names(asking)} asks for votes in term ${wanted}.`,
+    t`Election: ${names(asking)} ask for votes in term ${wanted}.`,
   );
   const split =
-    asking.length > 1 && 'If nobody gets that many, the vote is split, and the next server to time out tries again.';
+    asking.length > 1 && t`If nobody gets that many, the vote is split, and the next server to time out tries again.`;
   return { title, detail: sentences(tally, wait, split, others) };
 }
 
@@ -73,20 +74,20 @@ export function electionSituation(summary: ClusterSummary, at: Tick, nextTimeout
 function failedTitle({ world, candidates }: ClusterSummary, first: ServerNode, isSplit: boolean): string {
   const who = names(candidates);
   const wanted = wantedTerm(first);
-  if (asksFirst(first)) return `${who} got no majority for an election in term ${wanted}.`;
-  if (isSplit) return `The vote in term ${wanted} is split between ${who}.`;
+  if (asksFirst(first)) return t`${who} got no majority for an election in term ${wanted}.`;
+  if (isSplit) return t`The vote in term ${wanted} is split between ${who}.`;
   const paused = missingWhile('paused', world, candidates);
   if (paused.length > 0) {
     return plural(
       paused.length,
-      `${who} can’t win the election in term ${wanted} while ${listed(paused)} is paused.`,
-      `${who} can’t win the election in term ${wanted} while ${listed(paused)} are paused.`,
+      t`${who} can’t win the election in term ${wanted} while ${listed(paused)} is paused.`,
+      t`${who} can’t win the election in term ${wanted} while ${listed(paused)} are paused.`,
     );
   }
   // The running servers are a majority, so crashed ones are never the whole reason.
   return missingWhile('down', world, candidates).length > 0
-    ? `${who} can’t win the election in term ${wanted} for now.`
-    : `${who} can’t win the election in term ${wanted}.`;
+    ? t`${who} can’t win the election in term ${wanted} for now.`
+    : t`${who} can’t win the election in term ${wanted}.`;
 }
 
 /** How many votes the candidates have. One sentence is enough if all have and need the same. */
@@ -94,7 +95,7 @@ function tallyText(candidates: readonly ServerNode[]): string {
   const tallies = candidates.map((server) => ({ id: server.id, ...votesOf(server) }));
   const [first] = tallies;
   if (!first) return '';
-  if (tallies.length === 1) return `It has ${votesText(first)}.`;
+  if (tallies.length === 1) return t`It has ${votesText(first)}. [as votes]`;
   const isSame = tallies.every(
     ({ have, needed, old }) =>
       have === first.have &&
@@ -103,14 +104,14 @@ function tallyText(candidates: readonly ServerNode[]): string {
       old?.needed === first.old?.needed,
   );
   return isSame
-    ? `Each has ${votesText(first)}.`
-    : sentences(...tallies.map((one) => `${one.id} has ${votesText(one)}.`));
+    ? t`Each has ${votesText(first)}.`
+    : sentences(...tallies.map((one) => t`${one.id} has ${votesText(one)}. [as votes]`));
 }
 
 /** A noun phrase: `1 of the 3 votes it needs`. */
 function votesText({ have, needed, old }: ReturnType<typeof votesOf>): string {
   const votes = count(needed, 'vote');
   return old
-    ? `${have} of the ${votes} it needs from the new voters, and ${old.have} of ${old.needed} from the old ones`
-    : `${have} of the ${votes} it needs`;
+    ? t`${have} of the ${votes} it needs from the new voters, and ${old.have} of ${old.needed} from the old ones`
+    : t`${have} of the ${votes} it needs`;
 }

@@ -5,6 +5,7 @@ import { countCompleted, deadlineOf, jobTable, runningAttempts, taskState } from
 import { toArray } from '../model/list.ts';
 import { type JobState, type Task, taskName } from '../model/mapreduce.ts';
 import { coordinatorOf, nodeOf, storeOf, type World, workersOf } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { cutFrom, isBlocked, isLeaderless } from './jobSummary.ts';
 import { missingInputText } from './missingInput.ts';
 import { count, listed, plural, sentences } from './richText.ts';
@@ -17,7 +18,7 @@ const TOLD = 4;
 export function jobSituation(world: World, at: Tick): Situation | null {
   const { job, setup } = world;
   if (!job || !setup.job) return null;
-  if (job.missing !== null) return { title: 'The job can’t start.', detail: missingInputText(job.missing) };
+  if (job.missing !== null) return { title: t`The job can’t start.`, detail: missingInputText(job.missing) };
   const table = jobTable(world);
   if (!table || isLeaderless(world)) return null;
   return (
@@ -37,9 +38,9 @@ function done({ tally, job, setup }: World): Situation | null {
   const [time, mapTasks, reduceTasks] = [seconds(tally.doneAt), count(maps, 'map task'), count(reduces, 'reduce task')];
   const detail =
     spare > 0
-      ? `It took ${time} for ${mapTasks} and ${reduceTasks}, with ${count(spare, 'extra attempt')}.`
-      : `It took ${time} for ${mapTasks} and ${reduceTasks}.`;
-  return { title: 'The job is done.', detail };
+      ? t`It took ${time} for ${mapTasks} and ${reduceTasks}, with ${count(spare, 'extra attempt')}.`
+      : t`It took ${time} for ${mapTasks} and ${reduceTasks}.`;
+  return { title: t`The job is done.`, detail };
 }
 
 function seconds(ms: Tick): string {
@@ -53,15 +54,15 @@ function noCoordinator(world: World): Situation | null {
   const store = noStore(world);
   const isMissed = workersOf(world).some((worker) => worker.health === 'up');
   const details = [
-    health === 'down' ? 'Its list of tasks was only in memory. When it restarts, the job starts over.' : '',
-    health === 'paused' && isMissed ? 'Workers that need it have to wait.' : '',
+    health === 'down' ? t`Its list of tasks was only in memory. When it restarts, the job starts over.` : '',
+    health === 'paused' && isMissed ? t`Workers that need it have to wait.` : '',
     store ? sentences(store.title, store.detail) : workersText(world),
   ];
   return {
     title:
       health === 'paused'
-        ? `The coordinator ${id} is paused.`
-        : `The coordinator ${id} has crashed, so nobody hands out tasks.`,
+        ? t`The coordinator ${id} is paused.`
+        : t`The coordinator ${id} has crashed, so nobody hands out tasks.`,
     detail: sentences(...details),
   };
 }
@@ -71,8 +72,8 @@ function noStore(world: World): Situation | null {
   if (!store || store.health === 'up') return null;
   return {
     title:
-      store.health === 'paused' ? `The file store ${store.id} is paused.` : `The file store ${store.id} has crashed.`,
-    detail: sentences('Workers can’t read or write files until it’s back.', workersText(world)),
+      store.health === 'paused' ? t`The file store ${store.id} is paused.` : t`The file store ${store.id} has crashed.`,
+    detail: sentences(t`Workers can’t read or write files until it’s back.`, workersText(world)),
   };
 }
 
@@ -80,9 +81,9 @@ function noWorker(world: World): Situation | null {
   const workers = workersOf(world);
   if (workers.some((worker) => !isBlocked(world, worker))) return null;
   if (workers.some(({ health }) => health !== 'down'))
-    return { title: 'The job can’t continue.', detail: workersText(world) };
-  const title = workers.length === 0 ? 'There are no workers.' : 'No worker is running.';
-  return { title, detail: 'The job can’t continue, because nobody asks for a task.' };
+    return { title: t`The job can’t continue.`, detail: workersText(world) };
+  const title = workers.length === 0 ? t`There are no workers.` : t`No worker is running.`;
+  return { title, detail: t`The job can’t continue, because nobody asks for a task.` };
 }
 
 /** A task whose worker has crashed or never got it, while the coordinator doesn't know yet. */
@@ -101,20 +102,20 @@ function lost(world: World, table: JobState, at: Tick): Situation | null {
   const loss = () => {
     if (isBack)
       return record && record.outcome !== 'died'
-        ? `${id} doesn’t have ${name}.`
-        : `${id} has restarted and no longer has ${name}.`;
+        ? t`${id} doesn’t have ${name}.`
+        : t`${id} has restarted and no longer has ${name}.`;
     if (worker?.kind === 'worker' && worker.phase === 'ended')
-      return hasBegun ? `${id} exited during ${name}.` : `${id} exited before it began ${name}.`;
-    return hasBegun ? `${id} crashed during ${name}.` : `${id} crashed before it began ${name}.`;
+      return hasBegun ? t`${id} exited during ${name}.` : t`${id} exited before it began ${name}.`;
+    return hasBegun ? t`${id} crashed during ${name}.` : t`${id} crashed before it began ${name}.`;
   };
   return {
     // Without a deadline, a replicated coordinator has already given up, and only has to commit that.
-    title: sentences(loss(), until !== null && 'The coordinator doesn’t know yet.'),
+    title: sentences(loss(), until !== null && t`The coordinator doesn’t know yet.`),
     detail: sentences(
-      isBack && record?.outcome === 'running' && !hasBegun && 'The message with the task never reached it.',
+      isBack && record?.outcome === 'running' && !hasBegun && t`The message with the task never reached it.`,
       until !== null &&
         until !== NEVER &&
-        `Another worker can get the task in ${seconds(Math.max(0, Math.ceil(until - at)))}.`,
+        t`Another worker can get the task in ${seconds(Math.max(0, Math.ceil(until - at)))}.`,
       workersText(world, isBack ? null : id),
     ),
   };
@@ -126,18 +127,18 @@ function phase(world: World, table: JobState): Situation {
   const twice = [...maps, ...reduces].find((task) => runningAttempts(task).length > 1);
   const remark = twice ? twiceText(twice) : mapsLeft > 0 ? barrierText(world, table) : '';
   const detail = sentences(remark, workersText(world));
-  if (world.tally.attempts.map === 0) return { title: 'The job starts: workers ask for tasks.', detail };
+  if (world.tally.attempts.map === 0) return { title: t`The job starts: workers ask for tasks.`, detail };
   const title =
     mapsLeft > 0
-      ? `Map phase: ${completed.map} of ${count(maps.length, 'task')} done.`
-      : `Reduce phase: ${completed.reduce} of ${count(reduces.length, 'task')} done.`;
+      ? t`Map phase: ${completed.map} of ${count(maps.length, 'task')} done.`
+      : t`Reduce phase: ${completed.reduce} of ${count(reduces.length, 'task')} done.`;
   return { title, detail };
 }
 
 function twiceText(task: Task): string {
-  const [first, ...others] = runningAttempts(task).map(({ worker }) => worker);
-  const name = task.kind === 'map' ? `Map ${task.number}` : `Reduce ${task.number}`;
-  return `${name} runs on ${first} and also on ${listed(others)}, in case ${first} is too slow. The first result counts.`;
+  const [first = '', ...others] = runningAttempts(task).map(({ worker }) => worker);
+  const name = task.kind === 'map' ? t`Map ${task.number}` : t`Reduce ${task.number}`;
+  return t`${name} runs on ${first} and also on ${listed(others)}, in case ${first} is too slow. The first result counts.`;
 }
 
 /** Why workers have to wait while maps still run. */
@@ -147,8 +148,8 @@ function barrierText(world: World, { mapsLeft, maps }: JobState): string {
   if (!waits || !isAllGiven) return '';
   return plural(
     mapsLeft,
-    'Reduce tasks can’t start until the last map task is done.',
-    `Reduce tasks can’t start until the last ${mapsLeft} map tasks are done.`,
+    t`Reduce tasks can’t start until the last map task is done.`,
+    t`Reduce tasks can’t start until the last ${mapsLeft} map tasks are done.`,
   );
 }
 
@@ -173,9 +174,9 @@ function countedText(world: World, workers: readonly WorkerNode[]): string {
   const busy = free.filter(({ assignment }) => assignment !== null).length;
   const [waiting, blocked] = [free.length - busy, workers.length - free.length];
   return sentences(
-    busy > 0 && plural(busy, '1 worker is busy.', `${busy} workers are busy.`),
-    waiting > 0 && plural(waiting, '1 worker is waiting.', `${waiting} workers are waiting.`),
-    blocked > 0 && plural(blocked, '1 worker is paused or cut off.', `${blocked} workers are paused or cut off.`),
+    busy > 0 && plural(busy, t`1 worker is busy.`, t`${busy} workers are busy.`),
+    waiting > 0 && plural(waiting, t`1 worker is waiting.`, t`${waiting} workers are waiting.`),
+    blocked > 0 && plural(blocked, t`1 worker is paused or cut off.`, t`${blocked} workers are paused or cut off.`),
   );
 }
 
@@ -193,19 +194,20 @@ function workersDoing(world: World, workers: readonly WorkerNode[]): string {
 
 /** A sentence about `n` workers. */
 const DOING = {
-  paused: (n, who) => plural(n, `${who} is paused.`, `${who} are paused.`),
-  cut: (_, who, other) => `${who} can’t reach ${other}.`,
+  paused: (n, who) => plural(n, t`${who} is paused.`, t`${who} are paused.`),
+  cut: (_, who, other) => t`${who} can’t reach ${other}.`,
   unanswered: (n, who, other) =>
-    plural(n, `${who} gets no answer from ${other}.`, `${who} get no answer from ${other}.`),
-  stuck: (_, who, task) => `${who} can’t go on with ${task}.`,
-  reading: (n, who, task) => plural(n, `${who} reads the input of ${task}.`, `${who} read the input of ${task}.`),
-  running: (n, who, task) => plural(n, `${who} runs ${task}.`, `${who} run ${task}.`),
-  writing: (n, who, task) => plural(n, `${who} writes the output of ${task}.`, `${who} write the output of ${task}.`),
-  reporting: (n, who, task) => plural(n, `${who} reports that ${task} is done.`, `${who} report that ${task} is done.`),
-  asking: (n, who) => plural(n, `${who} asks for a task.`, `${who} ask for a task.`),
-  waiting: (n, who) => plural(n, `${who} waits for a task.`, `${who} wait for a task.`),
-  ended: (n, who) => plural(n, `${who} has exited.`, `${who} have exited.`),
-  crashed: (n, who) => plural(n, `${who} has crashed.`, `${who} have crashed.`),
+    plural(n, t`${who} gets no answer from ${other}.`, t`${who} get no answer from ${other}.`),
+  stuck: (_, who, task) => t`${who} can’t go on with ${task}.`,
+  reading: (n, who, task) => plural(n, t`${who} reads the input of ${task}.`, t`${who} read the input of ${task}.`),
+  running: (n, who, task) => plural(n, t`${who} runs ${task}.`, t`${who} run ${task}.`),
+  writing: (n, who, task) => plural(n, t`${who} writes the output of ${task}.`, t`${who} write the output of ${task}.`),
+  reporting: (n, who, task) =>
+    plural(n, t`${who} reports that ${task} is done.`, t`${who} report that ${task} is done.`),
+  asking: (n, who) => plural(n, t`${who} asks for a task.`, t`${who} ask for a task.`),
+  waiting: (n, who) => plural(n, t`${who} waits for a task.`, t`${who} wait for a task.`),
+  ended: (n, who) => plural(n, t`${who} has exited.`, t`${who} have exited.`),
+  crashed: (n, who) => plural(n, t`${who} has crashed.`, t`${who} have crashed.`),
 } satisfies Record<string, (n: number, who: string, what: string) => string>;
 
 interface Activity {
@@ -219,7 +221,7 @@ function activity(world: World, worker: WorkerNode): Activity {
   if (health === 'paused') return { doing: 'paused' };
   const cut = cutFrom(world, worker);
   if (cut) return { doing: cut.isSilent ? 'cut' : 'unanswered', what: cut.to };
-  const what = assignment ? taskName(assignment.task) : 'a task';
+  const what = assignment ? taskName(assignment.task) : t`a task`;
   switch (stage) {
     case 'reading':
     case 'writing':

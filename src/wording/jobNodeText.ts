@@ -4,7 +4,9 @@ import { countCompleted, tableOf } from '../model/jobTable.ts';
 import { type TaskId, taskName } from '../model/mapreduce.ts';
 import type { Timer } from '../model/nodeBase.ts';
 import type { World } from '../model/world.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { count, sizeText } from './amounts.ts';
+import { withCommas } from './richText.ts';
 
 /** How a worker is drawn. gone: it has crashed. over: it has exited. */
 export type WorkerLook = 'busy' | 'free' | 'gone' | 'over' | 'paused';
@@ -31,73 +33,73 @@ export function workerFacts(worker: WorkerNode): WorkerFacts {
   if (health === 'down')
     return { ...facts, remark: null, look: phase === 'ended' ? 'over' : 'gone', word: doing(worker), share: 0 };
   const share = phase === 'writing' || phase === 'renaming' || phase === 'reporting' ? 1 : 0;
-  if (health === 'paused') return { ...facts, look: 'paused', word: 'is paused', share };
+  if (health === 'paused') return { ...facts, look: 'paused', word: t`is paused`, share };
   return { ...facts, look: task ? 'busy' : 'free', word: doing(worker), share };
 }
 
 function doing({ phase, assignment, input, request, nextRequestId }: WorkerNode): string {
   switch (phase) {
     case 'asking':
-      return (request?.attempts ?? 1) > 1 ? `asks for a task · try ${request?.attempts}` : 'asks for a task';
+      return request && request.attempts > 1 ? t`asks for a task · try ${request.attempts}` : t`asks for a task`;
     case 'waiting':
-      return nextRequestId === 1 ? 'begins' : 'waiting to ask again';
+      return nextRequestId === 1 ? t`begins [as worker]` : t`waiting to ask again`;
     case 'idle':
-      return 'waiting for a task';
+      return t`waiting for a task`;
     case 'reading':
-      return 'reading its input';
+      return t`reading its input`;
     case 'running': {
       const size = input?.reduce((sum, file) => sum + file.bytes, 0) ?? 0;
-      return assignment?.task.kind === 'reduce' ? `reducing ${sizeText(size)}` : `mapping ${sizeText(size)}`;
+      return assignment?.task.kind === 'reduce' ? t`reducing ${sizeText(size)}` : t`mapping ${sizeText(size)}`;
     }
     case 'writing':
-      return 'writing its output';
+      return t`writing its output`;
     case 'renaming':
-      return 'renaming its files';
+      return t`renaming its files`;
     case 'reporting':
-      return 'reporting its result';
+      return t`reporting its result`;
     case 'ended':
-      return 'has exited';
+      return t`has exited`;
     case 'crashed':
-      return 'is down';
+      return t`is down`;
   }
 }
 
-const BRIEF: { readonly [P in WorkerNode['phase']]: string } = {
-  asking: 'asking',
-  waiting: 'waiting',
-  idle: 'waiting',
-  reading: 'reading',
-  running: 'running',
-  writing: 'writing',
-  renaming: 'renaming',
-  reporting: 'reporting',
-  ended: 'exited',
-  crashed: 'crashed',
+const BRIEF: { readonly [P in WorkerNode['phase']]: Untranslated } = {
+  asking: later`asking [as worker]`,
+  waiting: later`waiting [as worker]`,
+  idle: later`waiting [as worker]`,
+  reading: later`reading [as worker]`,
+  running: later`running [as worker]`,
+  writing: later`writing [as worker]`,
+  renaming: later`renaming [as worker]`,
+  reporting: later`reporting [as worker]`,
+  ended: later`exited [as worker]`,
+  crashed: later`crashed [as worker]`,
 };
 
 /** What a worker does, in one word of at most nine letters. */
 export const briefWord = ({ health, phase }: Pick<WorkerNode, 'health' | 'phase'>): string =>
-  health === 'paused' ? 'paused' : BRIEF[phase];
+  health === 'paused' ? t`paused [as worker]` : t(BRIEF[phase]);
 
 function remarkOf({ inbox, rate }: Pick<WorkerNode, 'inbox' | 'rate'>): string | null {
   const remarks = [
-    rate === 1000 ? null : `clock ${rate / 1000}×`,
-    inbox.length > 0 ? `${inbox.length} waiting` : null,
+    rate === 1000 ? null : t`clock ${rate / 1000}×`,
+    inbox.length > 0 ? t`${inbox.length} waiting [as messages]` : null,
   ].filter((remark) => remark !== null);
   return remarks.length > 0 ? remarks.join(' · ') : null;
 }
 
 /** `worker w2, maps 150 kB, map 3`. */
 export function workerName({ id }: WorkerNode, { word, task, remark }: WorkerFacts): string {
-  return [`worker ${id}`, word, task && taskName(task), remark].filter(Boolean).join(', ');
+  return withCommas([t`worker ${id}`, word, task && taskName(task), remark].filter((part) => part !== null));
 }
 
 /** What stands beside the coordinator's name. */
 export function coordinatorWord({ health, ended, inbox }: CoordinatorNode, { doneAt }: World['tally']): string {
-  if (ended) return 'has exited: the job is done';
-  if (health === 'down') return 'has crashed and lost its list of tasks';
-  if (health === 'paused') return inbox.length > 0 ? `is paused, ${inbox.length} waiting` : 'is paused';
-  return doneAt === null ? 'coordinator' : 'coordinator, the job is done';
+  if (ended) return t`has exited: the job is done`;
+  if (health === 'down') return t`has crashed and lost its list of tasks`;
+  if (health === 'paused') return inbox.length > 0 ? t`is paused, ${inbox.length} waiting` : t`is paused`;
+  return doneAt === null ? t`coordinator` : t`coordinator, the job is done`;
 }
 
 /** `coordinator m1, 5 of 8 maps and 0 of 10 reduces completed`. */
@@ -105,14 +107,14 @@ export function coordinatorName(node: CoordinatorNode, tally: World['tally']): s
   const table = tableOf(node);
   const completed = countCompleted(table);
   const word = coordinatorWord(node, tally);
-  const what = node.health === 'up' && !node.ended ? word : `coordinator ${word}`;
-  const done = `${completed.map} of ${count(table.maps.length, 'map')} and ${completed.reduce} of ${count(table.reduces.length, 'reduce')} completed`;
-  return `${node.id}, ${what}, ${done}`;
+  const what = node.health === 'up' && !node.ended ? word : t`coordinator ${word} [as its state]`;
+  const done = t`${completed.map} of ${count(table.maps.length, 'map')} and ${completed.reduce} of ${count(table.reduces.length, 'reduce')} completed`;
+  return withCommas([node.id, what, done]);
 }
 
 /** What stands beside the store's name. */
 export function storeWord({ health, work }: StoreNode): string {
-  if (health === 'down') return 'is down';
-  if (health === 'paused') return 'is paused';
-  return work.length === 0 ? 'store' : `store, ${count(work.length, 'request')}`;
+  if (health === 'down') return t`is down`;
+  if (health === 'paused') return t`is paused`;
+  return work.length === 0 ? t`store` : t`store, ${count(work.length, 'request')}`;
 }

@@ -3,6 +3,7 @@ import { isEnough } from '../model/group.ts';
 import type { NodeId, Tick } from '../model/ids.ts';
 import { partOf, votingLists } from '../model/members.ts';
 import { linkRule, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { type ClusterSummary, isByTheBook, majorityText, names, reached, removedText, term } from './clusterSummary.ts';
 import { plural, sentences } from './richText.ts';
 import type { Situation } from './situation.ts';
@@ -12,11 +13,11 @@ export function leaderSituation(summary: ClusterSummary, leader: ServerNode, at:
   const { world, lists } = summary;
   const { id, health, raft } = leader;
   const isLeaving = partOf(raft.members, id) === 'none';
-  const leaving = isLeaving && 'It leads only until its removal is committed.';
+  const leaving = isLeaving && t`It leads only until its removal is committed.`;
   if (health === 'paused') {
     return {
-      title: `${id} leads term ${term(leader)}, but it’s paused.`,
-      detail: sentences('It sends no heartbeats now. The first follower to time out will start an election.', leaving),
+      title: t`${id} leads term ${term(leader)}, but it’s paused.`,
+      detail: sentences(t`It sends no heartbeats now. The first follower to time out will start an election.`, leaving),
     };
   }
   const reach = reached(world, leader);
@@ -26,7 +27,7 @@ export function leaderSituation(summary: ClusterSummary, leader: ServerNode, at:
   }
   const detail = sentences(
     raft.members.outgoing &&
-      `The members are changing. For now, every decision needs two majorities: ${majorityText(votingLists(raft.members))}.`,
+      t`The members are changing. For now, every decision needs two majorities: ${majorityText(votingLists(raft.members))}.`,
     followersText(summary, leader),
     removedText(world),
     !ownEntryWait(leader) && commitWait(world, leader, at),
@@ -34,13 +35,13 @@ export function leaderSituation(summary: ClusterSummary, leader: ServerNode, at:
   const next = raft.role.kind === 'leader' ? raft.role.transferTo : undefined;
   if (next !== undefined) {
     return {
-      title: `${id} leads term ${term(leader)} and is handing over to ${next}.`,
-      detail: sentences('Meanwhile, it takes no new requests.', leaving, detail),
+      title: t`${id} leads term ${term(leader)} and is handing over to ${next}.`,
+      detail: sentences(t`Meanwhile, it takes no new requests.`, leaving, detail),
     };
   }
   const title = isLeaving
-    ? `${id} leads term ${term(leader)} until its removal is committed.`
-    : `${id} leads term ${term(leader)}.`;
+    ? t`${id} leads term ${term(leader)} until its removal is committed.`
+    : t`${id} leads term ${term(leader)}.`;
   return { title, detail };
 }
 
@@ -54,24 +55,25 @@ function withoutMajority(summary: ClusterSummary, leader: ServerNode, reach: rea
   const unheard = servers.filter((s) => !reach.includes(s) && s.health === 'up' && !linkRule(world, id, s.id).cut);
   if (unheard.length > 0) {
     const alone = allVote
-      ? `${id} leads term ${term(leader)}, but no other server can answer it.`
-      : `${id} leads term ${term(leader)}, but no other voter can answer it.`;
+      ? t`${id} leads term ${term(leader)}, but no other server can answer it.`
+      : t`${id} leads term ${term(leader)}, but no other voter can answer it.`;
     return {
-      title: others.length === 0 ? alone : `${id} leads term ${term(leader)}, but only ${names(others)} can answer it.`,
+      title:
+        others.length === 0 ? alone : t`${id} leads term ${term(leader)}, but only ${names(others)} can answer it.`,
       detail: sentences(
-        `Messages from ${names(unheard)} don’t get through to it.`,
-        `It can’t commit new entries until ${majorityText(lists)} can confirm them.`,
+        t`Messages from ${names(unheard)} don’t get through to it.`,
+        t`It can’t commit new entries until ${majorityText(lists)} can confirm them.`,
         noWayOut(summary, reach),
       ),
     };
   }
   const alone = allVote
-    ? `${id} leads term ${term(leader)}, but can’t reach any other server.`
-    : `${id} leads term ${term(leader)}, but can’t reach any other voter.`;
+    ? t`${id} leads term ${term(leader)}, but can’t reach any other server.`
+    : t`${id} leads term ${term(leader)}, but can’t reach any other voter.`;
   return {
-    title: others.length === 0 ? alone : `${id} leads term ${term(leader)}, but can only reach ${names(others)}.`,
+    title: others.length === 0 ? alone : t`${id} leads term ${term(leader)}, but can only reach ${names(others)}.`,
     detail: sentences(
-      `It can’t commit new entries until ${majorityText(lists)} can store them.`,
+      t`It can’t commit new entries until ${majorityText(lists)} can store them.`,
       noWayOut(summary, reach),
     ),
   };
@@ -82,25 +84,25 @@ function noWayOut({ world, servers, lists }: ClusterSummary, reach: readonly Ser
   const others = servers.filter((s) => s.health === 'up' && !reach.includes(s));
   const hasMajority = (s: ServerNode) => s.health === 'up' && isEnough(lists, reached(world, s));
   if (others.length === 0 || servers.some((s) => hasMajority(s) || !isByTheBook(world, s))) return '';
-  return `${names(others)} can’t reach a majority either, so nobody can win an election.`;
+  return t`${names(others)} can’t reach a majority either, so nobody can win an election.`;
 }
 
 /** A sentence about the voters that stand in one way to the leader. The caption has them in this order. */
 const STANDINGS = {
-  follower: (n, who) => plural(n, `${who} follows it.`, `${who} follow it.`),
+  follower: (n, who) => plural(n, t`${who} follows it.`, t`${who} follow it.`),
   unaware: (n, who, leader) =>
-    plural(n, `${who} doesn’t know yet that ${leader} leads.`, `${who} don’t know yet that ${leader} leads.`),
-  candidate: (n, who) => plural(n, `${who} is a candidate.`, `${who} are candidates.`),
+    plural(n, t`${who} doesn’t know yet that ${leader} leads.`, t`${who} don’t know yet that ${leader} leads.`),
+  candidate: (n, who) => plural(n, t`${who} is a candidate.`, t`${who} are candidates.`),
   asking: (n, who) =>
-    plural(n, `${who} asks whether it could win an election.`, `${who} ask whether they could win an election.`),
-  ahead: (n, who) => plural(n, `${who} is already in a later term.`, `${who} are already in a later term.`),
-  cut: (_, who) => `${who} can’t exchange messages with it.`,
+    plural(n, t`${who} asks whether it could win an election.`, t`${who} ask whether they could win an election.`),
+  ahead: (n, who) => plural(n, t`${who} is already in a later term.`, t`${who} are already in a later term.`),
+  cut: (_, who) => t`${who} can’t exchange messages with it.`,
   unheard: (n, who) =>
-    plural(n, `${who} gets its messages, but can’t answer.`, `${who} get its messages, but can’t answer.`),
-  deaf: (n, who) => plural(n, `${who} doesn’t get its messages.`, `${who} don’t get its messages.`),
-  alone: (n, who) => plural(n, `${who} is cut off.`, `${who} are cut off.`),
-  down: (n, who) => plural(n, `${who} has crashed.`, `${who} have crashed.`),
-  paused: (n, who) => plural(n, `${who} is paused.`, `${who} are paused.`),
+    plural(n, t`${who} gets its messages, but can’t answer.`, t`${who} get its messages, but can’t answer.`),
+  deaf: (n, who) => plural(n, t`${who} doesn’t get its messages.`, t`${who} don’t get its messages.`),
+  alone: (n, who) => plural(n, t`${who} is cut off.`, t`${who} are cut off.`),
+  down: (n, who) => plural(n, t`${who} has crashed.`, t`${who} have crashed.`),
+  paused: (n, who) => plural(n, t`${who} is paused.`, t`${who} are paused.`),
 } satisfies Record<string, (n: number, who: string, leader: NodeId) => string>;
 
 function standingOf(world: World, leader: ServerNode, server: ServerNode): keyof typeof STANDINGS {
@@ -118,12 +120,12 @@ function standingOf(world: World, leader: ServerNode, server: ServerNode): keyof
 /** Who follows the leader, who doesn't, and why. */
 function followersText({ world, servers }: ClusterSummary, leader: ServerNode): string {
   const others = servers.filter((s) => s !== leader);
-  if (others.length === 0) return 'It’s the only server, so it is a majority by itself.';
+  if (others.length === 0) return t`It’s the only server, so it is a majority by itself.`;
   const standings = others.map((s) => standingOf(world, leader, s));
   if (others.length > 1 && standings.every((standing) => standing === 'follower')) {
     const allVote = serversOf(world).every((s) => s === leader || servers.includes(s));
-    if (others.length === 2) return allVote ? 'Both other servers follow it.' : 'Both other voters follow it.';
-    return allVote ? `All ${others.length} other servers follow it.` : `All ${others.length} other voters follow it.`;
+    if (others.length === 2) return allVote ? t`Both other servers follow it.` : t`Both other voters follow it.`;
+    return allVote ? t`All ${others.length} other servers follow it.` : t`All ${others.length} other voters follow it.`;
   }
   return sentences(
     ...Object.entries(STANDINGS).map(([standing, say]) => {

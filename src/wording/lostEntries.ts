@@ -7,6 +7,8 @@ import { at, toArray } from '../model/list.ts';
 import type { Entry, Log } from '../model/raft.ts';
 import { sameEntry } from '../model/sameEntry.ts';
 import type { ServerNode, World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
+import { withCommas } from './richText.ts';
 
 type Known = Pick<Committed, 'entry' | 'commitTerm'>;
 
@@ -32,11 +34,11 @@ export function lostText(world: Pick<World, 'nodes' | 'ghost'>, group: GroupId):
   // The leader has another entry there, which may be committed as well.
   const replaced = missed.filter(({ leader, index }) => leader.raft.commitIndex >= index);
   const absent = missed.length - replaced.length;
-  return [
-    ...(lost.length > 0 ? [`${lost.length} lost`] : []),
-    ...(replaced.length > 0 ? [`${replaced.length} replaced by another`] : []),
-    ...(absent > 0 ? [`${absent} not on the leader`] : []),
-  ].join(', ');
+  return withCommas([
+    ...(lost.length > 0 ? [t`${lost.length} lost [as entries]`] : []),
+    ...(replaced.length > 0 ? [t`${replaced.length} replaced by another`] : []),
+    ...(absent > 0 ? [t`${absent} not on the leader`] : []),
+  ]);
 }
 
 /** Whether a log has an entry, as far as it isn't compacted. With two leaders in one term, index and term don't identify it. */

@@ -9,6 +9,7 @@ import { groupIds } from '../model/processes.ts';
 import { committedIndex, majority } from '../model/quorum.ts';
 import { progressOf } from '../model/raft.ts';
 import { clerksOf, isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { reached } from './clusterSummary.ts';
 import { listed, plural } from './richText.ts';
 import { ownEntryWait } from './waiting.ts';
@@ -34,7 +35,7 @@ export function progressWarnings(world: World): readonly string[] {
       sameSnapshot(history, world) ??
       (leader?.health === 'up' ? ofLeader(world, history, leader) : null);
     if (!warning) return [];
-    return [ids.length === 1 ? warning : `Group ${id}: ${warning}`];
+    return [ids.length === 1 ? warning : t`Group ${id}: ${warning}`];
   });
 }
 
@@ -57,12 +58,12 @@ function elections({ terms, committed }: History, world: World, group: GroupId):
     one.health === 'up' && voters.includes(one.id) && reach(one) >= majority(voters.length);
   if (!serversOf(world).some(canWin)) return null;
   if (won === 0) {
-    return `There have been ${held} elections in a row without a winner, although a majority has voted each time. Are the election timeouts much longer than a message takes?`;
+    return t`There have been ${held} elections in a row without a winner, although a majority has voted each time. Are the election timeouts much longer than a message takes?`;
   }
   return plural(
     won,
-    `There have been at least ${held} elections since the last commit, and the one leader committed nothing.`,
-    `There have been at least ${held} elections since the last commit, and the ${won} leaders committed nothing.`,
+    t`There have been at least ${held} elections since the last commit, and the one leader committed nothing.`,
+    t`There have been at least ${held} elections since the last commit, and the ${won} leaders committed nothing.`,
   );
 }
 
@@ -76,7 +77,7 @@ function leaders({ committed }: History, { nodes, operations }: World): string |
   if (!waiting) return null;
   for (let i = committed.size - MANY; i < committed.size; i++)
     if (at(committed, i)?.entry.op.type !== 'noop') return null;
-  return `The last ${MANY} leaders committed nothing but their own first entries, while ${waiting.id} was waiting for an answer.`;
+  return t`The last ${MANY} leaders committed nothing but their own first entries, while ${waiting.id} was waiting for an answer.`;
 }
 
 /** What a running leader doesn't do, or can't. In a recording, which has no timers, what belongs together may come one by one. */
@@ -95,7 +96,7 @@ function memberChange(world: World, group: GroupId): string | null {
     const needed = majority(voters.length);
     const isAnswering = world.bus.some(({ from, to }) => to === leader.id && missing.includes(from));
     if (voters.length - missing.length >= needed || isAnswering) continue;
-    return `The change of the members can’t be completed. ${leader.id} needs ${needed} of ${listed(voters)}, but gets no answer from ${listed(missing)}.`;
+    return t`The change of the members can’t be completed. ${leader.id} needs ${needed} of ${listed(voters)}, but gets no answer from ${listed(missing)}.`;
   }
   return null;
 }
@@ -113,8 +114,8 @@ function stuck(world: World, group: GroupId): string | null {
       const missing = log.base + log.entries.size - matchIndex;
       return plural(
         missing,
-        `${leader.id} is waiting for ${id} to confirm an entry, but neither it nor an answer is on the way.`,
-        `${leader.id} is waiting for ${id} to confirm ${missing} entries, but neither they nor an answer is on the way.`,
+        t`${leader.id} is waiting for ${id} to confirm an entry, but neither it nor an answer is on the way.`,
+        t`${leader.id} is waiting for ${id} to confirm ${missing} entries, but neither they nor an answer is on the way.`,
       );
     }
   }
@@ -149,7 +150,7 @@ function sameSnapshot({ reinstalled }: History, world: World): string | null {
   for (const [id, { index, times }] of Object.entries(reinstalled)) {
     const server = nodeOf(world, id);
     if (times < 3 || server?.kind !== 'server' || server.raft.snapshot?.lastIncludedIndex !== index) continue;
-    return `${id} has installed the same snapshot ${times} times. Once would have been enough.`;
+    return t`${id} has installed the same snapshot ${times} times. Once would have been enough.`;
   }
   return null;
 }
@@ -165,7 +166,7 @@ function notCommitted({ id, raft }: ServerNode): string | null {
   if (index <= commitIndex || index < members.index) return null;
   if (at(log.entries, index - log.base - 1)?.term !== currentTerm) return null;
   const holders = everyVoter(members).filter((voter) => stored(voter) >= index);
-  return `Entry ${index} is stored on ${listed(holders)}. That’s a majority, but ${id} doesn’t commit it.`;
+  return t`Entry ${index} is stored on ${listed(holders)}. That’s a majority, but ${id} doesn’t commit it.`;
 }
 
 /**
@@ -183,7 +184,7 @@ function commitUnknown(world: World, { committed }: History, leader: ServerNode)
     const [unknown, stored] = [at(committed, index - 1), at(committed, Math.min(matchIndex, commitIndex) - 1)];
     const patience = 2 * (world.setup.heartbeat + linkRule(world, leader.id, id).latency[1]);
     if (!unknown || !stored || stored.at - unknown.at <= patience) continue;
-    return `${id} has entry ${index} and hears from ${leader.id}, but still doesn’t know that the entry is committed.`;
+    return t`${id} has entry ${index} and hears from ${leader.id}, but still doesn’t know that the entry is committed.`;
   }
   return null;
 }

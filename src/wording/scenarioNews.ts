@@ -5,6 +5,7 @@ import type { Command } from '../model/command.ts';
 import type { Tick } from '../model/ids.ts';
 import type { Milestone } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { listed, sentences } from './richText.ts';
 
 /** How long something is mentioned, in virtual ms. What follows from a crash takes longer. */
@@ -12,16 +13,16 @@ const FRESH: Tick = 400;
 const FRESH_CRASH: Tick = 3000;
 
 /** `also` comes after a sentence about crashes or restarts. */
-const CHANGES: Partial<Record<Command['type'], { readonly alone: string; readonly also: string }>> = {
-  heal: { alone: 'It was the scenario that repaired the network.', also: 'It also repaired the network.' },
-  partition: { alone: 'It was the scenario that split the network.', also: 'It also split the network.' },
-  cut: { alone: 'It was the scenario that cut links.', also: 'It also cut links.' },
-  disconnect: { alone: 'It was the scenario that cut links.', also: 'It also cut links.' },
-  mend: { alone: 'It was the scenario that repaired links.', also: 'It also repaired links.' },
-  connect: { alone: 'It was the scenario that repaired links.', also: 'It also repaired links.' },
-  link: { alone: 'It was the scenario that changed links.', also: 'It also changed links.' },
-  disk: { alone: 'It was the scenario that changed a disk.', also: 'It also changed a disk.' },
-  clock: { alone: 'It was the scenario that changed a clock.', also: 'It also changed a clock.' },
+const CHANGES: Partial<Record<Command['type'], { readonly alone: Untranslated; readonly also: Untranslated }>> = {
+  heal: { alone: later`It was the scenario that repaired the network.`, also: later`It also repaired the network.` },
+  partition: { alone: later`It was the scenario that split the network.`, also: later`It also split the network.` },
+  cut: { alone: later`It was the scenario that cut links.`, also: later`It also cut links.` },
+  disconnect: { alone: later`It was the scenario that cut links.`, also: later`It also cut links.` },
+  mend: { alone: later`It was the scenario that repaired links.`, also: later`It also repaired links.` },
+  connect: { alone: later`It was the scenario that repaired links.`, also: later`It also repaired links.` },
+  link: { alone: later`It was the scenario that changed links.`, also: later`It also changed links.` },
+  disk: { alone: later`It was the scenario that changed a disk.`, also: later`It also changed a disk.` },
+  clock: { alone: later`It was the scenario that changed a clock.`, also: later`It also changed a clock.` },
 };
 
 /** `It was the scenario that crashed n3.` or ''. */
@@ -40,9 +41,10 @@ export function scenarioNews(world: World, milestones: readonly Milestone[], at:
   const change = since.findLast(({ command }) => command && CHANGES[command.type]);
   const changed = isNews(change) && change?.command ? CHANGES[change.command.type] : undefined;
   const [crashed, restarted] = [listed(idsOf('crash')), listed(idsOf('restart'))];
+  const also = changed && t(changed.also);
   if (crashed && restarted)
-    return sentences(`It was the scenario that crashed ${crashed}, and restarted ${restarted}.`, changed?.also);
-  if (crashed) return sentences(`It was the scenario that crashed ${crashed}.`, changed?.also);
-  if (restarted) return sentences(`It was the scenario that restarted ${restarted}.`, changed?.also);
-  return changed?.alone ?? '';
+    return sentences(t`It was the scenario that crashed ${crashed}, and restarted ${restarted}.`, also);
+  if (crashed) return sentences(t`It was the scenario that crashed ${crashed}.`, also);
+  if (restarted) return sentences(t`It was the scenario that restarted ${restarted}.`, also);
+  return changed ? t(changed.alone) : '';
 }

@@ -1,19 +1,22 @@
 // What happened in the runs of a search, in a sentence.
 import { type Seen, SIGHTS, type Sight } from '../model/sight.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
+import { withCommas } from './richText.ts';
 
-const NAMES: Readonly<Record<Sight, string>> = {
-  elected: 'a leader',
-  replaced: 'a second leader',
-  rivals: 'two leaders at the same time',
-  committed: 'a committed entry',
-  restarted: 'a restart',
-  installed: 'an installed snapshot',
-  changed: 'a change of the members',
+const NAMES: Readonly<Record<Sight, Untranslated>> = {
+  elected: later`a leader [as sight]`,
+  replaced: later`a second leader [as sight]`,
+  rivals: later`two leaders at the same time`,
+  committed: later`a committed entry [as sight]`,
+  restarted: later`a restart [as sight]`,
+  installed: later`an installed snapshot`,
+  changed: later`a change of the members [as sight]`,
 };
 
 /** `Runs with a leader: 80%, …, with an installed snapshot: none.` */
 export function seenText(seen: Seen, runs: number): string {
   const share = (times: number) =>
-    times === 0 ? 'none' : times * 100 < runs ? 'under 1%' : `${Math.floor((times * 100) / runs)}%`;
-  return `Runs with ${SIGHTS.map((sight) => `${NAMES[sight]}: ${share(seen[sight])}`).join(', ')}.`;
+    times === 0 ? t`none [as share]` : times * 100 < runs ? t`under 1%` : `${Math.floor((times * 100) / runs)}%`;
+  const shares = SIGHTS.map((sight) => t`${t(NAMES[sight])}: ${share(seen[sight])} [as share of runs]`);
+  return t`Runs with ${withCommas(shares)}.`;
 }

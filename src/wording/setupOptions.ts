@@ -1,246 +1,259 @@
 // The options of the setup in words, for the settings dialog, the editor and sentences about changes.
 import type { SETUP_OPTIONS, SetupField } from '../model/setup.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 
 /** The headings of the settings dialog, in its order. */
 export const SETUP_SECTIONS = [
-  'Cluster',
-  'Sharded store',
-  'Timing',
-  'Elections',
-  'Reads',
-  'Network',
-  'Disk and log',
+  later`Cluster`,
+  later`Sharded store`,
+  later`Timing`,
+  later`Elections`,
+  later`Reads`,
+  later`Network`,
+  later`Disk and log`,
 ] as const;
 
 /** An option in words. */
 export interface OptionText {
   readonly section: (typeof SETUP_SECTIONS)[number];
   /** In the settings dialog. A switch has a sentence. */
-  readonly label: string;
-  /** What a sentence calls it ("To change the ..., start a new run"), where that isn't the label in lower case. */
-  readonly name?: string;
-  readonly unit?: string;
-  readonly hint?: string;
+  readonly label: Untranslated;
+  /** What a sentence calls it ("To change the ..., start a new run"). */
+  readonly name: Untranslated;
+  readonly unit?: Untranslated;
+  readonly hint?: Untranslated;
   /** What can be chosen, in the dialog's order. */
   readonly choices?: Readonly<Record<string, ChoiceText>>;
 }
 
 interface ChoiceText {
-  readonly label: string;
-  readonly hint: string;
+  readonly label: Untranslated;
+  readonly hint: Untranslated;
 }
 
-/** What the texts of an option can't leave out: the name of a switch, whose label is a sentence, and a text for each choice. */
-type Needed<O> = O extends { readonly kind: 'switch' | 'order' }
-  ? { readonly name: string }
-  : O extends { readonly choices: readonly (infer C extends string)[] }
-    ? { readonly choices: Readonly<Record<C, ChoiceText>> }
-    : unknown;
+/** What the texts of an option can't leave out: a text for each choice. */
+type Needed<O> = O extends { readonly choices: readonly (infer C extends string)[] }
+  ? { readonly choices: Readonly<Record<C, ChoiceText>> }
+  : unknown;
 
 /** In the order of `SETUP_OPTIONS`, which says what each option is. */
 export const OPTION_TEXTS: { readonly [F in SetupField]: OptionText & Needed<(typeof SETUP_OPTIONS)[F]> } = {
   servers: {
-    section: 'Cluster',
-    label: 'Servers',
-    name: 'number of servers',
-    hint: 'Odd numbers are best. Five survive two crashes.',
+    section: later`Cluster`,
+    label: later`Servers [as setting]`,
+    name: later`number of servers`,
+    hint: later`Odd numbers are best. Five survive two crashes.`,
   },
   spares: {
-    section: 'Cluster',
-    label: 'Spare servers',
-    name: 'number of spare servers',
-    hint: 'They can be added to the cluster later.',
+    section: later`Cluster`,
+    label: later`Spare servers`,
+    name: later`number of spare servers`,
+    hint: later`They can be added to the cluster later.`,
   },
   shards: {
-    section: 'Sharded store',
-    label: 'Shards',
-    name: 'number of shards',
-    hint: '0 for a single cluster without shards.',
+    section: later`Sharded store`,
+    label: later`Shards [as setting]`,
+    name: later`number of shards`,
+    hint: later`0 for a single cluster without shards.`,
   },
   groups: {
-    section: 'Sharded store',
-    label: 'Groups',
-    name: 'number of groups',
-    hint: 'At most 50 servers in total. A group owns no shards until it joins.',
+    section: later`Sharded store`,
+    label: later`Groups [as setting]`,
+    name: later`number of groups`,
+    hint: later`At most 50 servers in total. A group owns no shards until it joins.`,
   },
   controllers: {
-    section: 'Sharded store',
-    label: 'Controllers',
-    name: 'number of controllers',
-    hint: 'Servers of the shard controller.',
+    section: later`Sharded store`,
+    label: later`Controllers [as setting]`,
+    name: later`number of controllers`,
+    hint: later`Servers of the shard controller.`,
   },
   handover: {
-    section: 'Sharded store',
-    label: 'Shards moved by',
-    name: 'hand-over',
+    section: later`Sharded store`,
+    label: later`Shards moved by`,
+    name: later`hand-over [as setting]`,
     choices: {
-      groups: { label: 'the groups', hint: 'Like the MIT labs until 2024.' },
-      clerk: { label: 'the client that changes the configuration', hint: 'Like the MIT labs since 2025.' },
+      groups: { label: later`the groups`, hint: later`Like the MIT labs until 2024.` },
+      clerk: { label: later`the client that changes the configuration`, hint: later`Like the MIT labs since 2025.` },
     },
   },
   clerks: {
-    section: 'Cluster',
-    label: 'Clients',
-    name: 'number of clients',
-    hint: 'They send requests to the servers.',
+    section: later`Cluster`,
+    label: later`Clients [as setting]`,
+    name: later`number of clients`,
+    hint: later`They send requests to the servers.`,
   },
   seed: {
-    section: 'Cluster',
-    label: 'Seed',
-    hint: 'The same seed gives the same run.',
+    section: later`Cluster`,
+    label: later`Seed`,
+    name: later`seed`,
+    hint: later`The same seed gives the same run.`,
   },
   profile: {
-    section: 'Cluster',
-    label: 'Raft as in',
-    name: 'profile',
+    section: later`Cluster`,
+    label: later`Raft as in`,
+    name: later`profile [as setting]`,
     choices: {
-      paper: { label: 'the paper', hint: 'The rules of Figure 2. The empty first entry of a new leader is from §8.' },
-      labs: { label: 'MIT’s labs', hint: 'The labs’ network and times, and no empty entries.' },
-      etcd: { label: 'etcd', hint: 'With etcd’s rules, messages and times.' },
+      paper: {
+        label: later`the paper`,
+        hint: later`The rules of Figure 2. The empty first entry of a new leader is from §8.`,
+      },
+      labs: { label: later`MIT’s labs`, hint: later`The labs’ network and times, and no empty entries.` },
+      etcd: { label: later`etcd`, hint: later`With etcd’s rules, messages and times.` },
     },
   },
   latency: {
-    section: 'Network',
-    label: 'Delay',
-    unit: 'ms',
-    hint: 'One way, chosen at random for each message.',
+    section: later`Network`,
+    label: later`Delay`,
+    name: later`delay`,
+    unit: later`ms`,
+    hint: later`One way, chosen at random for each message.`,
   },
   loss: {
-    section: 'Network',
-    label: 'Loss',
-    unit: '%',
-    hint: 'Messages that never arrive.',
+    section: later`Network`,
+    label: later`Loss [as setting]`,
+    name: later`loss [as setting]`,
+    unit: later`%`,
+    hint: later`Messages that never arrive.`,
   },
   duplicate: {
-    section: 'Network',
-    label: 'Duplicates',
-    unit: '%',
-    hint: 'Messages that arrive twice.',
+    section: later`Network`,
+    label: later`Duplicates [as setting]`,
+    name: later`duplicates [as setting]`,
+    unit: later`%`,
+    hint: later`Messages that arrive twice.`,
   },
   bandwidth: {
-    section: 'Network',
-    label: 'Bandwidth',
-    unit: 'bytes/ms',
-    hint: 'Large messages take longer. 0 if size doesn’t matter.',
+    section: later`Network`,
+    label: later`Bandwidth`,
+    name: later`bandwidth`,
+    unit: later`bytes/ms`,
+    hint: later`Large messages take longer. 0 if size doesn’t matter.`,
   },
   election: {
-    section: 'Timing',
-    label: 'Election timeout',
-    unit: 'ms',
-    hint: 'How long a follower waits for the leader (§5.2).',
+    section: later`Timing`,
+    label: later`Election timeout`,
+    name: later`election timeout`,
+    unit: later`ms`,
+    hint: later`How long a follower waits for the leader (§5.2).`,
   },
   heartbeat: {
-    section: 'Timing',
-    label: 'Heartbeat',
-    unit: 'ms',
-    hint: 'How often the leader sends one.',
+    section: later`Timing`,
+    label: later`Heartbeat [as setting]`,
+    name: later`heartbeat [as setting]`,
+    unit: later`ms`,
+    hint: later`How often the leader sends one.`,
   },
   network: {
-    section: 'Network',
-    label: 'Kind',
-    name: 'kind of network',
+    section: later`Network`,
+    label: later`Kind [as setting]`,
+    name: later`kind of network`,
     choices: {
-      plain: { label: 'plain', hint: 'Uses the delay and loss below.' },
-      labrpc: { label: 'MIT labs', hint: 'It has its own delay and loss.' },
-      'labrpc unreliable': { label: 'MIT labs, unreliable', hint: 'It has its own delay and loss.' },
-      'labrpc long-delays': { label: 'MIT labs, slow to fail', hint: 'It has its own delay and loss.' },
+      plain: { label: later`plain [as network]`, hint: later`Uses the delay and loss below.` },
+      labrpc: { label: later`MIT labs`, hint: later`It has its own delay and loss.` },
+      'labrpc unreliable': { label: later`MIT labs, unreliable`, hint: later`It has its own delay and loss.` },
+      'labrpc long-delays': { label: later`MIT labs, slow to fail`, hint: later`It has its own delay and loss.` },
       'labrpc unreliable long-delays': {
-        label: 'MIT labs, unreliable, slow to fail',
-        hint: 'It has its own delay and loss.',
+        label: later`MIT labs, unreliable, slow to fail`,
+        hint: later`It has its own delay and loss.`,
       },
     },
   },
   disk: {
-    section: 'Disk and log',
-    label: 'Disk write',
-    unit: 'ms',
-    hint: '0 if data is on disk at once.',
+    section: later`Disk and log`,
+    label: later`Disk write [as setting]`,
+    name: later`disk write [as setting]`,
+    unit: later`ms`,
+    hint: later`0 if data is on disk at once.`,
   },
   snapshot: {
-    section: 'Disk and log',
-    label: 'Snapshot at',
-    name: 'snapshot threshold',
-    unit: 'bytes',
-    hint: 'A server takes one when its log gets close to this size. 0 for never.',
+    section: later`Disk and log`,
+    label: later`Snapshot at`,
+    name: later`snapshot threshold`,
+    unit: later`bytes`,
+    hint: later`A server takes one when its log gets close to this size. 0 for never.`,
   },
   snapshotEvery: {
-    section: 'Disk and log',
-    label: 'Snapshot every',
-    name: 'snapshot interval',
-    unit: 'entries',
-    hint: 'Applied entries between snapshots. 0 for size only.',
+    section: later`Disk and log`,
+    label: later`Snapshot every`,
+    name: later`snapshot interval`,
+    unit: later`entries [as unit]`,
+    hint: later`Applied entries between snapshots. 0 for size only.`,
   },
   snapshotKeep: {
-    section: 'Disk and log',
-    label: 'Log behind snapshot',
-    unit: 'entries',
-    hint: 'They stay, for followers that are a little behind.',
+    section: later`Disk and log`,
+    label: later`Log behind snapshot`,
+    name: later`log behind snapshot`,
+    unit: later`entries [as unit]`,
+    hint: later`They stay, for followers that are a little behind.`,
   },
   batch: {
-    section: 'Disk and log',
-    label: 'Batch',
-    unit: 'entries',
-    hint: 'Most entries in one AppendEntries.',
+    section: later`Disk and log`,
+    label: later`Batch [as setting]`,
+    name: later`batch [as setting]`,
+    unit: later`entries [as unit]`,
+    hint: later`Most entries in one AppendEntries.`,
   },
   window: {
-    section: 'Network',
-    label: 'Window',
-    unit: 'batches',
-    hint: 'How many a leader sends without waiting for answers.',
+    section: later`Network`,
+    label: later`Window [as setting]`,
+    name: later`window [as setting]`,
+    unit: later`batches [as unit]`,
+    hint: later`How many a leader sends without waiting for answers.`,
   },
   chunk: {
-    section: 'Network',
-    label: 'Snapshot parts',
-    name: 'size of snapshot parts',
-    unit: 'bytes',
-    hint: 'Most bytes of a snapshot in one message. 0 for all.',
+    section: later`Network`,
+    label: later`Snapshot parts`,
+    name: later`size of snapshot parts`,
+    unit: later`bytes`,
+    hint: later`Most bytes of a snapshot in one message. 0 for all.`,
   },
   retry: {
-    section: 'Timing',
-    label: 'Client timeout',
-    unit: 'ms',
-    hint: 'Then it tries the next server.',
+    section: later`Timing`,
+    label: later`Client timeout`,
+    name: later`client timeout`,
+    unit: later`ms`,
+    hint: later`Then it tries the next server.`,
   },
   noop: {
-    section: 'Disk and log',
-    label: 'A new leader first appends an empty entry',
-    name: 'no-op',
+    section: later`Disk and log`,
+    label: later`A new leader first appends an empty entry`,
+    name: later`no-op`,
   },
   prevote: {
-    section: 'Elections',
-    label: 'Before an election, a server asks whether it could win (PreVote)',
-    name: 'PreVote',
+    section: later`Elections`,
+    label: later`Before an election, a server asks whether it could win (PreVote)`,
+    name: later`PreVote`,
   },
   checkQuorum: {
-    section: 'Elections',
-    label: 'A leader without a majority steps down, and servers that hear a leader ignore candidates (CheckQuorum)',
-    name: 'CheckQuorum',
+    section: later`Elections`,
+    label: later`A leader without a majority steps down, and servers that hear a leader ignore candidates (CheckQuorum)`,
+    name: later`CheckQuorum`,
   },
   readIndex: {
-    section: 'Reads',
-    label: 'Reads skip the log: a majority confirms that the leader still leads, and it answers (ReadIndex)',
-    name: 'ReadIndex',
+    section: later`Reads`,
+    label: later`Reads skip the log: a majority confirms that the leader still leads, and it answers (ReadIndex)`,
+    name: later`ReadIndex`,
   },
   leaseReads: {
-    section: 'Reads',
-    label: 'A leader answers reads at once while no other server can be elected (lease)',
-    name: 'lease reads',
+    section: later`Reads`,
+    label: later`A leader answers reads at once while no other server can be elected (lease)`,
+    name: later`lease reads`,
   },
   followerReads: {
-    section: 'Reads',
-    label: 'Every server answers reads, after asking the leader how new the answer must be',
-    name: 'follower reads',
+    section: later`Reads`,
+    label: later`Every server answers reads, after asking the leader how new the answer must be`,
+    name: later`follower reads`,
   },
   priorities: {
-    section: 'Elections',
-    label: 'A leader hands over to a server with a higher priority, if that one is up to date (priorities)',
-    name: 'priorities',
-    hint: 'The highest first, such as n3, n1. The others follow by their numbers.',
+    section: later`Elections`,
+    label: later`A leader hands over to a server with a higher priority, if that one is up to date (priorities)`,
+    name: later`priorities`,
+    hint: later`The highest first, such as n3, n1. The others follow by their numbers.`,
   },
 };
 
 /** What a sentence calls an option. */
 export function optionName(field: SetupField): string {
-  const { label, name = label.toLowerCase() }: OptionText = OPTION_TEXTS[field];
-  return name;
+  return t(OPTION_TEXTS[field].name);
 }

@@ -6,6 +6,7 @@ import { groupIds } from '../model/processes.ts';
 import { CONTROLLER_GROUP, gidsOf, NOBODY } from '../model/shard.ts';
 import type { ShardConfig } from '../model/shardConfig.ts';
 import { clerksOf, type Reconfiguration, type World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { runningText, votersOf } from './clusterSummary.ts';
 import { groupName, groupsText, groupsTitle, groupTitle, shardsText, shardsTitle } from './groupWords.ts';
 import { count, listed, plural, sentences } from './richText.ts';
@@ -58,11 +59,11 @@ function idleGroup(world: World, config: ShardConfig, moves: readonly Move[]): S
     const [second, ...more] = others.map(({ gid }) => gid);
     const names = second === undefined ? null : listed([groupTitle(second), ...more.map(groupName)]);
     return {
-      title: `${groupTitle(first.gid)} has no majority: ${first.running}.`,
+      title: t`${groupTitle(first.gid)} has no majority: ${first.running}.`,
       detail: sentences(
         goneText(moves.filter((move) => !move.arrived && isGone(world, move))),
         first.detail,
-        names && plural(others.length, `${names} has no majority either.`, `${names} have no majority either.`),
+        names && plural(others.length, t`${names} has no majority either.`, t`${names} have no majority either.`),
       ),
     };
   }
@@ -75,26 +76,26 @@ function idleGroup(world: World, config: ShardConfig, moves: readonly Move[]): S
 }
 
 const IDLE_TITLES: Readonly<Record<Idle, (group: string) => string>> = {
-  'no-server': (group) => `${group} has no running server.`,
-  'no-majority': (group) => `${group} has no majority.`,
-  'no-leader': (group) => `${group} has no leader.`,
-  'leader-paused': (group) => `${group} has a paused leader.`,
-  'leader-cut-off': (group) => `${group} has a leader that can’t reach a majority.`,
+  'no-server': (group) => t`${group} has no running server.`,
+  'no-majority': (group) => t`${group} has no majority.`,
+  'no-leader': (group) => t`${group} has no leader.`,
+  'leader-paused': (group) => t`${group} has a paused leader.`,
+  'leader-cut-off': (group) => t`${group} has a leader that can’t reach a majority.`,
 };
 
 /** What can't be done while the shard controller can't commit. */
 function withoutController(world: World, config: ShardConfig): string {
-  if (gidsOf(config).length === 0) return 'For now, no group can join, so no shard can be used.';
+  if (gidsOf(config).length === 0) return t`For now, no group can join, so no shard can be used.`;
   const behind = groupsBehind(world, config);
   const usable = usableShards(world);
   const all = config.shards.flatMap((owner, shard) => (owner === NOBODY ? [] : [shard]));
-  const which = all.every((shard) => usable.has(shard)) ? 'the shards' : shardsText([...usable]);
+  const still = all.every((shard) => usable.has(shard))
+    ? t`Clients that know it already can still use the shards.`
+    : t`Clients that know it already can still use ${shardsText([...usable])}.`;
   return sentences(
-    'For now, nobody can read or change the configuration.',
-    usable.size > 0
-      ? `Clients that know it already can still use ${which}.`
-      : 'At the moment, clients can’t use any shard.',
-    behind.length > 0 ? `${groupsTitle(behind)} can’t switch to configuration ${config.num}.` : '',
+    t`For now, nobody can read or change the configuration.`,
+    usable.size > 0 ? still : t`At the moment, clients can’t use any shard.`,
+    behind.length > 0 ? t`${groupsTitle(behind)} can’t switch to configuration ${config.num}.` : '',
   );
 }
 
@@ -111,15 +112,15 @@ function whatIsLost(world: World, config: ShardConfig, moves: readonly Move[], g
     kept.length > 0 &&
     plural(
       kept.length,
-      `${shardsTitle(kept)} is still with its old group. Clients that haven’t heard of configuration ${num} can still use it.`,
-      `${shardsTitle(kept)} are still with their old group. Clients that haven’t heard of configuration ${num} can still use them.`,
+      t`${shardsTitle(kept)} is still with its old group. Clients that haven’t heard of configuration ${num} can still use it.`,
+      t`${shardsTitle(kept)} are still with their old group. Clients that haven’t heard of configuration ${num} can still use them.`,
     );
   if (stuck.length === 0) {
     const waiting = kept.some((shard) => shards[shard] === gid) ? [] : waitingFor(gid, num, moves);
     return sentences(available, keptText, ...waiting);
   }
   const waiting = [...new Set(stuck.map(({ to }) => to))].sort((a, b) => a - b);
-  const stay = `${groupsTitle(waiting)} can’t get ${shardsText(stuck.map(({ shard }) => shard))}.`;
+  const stay = t`${groupsTitle(waiting)} can’t get ${shardsText(stuck.map(({ shard }) => shard))}.`;
   return sentences(stay, available, keptText);
 }
 
@@ -128,7 +129,7 @@ function waitingFor(gid: GroupId, newest: number, moves: readonly Move[]): strin
   const held = moves.filter(({ to, arrived, isServed, num }) => to === gid && !arrived && !isServed && num < newest);
   return [...new Set(held.map(({ from }) => from))].map((from) => {
     const shards = held.filter((move) => move.from === from).map(({ shard }) => shard);
-    return `Group ${from} can’t switch to configuration ${newest} until group ${gid} has ${shardsText(shards)}.`;
+    return t`Group ${from} can’t switch to configuration ${newest} until group ${gid} has ${shardsText(shards)}.`;
   });
 }
 
@@ -139,22 +140,22 @@ function availableText(
   kept: readonly ShardId[] = [],
 ): string {
   const all = shards.flatMap((owner, shard) => (owner === NOBODY || kept.includes(shard) ? [] : [shard]));
-  if (all.length === 0) return kept.length > 0 ? '' : 'No shard has an owner.';
+  if (all.length === 0) return kept.length > 0 ? '' : t`No shard has an owner.`;
   const [works, lost] = [all.filter((shard) => usable.has(shard)), all.filter((shard) => !usable.has(shard))];
   if (kept.length > 0) return sentences(worksText(works), unusableText(lost));
-  if (lost.length === 0) return 'All shards still work.';
+  if (lost.length === 0) return t`All shards still work.`;
   return works.length === 0
-    ? 'At the moment, clients can’t use any shard.'
-    : sentences(unusableText(lost), works.length === 1 ? worksText(works) : 'The other shards still work.');
+    ? t`At the moment, clients can’t use any shard.`
+    : sentences(unusableText(lost), works.length === 1 ? worksText(works) : t`The other shards still work.`);
 }
 
 function worksText(shards: readonly ShardId[]): string {
   if (shards.length === 0) return '';
-  return plural(shards.length, `${shardsTitle(shards)} still works.`, `${shardsTitle(shards)} still work.`);
+  return plural(shards.length, t`${shardsTitle(shards)} still works.`, t`${shardsTitle(shards)} still work.`);
 }
 
 function unusableText(shards: readonly ShardId[]): string {
-  return shards.length === 0 ? '' : `${shardsTitle(shards)} can’t be read or written.`;
+  return shards.length === 0 ? '' : t`${shardsTitle(shards)} can’t be read or written.`;
 }
 
 /** Shards that are frozen at one group until another has them. */
@@ -175,7 +176,7 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
     others.length === 0
       ? ''
       : others.every((shard) => usable.has(shard))
-        ? 'All other shards still work.'
+        ? t`All other shards still work.`
         : unusableText(lost);
   const gone = goneText(frozen.filter((move) => isGone(world, move)));
   const detail = sentences(
@@ -191,11 +192,11 @@ function moving(world: World, config: ShardConfig, moves: readonly Move[]): Situ
 
 function movingTitle(moves: readonly Move[], isStuck: boolean): string {
   const targets = [...new Set(moves.map(({ to }) => to))];
-  const where = plural(targets.length, groupsText(targets), 'other groups');
+  const where = plural(targets.length, groupsText(targets), t`other groups`);
   const shards = movedTitle(moves);
   return isStuck
-    ? plural(moves.length, `${shards} is due to move to ${where}.`, `${shards} are due to move to ${where}.`)
-    : plural(moves.length, `${shards} is moving to ${where}.`, `${shards} are moving to ${where}.`);
+    ? plural(moves.length, t`${shards} is due to move to ${where}.`, t`${shards} are due to move to ${where}.`)
+    : plural(moves.length, t`${shards} is moving to ${where}.`, t`${shards} are moving to ${where}.`);
 }
 
 const movedTitle = (moves: readonly Move[]) => shardsTitle(moves.map(({ shard }) => shard));
@@ -205,18 +206,18 @@ function arrived(world: World, moves: readonly Move[]): Situation {
   const from = [...new Set(moves.map((move) => move.from))];
   const idle = from.filter((gid) => whyIdle(world, gid) !== null);
   const n = moves.length;
-  const copies = plural(n, `The old copy on ${groupsText(from)}`, `The old copies on ${groupsText(from)}`);
+  const copies = plural(n, t`The old copy on ${groupsText(from)}`, t`The old copies on ${groupsText(from)}`);
   const deletion =
     idle.length === 0
-      ? sentences(`${copies} can now be deleted.`, movesCutText(world, moves))
+      ? sentences(t`${copies} can now be deleted.`, movesCutText(world, moves))
       : plural(
           idle.length,
-          `${copies} can only be deleted when ${groupsText(idle)} works again.`,
-          `${copies} can only be deleted when ${groupsText(idle)} work again.`,
+          t`${copies} can only be deleted when ${groupsText(idle)} works again.`,
+          t`${copies} can only be deleted when ${groupsText(idle)} work again.`,
         );
   return {
-    title: plural(n, `${movedTitle(moves)} has arrived.`, `${movedTitle(moves)} have arrived.`),
-    detail: sentences(plural(n, 'Its new owner serves it.', 'Their new owners serve them.'), deletion),
+    title: plural(n, t`${movedTitle(moves)} has arrived.`, t`${movedTitle(moves)} have arrived.`),
+    detail: sentences(plural(n, t`Its new owner serves it.`, t`Their new owners serve them.`), deletion),
   };
 }
 
@@ -233,18 +234,24 @@ function cutText<T>(
   const first = cuts.find((cut) => cut !== null);
   if (!first) return '';
   const waiting = all.filter((_, i) => cuts[i] !== null);
-  const [who, n] = waiting.length === all.length ? ['That', 1] : [title(waiting), waiting.length];
-  if (cuts.some((cut) => cut?.some((id) => !first.includes(id)))) {
+  const areSeveralCut = cuts.some((cut) => cut?.some((id) => !first.includes(id)));
+  if (waiting.length === all.length) {
+    return areSeveralCut
+      ? t`That has to wait, because links between the groups’ leaders are cut.`
+      : t`That has to wait, because the link between the leaders ${listed(first)} is cut.`;
+  }
+  const [who, n] = [title(waiting), waiting.length];
+  if (areSeveralCut) {
     return plural(
       n,
-      `${who} has to wait, because links between the groups’ leaders are cut.`,
-      `${who} have to wait, because links between the groups’ leaders are cut.`,
+      t`${who} has to wait, because links between the groups’ leaders are cut.`,
+      t`${who} have to wait, because links between the groups’ leaders are cut.`,
     );
   }
   return plural(
     n,
-    `${who} has to wait, because the link between the leaders ${listed(first)} is cut.`,
-    `${who} have to wait, because the link between the leaders ${listed(first)} is cut.`,
+    t`${who} has to wait, because the link between the leaders ${listed(first)} is cut.`,
+    t`${who} have to wait, because the link between the leaders ${listed(first)} is cut.`,
   );
 }
 
@@ -256,8 +263,8 @@ function goneText(gone: readonly Move[]): string {
   if (gone.length === 0) return '';
   return plural(
     gone.length,
-    `${movedTitle(gone)} has been deleted everywhere, so it will never arrive.`,
-    `${movedTitle(gone)} have been deleted everywhere, so they will never arrive.`,
+    t`${movedTitle(gone)} has been deleted everywhere, so it will never arrive.`,
+    t`${movedTitle(gone)} have been deleted everywhere, so they will never arrive.`,
   );
 }
 
@@ -267,14 +274,14 @@ function frozenText(frozen: readonly Move[], all: readonly Move[]): string {
   if (frozen.length === all.length) {
     return plural(
       frozen.length,
-      'It’s unavailable until the new owner has it in its log.',
-      'They’re unavailable until the new owner has them in its log.',
+      t`It’s unavailable until the new owner has it in its log.`,
+      t`They’re unavailable until the new owner has them in its log.`,
     );
   }
   return plural(
     frozen.length,
-    `${movedTitle(frozen)} is unavailable until the new owner has it in its log.`,
-    `${movedTitle(frozen)} are unavailable until the new owner has them in its log.`,
+    t`${movedTitle(frozen)} is unavailable until the new owner has it in its log.`,
+    t`${movedTitle(frozen)} are unavailable until the new owner has them in its log.`,
   );
 }
 
@@ -282,11 +289,12 @@ function frozenText(frozen: readonly Move[], all: readonly Move[]): string {
 function servedText(served: readonly Move[]): string {
   if (served.length === 0) return '';
   const groups = [...new Set(served.map(({ from }) => from))];
-  const shards = plural(served.length, 'it', 'them');
+  const who = groupsTitle(groups);
+  if (served.length === 1) return t`${who} hasn’t switched to it yet and still serves it.`;
   return plural(
     groups.length,
-    `${groupsTitle(groups)} hasn’t switched to it yet and still serves ${shards}.`,
-    `${groupsTitle(groups)} haven’t switched to it yet and still serve ${shards}.`,
+    t`${who} hasn’t switched to it yet and still serves them.`,
+    t`${who} haven’t switched to it yet and still serve them.`,
   );
 }
 
@@ -299,10 +307,10 @@ function carried(world: World, config: ShardConfig, announced: ShardConfig, move
     const usable = usableShards(world);
     const lost = config.shards.flatMap((owner, shard) => (owner === NOBODY || usable.has(shard) ? [] : [shard]));
     return {
-      title: `Nobody is finishing the change to configuration ${announced.num}.`,
+      title: t`Nobody is finishing the change to configuration ${announced.num}.`,
       detail: sentences(
-        'It has been announced, but no client is working on it.',
-        lost.length > 0 ? `Until it’s finished, clients can’t use ${shardsText(lost)}.` : '',
+        t`It has been announced, but no client is working on it.`,
+        lost.length > 0 ? t`Until it’s finished, clients can’t use ${shardsText(lost)}.` : '',
         finishText(world),
       ),
     };
@@ -321,11 +329,11 @@ function carried(world: World, config: ShardConfig, announced: ShardConfig, move
 function finishText({ nodes }: World): string {
   const clerks = clerksOf({ nodes });
   const free = clerks.findLast(({ health, pending }) => health === 'up' && pending === null);
-  if (free) return `To finish it, send “recover” or another configuration change from ${free.id}.`;
+  if (free) return t`To finish it, send “recover” or another configuration change from ${free.id}.`;
   const down = clerks.find(({ health }) => health === 'down');
   return sentences(
-    'All running clients are waiting for answers themselves.',
-    down ? `Restart ${down.id} and send “recover” from it.` : 'Crash one, restart it and send “recover” from it.',
+    t`All running clients are waiting for answers themselves.`,
+    down ? t`Restart ${down.id} and send “recover” from it.` : t`Crash one, restart it and send “recover” from it.`,
   );
 }
 
@@ -338,13 +346,24 @@ function waysText(moves: readonly Move[]): string {
 function wayText(num: number, all: readonly Move[], isPart: boolean): string {
   const moves = all.filter((move) => move.num === num);
   const sources = [...new Set(moves.map(({ from }) => from))];
-  if (sources.length > MOST_SOURCES)
-    return `Configuration ${num} takes ${isPart ? shardsText(moves.map(({ shard }) => shard)) : 'them'} from ${sources.length} groups.`;
+  if (sources.length > MOST_SOURCES) {
+    return isPart
+      ? t`Configuration ${num} takes ${shardsText(moves.map(({ shard }) => shard))} from ${sources.length} groups.`
+      : t`Configuration ${num} takes them from ${sources.length} groups.`;
+  }
+  const [source, ...others] = sources;
+  if (!isPart && source !== undefined && others.length === 0) {
+    return plural(
+      moves.length,
+      t`Configuration ${num} takes it from group ${source}.`,
+      t`Configuration ${num} takes them from group ${source}.`,
+    );
+  }
   const parts = sources.map((gid) => {
     const shards = moves.filter(({ from }) => from === gid).map(({ shard }) => shard);
-    return `${isPart || sources.length > 1 ? shardsText(shards) : plural(moves.length, 'it', 'them')} from group ${gid}`;
+    return t`${shardsText(shards)} from group ${gid}`;
   });
-  return `Configuration ${num} takes ${listed(parts)}.`;
+  return t`Configuration ${num} takes ${listed(parts)}.`;
 }
 
 /** Nobody reads a caption that names more groups than this. */
@@ -356,12 +375,12 @@ function late(world: World, config: ShardConfig): Situation | null {
   if (behind.length === 0) return null;
   const who = plural(
     behind.length,
-    `${groupsTitle(behind)} hasn’t switched to it yet.`,
-    `${groupsTitle(behind)} haven’t switched to it yet.`,
+    t`${groupsTitle(behind)} hasn’t switched to it yet.`,
+    t`${groupsTitle(behind)} haven’t switched to it yet.`,
   );
   const cut = cutText(behind, (gid) => cutFromController(world, gid), groupsTitle);
   return {
-    title: `Configuration ${config.num} is new.`,
+    title: t`Configuration ${config.num} is new.`,
     detail: sentences(who, cut, ownersText(config, false)),
   };
 }
@@ -372,38 +391,38 @@ function owners(world: World, config: ShardConfig): Situation {
     const wasOwned = hasLostAll(world);
     if (wasOwned && !asking)
       return {
-        title: 'No group owns a shard any more.',
-        detail: 'All data went with the last group. Groups that join now begin with empty shards.',
+        title: t`No group owns a shard any more.`,
+        detail: t`All data went with the last group. Groups that join now begin with empty shards.`,
       };
     return {
-      title: wasOwned ? 'No group owns a shard any more.' : 'No group owns a shard yet.',
+      title: wasOwned ? t`No group owns a shard any more.` : t`No group owns a shard yet.`,
       detail: asking
-        ? `${asking.id} has asked the shard controller for a change and is waiting for the answer.`
+        ? t`${asking.id} has asked the shard controller for a change and is waiting for the answer.`
         : joinText(world),
     };
   }
-  return { title: `Configuration ${config.num} is active.`, detail: ownersText(config, true) };
+  return { title: t`Configuration ${config.num} is active.`, detail: ownersText(config, true) };
 }
 
 /** How the first group can join. */
 function joinText(world: World): string {
   // Where clerks hand shards over, one announces the change that it was asked for.
   const announcing = clerksOf(world).find(({ pending }) => pending?.reconfiguration?.call.type === 'join');
-  if (announcing) return `${announcing.id} is about to announce a new configuration.`;
+  if (announcing) return t`${announcing.id} is about to announce a new configuration.`;
   const gids = groupIds(world.processes).filter((gid) => gid !== CONTROLLER_GROUP);
-  if (gids.length === 0) return 'Only the shard controller runs here. Clients can tell it about groups that join.';
+  if (gids.length === 0) return t`Only the shard controller runs here. Clients can tell it about groups that join.`;
   const isScripted = world.director.handStep === null && nextStatement(world.director, world.script) !== undefined;
   const dead = gids.filter((gid) => !hasRunningMajority(world, gid));
   const groups = count(gids.length, 'group');
   return sentences(
     dead.length === 0
-      ? `${groups} can join.`
+      ? t`${groups} can join.`
       : plural(
           dead.length,
-          `${groups} can join, but ${groupsText(dead)} has no majority.`,
-          `${groups} can join, but ${groupsText(dead)} have no majority.`,
+          t`${groups} can join, but ${groupsText(dead)} has no majority.`,
+          t`${groups} can join, but ${groupsText(dead)} have no majority.`,
         ),
-    !isScripted && 'Send a join request from a client.',
+    !isScripted && t`Send a join request from a client.`,
   );
 }
 
@@ -411,11 +430,11 @@ function joinText(world: World): string {
 function ownersText(config: ShardConfig, isActive: boolean): string {
   const parts = gidsOf(config).map((gid) => {
     const owned = ownedBy(config.shards, gid);
-    const shards = owned.length === 0 ? 'no shards' : shardsText(owned);
-    return isActive ? `Group ${gid} owns ${shards}.` : `Group ${gid} will own ${shards}.`;
+    if (owned.length === 0) return isActive ? t`Group ${gid} owns no shards.` : t`Group ${gid} will own no shards.`;
+    return isActive ? t`Group ${gid} owns ${shardsText(owned)}.` : t`Group ${gid} will own ${shardsText(owned)}.`;
   });
   if (parts.length > 0) return sentences(...parts);
-  return isActive ? 'No group owns a shard.' : 'No group will own a shard.';
+  return isActive ? t`No group owns a shard.` : t`No group will own a shard.`;
 }
 
 /**
@@ -432,8 +451,8 @@ function carriedText(
   return {
     title: plural(
       clerks.length,
-      `${listed(clerks)} is changing to configuration ${num}.`,
-      `${listed(clerks)} are changing to configuration ${num}.`,
+      t`${listed(clerks)} is changing to configuration ${num}.`,
+      t`${listed(clerks)} are changing to configuration ${num}.`,
     ),
     detail: detailOf(reconfiguration, isFrozen, isServed),
   };
@@ -444,23 +463,22 @@ function detailOf(
   isFrozen: boolean,
   isServed: boolean,
 ): string {
-  const [from, to] = [config.shards[shard], next.shards[shard]];
-  const isNew = (config.shards[shard] ?? NOBODY) === NOBODY;
+  const [from, to] = [config.shards[shard] ?? NOBODY, next.shards[shard] ?? NOBODY];
   switch (stage) {
     case 'freezes':
       if (isFrozen)
-        return `Group ${from} has frozen shard ${shard}, so it’s unavailable until group ${to} has it. Now the client asks for its data.`;
-      return `Group ${from} has to freeze shard ${shard} and return its data. After that, the shard is unavailable until group ${to} has it. All other shards still work.`;
+        return t`Group ${from} has frozen shard ${shard}, so it’s unavailable until group ${to} has it. Now the client asks for its data.`;
+      return t`Group ${from} has to freeze shard ${shard} and return its data. After that, the shard is unavailable until group ${to} has it. All other shards still work.`;
     case 'installs':
-      if (isServed) return `Group ${to} already has shard ${shard}. The client makes sure of that.`;
-      return isNew
-        ? `Shard ${shard} doesn’t have an owner yet. Group ${to} gets it empty.`
-        : `Group ${from} has frozen shard ${shard}, and the client now sends it to group ${to}. The shard is unavailable until that group has it in its log. All other shards still work.`;
+      if (isServed) return t`Group ${to} already has shard ${shard}. The client makes sure of that.`;
+      return from === NOBODY
+        ? t`Shard ${shard} doesn’t have an owner yet. Group ${to} gets it empty.`
+        : t`Group ${from} has frozen shard ${shard}, and the client now sends it to group ${to}. The shard is unavailable until that group has it in its log. All other shards still work.`;
     case 'deletes':
-      return `Group ${to} has shard ${shard}. The old copy on group ${from} can now be deleted.`;
+      return t`Group ${to} has shard ${shard}. The old copy on group ${from} can now be deleted.`;
     case 'publishes':
-      return 'All shards have moved. The new configuration becomes active when it is published.';
+      return t`All shards have moved. The new configuration becomes active when it is published.`;
     default:
-      return `Configuration ${config.num} stays active until all shards have moved.`;
+      return t`Configuration ${config.num} stays active until all shards have moved.`;
   }
 }

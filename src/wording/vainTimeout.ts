@@ -2,6 +2,7 @@
 import type { Tick } from '../model/ids.ts';
 import type { Milestone } from '../model/timeline.ts';
 import { nodeOf, type World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 
 /** How long it's mentioned, in virtual ms. */
 const FRESH: Tick = 500;
@@ -13,5 +14,5 @@ export function vainTimeout(world: World, milestones: readonly Milestone[], at: 
   const last = past.findLast(({ by, command, kind }) => (by === 'hand' && command) || kind === 'candidate');
   const server = last?.command?.type === 'timeout' && last.node !== null ? nodeOf(world, last.node) : undefined;
   if (server?.kind !== 'server' || server.health !== 'up' || server.raft.role.kind !== 'follower') return '';
-  return `${server.id} has timed out, but with PreVote it first asked the others. It got no majority, so there’s no election.`;
+  return t`${server.id} has timed out, but with PreVote it first asked the others. It got no majority, so there’s no election.`;
 }

@@ -2,6 +2,7 @@
 
 import type { Breach } from '../model/breach.ts';
 import type { Violation } from '../model/ghost.ts';
+import { t } from '../translations/translate.ts';
 import { COMMIT_BREACHES } from './breaches/commits.ts';
 import { ELECTION_BREACHES } from './breaches/elections.ts';
 import { JOB_BREACHES } from './breaches/jobs.ts';
@@ -30,10 +31,10 @@ export function violationText({ breach, because, lostDisks = [], wasForced }: Vi
     lostDisks.length > 0 &&
       plural(
         lostDisks.length,
-        `The disk of ${listed(lostDisks)} had lost data. Raft relies on disks that lose nothing.`,
-        `The disks of ${listed(lostDisks)} had lost data. Raft relies on disks that lose nothing.`,
+        t`The disk of ${listed(lostDisks)} had lost data. Raft relies on disks that lose nothing.`,
+        t`The disks of ${listed(lostDisks)} had lost data. Raft relies on disks that lose nothing.`,
       ),
     wasForced &&
-      'The cluster had been recovered by force. After that, the servers that were left out must not run on their own or with their old disks.',
+      t`The cluster had been recovered by force. After that, the servers that were left out must not run on their own or with their old disks.`,
   );
 }

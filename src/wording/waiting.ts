@@ -17,6 +17,7 @@ import {
   serversOf,
   type World,
 } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { committed } from './clusterSummary.ts';
 import { hasEntry } from './lostEntries.ts';
 import { opPhrase } from './op.ts';
@@ -44,7 +45,7 @@ function slowDisk(world: World, server: ServerNode, entry: Entry, at: Tick): str
   if (health !== 'up' || !hasEntry(raft.log, entry)) return null;
   const until = savedAt(server, ({ log }) => hasEntry(log, entry));
   const isSlow = until !== null && until - (disk.writing?.startedAt ?? until) > world.setup.heartbeat;
-  return isSlow ? `the disk of ${server.id} (${left(until, at)} left)` : null;
+  return isSlow ? t`the disk of ${server.id} (${left(until, at)} left)` : null;
 }
 
 /**
@@ -61,25 +62,25 @@ export function commitWait(world: World, leader: ServerNode, at: Tick): string {
   const has = (id: NodeId) => (id === leader.id ? durableIndex : (progressOf(role, id)?.matchIndex ?? 0)) >= index;
   const [voters = [], old] = votingLists(leader.raft.members);
   const copies = old
-    ? `${countOf(voters, has)} of ${voters.length} new voters and ${countOf(old, has)} of ${old.length} old ones`
-    : `${countOf(voters, has)} of ${voters.length} servers`;
+    ? t`${countOf(voters, has)} of ${voters.length} new voters and ${countOf(old, has)} of ${old.length} old ones`
+    : t`${countOf(voters, has)} of ${voters.length} servers`;
   if (!own) {
-    return `Entry ${entryLabel(next)} is confirmed by ${copies}. It’s from term ${next.term}, so ${leader.id} can only commit it together with an entry from term ${currentTerm}.`;
+    return t`Entry ${entryLabel(next)} is confirmed by ${copies}. It’s from term ${next.term}, so ${leader.id} can only commit it together with an entry from term ${currentTerm}.`;
   }
   const members = serversOf(world).filter(({ id }) => everyVoter(leader.raft.members).includes(id));
   const disks = members.flatMap((s) => (has(s.id) ? [] : (slowDisk(world, s, own, at) ?? [])));
-  const needed = old ? 'a majority of both' : `${majority(voters.length)} of them`;
+  const needed = old ? t`a majority of both` : t`${majority(voters.length)} of them [as servers]`;
   return sentences(
     own === next
-      ? `Entry ${entryLabel(own)} is confirmed by ${copies} and needs ${needed}.`
-      : `Entry ${entryLabel(next)} is from term ${next.term}, so it can only be committed together with entry ${entryLabel(own)}, which is confirmed by ${copies} and needs ${needed}.`,
-    disks.length > 0 && `It’s waiting for ${listed(disks)}.`,
+      ? t`Entry ${entryLabel(own)} is confirmed by ${copies} and needs ${needed}.`
+      : t`Entry ${entryLabel(next)} is from term ${next.term}, so it can only be committed together with entry ${entryLabel(own)}, which is confirmed by ${copies} and needs ${needed}.`,
+    disks.length > 0 && t`It’s waiting for ${listed(disks)}.`,
   );
 }
 
 /** `4 (put x 1)`, or only the index if a recording doesn't have the command. */
 function entryLabel({ index, op }: Entry): string {
-  return op.type === 'untold' ? `${index}` : `${index} (${opPhrase(op)})`;
+  return op.type === 'untold' ? `${index}` : t`${index} (${opPhrase(op)})`;
 }
 
 /**
@@ -90,7 +91,7 @@ export function ownEntryWait({ id, raft }: ServerNode): string | null {
   const { log, members, currentTerm } = raft;
   const lastTerm = last(log.entries)?.term ?? log.baseTerm;
   if (lastTerm === currentTerm || members.outgoing === undefined) return null;
-  return `${id} can’t complete the change before it has committed an entry from its own term ${currentTerm}. For that, it needs a request from a client.`;
+  return t`${id} can’t complete the change before it has committed an entry from its own term ${currentTerm}. For that, it needs a request from a client.`;
 }
 
 /** Why a candidate has not asked for votes yet: it must save its new term and its own vote first. Null: it has asked. */
@@ -100,20 +101,20 @@ export function voteWait(server: ServerNode, at: Tick): string | null {
   const isNew = raft.role.kind === 'candidate' && !raft.role.asksFirst && disk.durable.currentTerm < raft.currentTerm;
   const until = isNew ? savedAt(server, ({ currentTerm }) => currentTerm >= raft.currentTerm) : null;
   if (until === null) return null;
-  const saving = `${id} must save its new term and its own vote to disk before it may ask.`;
+  const saving = t`${id} must save its new term and its own vote to disk before it may ask.`;
   if (electionTimer && electionTimer.firesAt <= until) {
     return sentences(
       saving,
-      `The disk needs another ${left(until, at)}, but ${id} would time out again in ${left(electionTimer.firesAt, at)} and start over in a new term.`,
+      t`The disk needs another ${left(until, at)}, but ${id} would time out again in ${left(electionTimer.firesAt, at)} and start over in a new term.`,
     );
   }
-  return sentences(saving, `That takes another ${left(until, at)}.`);
+  return sentences(saving, t`That takes another ${left(until, at)}.`);
 }
 
 /** What keeps a client's request from the leader; null: nothing, or there is no request. */
 function obstacle(world: World, { id, pending, health }: ClerkNode): string | null {
   if (!pending) return null;
-  if (health !== 'up') return health === 'down' ? `${id} has crashed.` : `${id} is paused.`;
+  if (health !== 'up') return health === 'down' ? t`${id} has crashed.` : t`${id} is paused.`;
   const { requestId } = pending.op;
   const isAnswer = ({ to, message }: Envelope) =>
     to === id && message.type === 'ClerkReply' && message.requestId === requestId;
@@ -122,29 +123,29 @@ function obstacle(world: World, { id, pending, health }: ClerkNode): string | nu
   // After a refusal, `asked` is already the next server. The client doesn't remember which one refused.
   if (backingOff === 'not-leader')
     return pending.via === null
-      ? 'The server that it asked has refused.'
-      : `${pending.via} has refused it, and the request is only for ${pending.via}.`;
-  if (backingOff === 'wrong-group') return `${asked} doesn’t serve this key.`;
-  if (backingOff === 'no-owner') return 'No group owned its shard when it asked.';
+      ? t`The server that it asked has refused.`
+      : t`${pending.via} has refused it, and the request is only for ${pending.via}.`;
+  if (backingOff === 'wrong-group') return t`${asked} doesn’t serve this key.`;
+  if (backingOff === 'no-owner') return t`No group owned its shard when it asked.`;
   const server = nodeOf(world, asked);
-  if (server?.health === 'down') return `The request went to ${asked}, which has crashed.`;
-  if (server?.health === 'paused') return `The request went to ${asked}, which is paused.`;
-  if (isCut(world, id, asked)) return `${id} can’t reach ${asked}, because the link is cut.`;
+  if (server?.health === 'down') return t`The request went to ${asked}, which has crashed.`;
+  if (server?.health === 'paused') return t`The request went to ${asked}, which is paused.`;
+  if (isCut(world, id, asked)) return t`${id} can’t reach ${asked}, because the link is cut.`;
   const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
-  return pending.via !== null && pending.attempts > 1 && isFollower ? `${asked} isn’t the leader.` : null;
+  return pending.via !== null && pending.attempts > 1 && isFollower ? t`${asked} isn’t the leader.` : null;
 }
 
 /** When a client sends its request again; '': it won't. */
 function retry({ labrpc }: World, { id, health, retryTimer, pending }: ClerkNode, at: Tick): string {
   if (health !== 'up' || !retryTimer) return '';
   const time = left(retryTimer.firesAt, at);
-  if (pending?.backingOff === 'not-leader') return `${id} asks ${pending.server} next, in ${time}.`;
-  const only = pending?.via && `The request is only for ${pending.via}.`;
-  if (labrpc === null || pending?.backingOff) return sentences(only, `${id} tries again in ${time}.`);
+  if (pending?.backingOff === 'not-leader') return t`${id} asks ${pending.server} next, in ${time}.`;
+  const only = pending?.via && t`The request is only for ${pending.via}.`;
+  if (labrpc === null || pending?.backingOff) return sentences(only, t`${id} tries again in ${time}.`);
   // The labs' network tells a client when its call has failed, and then it doesn't wait for its timer.
   const failed = labrpc.failed.find(({ caller, server }) => caller === id && server === pending?.server);
-  if (!failed) return sentences(only, `${id} tries again if the call fails, or in ${time}.`);
-  return sentences(only, `${id} tries again in ${left(Math.min(failed.at, retryTimer.firesAt), at)}.`);
+  if (!failed) return sentences(only, t`${id} tries again if the call fails, or in ${time}.`);
+  return sentences(only, t`${id} tries again in ${left(Math.min(failed.at, retryTimer.firesAt), at)}.`);
 }
 
 /** What a read waits for, as a sentence about the server that holds it. */
@@ -154,13 +155,13 @@ export function readWaitText(
 ): string {
   switch (waitsFor) {
     case 'own-entry':
-      return 'It’s a new leader and first has to commit an entry of its own term.';
+      return t`It’s a new leader and first has to commit an entry of its own term.`;
     case 'round':
-      return `A majority has to answer round ${round} of its heartbeats.`;
+      return t`A majority has to answer round ${round} of its heartbeats.`;
     case 'leader':
-      return 'The leader has to say how new the answer must be.';
+      return t`The leader has to say how new the answer must be.`;
     case 'apply':
-      return `It first has to apply entry ${readIndex}.`;
+      return t`It first has to apply entry ${readIndex}.`;
   }
 }
 
@@ -171,7 +172,7 @@ function readWait(world: World, server: ServerNode, client: NodeId, from: NodeId
   const { role, members } = server.raft;
   const { id } = server;
   const why = sentences(
-    from === client ? `${id} can’t answer yet.` : `${id} can’t say yet.`,
+    from === client ? t`${id} can’t answer yet.` : t`${id} can’t say yet.`,
     readWaitText(read.waitsFor, read),
   );
   if (read.waitsFor === 'leader') {
@@ -186,8 +187,8 @@ function readWait(world: World, server: ServerNode, client: NodeId, from: NodeId
     why,
     plural(
       have.length,
-      `So far, 1 of ${voters.length} servers has, ${id} included.`,
-      `So far, ${have.length} of ${voters.length} servers have, ${id} included.`,
+      t`So far, 1 of ${voters.length} servers has, ${id} included.`,
+      t`So far, ${have.length} of ${voters.length} servers have, ${id} included.`,
     ),
   );
 }
@@ -203,8 +204,8 @@ export function requestWait(world: World, clerk: ClerkNode, at: Tick): string | 
   const stuck = obstacle(world, clerk);
   const read = server?.kind === 'server' && !stuck ? readWait(world, server, id, id) : null;
   if (read) return read;
-  if (waiter && !stuck) return `${pending.server} answers as soon as entry ${waiter.index} is committed and applied.`;
-  return sentences(stuck ?? `${id} is waiting for an answer from ${pending.server}.`, retry(world, clerk, at));
+  if (waiter && !stuck) return t`${pending.server} answers as soon as entry ${waiter.index} is committed and applied.`;
+  return sentences(stuck ?? t`${id} is waiting for an answer from ${pending.server}.`, retry(world, clerk, at));
 }
 
 /** What the first client is waiting for that does not get through to a leader; '' when all do. */
@@ -212,7 +213,7 @@ export function stuckRequest(world: World, at: Tick): string {
   if (world.ghost.services) return '';
   for (const clerk of clerksOf(world)) {
     const stuck = obstacle(world, clerk);
-    if (stuck) return sentences(`${clerk.id} has no answer yet.`, stuck, retry(world, clerk, at));
+    if (stuck) return sentences(t`${clerk.id} has no answer yet.`, stuck, retry(world, clerk, at));
   }
   return '';
 }
@@ -225,7 +226,7 @@ export function repeatedRequest(world: World): string {
     for (const { id: leader, raft } of leadersOf(world)) {
       const { entries, base } = raft.log;
       const copies = slice(entries, raft.commitIndex - base, entries.size).filter(isIt).length;
-      if (copies > 1) return `${id} has sent its request again, so ${leader} has it in its log ${copies} times.`;
+      if (copies > 1) return t`${id} has sent its request again, so ${leader} has it in its log ${copies} times.`;
     }
   }
   return '';

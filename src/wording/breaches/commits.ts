@@ -2,68 +2,67 @@
 import type { CommitBreach } from '../../model/breach.ts';
 import type { LogIndex, NodeId } from '../../model/ids.ts';
 import type { Entry } from '../../model/raft.ts';
+import { t } from '../../translations/translate.ts';
 import type { Texts } from '../coded.ts';
 import { opText } from '../op.ts';
-import { listed, plural, sentences } from '../richText.ts';
+import { listed, sentences } from '../richText.ts';
 import { entryRange, entryText } from './phrases.ts';
 
 export const COMMIT_BREACHES: Texts<CommitBreach> = {
   'indexes-out-of-order': ({ node, snapshotEnd, lastApplied, commitIndex, end }) =>
-    `On ${node}, the snapshot ended at ${snapshotEnd}, lastApplied was ${lastApplied}, commitIndex was ${commitIndex} and the log ended at ${end}.`,
-  'commit-went-back': ({ node, from, to }) => `${node}’s commitIndex went back from ${from} to ${to}.`,
+    t`On ${node}, the snapshot ended at ${snapshotEnd}, lastApplied was ${lastApplied}, commitIndex was ${commitIndex} and the log ended at ${end}.`,
+  'commit-went-back': ({ node, from, to }) => t`${node}’s commitIndex went back from ${from} to ${to}.`,
   'committed-old-term': ({ node, term, index, entryTerm }) =>
-    `${node}, the leader of term ${term}, committed entry ${index} from term ${entryTerm} by counting copies.`,
+    t`${node}, the leader of term ${term}, committed entry ${index} from term ${entryTerm} by counting copies.`,
 
   'not-on-majority'({ node, term, index, isLost, holders, voters, side }) {
     if (holders.length === 0)
       return isLost
-        ? `Entry ${index} was committed in term ${term}. Then ${node} lost it, and no server had it on disk.`
-        : `Entry ${index} was committed in term ${term}, but no server had it on disk.`;
-    const all = { old: `${voters} old voters`, new: `${voters} new voters`, only: `${voters} servers` }[side ?? 'only'];
+        ? t`Entry ${index} was committed in term ${term}. Then ${node} lost it, and no server had it on disk.`
+        : t`Entry ${index} was committed in term ${term}, but no server had it on disk.`;
+    const all = { old: t`${voters} old voters`, new: t`${voters} new voters`, only: t`${voters} servers` }[
+      side ?? 'only'
+    ];
     return isLost
-      ? `Entry ${index} was committed in term ${term}. Then ${node} lost it, and only ${holders.length} of ${all} had it on disk (${listed(holders)}).`
-      : `Entry ${index} was committed in term ${term}, but only ${holders.length} of ${all} had it on disk (${listed(holders)}).`;
+      ? t`Entry ${index} was committed in term ${term}. Then ${node} lost it, and only ${holders.length} of ${all} had it on disk (${listed(holders)}).`
+      : t`Entry ${index} was committed in term ${term}, but only ${holders.length} of ${all} had it on disk (${listed(holders)}).`;
   },
 
   'leader-lacks-committed': ({ node, term, first, through, commitTerm }) =>
     first.index === through
-      ? `${node} led term ${term}, but its log was missing entry ${through}: ${entryText(first)}. It had been committed in term ${commitTerm}.`
-      : `${node} led term ${term}, but its log was missing the committed ${entryRange(first.index, through)}, starting with ${entryText(first)}.`,
+      ? t`${node} led term ${term}, but its log was missing entry ${through}: ${entryText(first)}. It had been committed in term ${commitTerm}.`
+      : t`${node} led term ${term}, but its log was missing the committed ${entryRange(first.index, through)}, starting with ${entryText(first)}.`,
   'committed-another': ({ node, own, committed, commitTerm }) =>
-    `${node} took ${entryText(own)} for the committed entry ${own.index}, but ${entryText(committed)} had been committed there in term ${commitTerm}.`,
+    t`${node} took ${entryText(own)} for the committed entry ${own.index}, but ${entryText(committed)} had been committed there in term ${commitTerm}.`,
   'committed-by-nobody': ({ node, own, lastCommitted }) =>
     lastCommitted === 0
-      ? `${node} took entry ${own.index}, ${entryText(own)}, for committed, but no leader had committed it.`
-      : `${node} took entry ${own.index}, ${entryText(own)}, for committed, but no leader had committed it (the last committed entry was ${lastCommitted}).`,
+      ? t`${node} took entry ${own.index}, ${entryText(own)}, for committed, but no leader had committed it.`
+      : t`${node} took entry ${own.index}, ${entryText(own)}, for committed, but no leader had committed it (the last committed entry was ${lastCommitted}).`,
 
   'applied-another': ({ node, own, committed }) =>
-    `${node} applied ${entryText(own)} as entry ${own.index}, but the committed entry there was ${entryText(committed)}.`,
+    t`${node} applied ${entryText(own)} as entry ${own.index}, but the committed entry there was ${entryText(committed)}.`,
   'wrong-state': ({ node, lastApplied }) =>
-    `${node}’s state wasn’t what the committed entries up to ${lastApplied} produce.`,
+    t`${node}’s state wasn’t what the committed entries up to ${lastApplied} produce.`,
   'applied-out-of-order': ({ node, index, previous }) =>
     previous === 0
-      ? `${node} applied entry ${index} before entry 1.`
-      : `${node} applied entry ${index} right after entry ${previous}.`,
+      ? t`${node} applied entry ${index} before entry 1.`
+      : t`${node} applied entry ${index} right after entry ${previous}.`,
   'last-applied-untrue': ({ node, lastApplied, applied }) =>
     applied === 0
-      ? `${node} said it had applied entries up to ${lastApplied}, but it had applied none.`
-      : `${node} said it had applied entries up to ${lastApplied}, but the last one it applied was ${applied}.`,
+      ? t`${node} said it had applied entries up to ${lastApplied}, but it had applied none.`
+      : t`${node} said it had applied entries up to ${lastApplied}, but the last one it applied was ${applied}.`,
 
-  'recovery-lost-committed': ({ node, voters, lost, shared, kept }) =>
+  'recovery-lost-committed': ({ node, voters, lost, lost: [first], shared, kept }) =>
     sentences(
-      plural(
-        lost.length,
-        `The recovery by force from ${listed(voters)} lost the committed write in entry ${lost[0]?.index}, ${entryText(lost[0] ?? null)}.`,
-        `The recovery by force from ${listed(voters)} lost ${lost.length} committed writes: ${writesText(lost)}.`,
-      ),
+      first && lost.length === 1
+        ? t`The recovery by force from ${listed(voters)} lost the committed write in entry ${first.index}, ${entryText(first)}.`
+        : t`The recovery by force from ${listed(voters)} lost ${lost.length} committed writes: ${writesText(lost)}.`,
       whyLost(node, shared, kept),
     ),
-  'recovery-lost-acknowledged': ({ voters, lost, clerks }) =>
-    plural(
-      lost.length,
-      `The recovery by force from ${listed(voters)} lost the acknowledged write in entry ${lost[0]?.index}, ${entryText(lost[0] ?? null)}. ${listed(clerks)} had been told that it was done.`,
-      `The recovery by force from ${listed(voters)} lost ${lost.length} acknowledged writes: ${writesText(lost)}. ${listed(clerks)} had been told that they were done.`,
-    ),
+  'recovery-lost-acknowledged': ({ voters, lost, lost: [first], clerks }) =>
+    first && lost.length === 1
+      ? t`The recovery by force from ${listed(voters)} lost the acknowledged write in entry ${first.index}, ${entryText(first)}. ${listed(clerks)} had been told that it was done.`
+      : t`The recovery by force from ${listed(voters)} lost ${lost.length} acknowledged writes: ${writesText(lost)}. ${listed(clerks)} had been told that they were done.`,
 };
 
 /** So many lost writes are named, the others are counted. */
@@ -71,13 +70,13 @@ const NAMED = 5;
 
 /** `put x 2 (entry 3) and put y 1 (entry 4)`. */
 function writesText(entries: readonly Entry[]): string {
-  const named = entries.slice(0, NAMED).map(({ index, op }) => `${opText(op)} (entry ${index})`);
-  return listed(entries.length > NAMED ? [...named, `${entries.length - NAMED} more`] : named);
+  const named = entries.slice(0, NAMED).map(({ index, op }) => t`${opText(op)} (entry ${index})`);
+  return listed(entries.length > NAMED ? [...named, t`${entries.length - NAMED} more [as writes]`] : named);
 }
 
 function whyLost(node: NodeId, shared: LogIndex, kept: LogIndex | null): string {
-  if (kept !== null) return `${node} knew of commits only up to entry ${kept}, and etcd drops the rest of the log.`;
+  if (kept !== null) return t`${node} knew of commits only up to entry ${kept}, and etcd drops the rest of the log.`;
   return shared === 0
-    ? `${node} had none of the committed entries.`
-    : `${node} had the committed entries only up to ${shared}.`;
+    ? t`${node} had none of the committed entries.`
+    : t`${node} had the committed entries only up to ${shared}.`;
 }

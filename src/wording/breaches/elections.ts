@@ -1,76 +1,77 @@
 // How rules about terms, votes, leaders and members were broken.
 import type { ElectionBreach } from '../../model/breach.ts';
+import { t } from '../../translations/translate.ts';
 import type { Texts } from '../coded.ts';
 import { listed, sentences } from '../richText.ts';
 import { candidateOf } from './phrases.ts';
 
 export const ELECTION_BREACHES: Texts<ElectionBreach> = {
-  'term-went-back': ({ node, from, to }) => `${node} went back from term ${from} to term ${to}.`,
-  'never-elected': ({ node, term }) => `${node} led term ${term} without having been elected in it.`,
-  'follower-became-leader': ({ node, term }) => `${node} went from follower to leader in term ${term}.`,
-  'leader-became-candidate': ({ node, term }) => `${node} went from leader to candidate in term ${term}.`,
+  'term-went-back': ({ node, from, to }) => t`${node} went back from term ${from} to term ${to}.`,
+  'never-elected': ({ node, term }) => t`${node} led term ${term} without having been elected in it.`,
+  'follower-became-leader': ({ node, term }) => t`${node} went from follower to leader in term ${term}.`,
+  'leader-became-candidate': ({ node, term }) => t`${node} went from leader to candidate in term ${term}.`,
 
   'two-leaders': ({ node, term, other, isOtherLeading, votedForBoth: [voter, ...more] }) =>
     sentences(
       isOtherLeading
-        ? `${other} and ${node} were both leaders in term ${term}.`
-        : `${node} became leader in term ${term}, but ${other} had already been elected in that term.`,
+        ? t`${other} and ${node} were both leaders in term ${term}.`
+        : t`${node} became leader in term ${term}, but ${other} had already been elected in that term.`,
       voter &&
         (more.length > 0
-          ? `${listed([voter, ...more])} had voted for both.`
-          : `${voter} had voted for ${candidateOf(voter, other)} and for ${candidateOf(voter, node)}.`),
+          ? t`${listed([voter, ...more])} had voted for both.`
+          : t`${voter} had voted for ${candidateOf(voter, other)} and for ${candidateOf(voter, node)}.`),
     ),
 
   'voted-twice': ({ node, term, first, second, hadForgotten }) =>
     sentences(
-      `${node} voted twice in term ${term}: for ${candidateOf(node, first)} and for ${candidateOf(node, second)}.`,
-      hadForgotten && 'It had forgotten its first vote.',
+      t`${node} voted twice in term ${term}: for ${candidateOf(node, first)} and for ${candidateOf(node, second)}.`,
+      hadForgotten && t`It had forgotten its first vote.`,
     ),
 
   'counted-no-vote'({ node, term, voter, hadVoted, votedFor }) {
     if (votedFor === null)
       return hadVoted
-        ? `${node} counted a vote from ${voter} in term ${term}, but ${voter} had forgotten it.`
-        : `${node} counted a vote from ${voter} in term ${term}, but ${voter} had not voted.`;
+        ? t`${node} counted a vote from ${voter} in term ${term}, but ${voter} had forgotten it.`
+        : t`${node} counted a vote from ${voter} in term ${term}, but ${voter} had not voted.`;
     const other = candidateOf(voter, votedFor);
     return hadVoted
-      ? `${node} counted a vote from ${voter} in term ${term}, but ${voter} had then voted for ${other}, too.`
-      : `${node} counted a vote from ${voter} in term ${term}, but ${voter} had voted for ${other}.`;
+      ? t`${node} counted a vote from ${voter} in term ${term}, but ${voter} had then voted for ${other}, too.`
+      : t`${node} counted a vote from ${voter} in term ${term}, but ${voter} had voted for ${other}.`;
   },
 
   'sent-later-term': ({ node, term, to, sent }) =>
-    `${node} sent ${to} a message of term ${sent}, but was itself in term ${term}.`,
+    t`${node} sent ${to} a message of term ${sent}, but was itself in term ${term}.`,
 
   'too-few-votes': ({ node, term, votes, voters, gone }) =>
     sentences(
       gone.length === 0
-        ? `${node} became the leader of term ${term} with the votes of ${votes} of ${voters} servers.`
-        : `${node} became the leader of term ${term}, but by then only ${votes} of ${voters} servers had it as their votedFor.`,
+        ? t`${node} became the leader of term ${term} with the votes of ${votes} of ${voters} servers.`
+        : t`${node} became the leader of term ${term}, but by then only ${votes} of ${voters} servers had it as their votedFor.`,
       ...gone.map(({ voter, votedFor }) =>
         votedFor === null
-          ? `${voter} had voted for it, but had forgotten that.`
-          : `${voter} had voted for it, but then also for ${candidateOf(voter, votedFor)}.`,
+          ? t`${voter} had voted for it, but had forgotten that.`
+          : t`${voter} had voted for it, but then also for ${candidateOf(voter, votedFor)}.`,
       ),
     ),
 
   'vote-not-on-disk': ({ node, term, candidate, storedTerm, storedVote }) =>
     storedVote === null
-      ? `${node} voted for ${candidateOf(node, candidate)} in term ${term} before the vote was on disk: the disk had term ${storedTerm} and no vote.`
-      : `${node} voted for ${candidateOf(node, candidate)} in term ${term} before the vote was on disk: the disk had term ${storedTerm} and a vote for ${storedVote}.`,
+      ? t`${node} voted for ${candidateOf(node, candidate)} in term ${term} before the vote was on disk: the disk had term ${storedTerm} and no vote.`
+      : t`${node} voted for ${candidateOf(node, candidate)} in term ${term} before the vote was on disk: the disk had term ${storedTerm} and a vote for ${storedVote}.`,
 
   'entry-beyond-leader': ({ node, term, holder, index, end }) =>
-    `${holder} had entry ${index} from term ${term}, but the log of ${node}, which led that term, ended at ${end}.`,
+    t`${holder} had entry ${index} from term ${term}, but the log of ${node}, which led that term, ended at ${end}.`,
   'entry-before-election': ({ node, term, holder, index }) =>
-    `${node} could still win the election of term ${term}, but ${holder} already had entry ${index} from that term.`,
+    t`${node} could still win the election of term ${term}, but ${holder} already had entry ${index} from that term.`,
 
   'config-not-newest': ({ node, used, newest }) =>
     newest === 0
-      ? `${node} used the configuration from entry ${used}, but there was none in its log.`
-      : `${node} used the configuration from entry ${used}, but the newest in its log was in entry ${newest}.`,
+      ? t`${node} used the configuration from entry ${used}, but there was none in its log.`
+      : t`${node} used the configuration from entry ${used}, but the newest in its log was in entry ${newest}.`,
   'majorities-apart': ({ node, before, after }) =>
-    `${node} replaced the voters ${listed(before)} by ${listed(after)} in one step. A majority of the old ones and one of the new ones needn’t share a server.`,
+    t`${node} replaced the voters ${listed(before)} by ${listed(after)} in one step. A majority of the old ones and one of the new ones needn’t share a server.`,
   'changes-overlap': ({ node, term, first, second }) =>
-    `${node}, the leader of term ${term}, changed the members in entry ${second} before the change in entry ${first} was committed.`,
+    t`${node}, the leader of term ${term}, changed the members in entry ${second} before the change in entry ${first} was committed.`,
   'change-too-early': ({ node, term, index }) =>
-    `${node} changed the members in entry ${index} before it had committed an entry from its own term ${term}.`,
+    t`${node} changed the members in entry ${index} before it had committed an entry from its own term ${term}.`,
 };

@@ -1,26 +1,27 @@
 // How the rules of a MapReduce job were broken.
 import type { JobBreach } from '../../model/breach.ts';
 import { taskName } from '../../model/mapreduce.ts';
+import { t } from '../../translations/translate.ts';
 import type { Texts } from '../coded.ts';
 import { listed, plural } from '../richText.ts';
 
 export const JOB_BREACHES: Texts<JobBreach> = {
   'input-missing': ({ node, task, files }) =>
     files.length > 3
-      ? `${node} handed out ${taskName(task)} while ${files.length} of its input files were still missing.`
+      ? t`${node} handed out ${taskName(task)} while ${files.length} of its input files were still missing.`
       : plural(
           files.length,
-          `${node} handed out ${taskName(task)} while ${listed(files)} was still missing.`,
-          `${node} handed out ${taskName(task)} while ${listed(files)} were still missing.`,
+          t`${node} handed out ${taskName(task)} while ${listed(files)} was still missing.`,
+          t`${node} handed out ${taskName(task)} while ${listed(files)} were still missing.`,
         ),
   'reassigned-early': ({ node, task, worker, early }) =>
-    `${node} gave ${taskName(task)} to ${worker} ${early} ms before the previous worker’s time was up.`,
+    t`${node} gave ${taskName(task)} to ${worker} ${early} ms before the previous worker’s time was up.`,
   'worker-busy': ({ node, task, worker, busyWith }) =>
-    `${node} gave ${taskName(task)} to ${worker}, which was still working on ${taskName(busyWith)}.`,
+    t`${node} gave ${taskName(task)} to ${worker}, which was still working on ${taskName(busyWith)}.`,
   'second-result': ({ node, task, worker, attempt, firstAttempt }) =>
-    `${node} accepted a second result for ${taskName(task)}: attempt ${attempt} by ${worker}, after attempt ${firstAttempt}.`,
-  'wrote-complete-file': ({ node, file }) => `${node} wrote to ${file}, which was already complete.`,
-  'wrote-directly': ({ node, file }) => `${node} wrote directly to ${file}, so others could read an incomplete file.`,
+    t`${node} accepted a second result for ${taskName(task)}: attempt ${attempt} by ${worker}, after attempt ${firstAttempt}.`,
+  'wrote-complete-file': ({ node, file }) => t`${node} wrote to ${file}, which was already complete.`,
+  'wrote-directly': ({ node, file }) => t`${node} wrote directly to ${file}, so others could read an incomplete file.`,
   'changed-finished-file': ({ node, file, bytesBefore, bytesNow }) =>
-    `${node} changed the finished file ${file} (${bytesBefore} bytes before, ${bytesNow} now).`,
+    t`${node} changed the finished file ${file} (${bytesBefore} bytes before, ${bytesNow} now).`,
 };

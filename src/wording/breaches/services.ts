@@ -1,5 +1,6 @@
 // How rules about what clients see, and about shards, were broken.
 import type { ServiceBreach } from '../../model/breach.ts';
+import { t } from '../../translations/translate.ts';
 import type { Texts } from '../coded.ts';
 import { listed, sentences } from '../richText.ts';
 import { entryText } from './phrases.ts';
@@ -7,22 +8,22 @@ import { entryText } from './phrases.ts';
 export const SERVICE_BREACHES: Texts<ServiceBreach> = {
   'stale-read': ({ node, clerk, lastApplied, index, write, clocks }) =>
     sentences(
-      `${node} answered a read of ${clerk} after applying entry ${lastApplied}, but entry ${index}, ${entryText(write)}, had been acknowledged before the read began.`,
+      t`${node} answered a read of ${clerk} after applying entry ${lastApplied}, but entry ${index}, ${entryText(write)}, had been acknowledged before the read began.`,
       clocks &&
-        `${node} trusted its lease, but its clock ran at ${clocks.rate / 10}% speed and ${clocks.fastest}’s at ${clocks.fastestRate / 10}%, so the lease lasted too long.`,
+        t`${node} trusted its lease, but its clock ran at ${clocks.rate / 10}% speed and ${clocks.fastest}’s at ${clocks.fastestRate / 10}%, so the lease lasted too long.`,
     ),
   'leader-lacks-acknowledged': ({ node, term, entry }) =>
-    `${node} became the leader of term ${term} without entry ${entry.index}, ${entryText(entry)}, although a client had been told that it was done.`,
+    t`${node} became the leader of term ${term} without entry ${entry.index}, ${entryText(entry)}, although a client had been told that it was done.`,
   'executed-twice': ({ node, clerk, requestId, entry }) =>
-    `${node} executed request ${requestId} from ${clerk} a second time: entry ${entry.index}, ${entryText(entry)}.`,
+    t`${node} executed request ${requestId} from ${clerk} a second time: entry ${entry.index}, ${entryText(entry)}.`,
   'group-executed-again': ({ group, clerk, requestId, index }) =>
-    `Group ${group} executed request ${requestId} from ${clerk} again, as entry ${index}.`,
+    t`Group ${group} executed request ${requestId} from ${clerk} again, as entry ${index}.`,
   'config-skipped': ({ node, group, from, to }) =>
-    `${node} (group ${group}) went straight from configuration ${from} to ${to}.`,
+    t`${node} (group ${group}) went straight from configuration ${from} to ${to}.`,
   'shard-served-twice': ({ groups, shard }) =>
-    `Groups ${listed(groups.map(String))} served shard ${shard} at the same time.`,
+    t`Groups ${listed(groups.map(String))} served shard ${shard} at the same time.`,
   'shard-lost': ({ group, owner, shard, num }) =>
-    `Group ${group} was waiting for shard ${shard} (configuration ${num}), but group ${owner} no longer had it.`,
+    t`Group ${group} was waiting for shard ${shard} (configuration ${num}), but group ${owner} no longer had it.`,
   'shard-deleted-early': ({ group, shard, num }) =>
-    `Group ${group} deleted shard ${shard} for configuration ${num}, but no other group had it yet.`,
+    t`Group ${group} deleted shard ${shard} for configuration ${num}, but no other group had it yet.`,
 };

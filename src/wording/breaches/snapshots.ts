@@ -1,25 +1,26 @@
 // How rules about snapshots were broken.
 import type { SnapshotBreach } from '../../model/breach.ts';
+import { t } from '../../translations/translate.ts';
 import type { Texts } from '../coded.ts';
 import { plural } from '../richText.ts';
 
 export const SNAPSHOT_BREACHES: Texts<SnapshotBreach> = {
   'snapshot-beyond-applied': ({ node, index, term, lastApplied }) =>
-    `${node} had a snapshot up to entry ${index} (term ${term}), but it had only applied entries up to ${lastApplied}.`,
+    t`${node} had a snapshot up to entry ${index} (term ${term}), but it had only applied entries up to ${lastApplied}.`,
   'snapshot-beyond-committed': ({ node, index, term, lastCommitted }) =>
-    `${node} had a snapshot up to entry ${index} (term ${term}), but only entries up to ${lastCommitted} were committed.`,
+    t`${node} had a snapshot up to entry ${index} (term ${term}), but only entries up to ${lastCommitted} were committed.`,
   'snapshot-wrong-term': ({ node, index, term, entryTerm }) =>
-    `${node} had a snapshot up to entry ${index} (term ${term}), but the entry committed there was from term ${entryTerm}.`,
+    t`${node} had a snapshot up to entry ${index} (term ${term}), but the entry committed there was from term ${entryTerm}.`,
   'snapshot-wrong-state': ({ node, index, term }) =>
-    `${node} had a snapshot up to entry ${index} (term ${term}), but the committed entries produce a different state.`,
+    t`${node} had a snapshot up to entry ${index} (term ${term}), but the committed entries produce a different state.`,
   'snapshot-wrong-members': ({ node, index, term, config }) =>
-    `${node} had a snapshot up to entry ${index} (term ${term}), but its list of members wasn’t the one from entry ${config}.`,
+    t`${node} had a snapshot up to entry ${index} (term ${term}), but its list of members wasn’t the one from entry ${config}.`,
   'installed-old-snapshot': ({ node, index, commitIndex, lastApplied }) =>
-    `A snapshot up to entry ${index} was installed on ${node}, which had already committed entries up to ${commitIndex} and applied them up to ${lastApplied}.`,
+    t`A snapshot up to entry ${index} was installed on ${node}, which had already committed entries up to ${commitIndex} and applied them up to ${lastApplied}.`,
   'kept-wrong-entries'({ node, index, term, kept, ownTerm }) {
-    const entries = kept === 0 ? 'no later entries' : plural(kept, '1 later entry', `${kept} later entries`);
+    const entries = kept === 0 ? t`no later entries` : plural(kept, t`1 later entry`, t`${kept} later entries`);
     return ownTerm === null
-      ? `${node} installed a snapshot up to entry ${index} (term ${term}) and kept ${entries}, although it had no entry ${index}.`
-      : `${node} installed a snapshot up to entry ${index} (term ${term}) and kept ${entries}, although its own entry ${index} was from term ${ownTerm}.`;
+      ? t`${node} installed a snapshot up to entry ${index} (term ${term}) and kept ${entries}, although it had no entry ${index}.`
+      : t`${node} installed a snapshot up to entry ${index} (term ${term}) and kept ${entries}, although its own entry ${index} was from term ${ownTerm}.`;
   },
 };
