@@ -9,53 +9,55 @@ import type {
   LogSystem,
   MemberId,
 } from '../model/clusterLogs.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { problemText } from './recordingFile.ts';
 import { count, listed, plural, sentences } from './richText.ts';
+import { withCommas } from './withCommas.ts';
 
 export const SYSTEM_NAMES: Readonly<Record<LogSystem, string>> = { etcd: 'etcd', hashicorp: 'hashicorp/raft' };
 
-export const CAUSE_NAMES: Readonly<Record<ElectionCause, string>> = {
-  'lost-connection': 'lost connection',
-  'slow-disk': 'slow disk',
-  transfer: 'planned transfer',
-  restart: 'restart',
-  'first-start': 'first start',
-  unknown: 'unknown cause',
+export const CAUSE_NAMES: Readonly<Record<ElectionCause, Untranslated>> = {
+  'lost-connection': later`lost connection`,
+  'slow-disk': later`slow disk`,
+  transfer: later`planned transfer`,
+  restart: later`restart [as cause]`,
+  'first-start': later`first start`,
+  unknown: later`unknown cause`,
 };
 
 /** `who`: the member that the sign is about. `old`: the leader before. */
 const SIGN_TEXTS: Readonly<Record<ElectionSign, (who: string, old: string) => string>> = {
-  'handed-over': (_, old) => `Leadership was handed over on purpose by ${old}.`,
+  'handed-over': (_, old) => t`Leadership was handed over on purpose by ${old}.`,
   'stood-at-once': (who) =>
-    `${who} stood without waiting for a timeout. A member does that when its leader hands over.`,
-  'first-start': () => 'The cluster was new, and had no leader yet.',
-  'leader-stopped': (who) => `${who} was told to shut down while it led.`,
-  'leader-restarted': (who) => `${who} was restarted while it led, and was back in time for the election.`,
-  'majority-restarted': () => 'Most members had just started, and had no leader.',
-  'member-restarted': (who, old) => `${who} stood right after its start, and its higher term made ${old} step down.`,
+    t`${who} stood without waiting for a timeout. A member does that when its leader hands over.`,
+  'first-start': () => t`The cluster was new, and had no leader yet.`,
+  'leader-stopped': (who) => t`${who} was told to shut down while it led.`,
+  'leader-restarted': (who) => t`${who} was restarted while it led, and was back in time for the election.`,
+  'majority-restarted': () => t`Most members had just started, and had no leader.`,
+  'member-restarted': (who, old) => t`${who} stood right after its start, and its higher term made ${old} step down.`,
   'leader-unreachable': (_, old) =>
-    `The connection to ${old} broke. Its process may have ended, or the network failed.`,
+    t`The connection to ${old} broke. Its process may have ended, or the network failed.`,
   'leader-gone': (who) =>
-    `The connection to ${who} broke. Its own log breaks off while it leads and goes on with a restart, so its process probably ended.`,
-  'leader-cut-off': (who) => `${who} lost its connections to the other members, and stepped down without a majority.`,
-  'leader-slow-disk': (who) => `${who} led, and had to wait for its disk. It sends no heartbeats in that time.`,
-  'follower-slow-disk': (who, old) => `${who} had to wait for its disk, and ${old} stepped down without a majority.`,
-  'write-failed': (who) => `${who} led, and couldn’t write its log. Its line has the error.`,
+    t`The connection to ${who} broke. Its own log breaks off while it leads and goes on with a restart, so its process probably ended.`,
+  'leader-cut-off': (who) => t`${who} lost its connections to the other members, and stepped down without a majority.`,
+  'leader-slow-disk': (who) => t`${who} led, and had to wait for its disk. It sends no heartbeats in that time.`,
+  'follower-slow-disk': (who, old) => t`${who} had to wait for its disk, and ${old} stepped down without a majority.`,
+  'write-failed': (who) => t`${who} led, and couldn’t write its log. Its line has the error.`,
   'late-heartbeats': (who) =>
-    `${who} sent its heartbeats late, but reports no slow write. A paused process, a busy CPU and a disk that takes up to a second all look like this.`,
+    t`${who} sent its heartbeats late, but reports no slow write. A paused process, a busy CPU and a disk that takes up to a second all look like this.`,
   'no-majority': (who) =>
-    `${who} heard from no majority, and stepped down. That happens if the network fails, but also if it or the others were paused or overloaded.`,
+    t`${who} heard from no majority, and stepped down. That happens if the network fails, but also if it or the others were paused or overloaded.`,
   'log-breaks-off': (who) =>
-    `The log of ${who} breaks off while it leads, and goes on with a restart. It doesn’t say whether the process ended before the election or after it.`,
+    t`The log of ${who} breaks off while it leads, and goes on with a restart. It doesn’t say whether the process ended before the election or after it.`,
   'found-no-leader': (who) =>
-    `${who} had just started, and found no leader. The logs don’t say what became of the one before.`,
-  'other-slow-disk': (who) => `${who} had to wait for its disk at that time, but it wasn’t the leader.`,
+    t`${who} had just started, and found no leader. The logs don’t say what became of the one before.`,
+  'other-slow-disk': (who) => t`${who} had to wait for its disk at that time, but it wasn’t the leader.`,
   'connection-trouble': (who, old) =>
-    `Shortly before, the connection from ${who} to ${old} timed out, or broke and came back. A restart, a paused process and a failing network all look like this.`,
+    t`Shortly before, the connection from ${who} to ${old} timed out, or broke and came back. A restart, a paused process and a failing network all look like this.`,
   'leader-silent': (who, old) =>
-    `${who} heard nothing from ${old} in time, and no line says why. A paused process, a slow machine and lost packets all look like this.`,
-  'higher-term': (who) => `A higher term came from ${who}. No line says why that term began.`,
-  'not-shown': () => 'The logs don’t show how this election began.',
+    t`${who} heard nothing from ${old} in time, and no line says why. A paused process, a slow machine and lost packets all look like this.`,
+  'higher-term': (who) => t`A higher term came from ${who}. No line says why that term began.`,
+  'not-shown': () => t`The logs don’t show how this election began.`,
 };
 
 /** What a member is called: its name, or else its id. */
@@ -67,57 +69,57 @@ export function memberNamer({ members }: Pick<LoggedCluster, 'members'>): (id: M
 type Namer = ReturnType<typeof memberNamer>;
 
 export function termText({ term, firstTerm }: LoggedElection): string {
-  if (term !== null) return `term ${term}`;
-  return firstTerm === null ? 'no term' : `term ${firstTerm}+`;
+  if (term !== null) return t`term ${term}`;
+  return firstTerm === null ? t`no term [as unknown]` : t`term ${firstTerm}+`;
 }
 
 /** Who leads from then on. */
 export function outcomeText({ leader, previous }: LoggedElection, nameOf: Namer): string {
-  if (leader === null) return previous === null ? 'no winner shown' : `no winner shown after ${nameOf(previous)}`;
-  if (previous === null) return `${nameOf(leader)} leads`;
+  if (leader === null) return previous === null ? t`no winner shown` : t`no winner shown after ${nameOf(previous)}`;
+  if (previous === null) return t`${nameOf(leader)} leads [as outcome of an election]`;
   return previous === leader
-    ? `${nameOf(leader)} leads again`
-    : `${nameOf(leader)} takes over from ${nameOf(previous)}`;
+    ? t`${nameOf(leader)} leads again`
+    : t`${nameOf(leader)} takes over from ${nameOf(previous)}`;
 }
 
 export function signText({ sign, about, previous, term, firstTerm }: LoggedElection, nameOf: Namer): string {
-  const old = previous === null ? 'the leader' : nameOf(previous);
+  const old = previous === null ? t`the leader` : nameOf(previous);
   const rounds = term !== null && firstTerm !== null && term > firstTerm;
   return sentences(
     SIGN_TEXTS[sign](about === null ? old : nameOf(about), old),
-    rounds && `The election began in term ${firstTerm}.`,
+    rounds && t`The election began in term ${firstTerm}.`,
   );
 }
 
 export function electionsTitle({ elections, system }: LoggedCluster): string {
   const name = SYSTEM_NAMES[system];
   return elections.length === 0
-    ? `No election in these logs of ${name}`
-    : `${count(elections.length, 'election')} in these logs of ${name}`;
+    ? t`No election in these logs of ${name}`
+    : t`${count(elections.length, 'election')} in these logs of ${name}`;
 }
 
 /** `3 × lost connection, 1 × restart`, the most frequent first. */
 export function causesText({ elections }: LoggedCluster): string {
-  return Object.entries(CAUSE_NAMES)
+  const causes = Object.entries(CAUSE_NAMES)
     .map(([cause, name]) => ({ name, times: elections.filter((election) => election.cause === cause).length }))
     .filter(({ times }) => times > 0)
     .sort((a, b) => b.times - a.times)
-    .map(({ name, times }) => `${times} × ${name}`)
-    .join(', ');
+    .map(({ name, times }) => `${times} × ${t(name)}`);
+  return withCommas(...causes);
 }
 
 function remarkText(remark: ClusterRemark, nameOf: Namer): string {
   switch (remark.code) {
     case 'by-clock':
-      return 'Some elections have no term in these logs. They are placed by the members’ clocks, which may differ.';
+      return t`Some elections have no term in these logs. They are placed by the members’ clocks, which may differ.`;
     case 'two-leaders':
-      return `${listed(remark.leaders.map(nameOf))} are each named as the leader of term ${remark.term}. One Raft cluster can’t have that. Are these logs of different clusters, or were members wiped?`;
+      return t`${listed(remark.leaders.map(nameOf))} are each named as the leader of term ${remark.term}. One Raft cluster can’t have that. Are these logs of different clusters, or were members wiped?`;
     case 'term-goes-back':
-      return `The term goes back in ${remark.file}, line ${remark.line}. The cluster may have been made anew. Its later elections are listed after the earlier ones.`;
+      return t`The term goes back in ${remark.file}, line ${remark.line}. The cluster may have been made anew. Its later elections are listed after the earlier ones.`;
     case 'mixed':
-      return `In ${remark.file}, the lines of several members take turns. Those that don’t name their member were left out, so causes may be missing. Use one file for each member.`;
+      return t`In ${remark.file}, the lines of several members take turns. Those that don’t name their member were left out, so causes may be missing. Use one file for each member.`;
     case 'cut-file':
-      return `${remark.file} was cut off, so its end is missing. Copy it again.`;
+      return t`${remark.file} was cut off, so its end is missing. Copy it again.`;
   }
 }
 
@@ -128,8 +130,8 @@ export function clusterRemarks(cluster: LoggedCluster): string[] {
   const isUnsure = cluster.elections.some(({ cause, leader }) => cause === 'unknown' || leader === null);
   const missing = plural(
     absent.length,
-    `The log of ${listed(absent)} is missing. It may tell more.`,
-    `The logs of ${listed(absent)} are missing. They may tell more.`,
+    t`The log of ${listed(absent)} is missing. It may tell more.`,
+    t`The logs of ${listed(absent)} are missing. They may tell more.`,
   );
   return [
     ...cluster.remarks.map((remark) => remarkText(remark, nameOf)),
@@ -137,16 +139,20 @@ export function clusterRemarks(cluster: LoggedCluster): string[] {
   ];
 }
 
-export const CLUSTER_LIMITS =
-  'Causes are likely, not certain. Times are each member’s own. No rule of Raft was checked: logs don’t show enough for that.';
+export const CLUSTER_LIMITS = later`Causes are likely, not certain. Times are each member’s own. No rule of Raft was checked: logs don’t show enough for that.`;
 
 export const severalClustersText = (clusters: number): string =>
-  `These logs are of ${clusters} different clusters, which have no member in common. Each is shown by itself.`;
+  t`These logs are of ${clusters} different clusters, which have no member in common. Each is shown by itself.`;
 
 export function leftOutText({ file, problem }: ClusterReport['leftOut'][number]): string {
   return problem
     ? problemText(file, problem)
-    : `${file} was left out. It has no lines of etcd or hashicorp/raft about elections.`;
+    : t`${file} was left out. It has no lines of etcd or hashicorp/raft about elections.`;
+}
+
+function electionLine(election: LoggedElection, nameOf: Namer): string {
+  const what = withCommas(termText(election), election.time, outcomeText(election, nameOf));
+  return t`${what}: ${t(CAUSE_NAMES[election.cause])}`;
 }
 
 /** The elections as plain text, for the terminal and for a message to a colleague. The logs' own text is as it was. */
@@ -154,16 +160,16 @@ export function clusterLines(cluster: LoggedCluster): string[] {
   const nameOf = memberNamer(cluster);
   const named = cluster.members.map(({ id, name }) => (name === null ? id : `${name} (${id})`));
   return [
-    `Members: ${named.join(', ')}`,
+    t`Members: ${named.join(', ')}`,
     ...cluster.elections.flatMap((election) => [
       '',
-      `${[termText(election), election.time, outcomeText(election, nameOf)].filter(Boolean).join(', ')}: ${CAUSE_NAMES[election.cause]}`,
+      electionLine(election, nameOf),
       `  ${signText(election, nameOf)}`,
       ...election.evidence.map(({ file, line, text }) => `  ${file}:${line}: ${text.trim()}`),
     ]),
     '',
-    ...(cluster.elections.length > 1 ? [`In all: ${causesText(cluster)}.`] : []),
+    ...(cluster.elections.length > 1 ? [t`In all: ${causesText(cluster)}.`] : []),
     ...clusterRemarks(cluster),
-    CLUSTER_LIMITS,
+    t(CLUSTER_LIMITS),
   ];
 }

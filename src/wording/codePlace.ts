@@ -1,27 +1,29 @@
 // The lines of a recorded program, and what they did.
 import type { CodeDeed, CodePlace, CodePointer } from '../model/codePlace.ts';
+import { later, t } from '../translations/translate.ts';
 
 /** `raft/raft.go:12`, which editors and terminals take for a link. */
 export const fileAndLine = ({ file, line }: CodePlace): string => `${file}:${line}`;
 
-export const placeText = (place: CodePlace): string => `${fileAndLine(place)}${place.func && ` in ${place.func}`}`;
+export const placeText = (place: CodePlace): string =>
+  place.func ? t`${fileAndLine(place)} in ${place.func} [as line of a function]` : fileAndLine(place);
 
-const DEEDS: Readonly<Record<CodeDeed, (field: string | null) => string>> = {
-  set: (field) => `set ${field || 'its state'}`,
-  replied: (field) => (field ? `set ${field} in its reply` : 'replied'),
-  sent: () => 'sent the request',
-  applied: () => 'sent it on applyCh',
-  saved: () => 'saved its state',
-  proposed: () => 'returned from Start',
-  waits: () => 'waits here',
-  locked: () => 'took the lock',
-  failed: () => 'failed here',
-  called: () => 'made this call',
+const DEEDS: Readonly<Record<CodeDeed, (who: string, field: string | null) => string>> = {
+  set: (who, field) => (field ? t`${who} set ${field} [as what a line did]` : t`${who} set its state`),
+  replied: (who, field) => (field ? t`${who} set ${field} in its reply` : t`${who} replied [as what a line did]`),
+  sent: (who) => t`${who} sent the request`,
+  applied: (who) => t`${who} sent it on applyCh`,
+  saved: (who) => t`${who} saved its state`,
+  proposed: (who) => t`${who} returned from Start`,
+  waits: (who) => t`${who} waits here`,
+  locked: (who) => t`${who} took the lock`,
+  failed: (who) => t`${who} failed here`,
+  called: (who) => t`${who} made this call`,
 };
 
-export const deedText = ({ did, field, node }: CodePointer): string => `${node ?? 'a goroutine'} ${DEEDS[did](field)}`;
+export const deedText = ({ did, field, node }: CodePointer): string => DEEDS[did](node ?? t`a goroutine`, field);
 
 export const movedText = (line: number): string =>
-  `The file has changed since the recording. This is now line ${line}.`;
+  t`The file has changed since the recording. This is now line ${line}.`;
 
-export const CHANGED_LINE = 'This line has changed since the recording.';
+export const CHANGED_LINE = later`This line has changed since the recording.`;

@@ -1,6 +1,7 @@
 // What is wrong in a recording, in words. The texts are in the folder `findings`, by subject.
 import type { FindingFacts } from '../model/findingFacts.ts';
 import type { Finding } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { APPLY_TEXTS } from './findings/applies.ts';
 import { COMMIT_TEXTS } from './findings/commits.ts';
 import { ELECTION_TEXTS } from './findings/elections.ts';
@@ -26,7 +27,7 @@ const FINDINGS: Texts<FindingFacts> = {
 
 /** A few words: `Two leaders in one term`. */
 export function findingTitle(code: FindingFacts['code']): string {
-  return FINDINGS[code].title;
+  return t(FINDINGS[code].title);
 }
 
 export function findingDetail({ facts }: Pick<Finding, 'facts'>): string {

@@ -1,11 +1,12 @@
 // Why a MapReduce job can't start.
 import { JOB_LIMITS, type MissingInput } from '../model/mapreduce.ts';
+import { t } from '../translations/translate.ts';
 import { byCode } from './coded.ts';
 
 export const missingInputText = byCode<MissingInput>({
-  'not-loaded': ({ name }) => `The text ${name} hasn’t been loaded.`,
-  'too-large': ({ name, bytes }) => `The text ${name} has ${bytes} bytes and the limit is ${JOB_LIMITS.handed}.`,
+  'not-loaded': ({ name }) => t`The text ${name} hasn’t been loaded.`,
+  'too-large': ({ name, bytes }) => t`The text ${name} has ${bytes} bytes and the limit is ${JOB_LIMITS.handed}.`,
   'other-text': ({ name, digest, wanted }) =>
-    `This is a different text ${name}: its digest is ${digest} instead of ${wanted}.`,
-  'code-not-run': () => 'Its map and reduce functions haven’t run on this input yet, and only you can start them.',
+    t`This is a different text ${name}: its digest is ${digest} instead of ${wanted ?? '?'}.`,
+  'code-not-run': () => t`Its map and reduce functions haven’t run on this input yet, and only you can start them.`,
 });

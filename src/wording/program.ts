@@ -1,6 +1,7 @@
 // What the shell says about somebody's program that it runs as a cluster.
 import type { NodeId } from '../model/ids.ts';
 import type { Ending, Misconduct, Misfit, Trouble } from '../model/program.ts';
+import { t } from '../translations/translate.ts';
 
 const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
@@ -9,15 +10,15 @@ export function troubleText(trouble: Trouble): string {
     case 'misconduct':
       return misconductText(trouble.node, trouble.what, trouble.hasStarted);
     case 'trace-full':
-      return `The servers flood the network: after ${seconds(trouble.at)} s, their messages fill ${trouble.megabytes} MB. Send less, or choose a shorter --time-limit.`;
+      return t`The servers flood the network: after ${seconds(trouble.at)} s, their messages fill ${trouble.megabytes} MB. Send less, or choose a shorter --time-limit.`;
     case 'nothing-succeeded':
       return trouble.commonest === null
-        ? `None of ${trouble.operations} operations succeeded. Most got no answer in time.`
-        : `None of ${trouble.operations} operations succeeded. Most got the answer “${trouble.commonest.slice(0, 100)}”.`;
+        ? t`None of ${trouble.operations} operations succeeded. Most got no answer in time.`
+        : t`None of ${trouble.operations} operations succeeded. Most got the answer “${trouble.commonest.slice(0, 100)}”.`;
     case 'no-recovery':
-      return `All faults had ended, but for ${trouble.seconds} s no server carried out a ${trouble.request}.`;
+      return t`All faults had ended, but for ${trouble.seconds} s no server carried out a ${trouble.request}.`;
     case 'unmet':
-      return `What line ${trouble.line} of the scenario expects wasn’t true at ${seconds(trouble.at)} s.`;
+      return t`What line ${trouble.line} of the scenario expects wasn’t true at ${seconds(trouble.at)} s.`;
   }
 }
 
@@ -26,57 +27,57 @@ function misconductText(node: NodeId, what: Misconduct, hasStarted: boolean): st
     case 'ended':
       return endingText(node, what, hasStarted);
     case 'no-init-ok':
-      return `${node} didn’t answer “init” within ${what.seconds} s. It has to write “init_ok” as one line, and flush stdout.`;
+      return t`${node} didn’t answer “init” within ${what.seconds} s. It has to write “init_ok” as one line, and flush stdout.`;
     case 'no-idle':
-      return `${node} hangs: it didn’t write “idle” within ${what.seconds} s of real time. On virtual time, that ends the answer to every line.`;
+      return t`${node} hangs: it didn’t write “idle” within ${what.seconds} s of real time. On virtual time, that ends the answer to every line.`;
     case 'silent':
-      return `${node} hangs: it got ${what.requests} messages, and has written nothing for ${what.seconds} s.`;
+      return t`${node} hangs: it got ${what.requests} messages, and has written nothing for ${what.seconds} s.`;
     case 'stdin-closed':
-      return `${node} has closed stdin, but its process goes on. Look for an error that has ended its input loop.`;
+      return t`${node} has closed stdin, but its process goes on. Look for an error that has ended its input loop.`;
     case 'not-a-message':
-      return `${node} wrote a line to stdout that isn’t a message: “${what.line}”. A message is one line of JSON with “dest” and “body”. Print everything else to stderr.`;
+      return t`${node} wrote a line to stdout that isn’t a message: “${what.line}”. A message is one line of JSON with “dest” and “body”. Print everything else to stderr.`;
     case 'unknown-receiver':
       return /^(lin-kv|seq-kv|lww-kv|lin-tso)$/.test(what.receiver)
-        ? `${node} sent a message to Maelstrom’s service ${what.receiver}. There are no services here, because a Raft needs none.`
-        : `${node} sent a message to “${what.receiver.slice(0, 60)}”, which is neither a server nor a client.`;
+        ? t`${node} sent a message to Maelstrom’s service ${what.receiver}. There are no services here, because a Raft needs none.`
+        : t`${node} sent a message to “${what.receiver.slice(0, 60)}”, which is neither a server nor a client.`;
     case 'long-line':
-      return `${node} floods stdout: it wrote more than ${what.megabytes} MB without a line end.`;
+      return t`${node} floods stdout: it wrote more than ${what.megabytes} MB without a line end.`;
     case 'flood':
-      return `${node} floods the network: it sent more than ${what.messages} messages in one second. The last was “${what.type.slice(0, 60)}”.`;
+      return t`${node} floods the network: it sent more than ${what.messages} messages in one second. The last was “${what.type.slice(0, 60)}”.`;
   }
 }
 
 function endingText(node: NodeId, { status, signal, error }: Ending, hasStarted: boolean): string {
   if (error === 'ENOENT')
-    return 'The program wasn’t found. For a file in this folder, write ./ before its name. No shell reads the command, so each argument is a word of its own.';
+    return t`The program wasn’t found. For a file in this folder, write ./ before its name. No shell reads the command, so each argument is a word of its own.`;
   if (error === 'EACCES')
-    return 'The program may not be run. Allow that with chmod +x, or name its interpreter first, such as python3.';
-  if (error !== null) return `The program can’t be started (${error}).`;
-  if (signal !== null) return `${node} crashed: its process was ended by ${signal}.`;
+    return t`The program may not be run. Allow that with chmod +x, or name its interpreter first, such as python3.`;
+  if (error !== null) return t`The program can’t be started (${error}).`;
+  if (signal !== null) return t`${node} crashed: its process was ended by ${signal}.`;
   return hasStarted
-    ? `${node} crashed: its process ended with status ${status}.`
-    : `${node} ended with status ${status} before it answered “init”.`;
+    ? t`${node} crashed: its process ended with status ${String(status)}.`
+    : t`${node} ended with status ${String(status)} before it answered “init”.`;
 }
 
 export function misfitText({ code, word }: Misfit): string {
   switch (code) {
     case 'option':
-      return `“${word}” is an option of the built-in Raft. For another program, the setup can have nodes, clients, seed, latency, loss and duplicate.`;
+      return t`“${word}” is an option of the built-in Raft. For another program, the setup can have nodes, clients, seed, latency, loss and duplicate.`;
     case 'line':
-      return `“${word}” can’t be used with another program. Use commands, wait, await, expect, repeat, note and end.`;
+      return t`“${word}” can’t be used with another program. Use commands, wait, await, expect, repeat, note and end.`;
     case 'command':
-      return `This “${word}” works only with the built-in Raft. For another program, a scenario can change the network, crash, restart or pause servers, and send requests.`;
+      return t`This “${word}” works only with the built-in Raft. For another program, a scenario can change the network, crash, restart or pause servers, and send requests.`;
     case 'request':
-      return `Another program’s store doesn’t know “${word}”. Use get, put, or cas with a value.`;
+      return t`Another program’s store doesn’t know “${word}”. Use get, put, or cas with a value.`;
     case 'condition':
-      return 'This condition looks into a server, which works only with the built-in Raft. Use leader, answered, answer, linearizable or no violation.';
+      return t`This condition looks into a server, which works only with the built-in Raft. Use leader, answered, answer, linearizable or no violation.`;
     case 'selector':
-      return `“${word}” can’t be seen from outside another program. Name the servers, or use leader, followers, up, down, majority, minority or rest.`;
+      return t`“${word}” can’t be seen from outside another program. Name the servers, or use leader, followers, up, down, majority, minority or rest.`;
     case 'fault':
-      return `The fault “${word}” works only with the built-in Raft. Use crash, restart, pause, partition, heal or cut.`;
+      return t`The fault “${word}” works only with the built-in Raft. Use crash, restart, pause, partition, heal or cut.`;
     case 'client-link':
-      return `With another program, clients reach every server. Name only servers in “${word}”.`;
+      return t`With another program, clients reach every server. Name only servers in “${word}”.`;
     case 'by-hand':
-      return 'Commands given by hand belong to one run of the built-in Raft. Move them into the script, each with its time.';
+      return t`Commands given by hand belong to one run of the built-in Raft. Move them into the script, each with its time.`;
   }
 }

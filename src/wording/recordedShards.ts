@@ -3,24 +3,26 @@ import { configsOf, groupMachine, hasRunningMajority } from '../model/group.ts';
 import type { GroupId } from '../model/ids.ts';
 import { gidsOf } from '../model/shard.ts';
 import { clerksOf, type World } from '../model/world.ts';
+import { later, t } from '../translations/translate.ts';
 import { groupsTitle, shardsText } from './groupWords.ts';
-import { capital, count, listed, plural, sentences } from './richText.ts';
+import { count, listed, plural, sentences } from './richText.ts';
 import { groupsBehind, holdingsOf } from './shardSummary.ts';
 import type { Situation } from './situation.ts';
 
 /** What the looks of a shard mean in a recording: in the legend, and after the name of a group. */
 export const RECORDED_PHASES = {
-  serving: { short: 'its own', said: 'has it as its own' },
-  leaving: { short: 'no longer its own', said: 'still has it, but not as its own' },
-  arriving: { short: 'its own, still moving', said: 'owns it, and its move isn’t over' },
+  serving: { short: later`its own [as shard of a group]`, said: later`has it as its own` },
+  leaving: { short: later`no longer its own`, said: later`still has it, but not as its own` },
+  arriving: { short: later`its own, still moving`, said: later`owns it, and its move isn’t over` },
 } as const;
 
 export function recordedShardSituation(world: World): Situation {
   const config = configsOf(world).at(-1);
   const gids = (world.ghost.services?.groups ?? []).filter((gid) => groupMachine(world, gid)?.kind === 'shardKv');
-  const owners = (config ? gidsOf(config) : []).map(
-    (gid) => `group ${gid} owns ${count(config?.shards.filter((owner) => owner === gid).length ?? 0, 'shard')}`,
-  );
+  const owners = (config ? gidsOf(config) : []).map((gid, i) => {
+    const owned = count(config?.shards.filter((owner) => owner === gid).length ?? 0, 'shard');
+    return t`${i === 0 ? t`Group ${gid}` : t`group ${gid}`} owns ${owned} [as item of a list]`;
+  });
   const down = gids.filter((gid) => !hasRunningMajority(world, gid) && config?.shards.includes(gid));
   const behind = config ? groupsBehind(world, config).filter((gid) => gids.includes(gid) && follows(world, gid)) : [];
   const moving = gids.flatMap((gid) => holdingsOf(world, gid).filter(({ phase }) => phase === 'arriving'));
@@ -28,15 +30,17 @@ export function recordedShardSituation(world: World): Situation {
   const waiting = clerksOf(world).filter(({ pending }) => pending !== null).length;
   return {
     title:
-      !config || config.num === 0 ? 'No group has joined yet.' : `The controller is at configuration ${config.num}.`,
+      !config || config.num === 0 ? t`No group has joined yet.` : t`The controller is at configuration ${config.num}.`,
     detail: sentences(
       down.length > 0 &&
-        plural(down.length, `${groupsTitle(down)} has no majority.`, `${groupsTitle(down)} have no majority.`),
+        plural(down.length, t`${groupsTitle(down)} has no majority.`, t`${groupsTitle(down)} have no majority.`),
       behind.length > 0 &&
-        plural(behind.length, `${groupsTitle(behind)} is behind.`, `${groupsTitle(behind)} are behind.`),
-      shards.length > 0 && `The move of ${shardsText(shards)} isn’t over.`,
-      down.length + behind.length + shards.length === 0 && owners.length > 0 && `${capital(listed(owners))}.`,
-      waiting > 0 && plural(waiting, '1 client waits for an answer.', `${waiting} clients wait for an answer.`),
+        plural(behind.length, t`${groupsTitle(behind)} is behind.`, t`${groupsTitle(behind)} are behind.`),
+      shards.length > 0 && t`The move of ${shardsText(shards)} isn’t over.`,
+      down.length + behind.length + shards.length === 0 &&
+        owners.length > 0 &&
+        t`${listed(owners)}. [as list of the shards’ owners]`,
+      waiting > 0 && plural(waiting, t`1 client waits for an answer.`, t`${waiting} clients wait for an answer.`),
     ),
   };
 }

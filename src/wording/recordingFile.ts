@@ -2,117 +2,123 @@
 
 import type { FileProblem, Remark } from '../model/recording.ts';
 import { RECORDING_LIMITS, type RecordingLimit } from '../model/recordingLimits.ts';
+import { later, t } from '../translations/translate.ts';
 import { encodingText } from './encoding.ts';
-import { plural } from './richText.ts';
+import { plural, sentences } from './richText.ts';
+import { withCommas } from './withCommas.ts';
 
 const grouped = (number: number): string => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 
 const LIMIT_TEXTS: Readonly<Record<RecordingLimit, (most: number) => string>> = {
   text: (most) =>
-    `The file has more than ${grouped(most / 2 ** 20)} MB of text. Record fewer tests at once, and open that.`,
-  line: (most) => `This line or event has more than ${most / 2 ** 20} MB of text. Write one event per line.`,
-  runs: (most) => `The file has more than ${grouped(most)} runs. Divide it into several files.`,
-  servers: (most) => `The run has more than ${most} servers. Record one Raft group at a time.`,
-  groupedServers: (most) => `The run’s groups have more than ${grouped(most)} servers. Record a shorter test.`,
-  nesting: (most) => `A value is nested more than ${most} levels deep. Write it as a text, or leave it out.`,
-  entries: (most) => `A list has more than ${grouped(most)} entries. Record a shorter run.`,
+    t`The file has more than ${grouped(most / 2 ** 20)} MB of text. Record fewer tests at once, and open that.`,
+  line: (most) => t`This line or event has more than ${most / 2 ** 20} MB of text. Write one event per line.`,
+  runs: (most) => t`The file has more than ${grouped(most)} runs. Divide it into several files.`,
+  servers: (most) => t`The run has more than ${most} servers. Record one Raft group at a time.`,
+  groupedServers: (most) => t`The run’s groups have more than ${grouped(most)} servers. Record a shorter test.`,
+  nesting: (most) => t`A value is nested more than ${most} levels deep. Write it as a text, or leave it out.`,
+  entries: (most) => t`A list has more than ${grouped(most)} entries. Record a shorter run.`,
   undescribed: (most) =>
-    `A range names more than ${grouped(most)} entries that no “entry” line has described. Correct the range, or describe each entry before its first use.`,
+    t`A range names more than ${grouped(most)} entries that no “entry” line has described. Correct the range, or describe each entry before its first use.`,
 };
 
 /** `name`: the file's. */
 export function problemText(name: string, problem: FileProblem): string {
   switch (problem.code) {
     case 'empty':
-      return `${name} is empty.`;
+      return t`${name} is empty.`;
     case 'bad-gzip':
-      return `${name} is damaged: it can’t be unpacked. It may have been changed while it was copied. Copy it again as a binary file.`;
+      return t`${name} is damaged: it can’t be unpacked. It may have been changed while it was copied. Copy it again as a binary file.`;
     case 'no-servers':
-      return `${name} has no servers in it. The test may have ended before it started any, or the file is not complete. The labs of 2026 need the newest raft-trace.go. Record it again.`;
+      return t`${name} has no servers in it. The test may have ended before it started any, or the file is not complete. The labs of 2026 need the newest raft-trace.go. Record it again.`;
     case 'other-page':
-      return `${name} is a web page, but not the one that the labs’ tester writes when a test fails. That one is named in the test’s output, after “wrote visualization to”.`;
+      return t`${name} is a web page, but not the one that the labs’ tester writes when a test fails. That one is named in the test’s output, after “wrote visualization to”.`;
     case 'damaged-page':
-      return `${name}, line ${problem.line}: The tester’s data are cut off or have been changed. Copy the page again, as the tester wrote it.`;
+      return t`${name}, line ${problem.line}: The tester’s data are cut off or have been changed. Copy the page again, as the tester wrote it.`;
     case 'no-readable-event':
-      return `${name}, line ${problem.line}: This event can’t be read, and no other one names a server. An event has to be JSON, with straight double quotes, and have all fields of its kind.`;
+      return t`${name}, line ${problem.line}: This event can’t be read, and no other one names a server. An event has to be JSON, with straight double quotes, and have all fields of its kind.`;
     case 'newer-format':
-      return `${name} was written by a newer recorder (format ${problem.version}). Reload the page, or use a recorder of format ${problem.known}.`;
+      return t`${name} was written by a newer recorder (format ${problem.version}). Reload the page, or use a recorder of format ${problem.known}.`;
     case 'past-limit':
-      return `${name}, line ${problem.line}: ${LIMIT_TEXTS[problem.limit](RECORDING_LIMITS[problem.limit])}`;
+      return t`${name}, line ${problem.line}: ${LIMIT_TEXTS[problem.limit](RECORDING_LIMITS[problem.limit])}`;
     case 'encoding':
-      return `${name}, line ${problem.line}: ${encodingText(problem)}`;
+      return t`${name}, line ${problem.line}: ${encodingText(problem)}`;
     case 'unknown-format': {
       const { start } = problem;
       const begins =
         start === ''
-          ? 'It has no text in it.'
-          : `It begins with “${start.slice(0, 60)}${start.length > 60 ? '…' : ''}”.`;
-      return `${name} isn’t a recording that this page knows. ${begins} The page opens traces of the recorder, state traces of etcd’s Raft, the page that the labs’ tester writes when a test fails, RAFT-VIZ events, logs of etcd and hashicorp/raft that tell of elections, and lines that your program printed, each with a time and a server.`;
+          ? t`It has no text in it.`
+          : t`It begins with “${start.length > 60 ? `${start.slice(0, 60)}…` : start}”.`;
+      return sentences(
+        t`${name} isn’t a recording that this page knows.`,
+        begins,
+        t`The page opens traces of the recorder, state traces of etcd’s Raft, the page that the labs’ tester writes when a test fails, RAFT-VIZ events, logs of etcd and hashicorp/raft that tell of elections, and lines that your program printed, each with a time and a server.`,
+      );
     }
   }
 }
 
-export const CUT_FILE = 'The file was cut off, so the rest of the run is missing. Copy it again.';
+export const CUT_FILE = later`The file was cut off, so the rest of the run is missing. Copy it again.`;
 
 export function remarkText(remark: Remark): string {
   switch (remark.code) {
     case 'damaged-lines':
       return plural(
         remark.count,
-        `Line ${remark.line} couldn’t be read and wasn’t checked. It isn’t JSON, or a field is missing or wrong.`,
-        `${grouped(remark.count)} lines couldn’t be read and weren’t checked. The first is line ${remark.line}. They aren’t JSON, or a field is missing or wrong.`,
+        t`Line ${remark.line} couldn’t be read and wasn’t checked. It isn’t JSON, or a field is missing or wrong.`,
+        t`${grouped(remark.count)} lines couldn’t be read and weren’t checked. The first is line ${remark.line}. They aren’t JSON, or a field is missing or wrong.`,
       );
     case 'other-lines':
       return plural(
         remark.count,
-        `Line ${remark.line} is no known event, and was left out.`,
-        `${grouped(remark.count)} lines are no known events, and were left out. The first is line ${remark.line}.`,
+        t`Line ${remark.line} is no known event, and was left out.`,
+        t`${grouped(remark.count)} lines are no known events, and were left out. The first is line ${remark.line}.`,
       );
     case 'no-term':
       return plural(
         remark.count,
-        `The request in line ${remark.line} has no term that can be read. Write it as a number called “term”.`,
-        `${grouped(remark.count)} requests have no term that can be read. The first is in line ${remark.line}. Write it as a number called “term”.`,
+        t`The request in line ${remark.line} has no term that can be read. Write it as a number called “term”.`,
+        t`${grouped(remark.count)} requests have no term that can be read. The first is in line ${remark.line}. Write it as a number called “term”.`,
       );
     case 'other-calls':
       return plural(
         remark.count,
-        `The request in line ${remark.line} is none of Figure 2, and wasn’t checked.`,
-        `${grouped(remark.count)} requests are none of Figure 2, and weren’t checked. The first is in line ${remark.line}.`,
+        t`The request in line ${remark.line} is none of Figure 2, and wasn’t checked.`,
+        t`${grouped(remark.count)} requests are none of Figure 2, and weren’t checked. The first is in line ${remark.line}.`,
       );
     case 'other-events':
       return plural(
         remark.count,
-        `The event in line ${remark.line} is of an unknown kind. It’s shown as a note, and wasn’t checked.`,
-        `${grouped(remark.count)} events are of unknown kinds. They’re shown as notes, and weren’t checked. The first is in line ${remark.line}.`,
+        t`The event in line ${remark.line} is of an unknown kind. It’s shown as a note, and wasn’t checked.`,
+        t`${grouped(remark.count)} events are of unknown kinds. They’re shown as notes, and weren’t checked. The first is in line ${remark.line}.`,
       );
     case 'no-call':
       return plural(
         remark.count,
-        `Line ${remark.line} belongs to no “call” before it, and was left out.`,
-        `${grouped(remark.count)} lines belong to no “call” before them, and were left out. The first is line ${remark.line}.`,
+        t`Line ${remark.line} belongs to no “call” before it, and was left out.`,
+        t`${grouped(remark.count)} lines belong to no “call” before them, and were left out. The first is line ${remark.line}.`,
       );
     case 'cut-line':
-      return `The last event, in line ${remark.line}, is cut off and was left out.`;
+      return t`The last event, in line ${remark.line}, is cut off and was left out.`;
     case 'full':
-      return `The recording reached its maximum size in line ${remark.line}. The rest of the run wasn’t checked.`;
+      return t`The recording reached its maximum size in line ${remark.line}. The rest of the run wasn’t checked.`;
     case 'time-goes-back':
-      return `The time goes back in line ${remark.line}. The lines were checked in the order of the file. If you joined several files, sort their lines by time.`;
+      return t`The time goes back in line ${remark.line}. The lines were checked in the order of the file. If you joined several files, sort their lines by time.`;
     case 'implied-logs':
-      return 'The logs are implied by the messages: a leader has what it sends, and a follower what it has confirmed.';
+      return t`The logs are implied by the messages: a leader has what it sends, and a follower what it has confirmed.`;
     case 'empty-entries':
-      return 'The logs couldn’t be checked, because their entries are written as null. If an older raft-trace.go wrote the file, record it again.';
+      return t`The logs couldn’t be checked, because their entries are written as null. If an older raft-trace.go wrote the file, record it again.`;
     case 'counts-from-zero':
-      return 'The program counts its log from 0. Here the first entry is entry 1, as it is for the service.';
+      return t`The program counts its log from 0. Here the first entry is entry 1, as it is for the service.`;
     case 'time-unit':
-      return `The whole run takes only ${grouped(remark.us)} microseconds. If “t” is in milliseconds, multiply it by 1,000: its unit is the microsecond.`;
+      return t`The whole run takes only ${grouped(remark.us)} microseconds. If “t” is in milliseconds, multiply it by 1,000: its unit is the microsecond.`;
     case 'renamed':
-      return `The servers have other names here: ${remark.names.map(([name, id]) => `${name} is ${id}`).join(', ')}.`;
+      return t`The servers have other names here: ${withCommas(...remark.names.map(([name, id]) => t`${name} is ${id} [as its other name]`))}.`;
     case 'encoding':
-      return `Line ${remark.line}: ${encodingText(remark)}`;
+      return t`Line ${remark.line}: ${encodingText(remark)}`;
   }
 }
 
 export function internalErrorText(name: string, error: string): string {
-  return `${name} couldn’t be checked, because of a bug in this program. Please report it with the file: ${error}`;
+  return t`${name} couldn’t be checked, because of a bug in this program. Please report it with the file: ${error}`;
 }

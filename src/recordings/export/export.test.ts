@@ -3,6 +3,8 @@ import { PRESETS } from '../../content/presets/presets.ts';
 import { exportRun } from '../../engine/exportRun.ts';
 import { runTrial } from '../../engine/trial.ts';
 import { parse } from '../../language/parse.ts';
+import { entriesOf } from '../../translations/catalogue.ts';
+import { withTranslation } from '../../translations/translate.ts';
 import type { ExportFormat } from '../../wire/protocol.ts';
 import { infosOf } from '../import/examine.fixture.ts';
 import { open } from '../import/open.ts';
@@ -132,5 +134,35 @@ describe('a ShiViz log', () => {
       for (const [other, count] of Object.entries(told)) expect(count).toBeLessThanOrEqual(own[other] ?? 0);
     }
     expect(Object.keys(own).sort()).toEqual(['c1', 'n1', 'n2', 'n3']);
+  });
+});
+
+describe('in another language', () => {
+  const a = {
+    'leader, term {term}': 'Leader，任期 {term}',
+    'to {to}: {short}': '发给 {to}：{short}',
+    'group {gid}': '组 {gid}',
+  };
+  const inChinese = (text: string, format: ExportFormat, until: number) =>
+    withTranslation({ language: 'zh-Hans', texts: entriesOf([{ a }]), scenarios: new Map() }, () =>
+      exported(text, format, until),
+    );
+
+  it('a trace is the same, because programs read it', () => {
+    const sharded = PRESETS.find(({ text }) => text.includes('  groups 2'))?.text ?? '';
+    const trace = inChinese(sharded, 'trace', 20);
+    expect(trace).toMatch(/\(group \d+\)/);
+    expect(trace).toBe(exported(sharded, 'trace', 20));
+  });
+
+  it('a diagram is translated, but not Mermaid’s keywords', () => {
+    expect(inChinese(CRASH, 'mermaid', 50)).toMatch(/^ {2}Note over n\d: Leader，任期 1$/m);
+  });
+
+  it('a ShiViz log is translated, and keeps the form that its first line describes', () => {
+    const [form = '', , ...rest] = inChinese(CRASH, 'shiviz', 50).split('\n');
+    const body = rest.join('\n');
+    expect(body).toContain('\n发给 n');
+    expect([...body.matchAll(new RegExp(form, 'g'))].map(([whole]) => `${whole}\n`).join('')).toBe(body);
   });
 });

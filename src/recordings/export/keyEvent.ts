@@ -1,25 +1,26 @@
 // What happens at a server besides messages, in a few words for a diagram.
 import type { Event } from '../../model/event.ts';
 import type { NodeId } from '../../model/ids.ts';
+import { t } from '../../translations/translate.ts';
 import { opText } from '../../wording/op.ts';
 
 /** Null: nothing that belongs into a diagram. */
 export function keyEvent(event: Event): { readonly node: NodeId; readonly text: string } | null {
   switch (event.type) {
     case 'BecameCandidate':
-      return { node: event.node, text: `candidate, term ${event.term}` };
+      return { node: event.node, text: t`candidate, term ${event.term}` };
     case 'BecameLeader':
-      return { node: event.node, text: `leader, term ${event.term}` };
+      return { node: event.node, text: t`leader, term ${event.term}` };
     case 'BecameFollower':
-      return { node: event.node, text: `follower, term ${event.term}` };
+      return { node: event.node, text: t`follower, term ${event.term}` };
     case 'EntryProposed':
-      return { node: event.node, text: `entry ${event.entry.index}: ${opText(event.entry.op)}` };
+      return { node: event.node, text: t`entry ${event.entry.index}: ${opText(event.entry.op)}` };
     case 'CommitAdvanced':
       return { node: event.node, text: `commitIndex ${event.to}` };
     case 'NodeCrashed':
-      return { node: event.node, text: 'crashes' };
+      return { node: event.node, text: t`crashes [as note in a diagram]` };
     case 'NodeRestarted':
-      return { node: event.node, text: `restarts, term ${event.term}` };
+      return { node: event.node, text: t`restarts, term ${event.term}` };
     default:
       return null;
   }

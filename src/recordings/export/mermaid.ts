@@ -1,6 +1,7 @@
 // A run as a Mermaid sequence diagram, for notes and slides: https://mermaid.js.org/syntax/sequenceDiagram.html
 import type { Event } from '../../model/event.ts';
 import type { Node } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
 import { messageText } from '../../wording/message.ts';
 import { keyEvent } from './keyEvent.ts';
 import type { Exporter } from './run.ts';
@@ -20,7 +21,7 @@ export function mermaidExporter(nodes: readonly Node[]): Exporter {
     },
     text() {
       const head = ['sequenceDiagram', ...nodes.map(({ id }) => `  participant ${id}`)];
-      const leftOut = '  %% The diagram begins later, because Mermaid can’t draw longer ones.';
+      const leftOut = `  %% ${t`The diagram begins later, because Mermaid can’t draw longer ones.`}`;
       let room = MOST_TEXT - [...head, leftOut, ''].join('\n').length;
       const first = lines.findLastIndex((line) => {
         room -= line.length + 1;

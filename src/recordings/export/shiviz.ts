@@ -2,6 +2,7 @@
 import type { Event } from '../../model/event.ts';
 import type { MessageId, NodeId } from '../../model/ids.ts';
 import { messageId } from '../../model/message.ts';
+import { t } from '../../translations/translate.ts';
 import { messageText } from '../../wording/message.ts';
 import { keyEvent } from './keyEvent.ts';
 import type { Exporter } from './run.ts';
@@ -32,8 +33,8 @@ export function shivizExporter(): Exporter {
       const { from, to, message } = event.envelope;
       const id = messageId({ ...event.envelope, copy: 0 });
       const { short } = messageText(message);
-      if (event.type === 'MessageSent') sent.set(id, add(from, `to ${to}: ${short}`));
-      else add(to, `from ${from}: ${short}`, sent.get(id));
+      if (event.type === 'MessageSent') sent.set(id, add(from, t`to ${to}: ${short}`));
+      else add(to, t`from ${from}: ${short}`, sent.get(id));
       return;
     }
     const key = keyEvent(event);

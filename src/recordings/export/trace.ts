@@ -8,6 +8,7 @@ import { type Envelope, messageId } from '../../model/message.ts';
 import { isReply } from '../../model/messageTraits.ts';
 import { type Entry, isRaftMessage, type RaftMessage } from '../../model/raft.ts';
 import { linkRule, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { inEnglish } from '../../translations/translate.ts';
 import { groupName } from '../../wording/groupWords.ts';
 import { opText } from '../../wording/op.ts';
 import { violationSaid } from '../../wording/recordingRules.ts';
@@ -26,8 +27,14 @@ interface Open {
 
 const ROLES = { follower: 'Follower', candidate: 'Candidate', leader: 'Leader' } as const;
 
-/** Each Raft group is a run of its own in the file. */
+/** A trace is for programs, so it's the same in every language. */
 export function traceExporter(start: World, title: string): Exporter {
+  const { step, text } = inEnglish(() => groupsExporter(start, title));
+  return { step: (next) => inEnglish(() => step(next)), text: () => inEnglish(text) };
+}
+
+/** Each Raft group is a run of its own in the file. */
+function groupsExporter(start: World, title: string): Exporter {
   const groups = [...new Set(serversOf(start).map(({ group }) => group))];
   const titleOf = (group: GroupId) => (groups.length === 1 ? title : `${title} (${groupName(group)})`);
   const exporters = groups.map((group) => groupExporter(start, group, titleOf(group), MOST_TEXT / groups.length));

@@ -1,5 +1,6 @@
 // What a recording shows of the time before its test failed, in words.
 import type { ClueFacts } from '../../model/clueFacts.ts';
+import { t } from '../../translations/translate.ts';
 import { COST_CLUES } from './costs.ts';
 import { ELECTION_CLUES } from './elections.ts';
 import { REPLICATION_CLUES } from './replication.ts';
@@ -12,7 +13,7 @@ type Text = (facts: ClueFacts) => string;
 
 export function clueTitle(facts: ClueFacts): string {
   const { title } = CLUES[facts.code];
-  return typeof title === 'string' ? title : (title as Text)(facts);
+  return typeof title === 'function' ? (title as Text)(facts) : t(title);
 }
 
 export function clueDetail(facts: ClueFacts): string {

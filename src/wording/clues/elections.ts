@@ -1,136 +1,138 @@
 // Why there is no leader, or none that stays.
 import type { ElectionClue, LastEntry, VoteOutcome } from '../../model/clueFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { range, span } from '../amounts.ts';
-import { count, listed, plural, sentences } from '../richText.ts';
+import { count, listed, sentences } from '../richText.ts';
 import { type ClueTexts, often } from './table.ts';
 
-const OUTCOMES: Readonly<Record<VoteOutcome, string>> = {
-  granted: 'granted',
-  'older-log': 'refused for an older log',
-  voted: 'refused because the vote was given to another',
-  'old-term': 'refused for an old term',
-  unfounded: 'refused for no reason in Figure 2',
-  refused: 'refused although the vote was free, perhaps for the log',
-  unanswered: 'not answered',
+/** What came of `n` requests for a vote. */
+const OUTCOMES: Readonly<Record<VoteOutcome, (n: number) => string>> = {
+  granted: (n) => t`${n} granted [as requests for votes]`,
+  'older-log': (n) => t`${n} refused for an older log`,
+  voted: (n) => t`${n} refused because the vote was given to another`,
+  'old-term': (n) => t`${n} refused for an old term`,
+  unfounded: (n) => t`${n} refused for no reason in Figure 2`,
+  refused: (n) => t`${n} refused although the vote was free, perhaps for the log`,
+  unanswered: (n) => t`${n} not answered [as requests for votes]`,
 };
 
-const logText = ({ term, index }: LastEntry) => (index === 0 ? 'empty' : `term ${term}, index ${index}`);
+const logText = ({ term, index }: LastEntry) => (index === 0 ? t`empty [as log]` : t`term ${term}, index ${index}`);
 
 export const ELECTION_CLUES: ClueTexts<ElectionClue> = {
   'no-election': {
-    title: 'Nobody starts an election',
+    title: later`Nobody starts an election`,
     detail: ({ servers, span: time, candidate, oldLeader }) =>
       sentences(
-        `${listed(servers)} can reach each other and have no leader, but none of them asked for votes for ${span(time)}.`,
+        t`${listed(servers)} can reach each other and have no leader, but none of them asked for votes for ${span(time)}.`,
         oldLeader &&
-          `${oldLeader} kept sending AppendEntries of an old term. Check that those don’t restart the election timer.`,
+          t`${oldLeader} kept sending AppendEntries of an old term. Check that those don’t restart the election timer.`,
         candidate &&
-          `${candidate} is still a candidate. A candidate whose timer runs out has to start a new election (§5.2).`,
-        !oldLeader && !candidate && 'Check that the election timer still runs, and what restarts it (§5.2).',
+          t`${candidate} is still a candidate. A candidate whose timer runs out has to start a new election (§5.2).`,
+        !oldLeader && !candidate && t`Check that the election timer still runs, and what restarts it (§5.2).`,
       ),
   },
   'votes-refused': {
-    title: 'Votes are refused without a reason',
+    title: later`Votes are refused without a reason`,
     detail: ({ node, candidate, times, own, theirs }) =>
-      `${node} refused ${candidate} its vote ${count(times, 'time')}, although it had given it to nobody else, and ${candidate}’s log (${logText(theirs)}) was at least as up to date as its own (${logText(own)}). Check that a new term clears votedFor, and that logs are compared by their last term first (§5.4.1).`,
+      t`${node} refused ${candidate} its vote ${count(times, 'time')}, although it had given it to nobody else, and ${candidate}’s log (${logText(theirs)}) was at least as up to date as its own (${logText(own)}). Check that a new term clears votedFor, and that logs are compared by their last term first (§5.4.1).`,
   },
   'only-losers-stand': {
-    title: 'The servers that could win never stand',
+    title: later`The servers that could win never stand`,
     detail: ({ able, candidates, elections, span: time }) =>
       sentences(
-        `In ${span(time)} there were ${elections} elections, all begun by ${listed(candidates)} with a log too old to win.`,
-        plural(able.length, `${able[0]} could win, but never stood.`, `${listed(able)} could win, but never stood.`),
-        'Check that a refused RequestVote doesn’t restart the election timer, not even one with a higher term (Figure 2).',
+        t`In ${span(time)} there were ${elections} elections, all begun by ${listed(candidates)} with a log too old to win.`,
+        t`${listed(able)} could win, but never stood.`,
+        t`Check that a refused RequestVote doesn’t restart the election timer, not even one with a higher term (Figure 2).`,
       ),
   },
   'split-votes': {
-    title: 'The votes are split again and again',
+    title: later`The votes are split again and again`,
     detail: ({ terms, of, apart, timeouts }) =>
-      `In ${terms} of ${of} terms, several servers stood within about ${span(Math.max(1, apart))} of each other and voted for themselves. They stood again after ${range(timeouts)}. Check that each server draws a new random timeout for each election (§5.2).`,
+      t`In ${terms} of ${of} terms, several servers stood within about ${span(Math.max(1, apart))} of each other and voted for themselves. They stood again after ${range(timeouts)}. Check that each server draws a new random timeout for each election (§5.2).`,
   },
   'votes-asked-in-turn': {
-    title: 'Votes are asked for one after the other',
+    title: later`Votes are asked for one after the other`,
     detail: ({ node, absent, unasked, times }) =>
       sentences(
-        `${node} asked ${absent}, which it can’t reach, and meanwhile didn’t ask ${unasked}.`,
+        t`${node} asked ${absent}, which it can’t reach, and meanwhile didn’t ask ${unasked}.`,
         often(times),
-        'A call to a disconnected server can take seconds to fail. Send each RequestVote in a goroutine of its own (§5.2).',
+        t`A call to a disconnected server can take seconds to fail. Send each RequestVote in a goroutine of its own (§5.2).`,
       ),
   },
   'votes-not-counted': {
-    title: 'A majority of votes makes no leader',
+    title: later`A majority of votes makes no leader`,
     detail: ({ node, term, votes, voters, times }) =>
       sentences(
-        `${node} had ${votes} of ${voters} votes in term ${term}, and didn’t become the leader.`,
+        t`${node} had ${votes} of ${voters} votes in term ${term}, and didn’t become the leader.`,
         often(times),
-        'Check that its own vote counts, and that it doesn’t wait for the other replies (§5.2).',
+        t`Check that its own vote counts, and that it doesn’t wait for the other replies (§5.2).`,
       ),
   },
   'votes-too-late': {
-    title: 'Candidates give up before the votes arrive',
+    title: later`Candidates give up before the votes arrive`,
     detail: ({ node, timeout, delay, times }) =>
       sentences(
-        `${node} began its next election after ${span(timeout)}, but the votes that would have elected it took ${span(delay)}.`,
+        t`${node} began its next election after ${span(timeout)}, but the votes that would have elected it took ${span(delay)}.`,
         often(times),
-        'The election timeout has to be much longer than a round trip (§5.6).',
+        t`The election timeout has to be much longer than a round trip (§5.6).`,
       ),
   },
   'elections-fail': {
-    title: 'Elections without a winner',
+    title: later`Elections without a winner`,
     detail: ({ elections, span: time, outcomes }) =>
       sentences(
-        `In the last ${span(time)}, ${count(elections, 'election')} made no leader.`,
+        t`In the last ${span(time)}, ${count(elections, 'election')} made no leader.`,
         outcomes.length > 0 &&
-          `The requests to connected servers: ${listed(outcomes.map(([outcome, n]) => `${n} ${OUTCOMES[outcome]}`))}.`,
+          t`The requests to connected servers: ${listed(outcomes.map(([outcome, n]) => OUTCOMES[outcome](n)))}.`,
       ),
   },
   'heartbeats-too-rare': {
-    title: 'Heartbeats are too rare for the election timeout',
+    title: later`Heartbeats are too rare for the election timeout`,
     detail: ({ node, follower, gap, isFirst, times }) =>
       sentences(
         isFirst
-          ? `${node} sent ${follower} nothing for ${span(gap)} after its election, and ${follower} stood against it.`
-          : `The leader ${node} sent ${follower} nothing for ${span(gap)}, and ${follower} stood against it.`,
+          ? t`${node} sent ${follower} nothing for ${span(gap)} after its election, and ${follower} stood against it.`
+          : t`The leader ${node} sent ${follower} nothing for ${span(gap)}, and ${follower} stood against it.`,
         often(times),
-        'A leader has to send heartbeats at once, and then several times per election timeout (§5.2, §5.6).',
+        t`A leader has to send heartbeats at once, and then several times per election timeout (§5.2, §5.6).`,
       ),
   },
   'timer-not-reset': {
-    title: 'A follower stands although it hears the leader',
+    title: later`A follower stands although it hears the leader`,
     detail: ({ node, leader, after, wasRefused, times }) =>
       sentences(
-        `${node} stood against ${leader} only ${span(after)} after it had got an AppendEntries from it.`,
+        t`${node} stood against ${leader} only ${span(after)} after it had got an AppendEntries from it.`,
         often(times),
         wasRefused
-          ? 'It had refused that one for its log. Check that such a request restarts the election timer too (Figure 2).'
-          : 'Check that each AppendEntries of the leader restarts the election timer, and that the timeout is long enough (§5.2).',
+          ? t`It had refused that one for its log. Check that such a request restarts the election timer too (Figure 2).`
+          : t`Check that each AppendEntries of the leader restarts the election timer, and that the timeout is long enough (§5.2).`,
       ),
   },
   'leader-gives-up': {
-    title: 'A leader steps down without a newer term',
+    title: later`A leader steps down without a newer term`,
     detail: ({ node, term, after, times }) =>
       sentences(
-        `${node} stopped leading term ${term} after ${span(after)}, and stayed in that term.`,
+        t`${node} stopped leading term ${term} after ${span(after)}, and stayed in that term.`,
         often(times),
-        'In Figure 2, only a higher term makes a leader a follower.',
+        t`In Figure 2, only a higher term makes a leader a follower.`,
       ),
   },
   'leaders-change': {
-    title: 'No leader stays',
+    title: later`No leader stays`,
     detail: ({ leaders, span: time, disrupter, times, lost, sent }) =>
       sentences(
-        `In ${span(time)}, ${count(leaders, 'leader')} lost office to an election of a connected server. ${disrupter} began ${times} of these elections.`,
-        lost > 0 && `The network lost ${lost} of the leaders’ ${count(sent, 'request')}.`,
+        t`In ${span(time)}, ${count(leaders, 'leader')} lost office to an election of a connected server. ${disrupter} began ${times} of these elections.`,
+        lost > 0 && t`The network lost ${lost} of the leaders’ ${count(sent, 'request')}.`,
       ),
   },
   'first-heartbeat-late': {
-    title: 'A new leader doesn’t announce itself',
+    title: later`A new leader doesn’t announce itself`,
     detail: ({ node, term, after }) =>
-      `${node} sent nothing for ${span(after)} after it had won term ${term}. A new leader has to send heartbeats at once (Figure 2).`,
+      t`${node} sent nothing for ${span(after)} after it had won term ${term}. A new leader has to send heartbeats at once (Figure 2).`,
   },
   'leader-denies': {
-    title: 'The leader doesn’t say that it leads',
+    title: later`The leader doesn’t say that it leads`,
     detail: ({ node, term, span: time }) =>
-      `${node} has led term ${term} for ${span(time)} or more, but told the test that it doesn’t lead. Check what GetState returns.`,
+      t`${node} has led term ${term} for ${span(time)} or more, but told the test that it doesn’t lead. Check what GetState returns.`,
   },
 };

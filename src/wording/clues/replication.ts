@@ -1,122 +1,127 @@
 // Why an entry isn't copied, committed or applied.
 import type { ReplicationClue } from '../../model/clueFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { span } from '../amounts.ts';
 import { count, listed, plural, sentences } from '../richText.ts';
 import type { ClueTexts } from './table.ts';
 
 export const REPLICATION_CLUES: ClueTexts<ReplicationClue> = {
   'waits-for-lost-rpc': {
-    title: 'The leader waits for a reply that doesn’t come',
+    title: later`The leader waits for a reply that doesn’t come`,
     detail: ({ node, follower, absent, gap, usual }) =>
       sentences(
-        `${node} sent ${follower} nothing for ${span(gap)}, while its last request to ${absent} had no reply.`,
-        usual !== null && `Otherwise it sends about every ${span(usual)}.`,
-        'A lost call can take seconds to return. Send each heartbeat in a goroutine of its own, without waiting for earlier ones.',
+        t`${node} sent ${follower} nothing for ${span(gap)}, while its last request to ${absent} had no reply.`,
+        usual !== null && t`Otherwise it sends about every ${span(usual)}.`,
+        t`A lost call can take seconds to return. Send each heartbeat in a goroutine of its own, without waiting for earlier ones.`,
       ),
   },
   'sends-nothing': {
-    title: 'The leader has stopped sending to a follower',
+    title: later`The leader has stopped sending to a follower`,
     detail: ({ node, follower, gap }) =>
-      `${node} sent ${follower} nothing for ${span(gap)}, although it led and could reach it. Check what ends or skips the sending to one follower (§5.2).`,
+      t`${node} sent ${follower} nothing for ${span(gap)}, although it led and could reach it. Check what ends or skips the sending to one follower (§5.2).`,
   },
   'asks-the-same': {
-    title: 'The leader asks for the same place for ever',
+    title: later`The leader asks for the same place for ever`,
     detail: ({ node, follower, prevLogIndex, times, conflictIndex }) =>
       sentences(
-        `${follower} refused ${times} requests in a row with prevLogIndex ${prevLogIndex}, and ${node} didn’t go further back.`,
+        t`${follower} refused ${times} requests in a row with prevLogIndex ${prevLogIndex}, and ${node} didn’t go further back.`,
         conflictIndex !== null &&
-          `The refusals name index ${conflictIndex}: check whether that fits ${follower}’s log.`,
-        'After a refusal, nextIndex has to go back (§5.3).',
+          t`The refusals name index ${conflictIndex}: check whether that fits ${follower}’s log.`,
+        t`After a refusal, nextIndex has to go back (§5.3).`,
       ),
   },
   'backs-up-slowly': {
-    title: 'The leader backs up one entry at a time',
+    title: later`The leader backs up one entry at a time`,
     detail: ({ node, follower, from, to, rounds, span: time }) =>
-      `It took ${rounds} refusals by ${follower} and ${span(time)} to get from prevLogIndex ${from} to ${to}, and ${follower} still hadn’t caught up with ${node}. Let a refusal tell the leader where the conflicting term begins, or where the log ends (end of §5.3).`,
+      t`It took ${rounds} refusals by ${follower} and ${span(time)} to get from prevLogIndex ${from} to ${to}, and ${follower} still hadn’t caught up with ${node}. Let a refusal tell the leader where the conflicting term begins, or where the log ends (end of §5.3).`,
   },
   'catches-up-slowly': {
-    title: 'The leader sends too few entries at a time',
+    title: later`The leader sends too few entries at a time`,
     detail: ({ node, follower, from, to, end, most, span: time }) =>
-      `${node} sent ${follower} at most ${count(most, 'entry', 'entries')} per request. In ${span(time)}, that got it from index ${from} to ${to}, of ${end}. Send all entries from nextIndex on (Figure 2).`,
+      t`${node} sent ${follower} at most ${count(most, 'entry', 'entries')} per request. In ${span(time)}, that got it from index ${from} to ${to}, of ${end}. Send all entries from nextIndex on (Figure 2).`,
   },
   'needs-snapshot': {
-    title: 'A follower needs a snapshot and gets none',
+    title: later`A follower needs a snapshot and gets none`,
     detail: ({ node, follower, end, base, times }) =>
-      `${follower}’s log ends at ${end}, and ${node} has only the entries after ${base}. It sent ${times} AppendEntries, which were all refused. Only InstallSnapshot can close that gap (§7).`,
+      t`${follower}’s log ends at ${end}, and ${node} has only the entries after ${base}. It sent ${times} AppendEntries, which were all refused. Only InstallSnapshot can close that gap (§7).`,
   },
   'snapshot-sent-again': {
-    title: 'The same snapshot is sent again and again',
+    title: later`The same snapshot is sent again and again`,
     detail: ({ node, follower, index, times, isTaken }) =>
       sentences(
-        `${node} sent ${follower} its snapshot up to index ${index}, and got a reply, ${times} times.`,
+        t`${node} sent ${follower} its snapshot up to index ${index}, and got a reply, ${times} times.`,
         isTaken
-          ? `${follower} has it. Check that the reply moves nextIndex and matchIndex past the snapshot (§7).`
-          : `${follower}’s log still doesn’t begin there. Check why it ignores the snapshot (Figure 13).`,
+          ? t`${follower} has it. Check that the reply moves nextIndex and matchIndex past the snapshot (§7).`
+          : t`${follower}’s log still doesn’t begin there. Check why it ignores the snapshot (Figure 13).`,
       ),
   },
   'entries-not-sent': {
-    title: 'The leader doesn’t send an entry',
+    title: later`The leader doesn’t send an entry`,
     detail: ({ node, follower, index, requests, span: time }) =>
-      `${follower} lacks ${node}’s entry ${index}. None of ${count(requests, 'request')} in ${span(time)} carried it, and ${follower} accepted them. Check that every heartbeat checks prevLogIndex, and carries the entries from nextIndex on (§5.3).`,
+      t`${follower} lacks ${node}’s entry ${index}. None of ${count(requests, 'request')} in ${span(time)} carried it, and ${follower} accepted them. Check that every heartbeat checks prevLogIndex, and carries the entries from nextIndex on (§5.3).`,
   },
   'entries-not-kept': {
-    title: 'A follower accepts an entry and doesn’t have it',
+    title: later`A follower accepts an entry and doesn’t have it`,
     detail: ({ node, follower, index, times }) =>
-      `${follower} accepted ${count(times, 'request')} with ${node}’s entry ${index}, but its log doesn’t have that entry. Check how it adds entries to its log (§5.3).`,
+      t`${follower} accepted ${count(times, 'request')} with ${node}’s entry ${index}, but its log doesn’t have that entry. Check how it adds entries to its log (§5.3).`,
   },
   'follower-behind': {
-    title: 'A follower doesn’t catch up',
+    title: later`A follower doesn’t catch up`,
     detail: ({ node, follower, index, span: time, requests, refused, unanswered }) =>
-      `${follower} hasn’t confirmed ${node}’s entry ${index} in ${span(time)}. Of ${count(requests, 'request')} to it, ${refused} were refused, and the leader got no reply to ${unanswered}.`,
+      t`${follower} hasn’t confirmed ${node}’s entry ${index} in ${span(time)}. Of ${count(requests, 'request')} to it, ${refused} were refused, and the leader got no reply to ${unanswered}.`,
   },
   'not-committed': {
-    title: 'A majority has an entry, and it isn’t committed',
+    title: later`A majority has an entry, and it isn’t committed`,
     detail: ({ node, index, commitIndex, holders, counted, span: time }) =>
       sentences(
-        `The leader ${node} has known for ${span(time)} that ${listed(holders)} have entry ${index} of its own term, but its commitIndex stays at ${commitIndex}.`,
+        t`The leader ${node} has known for ${span(time)} that ${listed(holders)} have entry ${index} of its own term, but its commitIndex stays at ${commitIndex}.`,
         counted !== null && counted.length < holders.length
-          ? `By its matchIndex, only ${listed(counted)} ${plural(counted.length, 'has', 'have')} it. Check how a reply sets matchIndex (Figure 2).`
-          : 'Check how it counts a majority, itself included, and when it does so (Figure 2).',
+          ? plural(
+              counted.length,
+              t`By its matchIndex, only ${listed(counted)} has it. Check how a reply sets matchIndex (Figure 2).`,
+              t`By its matchIndex, only ${listed(counted)} have it. Check how a reply sets matchIndex (Figure 2).`,
+            )
+          : t`Check how it counts a majority, itself included, and when it does so (Figure 2).`,
       ),
   },
   'no-entry-of-own-term': {
-    title: 'The leader has no entry of its own term',
+    title: later`The leader has no entry of its own term`,
     detail: ({ node, term, from, to, span: time }) =>
       sentences(
         from === to
-          ? `A majority has had entry ${to} for ${span(time)}, but it’s from an older term.`
-          : `A majority has had entries ${from} to ${to} for ${span(time)}, but they are from older terms.`,
-        `${node} may commit them only with an entry of its term ${term} (§5.4.2), and nobody gives it one. Let the service start an empty command when the term has none (§8).`,
+          ? t`A majority has had entry ${to} for ${span(time)}, but it’s from an older term.`
+          : t`A majority has had entries ${from} to ${to} for ${span(time)}, but they are from older terms.`,
+        t`${node} may commit them only with an entry of its term ${term} (§5.4.2), and nobody gives it one. Let the service start an empty command when the term has none (§8).`,
       ),
   },
   'commit-not-passed-on': {
-    title: 'A follower doesn’t learn what is committed',
+    title: later`A follower doesn’t learn what is committed`,
     detail: ({ node, follower, index, own, leaderCommit, span: time }) =>
       sentences(
-        `${node} has committed entry ${index}, and ${follower} has it. But for ${span(time)}, ${follower}’s commitIndex has stayed at ${own}.`,
+        t`${node} has committed entry ${index}, and ${follower} has it. But for ${span(time)}, ${follower}’s commitIndex has stayed at ${own}.`,
         leaderCommit < index
-          ? `The last AppendEntries that it accepted had leaderCommit ${leaderCommit}. Check what the leader puts there (Figure 2).`
-          : `It accepted an AppendEntries with leaderCommit ${leaderCommit}. Check that it takes that over, also from a heartbeat (Figure 2).`,
+          ? t`The last AppendEntries that it accepted had leaderCommit ${leaderCommit}. Check what the leader puts there (Figure 2).`
+          : t`It accepted an AppendEntries with leaderCommit ${leaderCommit}. Check that it takes that over, also from a heartbeat (Figure 2).`,
       ),
   },
   'not-applied': {
-    title: 'Committed entries aren’t applied',
+    title: later`Committed entries aren’t applied`,
     detail: ({ node, applied, commitIndex, span: time }) =>
       sentences(
         applied === 0
-          ? `${node} has committed up to index ${commitIndex}, but its service has got nothing for ${span(time)}.`
-          : `${node} has committed up to index ${commitIndex}, but for ${span(time)} its service has got nothing after index ${applied}.`,
-        'Check that every change of commitIndex wakes the applier, and that somebody reads applyCh.',
+          ? t`${node} has committed up to index ${commitIndex}, but its service has got nothing for ${span(time)}.`
+          : t`${node} has committed up to index ${commitIndex}, but for ${span(time)} its service has got nothing after index ${applied}.`,
+        t`Check that every change of commitIndex wakes the applier, and that somebody reads applyCh.`,
       ),
   },
   'start-not-accepted': {
-    title: 'The leader accepts no command',
+    title: later`The leader accepts no command`,
     detail: ({ node, term, span: time }) =>
-      `${node} leads term ${term}, but in ${span(time)} no call of its Start returned true.`,
+      t`${node} leads term ${term}, but in ${span(time)} no call of its Start returned true.`,
   },
   'own-entry': {
-    title: 'The leader adds an entry of its own',
+    title: later`The leader adds an entry of its own`,
     detail: ({ node, term, index }) =>
-      `${node} put an empty entry at index ${index} when it won term ${term}. The paper does so too (§8), but the labs’ tests expect their commands at 1, 2, 3 and so on, without gaps.`,
+      t`${node} put an empty entry at index ${index} when it won term ${term}. The paper does so too (§8), but the labs’ tests expect their commands at 1, 2, 3 and so on, without gaps.`,
   },
 };

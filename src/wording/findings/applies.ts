@@ -2,88 +2,89 @@
 import type { ApplyFacts } from '../../model/findingFacts.ts';
 import type { LogIndex } from '../../model/ids.ts';
 import { majority } from '../../model/quorum.ts';
+import { later, t } from '../../translations/translate.ts';
 import { listed, sentences } from '../richText.ts';
 import { seconds, type Texts } from './texts.ts';
 
 export const APPLY_TEXTS: Texts<ApplyFacts> = {
   'two-commands-applied': {
-    title: 'Two commands applied at one index',
+    title: later`Two commands applied at one index`,
     detail: ({ node, index, logIndex, value, first }) =>
       sentences(
-        `${node} applied ${value} at index ${index}, where ${first.by} had applied ${first.value} at ${seconds(first.at)}. All servers must apply the same commands (§5.4.3).`,
+        t`${node} applied ${value} at index ${index}, where ${first.by} had applied ${first.value} at ${seconds(first.at)}. All servers must apply the same commands (§5.4.3).`,
         otherNumber(index, logIndex),
       ),
   },
   'two-commands-committed': {
-    title: 'Two commands committed at one index',
+    title: later`Two commands committed at one index`,
     detail: ({ node, index, value, first }) =>
-      `${node} committed ${value} at index ${index}, where ${first.by} had committed ${first.value} at ${seconds(first.at)}. All servers must commit the same commands (§5.4.3).`,
+      t`${node} committed ${value} at index ${index}, where ${first.by} had committed ${first.value} at ${seconds(first.at)}. All servers must commit the same commands (§5.4.3).`,
   },
   'applied-out-of-order': {
-    title: 'Applied out of order',
+    title: later`Applied out of order`,
     detail: ({ node, index, logIndex, expected, isSnapshotOwed }) =>
       sentences(
-        `${node} applied index ${index}, but ${expected} was next.`,
+        t`${node} applied index ${index}, but ${expected} was next.`,
         otherNumber(index, logIndex),
         isSnapshotOwed
-          ? 'A snapshot from the leader had replaced the entries in between, but the service hadn’t got it yet (§7).'
-          : 'Entries must be applied one by one, in order (§5.3).',
+          ? t`A snapshot from the leader had replaced the entries in between, but the service hadn’t got it yet (§7).`
+          : t`Entries must be applied one by one, in order (§5.3).`,
       ),
   },
   'applied-again': {
-    title: 'Entry applied again',
+    title: later`Entry applied again`,
     detail: ({ node, index, last }) =>
-      `${node} applied index ${index}, although it had already applied up to ${last}. Each entry is applied once, so lastApplied must never go down, and only one goroutine may apply (§5.3, Figure 2).`,
+      t`${node} applied index ${index}, although it had already applied up to ${last}. Each entry is applied once, so lastApplied must never go down, and only one goroutine may apply (§5.3, Figure 2).`,
   },
   'applied-before-commit': {
-    title: 'Applied before it was committed',
+    title: later`Applied before it was committed`,
     detail: ({ node, index, holders, voters }) =>
-      `${node} applied entry ${index} when only ${listed(holders)} had it. It isn’t committed until ${majority(voters)} of ${voters} servers have it (§5.3).`,
+      t`${node} applied entry ${index} when only ${listed(holders)} had it. It isn’t committed until ${majority(voters)} of ${voters} servers have it (§5.3).`,
   },
   'applied-at-other-index': {
-    title: 'Applied with the wrong index',
+    title: later`Applied with the wrong index`,
     detail: ({ node, index, logIndex, value }) =>
-      `${node} applied ${value} as index ${index}. It is entry ${logIndex} of the log, as Start had said (§5.3).`,
+      t`${node} applied ${value} as index ${index}. It is entry ${logIndex} of the log, as Start had said (§5.3).`,
   },
   'applied-behind-snapshot': {
-    title: 'Entry applied after a snapshot that contains it',
+    title: later`Entry applied after a snapshot that contains it`,
     detail: ({ node, index, snapshot }) =>
-      `The service of ${node} had a snapshot up to index ${snapshot}, and was then given index ${index}. After a snapshot, the service has to get index ${snapshot + 1} next (§7).`,
+      t`The service of ${node} had a snapshot up to index ${snapshot}, and was then given index ${index}. After a snapshot, the service has to get index ${snapshot + 1} next (§7).`,
   },
   'old-snapshot-applied': {
-    title: 'Service given an older snapshot',
+    title: later`Service given an older snapshot`,
     detail: ({ node, index, last }) =>
-      `${node} gave its service a snapshot up to index ${index}, although the service already had everything up to ${last}. A snapshot may only move the service forward (§7).`,
+      t`${node} gave its service a snapshot up to index ${index}, although the service already had everything up to ${last}. A snapshot may only move the service forward (§7).`,
   },
   'applier-behind-snapshot': {
-    title: 'lastApplied lies before the log',
+    title: later`lastApplied lies before the log`,
     detail: ({ node, lastApplied, snapshot, isRestart }) =>
       sentences(
         isRestart
-          ? `${node} restarted with a snapshot up to index ${snapshot}, but with lastApplied ${lastApplied}.`
-          : `${node} installed a snapshot up to index ${snapshot}, but left lastApplied at ${lastApplied}.`,
-        'The next entry to apply is no longer in its log, and the program has panicked (§7).',
+          ? t`${node} restarted with a snapshot up to index ${snapshot}, but with lastApplied ${lastApplied}.`
+          : t`${node} installed a snapshot up to index ${snapshot}, but left lastApplied at ${lastApplied}.`,
+        t`The next entry to apply is no longer in its log, and the program has panicked (§7).`,
       ),
   },
   'start-index-taken': {
-    title: 'Start returned one index twice',
+    title: later`Start returned one index twice`,
     detail: ({ node, term, index, value, first }) =>
-      `In term ${term}, ${node} returned index ${index} for ${first}, and again for ${value}. Start has to append the entry and return its index without unlocking in between (§5.3).`,
+      t`In term ${term}, ${node} returned index ${index} for ${first}, and again for ${value}. Start has to append the entry and return its index without unlocking in between (§5.3).`,
   },
   'start-index-wrong': {
-    title: 'Start returned the wrong index',
+    title: later`Start returned the wrong index`,
     detail: ({ node, index, logIndex, value }) =>
-      `${node} returned index ${index} for ${value}, which is stored and applied at index ${logIndex}. The service waits for it at the wrong index (§5.3).`,
+      t`${node} returned index ${index} for ${value}, which is stored and applied at index ${logIndex}. The service waits for it at the wrong index (§5.3).`,
   },
   'not-linearizable': {
-    title: 'The history is not linearizable',
+    title: later`The history is not linearizable`,
     detail: ({ operation }) =>
-      `The tester found no order of the clients’ operations that explains all answers. The first one that doesn’t fit is ${operation} (§8).`,
+      t`The tester found no order of the clients’ operations that explains all answers. The first one that doesn’t fit is ${operation} (§8).`,
   },
 };
 
 function otherNumber(index: LogIndex, logIndex: LogIndex): string | null {
   return logIndex === index
     ? null
-    : `The log also has entries that the service never gets, so there this is entry ${logIndex}.`;
+    : t`The log also has entries that the service never gets, so there this is entry ${logIndex}.`;
 }

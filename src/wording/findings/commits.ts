@@ -1,56 +1,57 @@
 // Findings about what is committed.
 import type { CommitFacts } from '../../model/findingFacts.ts';
 import { majority } from '../../model/quorum.ts';
+import { later, t } from '../../translations/translate.ts';
 import { opText } from '../op.ts';
 import { listed, sentences } from '../richText.ts';
 import { seconds, type Texts } from './texts.ts';
 
 export const COMMIT_TEXTS: Texts<CommitFacts> = {
   'old-term-committed': {
-    title: 'Entry of an old term committed by counting copies',
+    title: later`Entry of an old term committed by counting copies`,
     detail: ({ node, term, index, entryTerm }) =>
-      `${node}, the leader of term ${term}, committed entry ${index} from term ${entryTerm}, because a majority has it. A later leader could still overwrite it (§5.4.2, Figure 8).`,
+      t`${node}, the leader of term ${term}, committed entry ${index} from term ${entryTerm}, because a majority has it. A later leader could still overwrite it (§5.4.2, Figure 8).`,
   },
   'committed-without-majority': {
-    title: 'Committed without a majority',
+    title: later`Committed without a majority`,
     detail: ({ node, index, holders, voters }) =>
-      `${node} committed entry ${index}, but only ${listed(holders)} had it. It needs ${majority(voters)} of ${voters} servers (§5.3).`,
+      t`${node} committed entry ${index}, but only ${listed(holders)} had it. It needs ${majority(voters)} of ${voters} servers (§5.3).`,
   },
   'committed-other-entry': {
-    title: 'Committed an entry that the leader doesn’t have',
+    title: later`Committed an entry that the leader doesn’t have`,
     detail: ({ node, index, ownTerm, leaderTerm }) =>
-      `${node} committed its own entry ${index} from term ${ownTerm}, but the leader’s is from term ${leaderTerm}. A follower may only commit as far as its log is known to match (§5.3, Figure 2).`,
+      t`${node} committed its own entry ${index} from term ${ownTerm}, but the leader’s is from term ${leaderTerm}. A follower may only commit as far as its log is known to match (§5.3, Figure 2).`,
   },
   'commit-past-leader': {
-    title: 'Committed more than the leader',
+    title: later`Committed more than the leader`,
     detail: ({ node, index, leaderCommit }) =>
-      `${node} set commitIndex to ${index}, although the highest leaderCommit that it had got was ${leaderCommit}. A follower commits up to leaderCommit or the last new entry, whichever is lower (§5.3, Figure 2).`,
+      t`${node} set commitIndex to ${index}, although the highest leaderCommit that it had got was ${leaderCommit}. A follower commits up to leaderCommit or the last new entry, whichever is lower (§5.3, Figure 2).`,
   },
   'commit-past-request': {
-    title: 'Committed past the last new entry',
+    title: later`Committed past the last new entry`,
     detail: ({ node, index, end }) =>
-      `${node} set commitIndex to ${index}, although its leader’s requests only went up to entry ${end}. Entries of its own after that may differ from the leader’s (§5.3, Figure 2).`,
+      t`${node} set commitIndex to ${index}, although its leader’s requests only went up to entry ${end}. Entries of its own after that may differ from the leader’s (§5.3, Figure 2).`,
   },
   'committed-entry-replaced': {
-    title: 'Committed entry missing in a new leader’s log',
+    title: later`Committed entry missing in a new leader’s log`,
     detail: ({ node, term, index, ownTerm, entryTerm, by, inTerm }) =>
-      `${node} leads term ${term}, and its entry ${index} is from term ${ownTerm}. But ${by} had committed an entry from term ${entryTerm} there, when it led term ${inTerm}. Every later leader must have what is committed (§5.4).`,
+      t`${node} leads term ${term}, and its entry ${index} is from term ${ownTerm}. But ${by} had committed an entry from term ${entryTerm} there, when it led term ${inTerm}. Every later leader must have what is committed (§5.4).`,
   },
   'commit-went-back': {
-    title: 'commitIndex went down',
+    title: later`commitIndex went down`,
     detail: ({ node, index, earlier }) =>
-      `${node} lowered commitIndex from ${earlier} to ${index}. What is committed stays committed (Figure 2).`,
+      t`${node} lowered commitIndex from ${earlier} to ${index}. What is committed stays committed (Figure 2).`,
   },
   'committed-entry-missing': {
-    title: 'Committed entry missing in a new leader’s log',
+    title: later`Committed entry missing in a new leader’s log`,
     detail: ({ node, term, index, value, applied, own, end, deletions }) =>
       sentences(
-        `${node} leads term ${term} without entry ${index} (${value}), which ${applied.by} applied at ${seconds(applied.at)}.`,
-        own ? `Its own entry ${index} is ${opText(own)}.` : `Its log ends at ${end}.`,
-        'Every later leader must have what is committed (§5.4).',
+        t`${node} leads term ${term} without entry ${index} (${value}), which ${applied.by} applied at ${seconds(applied.at)}.`,
+        own ? t`Its own entry ${index} is ${opText(own)}.` : t`Its log ends at ${end}.`,
+        t`Every later leader must have what is committed (§5.4).`,
         deletions.length === 0
           ? null
-          : `Entry ${index} was deleted without a conflict by ${listed(deletions.map(({ by, at }) => `${by} at ${seconds(at)}`))}.`,
+          : t`Entry ${index} was deleted without a conflict by ${listed(deletions.map(({ by, at }) => t`${by} at ${seconds(at)} [as who did it, and when]`))}.`,
       ),
   },
 };

@@ -2,122 +2,125 @@
 import type { ElectionFacts } from '../../model/findingFacts.ts';
 import { majority } from '../../model/quorum.ts';
 import type { LogEnd } from '../../model/raft.ts';
+import { later, t } from '../../translations/translate.ts';
 import { sentences } from '../richText.ts';
 import { type FactsOf, seconds, type Texts } from './texts.ts';
 
 export const ELECTION_TEXTS: Texts<ElectionFacts> = {
   'two-leaders': {
-    title: 'Two leaders in one term',
+    title: later`Two leaders in one term`,
     detail: ({ node, term, first }) =>
-      `${first.by} became the leader of term ${term} at ${seconds(first.at)}, and now ${node} leads the same term. A term has at most one leader (§5.2).`,
+      t`${first.by} became the leader of term ${term} at ${seconds(first.at)}, and now ${node} leads the same term. A term has at most one leader (§5.2).`,
   },
   'leader-without-majority': {
-    title: 'Leader without a majority',
+    title: later`Leader without a majority`,
     detail: ({ node, term, votes, voters }) =>
-      `${node} leads term ${term} with ${votes} of ${voters} votes. It needs ${majority(voters)} (§5.2).`,
+      t`${node} leads term ${term} with ${votes} of ${voters} votes. It needs ${majority(voters)} (§5.2).`,
   },
   'old-votes-counted': {
-    title: 'Votes of an earlier term counted',
+    title: later`Votes of an earlier term counted`,
     detail: ({ node, term, votes, voters, voter, earlierTerm }) =>
-      `${node} became the leader of term ${term} with ${votes} of ${voters} votes of that term, just after it got the vote of ${voter} for term ${earlierTerm}. A vote counts only while the server is a candidate in the term that it asked for (§5.2).`,
+      t`${node} became the leader of term ${term} with ${votes} of ${voters} votes of that term, just after it got the vote of ${voter} for term ${earlierTerm}. A vote counts only while the server is a candidate in the term that it asked for (§5.2).`,
   },
   'no-step-down': {
-    title: 'Leader didn’t step down',
+    title: later`Leader didn’t step down`,
     detail: ({ node, term, earlierTerm }) =>
-      `${node} led term ${earlierTerm}, moved on to term ${term}, and goes on leading without an election. A server that sees a higher term has to become a follower (§5.1).`,
+      t`${node} led term ${earlierTerm}, moved on to term ${term}, and goes on leading without an election. A server that sees a higher term has to become a follower (§5.1).`,
   },
   'acts-without-leading': {
-    title: 'Acts as the leader of a term that it didn’t win',
+    title: later`Acts as the leader of a term that it didn’t win`,
     detail: ({ node, term, request }) =>
       sentences(
         request === null
-          ? `${node} took a command in term ${term}, which it doesn’t lead.`
-          : `${node} sent ${request} in term ${term}, which it doesn’t lead.`,
-        'It has to check its role and read its term without unlocking in between (§5.2).',
+          ? t`${node} took a command in term ${term}, which it doesn’t lead.`
+          : t`${node} sent ${request} in term ${term}, which it doesn’t lead.`,
+        t`It has to check its role and read its term without unlocking in between (§5.2).`,
       ),
   },
   'voted-twice': {
-    title: 'Voted twice in one term',
+    title: later`Voted twice in one term`,
     detail: (facts) =>
       sentences(
         twoVotes(facts),
-        facts.clearedAt === null ? null : `It had cleared votedFor at ${seconds(facts.clearedAt)}, without a new term.`,
+        facts.clearedAt === null
+          ? null
+          : t`It had cleared votedFor at ${seconds(facts.clearedAt)}, without a new term.`,
         whyOneVote(facts),
-        facts.isShown ? null : 'The picture may show this vote only some steps later.',
+        facts.isShown ? null : t`The picture may show this vote only some steps later.`,
       ),
   },
   'late-vote-for-leader': {
-    title: 'Second vote, for the leader of the term',
+    title: later`Second vote, for the leader of the term`,
     detail: (facts) =>
       sentences(
         twoVotes(facts),
-        `That does no harm here, because ${facts.second} has already won. But votedFor should change only with the term (§5.2).`,
+        t`That does no harm here, because ${facts.second} has already won. But votedFor should change only with the term (§5.2).`,
       ),
   },
   'vote-cleared': {
-    title: 'Vote cleared within a term',
+    title: later`Vote cleared within a term`,
     detail: ({ node, term, votedFor }) =>
-      `${node} had voted for ${votedFor} in term ${term}, and cleared votedFor in the same term. Now it could vote again, and the term could get two leaders. Clear it only when the term rises (§5.2).`,
+      t`${node} had voted for ${votedFor} in term ${term}, and cleared votedFor in the same term. Now it could vote again, and the term could get two leaders. Clear it only when the term rises (§5.2).`,
   },
   'vote-for-older-log': {
-    title: 'Vote for an older log',
+    title: later`Vote for an older log`,
     detail: ({ node, term, candidate, own, theirs }) =>
       sentences(
-        `${node} voted for ${candidate} in term ${term}, although its own log is newer (term ${own.term}, index ${own.index}).`,
+        t`${node} voted for ${candidate} in term ${term}, although its own log is newer (term ${own.term}, index ${own.index}).`,
         theirs.index === 0
-          ? `${candidate}’s log is empty.`
-          : `${candidate}’s log ends with term ${theirs.term}, index ${theirs.index}.`,
-        'It should have refused (§5.4.1).',
+          ? t`${candidate}’s log is empty.`
+          : t`${candidate}’s log ends with term ${theirs.term}, index ${theirs.index}.`,
+        t`It should have refused (§5.4.1).`,
       ),
   },
   'vote-refused': {
-    title: 'Vote wrongly refused',
+    title: later`Vote wrongly refused`,
     detail: ({ node, term, candidate, own, theirs, oldVote }) =>
       sentences(
-        `${node} refused ${candidate} its vote in term ${term}, although it hadn’t voted in that term.`,
-        `Its own log has ${lastEntry(own)}, and that of ${candidate} has ${lastEntry(theirs)}, so the candidate is up to date.`,
+        t`${node} refused ${candidate} its vote in term ${term}, although it hadn’t voted in that term.`,
+        t`Its own log has ${lastEntry(own)}, and that of ${candidate} has ${lastEntry(theirs)}, so the candidate is up to date.`,
         oldVote === null
-          ? 'The later last term decides, and only with equal terms the length. An equal log is enough (§5.4.1).'
-          : `Its votedFor says ${oldVote}, which has to be cleared when the term rises (§5.2).`,
+          ? t`The later last term decides, and only with equal terms the length. An equal log is enough (§5.4.1).`
+          : t`Its votedFor says ${oldVote}, which has to be cleared when the term rises (§5.2).`,
       ),
   },
   'candidate-misdescribes-log': {
-    title: 'Candidate describes its log wrongly',
+    title: later`Candidate describes its log wrongly`,
     detail: ({ node, term, told, own }) =>
-      `${node} asks for votes in term ${term} with lastLogIndex ${told.index} and lastLogTerm ${told.term}, but its log has ${lastEntry(own)}. Voters decide by these two numbers (§5.4.1).`,
+      t`${node} asks for votes in term ${term} with lastLogIndex ${told.index} and lastLogTerm ${told.term}, but its log has ${lastEntry(own)}. Voters decide by these two numbers (§5.4.1).`,
   },
   'candidate-without-last-term': {
-    title: 'Candidate doesn’t tell its last term',
+    title: later`Candidate doesn’t tell its last term`,
     detail: ({ node, term, lastLogTerm }) =>
-      `${node} asks for votes in term ${term} with lastLogTerm ${lastLogTerm}, although its log isn’t empty. Voters take that log for older than it is (§5.4.1).`,
+      t`${node} asks for votes in term ${term} with lastLogTerm ${lastLogTerm}, although its log isn’t empty. Voters take that log for older than it is (§5.4.1).`,
   },
   'won-without-leading': {
-    title: 'Won an election and didn’t lead',
+    title: later`Won an election and didn’t lead`,
     detail: ({ node, term, votes, voters }) =>
-      `${node} had ${votes} of ${voters} votes in term ${term}, but sent no AppendEntries and stands again in term ${term + 1}. A majority is enough to lead (§5.2).`,
+      t`${node} had ${votes} of ${voters} votes in term ${term}, but sent no AppendEntries and stands again in term ${term + 1}. A majority is enough to lead (§5.2).`,
   },
 };
 
 const lastEntry = ({ index, term }: LogEnd): string =>
-  index === 0 ? 'no entries' : `the last entry ${index} from term ${term}`;
+  index === 0 ? t`no entries [as what a log has]` : t`the last entry ${index} from term ${term}`;
 
 function twoVotes({ node, term, first, firstAt, second }: FactsOf<'voted-twice' | 'late-vote-for-leader'>): string {
   const then = seconds(firstAt);
   if (first === node)
-    return `${node} voted for itself in term ${term} at ${then}, and now votes for ${second} in the same term.`;
+    return t`${node} voted for itself in term ${term} at ${then}, and now votes for ${second} in the same term.`;
   if (second === node)
-    return `${node} voted for ${first} in term ${term} at ${then}, and now votes for itself in the same term.`;
-  return `${node} voted for ${first} in term ${term} at ${then}, and now votes for ${second} in the same term.`;
+    return t`${node} voted for ${first} in term ${term} at ${then}, and now votes for itself in the same term.`;
+  return t`${node} voted for ${first} in term ${term} at ${then}, and now votes for ${second} in the same term.`;
 }
 
 function whyOneVote({ node, first, forgot }: FactsOf<'voted-twice'>): string {
-  if (forgot === null) return 'A server has one vote per term (§5.2).';
+  if (forgot === null) return t`A server has one vote per term (§5.2).`;
   if (forgot === 'vote') {
     return first === node
-      ? 'It restarted in between and had forgotten its vote, which has to be saved before it asks for votes (§5.1, Figure 2).'
-      : 'It restarted in between and had forgotten its vote, which has to be saved before it answers (§5.1, Figure 2).';
+      ? t`It restarted in between and had forgotten its vote, which has to be saved before it asks for votes (§5.1, Figure 2).`
+      : t`It restarted in between and had forgotten its vote, which has to be saved before it answers (§5.1, Figure 2).`;
   }
   return first === node
-    ? 'It restarted in between and had forgotten its term and its vote, which have to be saved before it asks for votes (§5.1, Figure 2).'
-    : 'It restarted in between and had forgotten its term and its vote, which have to be saved before it answers (§5.1, Figure 2).';
+    ? t`It restarted in between and had forgotten its term and its vote, which have to be saved before it asks for votes (§5.1, Figure 2).`
+    : t`It restarted in between and had forgotten its term and its vote, which have to be saved before it answers (§5.1, Figure 2).`;
 }

@@ -1,96 +1,97 @@
 // Findings about the entries that a follower takes, refuses and deletes.
 import type { LogFacts } from '../../model/findingFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { opText } from '../op.ts';
 import { sentences } from '../richText.ts';
 import { entries, type FactsOf, seconds, type Texts } from './texts.ts';
 
 export const LOG_TEXTS: Texts<LogFacts> = {
   'two-commands-in-one-place': {
-    title: 'Two commands in one place',
+    title: later`Two commands in one place`,
     detail: ({ node, term, index, op, other, otherOp }) =>
-      `Entry ${index} of term ${term} is ${opText(otherOp)} on ${other}, and ${opText(op)} on ${node}. An index and a term must name one entry (§5.3).`,
+      t`Entry ${index} of term ${term} is ${opText(otherOp)} on ${other}, and ${opText(op)} on ${node}. An index and a term must name one entry (§5.3).`,
   },
   'taken-from-old-leader': {
-    title: 'Entries taken from an old leader',
+    title: later`Entries taken from an old leader`,
     detail: ({ node, term, from, to, leader, leaderTerm }) =>
-      `${node} was in term ${term}, but took ${entries(from, to)} from ${leader}, which still led term ${leaderTerm}. It should have refused (§5.1).`,
+      t`${node} was in term ${term}, but took ${entries(from, to)} from ${leader}, which still led term ${leaderTerm}. It should have refused (§5.1).`,
   },
   'taken-despite-conflict': {
-    title: 'Entries taken although the logs differ',
+    title: later`Entries taken although the logs differ`,
     detail: ({ node, from, to, leader, prevLogIndex, prevLogTerm, ownTerm }) =>
-      `${node} took ${entries(from, to)} from ${leader}, although its own entry ${prevLogIndex} is from term ${ownTerm} and the leader’s from term ${prevLogTerm}. It should have refused (§5.3).`,
+      t`${node} took ${entries(from, to)} from ${leader}, although its own entry ${prevLogIndex} is from term ${ownTerm} and the leader’s from term ${prevLogTerm}. It should have refused (§5.3).`,
   },
   'accepted-without-match': {
-    title: 'Accepted although the logs don’t match',
+    title: later`Accepted although the logs don’t match`,
     detail: ({ node, leader, prevLogIndex, prevLogTerm, ownTerm, end }) =>
       sentences(
-        `${node} accepted an AppendEntries from ${leader} that follows entry ${prevLogIndex} from term ${prevLogTerm}.`,
-        ownTerm === null ? `Its own log ends at ${end}.` : `Its own entry ${prevLogIndex} is from term ${ownTerm}.`,
-        'It has to refuse that, even in a heartbeat, or the leader counts copies that don’t exist (§5.3).',
+        t`${node} accepted an AppendEntries from ${leader} that follows entry ${prevLogIndex} from term ${prevLogTerm}.`,
+        ownTerm === null ? t`Its own log ends at ${end}.` : t`Its own entry ${prevLogIndex} is from term ${ownTerm}.`,
+        t`It has to refuse that, even in a heartbeat, or the leader counts copies that don’t exist (§5.3).`,
       ),
   },
   'confirmed-without-storing': {
-    title: 'Entries confirmed but not stored',
+    title: later`Entries confirmed but not stored`,
     detail: ({ node, leader, from, to }) =>
-      `${node} answered ${leader} with success, but hasn’t put ${entries(from, to)} in its log. Success tells the leader that the follower has all that the request covers (§5.3).`,
+      t`${node} answered ${leader} with success, but hasn’t put ${entries(from, to)} in its log. Success tells the leader that the follower has all that the request covers (§5.3).`,
   },
   'append-refused': {
-    title: 'Entries wrongly refused',
+    title: later`Entries wrongly refused`,
     detail: ({ node, leader, term, prevLogIndex, prevLogTerm }) =>
       sentences(
-        `${node} refused new entries from ${leader}, the leader of term ${term}.`,
+        t`${node} refused new entries from ${leader}, the leader of term ${term}.`,
         prevLogIndex === 0
-          ? 'They begin the log, so there is nothing to compare.'
-          : `They follow entry ${prevLogIndex} from term ${prevLogTerm}, which it has.`,
-        'It should have taken them (§5.3).',
+          ? t`They begin the log, so there is nothing to compare.`
+          : t`They follow entry ${prevLogIndex} from term ${prevLogTerm}, which it has.`,
+        t`It should have taken them (§5.3).`,
       ),
   },
   'entry-misplaced': {
-    title: 'Entry stored at the wrong index',
+    title: later`Entry stored at the wrong index`,
     detail: ({ node, leader, index, sentIndex }) =>
-      `${node} stored at index ${index} what ${leader} had sent as entry ${sentIndex}. The entries of a request go right after prevLogIndex, and those that the log already has aren’t added again (§5.3).`,
+      t`${node} stored at index ${index} what ${leader} had sent as entry ${sentIndex}. The entries of a request go right after prevLogIndex, and those that the log already has aren’t added again (§5.3).`,
   },
   'conflict-kept': {
-    title: 'Entries after a conflict not deleted',
+    title: later`Entries after a conflict not deleted`,
     detail: ({ node, index, term, termBefore }) =>
-      `${node} replaced entry ${index - 1} with one from term ${termBefore}, but kept its old entry ${index} from term ${term}. With a conflicting entry, all that follow it have to go (§5.3).`,
+      t`${node} replaced entry ${index - 1} with one from term ${termBefore}, but kept its old entry ${index} from term ${term}. With a conflicting entry, all that follow it have to go (§5.3).`,
   },
   'leader-changed-log': {
-    title: 'Leader changed its own log',
+    title: later`Leader changed its own log`,
     detail: ({ node, term, from, to }) =>
-      `${node}, the leader of term ${term}, changed ${entries(from, to)} of its own log. A leader only adds entries (§5.3).`,
+      t`${node}, the leader of term ${term}, changed ${entries(from, to)} of its own log. A leader only adds entries (§5.3).`,
   },
   'confirmed-entry-cut': {
-    title: 'Entries deleted without a conflict',
+    title: later`Entries deleted without a conflict`,
     detail: ({ node, index, since, leader, end }) =>
-      `${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it. In between, it took a late AppendEntries from ${leader} that only went up to entry ${end}. It seems to cut its log at every AppendEntries, but only entries that conflict may go (§5.3).`,
+      t`${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it. In between, it took a late AppendEntries from ${leader} that only went up to entry ${end}. It seems to cut its log at every AppendEntries, but only entries that conflict may go (§5.3).`,
   },
   'confirmed-entry-gone': {
-    title: 'Confirmed entries are gone',
+    title: later`Confirmed entries are gone`,
     detail: ({ node, index, since, hasRestarted }) =>
       sentences(
-        `${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it.`,
+        t`${node} had confirmed entry ${index} by ${seconds(since)}, and now says that it lacks it.`,
         hasRestarted
-          ? 'It was restarted in between. A server has to save its log before it answers (Figure 2).'
-          : 'No later leader has reached it in between, and only entries that conflict may go (§5.3).',
+          ? t`It was restarted in between. A server has to save its log before it answers (Figure 2).`
+          : t`No later leader has reached it in between, and only entries that conflict may go (§5.3).`,
       ),
   },
   'deleted-without-conflict': {
-    title: 'Entries deleted without a conflict',
+    title: later`Entries deleted without a conflict`,
     detail: (facts) =>
       sentences(
         deletion(facts),
-        facts.request?.isOvertaken ? 'A newer message had overtaken that one.' : null,
-        `Nothing in the leader’s log contradicts ${entries(facts.from, facts.to)}, and only entries that conflict may go (§5.3).`,
+        facts.request?.isOvertaken ? t`A newer message had overtaken that one.` : null,
+        t`Nothing in the leader’s log contradicts ${entries(facts.from, facts.to)}, and only entries that conflict may go (§5.3).`,
       ),
   },
 };
 
 function deletion({ node, term, from, to, entryTerm, request }: FactsOf<'deleted-without-conflict'>): string {
   const gone = entries(from, to);
-  if (entryTerm !== term) return `${node} deleted ${gone}, although it had confirmed or committed entry ${from}.`;
-  if (!request) return `${node} deleted ${gone} of the current term ${term}.`;
+  if (entryTerm !== term) return t`${node} deleted ${gone}, although it had confirmed or committed entry ${from}.`;
+  if (!request) return t`${node} deleted ${gone} of the current term ${term}.`;
   return request.end === null
-    ? `${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader}.`
-    : `${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader} that only went up to entry ${request.end}.`;
+    ? t`${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader}.`
+    : t`${node} deleted ${gone} of the current term ${term} when it got an AppendEntries from ${request.leader} that only went up to entry ${request.end}.`;
 }

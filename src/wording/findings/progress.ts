@@ -1,61 +1,62 @@
 // Findings about what a leader sends to its followers, and notes of them.
 import type { ProgressFacts } from '../../model/findingFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { opText } from '../op.ts';
 import { listed, sentences } from '../richText.ts';
 import type { FactsOf, Texts } from './texts.ts';
 
 export const PROGRESS_TEXTS: Texts<ProgressFacts> = {
   'other-entries-sent': {
-    title: 'Entries sent that aren’t the leader’s',
+    title: later`Entries sent that aren’t the leader’s`,
     detail: ({ node, follower, index, own, sent }) =>
-      `${node} sent ${follower} ${opText(sent.op)} from term ${sent.term} as entry ${index}. In the log that it had as the leader, that entry is ${opText(own.op)} from term ${own.term}. Either prevLogIndex doesn’t fit the entries, or they share their memory with a log that has changed since (§5.3).`,
+      t`${node} sent ${follower} ${opText(sent.op)} from term ${sent.term} as entry ${index}. In the log that it had as the leader, that entry is ${opText(own.op)} from term ${own.term}. Either prevLogIndex doesn’t fit the entries, or they share their memory with a log that has changed since (§5.3).`,
   },
   'wrong-prev-term': {
-    title: 'Wrong prevLogTerm',
+    title: later`Wrong prevLogTerm`,
     detail: ({ node, follower, prevLogIndex, prevLogTerm, ownTerm }) =>
-      `${node} told ${follower} that entry ${prevLogIndex} is from term ${prevLogTerm}, and was refused. That entry is from term ${ownTerm} (§5.3).`,
+      t`${node} told ${follower} that entry ${prevLogIndex} is from term ${prevLogTerm}, and was refused. That entry is from term ${ownTerm} (§5.3).`,
   },
   'match-too-high': {
-    title: 'matchIndex beyond what the follower has',
+    title: later`matchIndex beyond what the follower has`,
     detail: ({ node, term, follower, matchIndex, confirmed, isLeftOver }) =>
       sentences(
-        `${node} has matchIndex ${matchIndex} for ${follower}, whose log doesn’t match that far.`,
+        t`${node} has matchIndex ${matchIndex} for ${follower}, whose log doesn’t match that far.`,
         confirmed === 0
-          ? `${follower} has confirmed nothing in term ${term}.`
-          : `${follower} has confirmed the entries up to ${confirmed} in term ${term}.`,
+          ? t`${follower} has confirmed nothing in term ${term}.`
+          : t`${follower} has confirmed the entries up to ${confirmed} in term ${term}.`,
         isLeftOver
-          ? 'A new leader has to set every matchIndex to 0 (Figure 2).'
-          : 'It has to be prevLogIndex plus the number of entries, of the request that has succeeded (§5.3).',
+          ? t`A new leader has to set every matchIndex to 0 (Figure 2).`
+          : t`It has to be prevLogIndex plus the number of entries, of the request that has succeeded (§5.3).`,
       ),
   },
   'old-reply-counted': {
-    title: 'Reply of an earlier term counted',
+    title: later`Reply of an earlier term counted`,
     detail: ({ node, term, follower, matchIndex, requestTerm }) =>
-      `${node} leads term ${term}, and set matchIndex ${matchIndex} for ${follower} because of a reply to its request of term ${requestTerm}. The logs have changed since. A reply counts only in the term of its request (§5.1).`,
+      t`${node} leads term ${term}, and set matchIndex ${matchIndex} for ${follower} because of a reply to its request of term ${requestTerm}. The logs have changed since. A reply counts only in the term of its request (§5.1).`,
   },
   'next-rose': {
-    title: 'nextIndex rose after a refusal',
+    title: later`nextIndex rose after a refusal`,
     detail: ({ node, follower, prevLogIndex, from, to }) =>
-      `${follower} refused a request because it lacks the leader’s entry ${prevLogIndex}, and ${node} raised its nextIndex from ${from} to ${to}. After a refusal, nextIndex has to go back (§5.3).`,
+      t`${follower} refused a request because it lacks the leader’s entry ${prevLogIndex}, and ${node} raised its nextIndex from ${from} to ${to}. After a refusal, nextIndex has to go back (§5.3).`,
   },
   'next-past-log': {
-    title: 'nextIndex past the end of the log',
+    title: later`nextIndex past the end of the log`,
     detail: ({ node, follower, nextIndex, end }) =>
-      `${node} set nextIndex ${nextIndex} for ${follower}, but its own log ends at ${end}. Replies may come late and twice, so compute it from the request, and don’t add to it (§5.3).`,
+      t`${node} set nextIndex ${nextIndex} for ${follower}, but its own log ends at ${end}. Replies may come late and twice, so compute it from the request, and don’t add to it (§5.3).`,
   },
   'refused-again-and-again': {
-    title: 'Asks for the same place again and again',
+    title: later`Asks for the same place again and again`,
     detail: (facts) =>
       sentences(
-        `${facts.node} keeps asking ${facts.follower} whether its entry ${facts.prevLogIndex} is from term ${facts.prevLogTerm ?? '?'}, and is refused every time.`,
+        t`${facts.node} keeps asking ${facts.follower} whether its entry ${facts.prevLogIndex} is from term ${facts.prevLogTerm ?? '?'}, and is refused every time.`,
         refusalSays(facts),
-        'After a refusal, nextIndex has to go back (§5.3).',
+        t`After a refusal, nextIndex has to go back (§5.3).`,
       ),
   },
   'never-answered': {
-    title: 'A request is never answered',
+    title: later`A request is never answered`,
     detail: ({ node, request, sender }) =>
-      `${node} got ${request} from ${sender} and didn’t answer for the rest of the run, though it hadn’t crashed. It may be waiting for a lock.`,
+      t`${node} got ${request} from ${sender} and didn’t answer for the rest of the run, though it hadn’t crashed. It may be waiting for a lock.`,
   },
 };
 
@@ -64,5 +65,5 @@ function refusalSays({ follower, conflictIndex, conflictTerm }: FactsOf<'refused
   const fields = Object.entries({ conflictIndex, conflictTerm }).flatMap(([name, value]) =>
     value === null ? [] : [`${name} ${value}`],
   );
-  return fields.length === 0 ? null : `${follower} answers ${listed(fields)}: check whether that fits its log.`;
+  return fields.length === 0 ? null : t`${follower} answers ${listed(fields)}: check whether that fits its log.`;
 }

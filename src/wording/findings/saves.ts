@@ -1,52 +1,53 @@
 // Findings about what a server saves, and reads again after a restart.
 import type { Loss, SaveFacts } from '../../model/findingFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { sentences } from '../richText.ts';
 import { entries, seconds, type Texts } from './texts.ts';
 
 export const SAVE_TEXTS: Texts<SaveFacts> = {
   'term-forgotten': {
-    title: 'Term forgotten in a restart',
+    title: later`Term forgotten in a restart`,
     detail: ({ node, term, earlierTerm, earlierAt }) =>
-      `${node} was in term ${earlierTerm} at ${seconds(earlierAt)}, and is back in term ${term} after a restart. The term has to be saved before any answer (§5.1, Figure 2).`,
+      t`${node} was in term ${earlierTerm} at ${seconds(earlierAt)}, and is back in term ${term} after a restart. The term has to be saved before any answer (§5.1, Figure 2).`,
   },
   'vote-not-saved': {
-    title: 'Vote not saved',
+    title: later`Vote not saved`,
     detail: ({ node, term, candidate }) =>
       candidate === node
-        ? `${node} leads term ${term} without having saved its vote for itself. After a crash it could vote again (§5.1, Figure 2).`
-        : `${node} voted for ${candidate} in term ${term} without saving the vote first. After a crash it could vote again (§5.1, Figure 2).`,
+        ? t`${node} leads term ${term} without having saved its vote for itself. After a crash it could vote again (§5.1, Figure 2).`
+        : t`${node} voted for ${candidate} in term ${term} without saving the vote first. After a crash it could vote again (§5.1, Figure 2).`,
   },
   'entries-not-saved': {
-    title: 'Entries not saved',
+    title: later`Entries not saved`,
     detail: ({ node, from, to, leader }) =>
       sentences(
         from === to
-          ? `${node} confirmed entry ${from} to ${leader} without saving it first.`
-          : `${node} confirmed ${entries(from, to)} to ${leader} without saving them first.`,
-        'After a crash the leader would count copies that are gone (§5.3, Figure 2).',
+          ? t`${node} confirmed entry ${from} to ${leader} without saving it first.`
+          : t`${node} confirmed ${entries(from, to)} to ${leader} without saving them first.`,
+        t`After a crash the leader would count copies that are gone (§5.3, Figure 2).`,
       ),
   },
   'own-entry-not-saved': {
-    title: 'Leader’s own entry not saved',
+    title: later`Leader’s own entry not saved`,
     detail: ({ node, index }) =>
-      `${node} committed entry ${index} by counting its own copy, which it hadn’t saved. After a crash, no majority would have the entry (§5.3, Figure 2).`,
+      t`${node} committed entry ${index} by counting its own copy, which it hadn’t saved. After a crash, no majority would have the entry (§5.3, Figure 2).`,
   },
   'not-restored': {
-    title: 'Saved state not restored',
+    title: later`Saved state not restored`,
     detail: ({ node, lost }) =>
       sentences(
         lossText(node, lost),
-        'Either that isn’t written with the rest, or it isn’t read again, or it is overwritten afterwards (Figure 2).',
+        t`Either that isn’t written with the rest, or it isn’t read again, or it is overwritten afterwards (Figure 2).`,
       ),
   },
   'snapshot-erased': {
-    title: 'Snapshot erased',
+    title: later`Snapshot erased`,
     detail: ({ node, isAfterRestart }) =>
       sentences(
-        `${node} saved its state with an empty snapshot, which erases the one that it had saved. The entries in it are in no log any more (§7).`,
+        t`${node} saved its state with an empty snapshot, which erases the one that it had saved. The entries in it are in no log any more (§7).`,
         isAfterRestart
-          ? 'It has restarted since, and may not have read its snapshot again.'
-          : 'Every save has to include the current snapshot.',
+          ? t`It has restarted since, and may not have read its snapshot again.`
+          : t`Every save has to include the current snapshot.`,
       ),
   },
 };
@@ -54,14 +55,16 @@ export const SAVE_TEXTS: Texts<SaveFacts> = {
 function lossText(node: string, lost: Loss): string {
   switch (lost.code) {
     case 'term':
-      return `${node} was in term ${lost.saved} when it last saved, and restarts in term ${lost.now}.`;
+      return t`${node} was in term ${lost.saved} when it last saved, and restarts in term ${lost.now}.`;
     case 'vote':
-      return `${node} had voted for ${lost.saved} in term ${lost.term} when it last saved, and restarts with a vote for ${lost.now ?? 'nobody'}.`;
+      return lost.now === null
+        ? t`${node} had voted for ${lost.saved} in term ${lost.term} when it last saved, and restarts with a vote for nobody.`
+        : t`${node} had voted for ${lost.saved} in term ${lost.term} when it last saved, and restarts with a vote for ${lost.now}.`;
     case 'log':
-      return `${node} had entry ${lost.saved} when it last saved, and restarts without it. Its log ends at ${lost.now}.`;
+      return t`${node} had entry ${lost.saved} when it last saved, and restarts without it. Its log ends at ${lost.now}.`;
     case 'snapshot-index':
-      return `The log of ${node} began after index ${lost.saved} when it last saved, and begins after index ${lost.now} since its restart.`;
+      return t`The log of ${node} began after index ${lost.saved} when it last saved, and begins after index ${lost.now} since its restart.`;
     case 'snapshot-term':
-      return `The snapshot of ${node} ended with entry ${lost.index} from term ${lost.saved} when it last saved. Since its restart, that term is ${lost.now}.`;
+      return t`The snapshot of ${node} ended with entry ${lost.index} from term ${lost.saved} when it last saved. Since its restart, that term is ${lost.now}.`;
   }
 }

@@ -1,44 +1,45 @@
 // Findings about what a snapshot does to a log.
 import type { SnapshotFacts } from '../../model/findingFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import { sentences } from '../richText.ts';
 import { entries, type Texts } from './texts.ts';
 
 export const SNAPSHOT_TEXTS: Texts<SnapshotFacts> = {
   'log-misfits-snapshot': {
-    title: 'Log doesn’t fit its snapshot',
+    title: later`Log doesn’t fit its snapshot`,
     detail: ({ node, index, from, end }) =>
       sentences(
-        `${node} took a snapshot up to index ${index}, and what was its entry ${from} is now entry ${index + 1}.`,
+        t`${node} took a snapshot up to index ${index}, and what was its entry ${from} is now entry ${index + 1}.`,
         end < index
-          ? `Its log ended at ${end}, before the end of the snapshot, so all of it had to go (§7).`
-          : 'The entries up to the snapshot’s index have to go, and the others keep their indexes (§7).',
+          ? t`Its log ended at ${end}, before the end of the snapshot, so all of it had to go (§7).`
+          : t`The entries up to the snapshot’s index have to go, and the others keep their indexes (§7).`,
       ),
   },
   'cut-past-snapshot': {
-    title: 'Log cut further than the snapshot goes',
+    title: later`Log cut further than the snapshot goes`,
     detail: ({ node, index, given }) =>
-      `${node} cut its log up to index ${index}, but its newest snapshot only goes up to ${given}. The entries in between are lost (§7).`,
+      t`${node} cut its log up to index ${index}, but its newest snapshot only goes up to ${given}. The entries in between are lost (§7).`,
   },
   'tail-dropped': {
-    title: 'Entries after a snapshot dropped',
+    title: later`Entries after a snapshot dropped`,
     detail: ({ node, index, to, leader }) =>
       leader === null
-        ? `${node} took a snapshot up to index ${index}, and also dropped ${entries(index + 1, to)}. What follows a snapshot has to stay (§7).`
-        : `${node} installed a snapshot up to index ${index} from ${leader}, and dropped ${entries(index + 1, to)}, although it had confirmed or committed entry ${index + 1}. If the log has the snapshot’s last entry, what follows it has to stay (§7, Figure 13).`,
+        ? t`${node} took a snapshot up to index ${index}, and also dropped ${entries(index + 1, to)}. What follows a snapshot has to stay (§7).`
+        : t`${node} installed a snapshot up to index ${index} from ${leader}, and dropped ${entries(index + 1, to)}, although it had confirmed or committed entry ${index + 1}. If the log has the snapshot’s last entry, what follows it has to stay (§7, Figure 13).`,
   },
   'tail-kept': {
-    title: 'Entries kept that don’t follow the snapshot',
+    title: later`Entries kept that don’t follow the snapshot`,
     detail: ({ node, index, to, ownTerm, term }) =>
-      `${node} installed a snapshot that ends with entry ${index} from term ${term}, and kept ${entries(index + 1, to)}. Its own entry ${index} was from term ${ownTerm}, so the whole log should have gone (§7, Figure 13).`,
+      t`${node} installed a snapshot that ends with entry ${index} from term ${term}, and kept ${entries(index + 1, to)}. Its own entry ${index} was from term ${ownTerm}, so the whole log should have gone (§7, Figure 13).`,
   },
   'old-snapshot-installed': {
-    title: 'Older snapshot installed',
+    title: later`Older snapshot installed`,
     detail: ({ node, leader, index, own }) =>
-      `${node} had a snapshot up to index ${own}, and replaced it with one up to index ${index} from ${leader}. A snapshot may arrive late, and then it has to be ignored (§7).`,
+      t`${node} had a snapshot up to index ${own}, and replaced it with one up to index ${index} from ${leader}. A snapshot may arrive late, and then it has to be ignored (§7).`,
   },
   'wrong-snapshot-term': {
-    title: 'Wrong lastIncludedTerm',
+    title: later`Wrong lastIncludedTerm`,
     detail: ({ node, follower, index, term, ownTerm }) =>
-      `${node} sent ${follower} a snapshot up to index ${index} with lastIncludedTerm ${term}. That entry is from term ${ownTerm} (§7).`,
+      t`${node} sent ${follower} a snapshot up to index ${index} with lastIncludedTerm ${term}. That entry is from term ${ownTerm} (§7).`,
   },
 };

@@ -1,36 +1,37 @@
 // Findings about terms.
 import type { TermFacts } from '../../model/findingFacts.ts';
+import { later, t } from '../../translations/translate.ts';
 import type { Texts } from './texts.ts';
 
 export const TERM_TEXTS: Texts<TermFacts> = {
   'term-went-back': {
-    title: 'Term went down',
+    title: later`Term went down`,
     detail: ({ node, term, earlierTerm }) =>
-      `${node} went from term ${earlierTerm} back to term ${term}. It may take a term from a message only if that is higher than its own (§5.1).`,
+      t`${node} went from term ${earlierTerm} back to term ${term}. It may take a term from a message only if that is higher than its own (§5.1).`,
   },
   'higher-term-ignored': {
-    title: 'Higher term not taken',
+    title: later`Higher term not taken`,
     detail: ({ node, term, higher, sender, request }) =>
-      `${node} answered ${request} of term ${higher} from ${sender}, and stayed in term ${term}. It has to take a higher term first, whatever it answers (§5.1).`,
+      t`${node} answered ${request} of term ${higher} from ${sender}, and stayed in term ${term}. It has to take a higher term first, whatever it answers (§5.1).`,
   },
   'leader-ignores-term': {
-    title: 'Leader ignores a higher term in replies',
+    title: later`Leader ignores a higher term in replies`,
     detail: ({ node, term, higher, sender }) =>
-      `${node} goes on leading term ${term}, although ${sender} has answered with term ${higher}. A higher term in a reply makes a follower of it, too (§5.1).`,
+      t`${node} goes on leading term ${term}, although ${sender} has answered with term ${higher}. A higher term in a reply makes a follower of it, too (§5.1).`,
   },
   'old-request-accepted': {
-    title: 'Request of an old term accepted',
+    title: later`Request of an old term accepted`,
     detail: ({ node, term, requestTerm, sender, request }) =>
-      `${node} was in term ${term}, but accepted ${request} of term ${requestTerm} from ${sender}. It should have refused, and told its own term (§5.1).`,
+      t`${node} was in term ${term}, but accepted ${request} of term ${requestTerm} from ${sender}. It should have refused, and told its own term (§5.1).`,
   },
   'term-not-told': {
-    title: 'Reply doesn’t tell the higher term',
+    title: later`Reply doesn’t tell the higher term`,
     detail: ({ node, term, told, sender, request }) =>
-      `${node} was in term ${term}, but answered ${request} from ${sender} with term ${told}. So ${sender} doesn’t learn that its term is over (§5.1).`,
+      t`${node} was in term ${term}, but answered ${request} from ${sender} with term ${told}. So ${sender} doesn’t learn that its term is over (§5.1).`,
   },
   'candidate-stays': {
-    title: 'Candidate doesn’t follow the leader',
+    title: later`Candidate doesn’t follow the leader`,
     detail: ({ node, term, leader }) =>
-      `${node} accepted ${leader} as the leader of term ${term}, but stayed a candidate, and starts the next election. It should have become a follower (§5.2).`,
+      t`${node} accepted ${leader} as the leader of term ${term}, but stayed a candidate, and starts the next election. It should have become a follower (§5.2).`,
   },
 };

@@ -9,6 +9,7 @@ import type {
   LogLine,
   MemberId,
 } from '../../../model/clusterLogs.ts';
+import { t } from '../../../translations/translate.ts';
 import {
   CAUSE_NAMES,
   CLUSTER_LIMITS,
@@ -48,13 +49,11 @@ export function ClusterLogs({ report: { clusters, leftOut } }: { readonly report
           {leftOut.map((file) => (
             <p key={file.file}>{leftOutText(file)}</p>
           ))}
-          <p>{CLUSTER_LIMITS}</p>
+          <p>{t(CLUSTER_LIMITS)}</p>
         </div>
         <div className="findings-open">
-          <button type="button" className="button" onClick={() => showStart(true)}>
-            Open other files…
-          </button>
-          <CopyButton label="Copy the elections" text={text} />
+          <button type="button" className="button" onClick={() => showStart(true)}>{t`Open other files…`}</button>
+          <CopyButton label={t`Copy the elections`} text={text} />
         </div>
       </div>
     </main>
@@ -92,9 +91,11 @@ function Cluster({ cluster }: { readonly cluster: LoggedCluster }) {
         ))}
       </ol>
       {rest > 0 && (
-        <button type="button" className="button" onClick={() => setMost(most + Math.max(most, PORTION))}>
-          Show more ({count(rest, 'election')} left)
-        </button>
+        <button
+          type="button"
+          className="button"
+          onClick={() => setMost(most + Math.max(most, PORTION))}
+        >{t`Show more (${count(rest, 'election')} left)`}</button>
       )}
       <div className="cluster-remarks">
         {clusterRemarks(cluster).map((remark) => (
@@ -117,7 +118,7 @@ function Leaders({ cluster, shown, chosen, choose }: LeadersProps) {
   const nameOf = memberNamer(cluster);
   return (
     <table className="leaders">
-      <caption className="muted">Who led in which term</caption>
+      <caption className="muted">{t`Who led in which term`}</caption>
       <tbody>
         {cluster.members.map(({ id, name, files }) => (
           <tr key={id}>
@@ -129,7 +130,7 @@ function Leaders({ cluster, shown, chosen, choose }: LeadersProps) {
                 {election.leader === id && (
                   <button
                     type="button"
-                    aria-label={`${nameOf(id)}, ${termText(election)}`}
+                    aria-label={t`${nameOf(id)}, ${termText(election)}`}
                     title={election.time ?? undefined}
                     style={
                       {
@@ -170,7 +171,7 @@ function Election({ election, nameOf, isOpen, toggle }: ElectionProps) {
         <span className="election-term">{termText(election)}</span>
         <span className="election-outcome">{outcomeText(election, nameOf)}</span>
         <span className={`election-cause ${election.cause === 'unknown' ? 'muted' : 'known'}`}>
-          {CAUSE_NAMES[election.cause]}
+          {t(CAUSE_NAMES[election.cause])}
         </span>
         <span className="election-time">{election.time}</span>
       </button>
@@ -201,11 +202,11 @@ function Evidence({ shown: { file, line, text }, writer }: { readonly shown: Log
         <button
           type="button"
           className="text-button"
-          title="Show the lines around it"
+          title={t`Show the lines around it`}
           aria-expanded={excerpt !== null}
           onClick={async () => setExcerpt(excerpt ? null : await session.logExcerpt(file, line))}
         >
-          {file}, line {line}
+          {t`${file}, line ${line}`}
         </button>
       </p>
       <div className="evidence-lines">

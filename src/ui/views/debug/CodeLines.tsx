@@ -5,10 +5,12 @@ import { printable } from '../../../files/printable.ts';
 import { excerpt } from '../../../files/sourceLines.ts';
 import type { CodePlace, CodePointer } from '../../../model/codePlace.ts';
 import type { Reason } from '../../../model/recording.ts';
+import { t } from '../../../translations/translate.ts';
 import { CHANGED_LINE, deedText, fileAndLine, movedText, placeText } from '../../../wording/codePlace.ts';
 import { countText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';
 import { addSources, findSourceLine, type ShownLine, sourceFiles } from '../../sideRuns/sourceFiles.ts';
+import { rich, richWith } from '../../widgets/Rich.tsx';
 import './codeLines.css';
 
 /** The lines of the finding at which the page stands are open. They stay open when the user moves on. */
@@ -68,15 +70,13 @@ function Pointer({ pointer, isEarlier, isFirst, isOpen }: PointerProps) {
   const found = useSourceLine(place);
   return (
     <details open={isOpen && (isFirst || Boolean(found))}>
-      <summary>
-        <Place place={place} />: {deedText(pointer)}
-      </summary>
+      <summary>{rich`${<Place place={place} />}: ${deedText(pointer)}`}</summary>
       {found && <Excerpt place={place} found={found} around={isFirst ? 3 : 2} />}
       {place.from && <Caller place={place.from} hasText />}
       {isEarlier && (
         <p>
           <button type="button" className="code-lines-link" onClick={() => void session.seek({ step })}>
-            Go to step {countText(step)}
+            {t`Go to step ${countText(step)}`}
           </button>
         </p>
       )}
@@ -86,12 +86,8 @@ function Pointer({ pointer, isEarlier, isFirst, isOpen }: PointerProps) {
 }
 
 function Place({ place }: { readonly place: CodePlace }) {
-  return (
-    <>
-      <code>{printable(fileAndLine(place))}</code>
-      {place.func && ` in ${printable(place.func)}`}
-    </>
-  );
+  const line = <code>{printable(fileAndLine(place))}</code>;
+  return place.func ? rich`${line} in ${printable(place.func)} [as line of a function]` : line;
 }
 
 /** Only the nearest caller has its text. */
@@ -99,9 +95,7 @@ function Caller({ place, hasText }: { readonly place: CodePlace; readonly hasTex
   const found = useSourceLine(place);
   return (
     <>
-      <p>
-        Called from <Place place={place} />
-      </p>
+      <p>{rich`Called from ${<Place place={place} />}`}</p>
       {hasText && found && <Excerpt place={place} found={found} around={1} />}
       {place.from && <Caller place={place.from} hasText={false} />}
     </>
@@ -115,7 +109,7 @@ interface ExcerptProps {
 }
 
 function Excerpt({ place, found: { source, line }, around }: ExcerptProps) {
-  if (line === null) return <p>{CHANGED_LINE}</p>;
+  if (line === null) return <p>{t(CHANGED_LINE)}</p>;
   return (
     <>
       <div className="code-excerpt" translate="no">
@@ -140,18 +134,19 @@ function take({ target }: ChangeEvent<HTMLInputElement>): void {
 
 function ChooseSource({ place }: { readonly place: CodePlace }) {
   return (
-    <p>
-      To see the code, drop or{' '}
-      <label className="code-lines-link">
-        choose {printable(place.file)}
-        <input type="file" className="unseen" multiple onChange={take} />
-      </label>{' '}
-      or{' '}
-      <label className="code-lines-link">
-        your lab’s folder
-        <input type="file" className="unseen" {...{ webkitdirectory: '' }} onChange={take} />
-      </label>
-      . It stays on your computer.
-    </p>
+    <p>{richWith({
+      file: (words) => (
+        <label className="code-lines-link">
+          {words}
+          <input type="file" className="unseen" multiple onChange={take} />
+        </label>
+      ),
+      folder: (words) => (
+        <label className="code-lines-link">
+          {words}
+          <input type="file" className="unseen" {...{ webkitdirectory: '' }} onChange={take} />
+        </label>
+      ),
+    })`To see the code, drop or <file>choose ${printable(place.file)}</file> or <folder>your lab’s folder</folder>. It stays on your computer.`}</p>
   );
 }

@@ -3,17 +3,19 @@ import { ArrowLeft, FileUp } from 'lucide-react';
 import { useEffect } from 'react';
 import recorder from '../../../../recorder/raft-trace.go?url';
 import example from '../../../recordings/import/testdata/bug-vote-not-saved.ndjson.gz?url';
+import { t, verbatim } from '../../../translations/translate.ts';
 import { openFile } from '../../app/openFile.ts';
 import { openRecording, showStart } from '../../app/openRecording.ts';
 import { useOwnTests } from '../../sideRuns/ownTests.ts';
 import { selectClusterLogs, selectOpening, selectRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { copyText } from '../../widgets/copy.ts';
+import { rich, richWith } from '../../widgets/Rich.tsx';
 import { ClusterLogs } from './ClusterLogs.tsx';
 import { OwnTests } from './OwnTests.tsx';
 import './debug.css';
 
-const COMMAND = 'go run raft-trace.go -run 3B';
+const COMMAND = verbatim`go run raft-trace.go -run 3B`;
 
 export default function Debug() {
   const opening = usePage(selectOpening);
@@ -27,49 +29,48 @@ export default function Debug() {
       <div className="debug-column">
         {hasRecording && (
           <button type="button" className="button bare debug-back" onClick={() => showStart(false)}>
-            <ArrowLeft aria-hidden /> Back to the recording
+            <ArrowLeft aria-hidden /> {t`Back to the recording`}
           </button>
         )}
-        <h2>Watch your own Raft, and find the rule it breaks</h2>
-        <p className="debug-lead">
-          Record a test of your MIT lab. You don’t have to change your code, and nothing leaves your device.
-        </p>
+        <h2>{t`Watch your own Raft, and find the rule it breaks`}</h2>
+        <p className="debug-lead">{t`Record a test of your MIT lab. You don’t have to change your code, and nothing leaves your device.`}</p>
         <ol className="debug-steps">
           <li>
             <p>
-              <a className="text-button" href={recorder} download="raft-trace.go">
-                Download raft-trace.go
-              </a>{' '}
-              into the folder with the lab’s tests: Raft, key/value or shards.
+              {richWith({
+                link: (words) => (
+                  <a className="text-button" href={recorder} download="raft-trace.go">
+                    {words}
+                  </a>
+                ),
+              })`<link>Download raft-trace.go</link> into the folder with the lab’s tests: Raft, key/value or shards.`}
             </p>
           </li>
           <li>
-            <p>Run the tests through it:</p>
+            <p>{t`Run the tests through it:`}</p>
             <Command text={COMMAND} />
+            <p className="muted">{rich`In a lab from before 2024, it’s <code>2B</code>.`}</p>
             <p className="muted">
-              In a lab from before 2024, it’s <code>2B</code>.
-            </p>
-            <p className="muted">
-              It fails only now and then? <code>-wasm</code> writes a program that this page can run hundreds of times.
+              {rich`It fails only now and then? <code>-wasm</code> writes a program that this page can run hundreds of times.`}
             </p>
           </li>
           <li>
-            <p>Open the recording here.</p>
+            <p>{t`Open the recording here.`}</p>
             {opening ? <Progress {...opening} /> : program ? <OwnTests program={program} /> : <FileField />}
           </li>
         </ol>
         <p className="muted">
-          No recording yet?{' '}
-          <button type="button" className="text-button" onClick={() => void openExample()}>
-            Open an example
-          </button>
-          . The page also opens etcd’s state traces, RAFT-VIZ files and the HTML page that a failed 2025 lab leaves.
+          {richWith({
+            link: (words) => (
+              <button type="button" className="text-button" onClick={() => void openExample()}>
+                {words}
+              </button>
+            ),
+          })`No recording yet? <link>Open an example</link>. The page also opens etcd’s state traces, RAFT-VIZ files and the HTML page that a failed 2025 lab leaves.`}
         </p>
+        <p className="muted">{t`An election in etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why.`}</p>
         <p className="muted">
-          An election in etcd, Consul, Vault, Nomad or rqlite? Drop or paste their logs to see why.
-        </p>
-        <p className="muted">
-          Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.
+          {rich`Another language? In a shell, <code>raft-playground run</code> tests any program written for Maelstrom.`}
         </p>
       </div>
     </main>
@@ -81,7 +82,7 @@ function watchPastes(): () => void {
   const paste = ({ clipboardData, target }: ClipboardEvent) => {
     const text = clipboardData?.getData('text/plain') ?? '';
     const isTyping = target instanceof Element && target.closest('input:not([type=file]), textarea, [contenteditable]');
-    if (!isTyping && text.trim().includes('\n')) void openRecording(new File([text], 'pasted text'));
+    if (!isTyping && text.trim().includes('\n')) void openRecording(new File([text], t`pasted text`));
   };
   document.addEventListener('paste', paste);
   return () => document.removeEventListener('paste', paste);
@@ -96,9 +97,7 @@ function Command({ text }: { readonly text: string }) {
   return (
     <div className="debug-command">
       <code>{text}</code>
-      <button type="button" className="button small" onClick={() => void copyText(text)}>
-        Copy
-      </button>
+      <button type="button" className="button small" onClick={() => void copyText(text)}>{t`Copy`}</button>
     </div>
   );
 }
@@ -107,9 +106,7 @@ function FileField() {
   return (
     <label className="debug-drop">
       <FileUp aria-hidden />
-      <span>
-        <b>Drop the file</b> anywhere on this page, or choose it
-      </span>
+      <span>{rich`<b>Drop the file</b> anywhere on this page, or choose it`}</span>
       <input
         type="file"
         multiple
@@ -128,10 +125,8 @@ function FileField() {
 function Progress({ name, share }: { readonly name: string; readonly share: number }) {
   return (
     <div className="debug-drop" role="status">
-      <span>
-        Reading <b>{name}</b>
-      </span>
-      <progress value={share} aria-label="Reading the file" />
+      <span>{rich`Reading <b>${name}</b>`}</span>
+      <progress value={share} aria-label={t`Reading the file`} />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 // What a failed test said, and why it failed.
 import type { Explanation, RecordingInfo } from '../../../model/recording.ts';
+import { t } from '../../../translations/translate.ts';
 import { cantTellText, FAILURE_TEXTS, ruledOutText } from '../../../wording/failures.ts';
 import { ReasonList } from './ReasonList.tsx';
 
@@ -10,24 +11,25 @@ interface Props {
 
 export function FailedTest({ recording, explanation }: Props) {
   const { message, failure, cause, signs } = explanation;
+  const meaning = FAILURE_TEXTS[failure];
   const ruledOut = cause ? '' : ruledOutText(explanation, recording);
   return (
     <>
       <p className="muted failed-test">
-        {message !== null && (recording.verdict?.isHang ? `The recorder ended it: ${message}.` : <q>{message}</q>)}{' '}
-        {FAILURE_TEXTS[failure]}
+        {message !== null && (recording.verdict?.isHang ? t`The recorder ended it: ${message}.` : <q>{message}</q>)}{' '}
+        {meaning && t(meaning)}
       </p>
       {cause ? (
         <>
-          <h3 className="heading">Likely cause</h3>
+          <h3 className="heading">{t`Likely cause`}</h3>
           <ReasonList reasons={[cause]} />
-          {signs.length > 0 && <h3 className="heading">Also seen</h3>}
+          {signs.length > 0 && <h3 className="heading">{t`Also seen`}</h3>}
         </>
       ) : (
         <p>{cantTellText(explanation, recording)}</p>
       )}
       <ReasonList reasons={signs} />
-      {ruledOut && <p className="muted">Ruled out: {ruledOut}</p>}
+      {ruledOut && <p className="muted">{t`Ruled out: ${ruledOut}`}</p>}
     </>
   );
 }

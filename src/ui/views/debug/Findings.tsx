@@ -11,13 +11,14 @@ import {
   type Reason,
   type RecordingInfo,
 } from '../../../model/recording.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { deedText, placeText } from '../../../wording/codePlace.ts';
 import { reasonDetail, reasonTitle } from '../../../wording/failures.ts';
 import { findingTitle } from '../../../wording/findings.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
 import { checkedCount, checkedText, OUTCOME_WORDS, runsText, uncheckedTexts } from '../../../wording/recordingRules.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, sentences } from '../../../wording/richText.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
@@ -39,21 +40,21 @@ export default function Findings() {
   const gap = unchecked(recording);
   return (
     <div className="findings">
-      <section aria-label="What is wrong">
+      <section aria-label={t`What is wrong`}>
         <h2>{headline(rules.length, hints.length, recording)}</h2>
         <Runs recording={recording} />
         {explanation && <FailedTest recording={recording} explanation={explanation} />}
         {gap && <p>{gap}</p>}
         {recording.format === 'etcd' && (
-          <p>etcd doesn’t record when a server stops. Until it restarts, it’s shown as it was last seen.</p>
+          <p>{t`etcd doesn’t record when a server stops. Until it restarts, it’s shown as it was last seen.`}</p>
         )}
-        {recording.isCut && <p>{CUT_FILE}</p>}
-        {verdict?.passed && <p className="muted">The test passed.</p>}
-        {explanation && rules.length > 0 && <h3 className="heading">Broken rules</h3>}
+        {recording.isCut && <p>{t(CUT_FILE)}</p>}
+        {verdict?.passed && <p className="muted">{t`The test passed.`}</p>}
+        {explanation && rules.length > 0 && <h3 className="heading">{t`Broken rules`}</h3>}
         <ReasonList reasons={rules} />
         {hints.length > 0 && (
           <>
-            <h3 className="heading">Allowed, but probably not what you want</h3>
+            <h3 className="heading">{t`Allowed, but probably not what you want`}</h3>
             <ReasonList reasons={hints} />
           </>
         )}
@@ -64,14 +65,12 @@ export default function Findings() {
         ))}
         <Coverage recording={recording} />
       </section>
-      <section className="findings-more" aria-label="More about the recording">
-        <p className="muted findings-title">Recording: {recording.title}</p>
+      <section className="findings-more" aria-label={t`More about the recording`}>
+        <p className="muted findings-title">{t`Recording: ${recording.title}`}</p>
         <div className="findings-open">
-          <button type="button" className="button" onClick={() => showStart(true)}>
-            Open another file…
-          </button>
+          <button type="button" className="button" onClick={() => showStart(true)}>{t`Open another file…`}</button>
           {(recording.findings.length > 0 || explanation) && (
-            <CopyButton label="Copy the findings" text={() => findingsText(recording)} />
+            <CopyButton label={t`Copy the findings`} text={() => findingsText(recording)} />
           )}
         </div>
         <Fields fields={recording.fields} />
@@ -95,7 +94,7 @@ function Runs({ recording: { runs = [], run } }: { readonly recording: Recording
           .map((summary, i) => ({ ...summary, number: i + 1 }))
           .map(({ number, title, outcome }) => (
             <option key={number} value={number}>
-              {number}. {title} ({OUTCOME_WORDS[outcome]})
+              {number}. {t`${title} (${t(OUTCOME_WORDS[outcome])})`}
             </option>
           ))}
       </select>
@@ -121,11 +120,13 @@ function Coverage({ recording: { checked, unchecked: others } }: { readonly reco
 function findingsText(recording: RecordingInfo): string {
   const { title, explanation } = recording;
   const line = (reason: Reason) => {
-    const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
-    const code = reason.code.map((pointer) => `\n  ${placeText(pointer.place)}: ${deedText(pointer)}`).join('');
-    return `${secondsText(reason.at)} s, step ${countText(reason.step)}: ${reasonTitle(reason)}${often}. ${reasonDetail(reason)}${code}`;
+    const name = reasonTitle(reason);
+    const what = !isClue(reason) && reason.times > 1 ? t`${name} (${reason.times} times)` : name;
+    const head = t`${secondsText(reason.at)} s, step ${countText(reason.step)}: ${what}.`;
+    const code = reason.code.map((pointer) => t`${placeText(pointer.place)}: ${deedText(pointer)}`);
+    return [sentences(head, reasonDetail(reason)), ...code].join('\n  ');
   };
-  const said = explanation?.message ? [`The test failed: ${explanation.message}`] : [];
+  const said = explanation?.message ? [t`The test failed: ${explanation.message}`] : [];
   return [title, ...said, ...[...explainedBy(explanation), ...otherFindings(recording)].map(line)].join('\n');
 }
 
@@ -134,30 +135,38 @@ const CHECKED = /^(commitIndex|(last|prev)Log(Index|Term)|entries|leaderCommit|v
 const isChecked = ({ key, meaning }: FieldMeaning) =>
   CHECKED.test(meaning) || (meaning === 'term' && key.startsWith('args'));
 
+const STATE_NAMES = {
+  terms: later`terms`,
+  votes: later`votes [as saved state]`,
+  logs: later`logs`,
+} as const;
+
 /** Why not all rules can be checked; '': they can. */
 function unchecked({ untold, fields }: RecordingInfo): string {
-  if (untold.includes('state')) return 'It contains only printed lines, or what a test did.';
+  if (untold.includes('state')) return t`It contains only printed lines, or what a test did.`;
   const missing = missingState(untold);
   if (missing.length > 0) {
-    const terms = missing.includes('terms') ? ' The page works out what it can from their messages.' : '';
-    return `Not every rule can be checked, because the servers’ ${listed(missing)} can’t be read from this recording.${terms}`;
+    return sentences(
+      t`Not every rule can be checked, because the servers’ ${listed(missing.map((part) => t(STATE_NAMES[part])))} can’t be read from this recording.`,
+      missing.includes('terms') && t`The page works out what it can from their messages.`,
+    );
   }
   const absent = [...new Set(fields.filter((row) => row.field === null && isChecked(row)).map((row) => row.meaning))];
   if (absent.length > 0)
-    return `Not every rule can be checked, because no field is chosen for ${listed(absent)}. You can choose one under “How your fields were understood”.`;
+    return t`Not every rule can be checked, because no field is chosen for ${listed(absent)}. You can choose one under “How your fields were understood”.`;
   return untold.includes('entries')
-    ? 'Not every rule can be checked, because the recording doesn’t tell what’s in the logs.'
+    ? t`Not every rule can be checked, because the recording doesn’t tell what’s in the logs.`
     : '';
 }
 
 function headline(rules: number, hints: number, recording: RecordingInfo): string {
   const { outcome, checked, format, firstWrong, explanation } = recording;
   if (format === 'lab-page' && firstWrong) return findingTitle(firstWrong.facts.code);
-  if (explanation) return explanation.failure === 'hang' ? 'The test hangs' : 'The test failed';
-  if (rules > 0) return rules === 1 ? 'This run breaks a rule of Raft' : `This run breaks ${rules} rules of Raft`;
-  if (checked.length === 0) return 'This file has nothing that can be checked';
-  if (hints > 0) return 'No rule is broken, but something looks odd';
-  return outcome === 'part' ? 'This recording is incomplete' : 'No broken rule found';
+  if (explanation) return explanation.failure === 'hang' ? t`The test hangs` : t`The test failed`;
+  if (rules > 0) return rules === 1 ? t`This run breaks a rule of Raft` : t`This run breaks ${rules} rules of Raft`;
+  if (checked.length === 0) return t`This file has nothing that can be checked`;
+  if (hints > 0) return t`No rule is broken, but something looks odd`;
+  return outcome === 'part' ? t`This recording is incomplete` : t`No broken rule found`;
 }
 
 /** With other fields, a recording can have more or fewer steps. The time shown stays the same. */
@@ -166,6 +175,14 @@ async function correct(key: string, field: string | null): Promise<void> {
   await session.correctFields({ [key]: field });
   const { shownAt, opening } = pageStore.getState();
   if (opening === null && shownAt !== tick) await session.seek({ tick });
+}
+
+/** What a field belongs to. An RPC keeps its name. */
+function structName({ place }: FieldMeaning): string {
+  if (place === 'server') return t`server`;
+  if (place === 'entry') return t`entry`;
+  const [method = '', side] = place.split(' ');
+  return side === 'reply' ? t`${method} reply` : place;
 }
 
 /** Which of the author's fields was taken for which of Figure 2's. Open if the messages say something else. */
@@ -179,13 +196,11 @@ function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
   return (
     <details className="fields" open={doubtful > 0}>
       <summary>
-        How your fields were understood
-        {doubtful > 0 && <span className="muted"> · {doubtful} to check</span>}
+        {t`How your fields were understood`}
+        {doubtful > 0 && <span className="muted"> · {t`${doubtful} to check`}</span>}
       </summary>
       {doubtful > 0 && (
-        <p className="muted">
-          In bold: the messages often say something other than this field. Choose another one if it’s wrong.
-        </p>
+        <p className="muted">{t`In bold: the messages often say something other than this field. Choose another one if it’s wrong.`}</p>
       )}
       <table>
         <tbody>
@@ -194,21 +209,21 @@ function Fields({ fields }: { readonly fields: readonly FieldMeaning[] }) {
             .map((row) => (
               <tr key={row.key} className={isDoubtful(row) ? 'doubtful' : undefined}>
                 <th scope="row">
-                  {row.meaning} <span className="faint">{row.place}</span>
+                  {row.meaning} <span className="faint">{structName(row)}</span>
                   {isDoubtful(row) && (
                     <p className="muted">
-                      differs in {row.differed} of {count(row.agreed + row.differed, 'message')}
+                      {t`differs in ${row.differed} of ${count(row.agreed + row.differed, 'message')}`}
                     </p>
                   )}
                 </th>
                 <td>
                   <select
                     className="field"
-                    aria-label={`${row.meaning} of ${row.place}`}
+                    aria-label={t`${row.meaning} of ${structName(row)} [as field of a struct]`}
                     value={row.field ?? ''}
                     onChange={({ target }) => void correct(row.key, target.value || null)}
                   >
-                    <option value="">not in the recording</option>
+                    <option value="">{t`not in the recording`}</option>
                     {row.choices.map((choice) => (
                       <option key={choice}>{choice}</option>
                     ))}

@@ -1,6 +1,7 @@
 // The tests of a program that was dropped on the page: which to run, with how many seeds, and how it goes.
 
 import { useState } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { findingTitle } from '../../../wording/findings.ts';
 import { closeProgram, type OwnTests as Program, runTests, stopTests } from '../../sideRuns/ownTests.ts';
@@ -13,25 +14,25 @@ export function OwnTests({ program }: { readonly program: Program }) {
   const [test, setTest] = useState('');
   const [seeds, setSeeds] = useState(SEEDS);
   return (
-    <section className="own-tests" aria-label="Your tests">
+    <section className="own-tests" aria-label={t`Your tests`}>
       <h3>{name}</h3>
       {refusal !== null && <p role="alert">{refusal}</p>}
       {tests === null ? (
-        refusal === null && <p className="muted">Looking into the file…</p>
+        refusal === null && <p className="muted">{t`Looking into the file…`}</p>
       ) : (
         <>
           <div className="own-tests-choice">
             <label>
-              Test{' '}
+              {t`Test [as test of a lab]`}{' '}
               <select className="field" value={test} disabled={isRunning} onChange={(e) => setTest(e.target.value)}>
-                <option value="">all {tests.length}</option>
+                <option value="">{t`all ${tests.length} [as tests]`}</option>
                 {tests.map((one) => (
                   <option key={one}>{one}</option>
                 ))}
               </select>
             </label>
             <label>
-              Seeds{' '}
+              {t`Seeds [as how many]`}{' '}
               <input
                 type="number"
                 className="field"
@@ -47,29 +48,28 @@ export function OwnTests({ program }: { readonly program: Program }) {
               className="button solid"
               onClick={() => (isRunning ? stopTests() : runTests(test || null, 1, seeds))}
             >
-              {isRunning ? 'Stop' : 'Run until one goes wrong'}
+              {isRunning ? t`Stop [as button]` : t`Run until one goes wrong`}
             </button>
           </div>
           <p role="status" className="muted">
             {progress(program)}
           </p>
           {useless.length > 0 && (
-            <p className="muted">Your code uses {useless.join(', ')}. That can’t do anything here.</p>
+            <p className="muted">{t`Your code uses ${useless.join(', ')}. That can’t do anything here.`}</p>
           )}
         </>
       )}
-      <button type="button" className="text-button" onClick={closeProgram}>
-        Close this file
-      </button>
+      <button type="button" className="text-button" onClick={closeProgram}>{t`Close this file`}</button>
     </section>
   );
 }
 
 export function progress({ isRunning, tested, runs, last }: Omit<Program, 'file'>): string {
-  if (last === null) return isRunning ? 'Starting…' : 'Your tests run here, in virtual time. Each seed is another run.';
-  const now = `${last.test}, seed ${last.seed}`;
-  if (isRunning) return `${count(runs, 'run')} so far. The last one was ${now}.`;
-  if (last.verdict === 'fail') return `${now} failed. The same seed fails every time.`;
-  if (last.broken !== null) return `${now} passed, but broke a rule of Raft: ${findingTitle(last.broken)}.`;
-  return `${count(runs, 'run')} of ${tested ?? 'all tests'}. None failed, and none broke a rule.`;
+  if (last === null)
+    return isRunning ? t`Starting…` : t`Your tests run here, in virtual time. Each seed is another run.`;
+  const now = t`${last.test}, seed ${last.seed} [as run of a test]`;
+  if (isRunning) return t`${count(runs, 'run')} so far. The last one was ${now}.`;
+  if (last.verdict === 'fail') return t`${now} failed. The same seed fails every time.`;
+  if (last.broken !== null) return t`${now} passed, but broke a rule of Raft: ${findingTitle(last.broken)}.`;
+  return t`${count(runs, 'run')} of ${tested ?? t`all tests`}. None failed, and none broke a rule.`;
 }

@@ -1,5 +1,6 @@
 // Findings and clues, each a button that leads to its moment of the recording.
 import { isClue, type Reason } from '../../../model/recording.ts';
+import { t } from '../../../translations/translate.ts';
 import { reasonDetail, reasonTitle } from '../../../wording/failures.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { session } from '../../session/pageSession.ts';
@@ -35,7 +36,7 @@ function ReasonButton({ first }: { readonly first: Reason }) {
   const here = places.findIndex((place) => place.step === step);
   const shown = places[here] ?? first;
   const next = places[(here + 1) % places.length] ?? first;
-  const often = here < 0 || places.length === 1 ? `${times} times` : `${here + 1} of ${times}. Next…`;
+  const often = here < 0 || places.length === 1 ? t`${times} times` : t`${here + 1} of ${times}. Next…`;
   return (
     <>
       <button
