@@ -26,6 +26,11 @@ describe('a link in the shell', () => {
     expect([world.now, serversText(world), warning], MOVED).toEqual([time, servers, '']);
   });
 
+  it('ignores the language that it names for the page', () => {
+    for (const word of ['#v=1&p=terms&lang=zh', 'https://example.org/?lang=zh#v=1&p=terms'])
+      expect(readLink(word)).toEqual(readLink('#v=1&p=terms'));
+  });
+
   it('leads to a stop, past the goals before it, or to the last one', async () => {
     const text = 'raft 1\nstop A\ngoal B {\nreach count of down = 1\nsolve crash n1\n}\nwait 9\nstop C\nwait 9\nend\n';
     for (const stop of [3, 9]) {

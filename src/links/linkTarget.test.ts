@@ -4,6 +4,7 @@ import { LESSONS } from '../content/lessons/lessons.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { parse } from '../language/parse.ts';
 import { countStops } from '../model/director.ts';
+import { later } from '../translations/translate.ts';
 import { linkProblemText } from '../wording/linkProblem.ts';
 import { type Link, revisionOf, textOfLink } from './link.ts';
 import { LINKED_TEXTS } from './linkedTexts.ts';
@@ -82,7 +83,12 @@ describe('a link to a lesson’s stop', () => {
     'Now it sends heartbeats.',
   ];
   const lesson = (id: string, ...stops: string[]) => {
-    return { id, title: id, summary: '', text: `raft 1\n${stops.map((words) => `stop ${words}\n`).join('')}` };
+    return {
+      id,
+      title: id,
+      summary: later`A lesson`,
+      text: `raft 1\n${stops.map((words) => `stop ${words}\n`).join('')}`,
+    };
   };
   const first = lesson('a', A, B, C, D);
   const made = { preset: 'a', revision: revisionOf(first.text) };
