@@ -8,7 +8,7 @@ import { App } from './ui/App.tsx';
 import { collectKeys } from './ui/actions/pendingKeys.ts';
 import { firstLanguage, speak } from './ui/app/language.ts';
 import { openPage } from './ui/app/openPage.ts';
-import { notify, PART_MISSING } from './ui/session/notices.ts';
+import { notify, partMissing } from './ui/session/notices.ts';
 import { recall, SLOTS } from './ui/store/storage.ts';
 import { pageStore } from './ui/store/store.ts';
 import { watchFocus } from './ui/widgets/focusMover.ts';
@@ -23,7 +23,7 @@ watchMoreBelow();
 
 // Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.
 addEventListener('unhandledrejection', ({ reason }) => {
-  if (/module/i.test(String(reason))) notify(pageStore, PART_MISSING);
+  if (/module/i.test(String(reason))) notify(pageStore, partMissing());
 });
 
 // For tests that look at pictures: which moment is painted. Nothing in the page reads it.

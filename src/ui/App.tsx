@@ -1,5 +1,6 @@
 // The frame of the page: the top bar, and the area that is open. Which view stands where, and nothing else.
 import { lazy, Suspense } from 'react';
+import { t } from '../translations/translate.ts';
 import { Learn } from './LazyScreens.tsx';
 import { Slot, type View } from './LazyViews.tsx';
 import { hasRun } from './store/areas.ts';
@@ -65,19 +66,19 @@ function Page() {
   const isAtDebugStart = usePage(selectIsAtDebugStart);
   const isWhole = area === 'learn' || !hasRun(area) || isAtDebugStart;
   return (
-    <Boundary name="The page">
+    <Boundary name={t`The page`}>
       <div className={`page${phone ? ' phone' : ''}${isWhole ? ' whole' : ''}`}>
         {isPresenting || isEmbedded ? null : <TopBar phone={phone} />}
         {fault ? <FaultPage fault={fault} /> : <Area phone={phone} />}
         {/* Where there are panels, one of them has the notices. */}
         {(isWhole || fault) && <Notices />}
       </div>
-      {isEmbedded && <Slot name="The link to the playground" view={WholePage} />}
-      {isPresenting && <Slot name="The presentation" view={Presenting} />}
+      {isEmbedded && <Slot name={t`The link to the playground`} view={WholePage} />}
+      {isPresenting && <Slot name={t`The presentation`} view={Presenting} />}
       <OpenDialog />
       <ContextMenu />
-      <Slot name="The keyboard" view={Keys} />
-      <Slot name="The voice of the page" view={Spoken} />
+      <Slot name={t`The keyboard`} view={Keys} />
+      <Slot name={t`The voice of the page`} view={Spoken} />
     </Boundary>
   );
 }
@@ -86,11 +87,11 @@ function Area({ phone }: { readonly phone: boolean }) {
   const area = usePage(selectArea);
   const isAtDebugStart = usePage(selectIsAtDebugStart);
   const isWritingLesson = usePage(selectIsWritingLesson);
-  if (isWritingLesson) return <Slot key="write" name="The lesson editor" view={Write} />;
-  if (area === 'learn') return <Slot name="The lesson" view={Learn} />;
-  if (isAtDebugStart) return <Slot name="The place for recordings" view={Debug} />;
-  if (area === 'test') return <Slot name="The tests" view={TestArea} />;
-  if (area === 'build') return <Slot name="The exercises" view={Build} />;
+  if (isWritingLesson) return <Slot key="write" name={t`The lesson editor`} view={Write} />;
+  if (area === 'learn') return <Slot name={t`The lesson`} view={Learn} />;
+  if (isAtDebugStart) return <Slot name={t`The place for recordings`} view={Debug} />;
+  if (area === 'test') return <Slot name={t`The tests`} view={TestArea} />;
+  if (area === 'build') return <Slot name={t`The exercises`} view={Build} />;
   if (phone) {
     return (
       <Suspense fallback={null}>
@@ -111,7 +112,7 @@ function Area({ phone }: { readonly phone: boolean }) {
 /** Reserves the space of the timeline while it's loading, so that nothing moves. */
 function TimelineSlot() {
   return (
-    <Boundary name="The timeline">
+    <Boundary name={t`The timeline`}>
       <Suspense fallback={<div className="timeline-place" />}>
         <Timeline />
       </Suspense>
@@ -121,9 +122,9 @@ function TimelineSlot() {
 
 function OpenDialog() {
   const dialog = usePage(selectDialog);
-  return dialog ? <Slot key={dialog} name={`The dialog "${dialog}"`} view={DIALOGS[dialog]} /> : null;
+  return dialog ? <Slot key={dialog} name={t`The dialog "${dialog}"`} view={DIALOGS[dialog]} /> : null;
 }
 
 function ContextMenu() {
-  return <Boundary name="The menu">{usePage(selectContextMenu)}</Boundary>;
+  return <Boundary name={t`The menu`}>{usePage(selectContextMenu)}</Boundary>;
 }

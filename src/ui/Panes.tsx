@@ -1,6 +1,7 @@
 // The parts of Play and Debug that both a wide page and a phone have: the row of tools, and the panels that can be made large.
 import { ChevronDown, Maximize2, Minimize2 } from 'lucide-react';
 import { lazy, type ReactNode } from 'react';
+import { inEnglish, t } from '../translations/translate.ts';
 import { ENLARGE } from './actions/pageActions.ts';
 import { Events, Figure2, Inspector, Logs, Slot, type View } from './LazyViews.tsx';
 import { selectArea, selectLarge } from './store/selectors.ts';
@@ -39,7 +40,7 @@ export function ToolRow({ hasScenario = false }: { readonly hasScenario?: boolea
   return (
     <div className="tool-row">
       {hasScenario && area === 'play' && <ScenarioButton />}
-      <Slot name="The tools" view={Tools} />
+      <Slot name={t`The tools`} view={Tools} />
     </div>
   );
 }
@@ -48,7 +49,7 @@ export function ToolRow({ hasScenario = false }: { readonly hasScenario?: boolea
 export function Pane(props: { readonly id: PanelId; readonly foot?: ReactNode; readonly children: ReactNode }) {
   const { id, foot, children } = props;
   const isLarge = usePage(selectLarge) === id;
-  const label = isLarge ? 'Show all panels' : ENLARGE[id].label;
+  const label = isLarge ? t`Show all panels` : t(ENLARGE[id].label);
   return (
     <div className={isLarge ? 'pane large' : 'pane'} data-pane={id}>
       <div className="pane-body">{children}</div>
@@ -72,21 +73,21 @@ export function ViewPane({ phone, foot }: { readonly phone: boolean; readonly fo
   if (!open) return null;
   const look = (
     <>
-      <span className="unseen">View: </span>
-      {open.label}
+      <span className="unseen">{t`View:`} </span>
+      {t(open.label)}
       <ChevronDown aria-hidden />
     </>
   );
   return (
     <Pane id="view" foot={foot}>
-      <section className="panel" aria-label="Views of the run">
+      <section className="panel" aria-label={t`Views of the run`}>
         <div className="view-row">
           <LazyMenu menu={ViewMenu} load={loadViewMenu} className="button bare title-button" look={look} />
-          <Slot name="The state of the rules" view={RulesState} />
+          <Slot name={t`The state of the rules`} view={RulesState} />
         </div>
         {/* A new element for each view, so that none begins where the last one was scrolled to. */}
-        <div key={open.id} className="tab-panel" data-view={open.label}>
-          <Slot name={`The view "${open.label}"`} view={VIEWS[open.id]} />
+        <div key={open.id} className="tab-panel" data-view={inEnglish(() => t(open.label))}>
+          <Slot name={t`The view "${t(open.label)}"`} view={VIEWS[open.id]} />
         </div>
       </section>
     </Pane>

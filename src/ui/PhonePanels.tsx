@@ -1,5 +1,6 @@
 // The panels of a phone: one view at a time, below the cluster or beside it.
 import type { ReactNode } from 'react';
+import { t } from '../translations/translate.ts';
 import { Slot, Stage } from './LazyViews.tsx';
 import { Pane, ToolRow, ViewPane } from './Panes.tsx';
 import { selectLarge } from './store/selectors.ts';
@@ -11,7 +12,7 @@ export default function PhonePanels({ timeline }: { readonly timeline: ReactNode
   return (
     <main className="page-main phone" data-large={large ?? undefined}>
       <Pane id="stage" foot={large === 'stage' && <Notices />}>
-        <Slot name="The stage" view={Stage} />
+        <Slot name={t`The stage`} view={Stage} />
       </Pane>
       <ToolRow />
       {timeline}

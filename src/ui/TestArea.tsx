@@ -1,5 +1,6 @@
 // The area Find bugs: the labs' tests, and the search for bugs.
 import { lazy } from 'react';
+import { t } from '../translations/translate.ts';
 import { Slot } from './LazyViews.tsx';
 import { TEST_TABS } from './store/areas.ts';
 import { type PageState, pageStore, usePage } from './store/store.ts';
@@ -16,8 +17,8 @@ export default function TestArea() {
   const open = usePage(selectTestTab);
   return (
     <main className="page-main">
-      <Tabs name="Tests" tabs={TEST_TABS} open={open} onOpen={(testTab) => pageStore.setState({ testTab })}>
-        <Slot key={open} name={open === 'labs' ? 'The lab tests' : 'The search for bugs'} view={VIEWS[open]} />
+      <Tabs name={t`Tests`} tabs={TEST_TABS} open={open} onOpen={(testTab) => pageStore.setState({ testTab })}>
+        <Slot key={open} name={open === 'labs' ? t`The lab tests` : t`The search for bugs`} view={VIEWS[open]} />
       </Tabs>
     </main>
   );

@@ -1,6 +1,7 @@
 // The panels of a wide page, which users can resize.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
+import { t } from '../translations/translate.ts';
 import { Events, Inspector, Slot, Stage } from './LazyViews.tsx';
 import { Pane, ToolRow, ViewPane } from './Panes.tsx';
 import { layoutMemory } from './store/preferences.ts';
@@ -23,17 +24,17 @@ export default function WidePanels() {
             <Group orientation="vertical" disabled={large !== null} {...left}>
               <Panel id="stage" minSize="30%">
                 <Pane id="stage" foot={large === 'stage' && notices}>
-                  <Slot name="The stage" view={Stage} />
+                  <Slot name={t`The stage`} view={Stage} />
                 </Pane>
               </Panel>
-              <Separator aria-label="Resize the stage and the view below it" />
+              <Separator aria-label={t`Resize the stage and the view below it`} />
               <Panel id="tabs" defaultSize="38.5%" minSize="2.2rem">
                 <ViewPane phone={false} foot={large === 'view' && notices} />
               </Panel>
             </Group>
           </div>
         </Panel>
-        <Separator aria-label="Resize the left and the right column" />
+        <Separator aria-label={t`Resize the left and the right column`} />
         <Panel id="right" defaultSize="27%" minSize="15rem">
           <SideColumn foot={(large ?? 'side') === 'side' && notices} />
         </Panel>
@@ -65,11 +66,11 @@ function SideColumn({ foot }: { readonly foot: ReactNode }) {
             if ((key === 'Enter' || key === ' ') && focusMover() === 'key') picked.current = target as HTMLElement;
           }}
         >
-          <Slot name="The list of events" view={Events} />
+          <Slot name={t`The list of events`} view={Events} />
         </div>
         {hasSelection && (
           <div ref={details} tabIndex={-1}>
-            <Slot name="The inspector" view={Inspector} />
+            <Slot name={t`The inspector`} view={Inspector} />
           </div>
         )}
       </div>

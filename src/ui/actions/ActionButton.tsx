@@ -1,7 +1,8 @@
 // A button for an action. Its tooltip tells the key, and why the action isn't available. A finger sees no tooltip: after a tap, a
 // notice tells why.
 import type { ReactNode } from 'react';
-import { capital, stopped } from '../../wording/richText.ts';
+import { t } from '../../translations/translate.ts';
+import { capital } from '../../wording/richText.ts';
 import { notify } from '../session/notices.ts';
 import { pageStore, usePage } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
@@ -14,10 +15,10 @@ export function ActionButton(props: {
   readonly label?: string;
   readonly children?: ReactNode;
 }) {
-  const { action, className = 'button', label = action.label, children } = props;
+  const { action, className = 'button', label = t(action.label), children } = props;
   const reason = usePage((state) => action.unavailable?.(state) ?? null);
   const [key] = action.keys ?? [];
-  const hint = key === undefined ? label : `${label} (${keyText(key)})`;
+  const hint = key === undefined ? label : t`${label} (${keyText(key)})`;
   return (
     <button
       type="button"
@@ -25,7 +26,7 @@ export function ActionButton(props: {
       aria-label={children ? label : undefined}
       aria-disabled={reason !== null}
       aria-keyshortcuts={key?.replace('$mod', 'Control')}
-      title={reason === null ? hint : `${hint}: ${reason}`}
+      title={reason === null ? hint : t`${hint}: ${reason}`}
       onClick={() => tellRefusal(label, runAction(action))}
     >
       {children ?? label}
@@ -36,5 +37,10 @@ export function ActionButton(props: {
 /** `reason`: null if it was available. */
 export function tellRefusal(label: string, reason: string | null): void {
   if (reason === null) return;
-  notify(pageStore, { tone: 'info', title: `Not available: ${label}`, detail: stopped(capital(reason)), action: null });
+  notify(pageStore, {
+    tone: 'info',
+    title: t`Not available: ${label}`,
+    detail: capital(t`${reason}.`),
+    action: null,
+  });
 }

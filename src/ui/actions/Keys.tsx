@@ -1,10 +1,12 @@
 // The keyboard: runs the actions of the registry by their keys.
+
 import { useEffect } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
 import { session } from '../session/pageSession.ts';
 import { selectIsShown } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { focusMover } from '../widgets/focusMover.ts';
+import { isComposing } from '../widgets/isComposing.ts';
 import { type Action, runAction } from './action.ts';
 import { isCollecting, passOn, takeKeys } from './pendingKeys.ts';
 import { ACTIONS, keyBindings } from './registry.ts';
@@ -24,7 +26,7 @@ const targetOf = (press: KeyboardEvent): EventTarget | null => press.composedPat
 
 /** Whether the page handles this key, and not the element with the focus. */
 function isForPage(press: KeyboardEvent): boolean {
-  if (press.defaultPrevented || press.isComposing) return false;
+  if (press.defaultPrevented || isComposing(press)) return false;
   // Also while the dialog is still loading.
   if (pageStore.getState().dialog !== null && press.key !== 'Escape') return false;
   const target = targetOf(press);
@@ -77,9 +79,9 @@ export default function Keys(): null {
       bindings[key] = (event) => {
         const state = pageStore.getState();
         const action = keyBindings(state.area).get(key);
-        if (!action || (action.group !== 'Page' && !selectIsShown(state))) return;
+        if (!action || (action.group !== 'page' && !selectIsShown(state))) return;
         const isCombination = key.startsWith('$mod');
-        if (!isCombination && !isForPage(event)) return;
+        if (isCombination ? isComposing(event) : !isForPage(event)) return;
         const target = targetOf(event);
         if (isCombination && target instanceof Element && target.closest(TYPING) && key !== '$mod+k') return;
         if (event.code === 'Space' && document.activeElement instanceof HTMLElement) document.activeElement.blur();

@@ -2,21 +2,21 @@
 import type { Command, Selector } from '../../model/command.ts';
 import type { NodeId } from '../../model/ids.ts';
 import type { World } from '../../model/world.ts';
+import type { Untranslated } from '../../translations/translate.ts';
 import { session as pageSession } from '../session/pageSession.ts';
 import type { Session } from '../session/session.ts';
 import type { AreaId } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 
-/** The headings under which the palette and the help show actions. */
-export type ActionGroup = 'Lesson' | 'Time' | 'Selected server' | 'Selected message' | 'Cluster' | 'Clients' | 'Page';
+export type ActionGroup = 'lesson' | 'time' | 'server' | 'message' | 'cluster' | 'clients' | 'page';
 
 /** Something the user can do. */
 export interface Action {
   readonly id: string;
   readonly group: ActionGroup;
-  readonly label: string;
+  readonly label: Untranslated;
   /** Other words that find it in the palette. */
-  readonly keywords?: string;
+  readonly keywords?: Untranslated;
   /** In tinykeys' notation. The first one is shown. */
   readonly keys?: readonly string[];
   /** Its keys work only here, even if elsewhere they do something else, and only here the palette offers it. Default: everywhere. */
@@ -40,7 +40,7 @@ export function runAction(action: Action): string | null {
 export interface TargetAction<Target> {
   readonly id: string;
   /** For menus and buttons, which name the target beside it: `Crash`. */
-  readonly label: string;
+  readonly label: Untranslated;
   /** They act on what's selected, or on the cluster. */
   readonly keys?: readonly string[];
   /** Null: not for this target, or not now. */
@@ -51,7 +51,7 @@ export interface TargetAction<Target> {
 export interface Offer {
   /** If the target makes it more exact than the action's. */
   readonly label?: string;
-  /** For the palette, which doesn't name the target. Default: the label and the target's name, `Crash n3`. */
+  /** For the palette, which doesn't name the target: `Crash n3`. Default: the label. */
   readonly fullLabel?: string;
   /** What it does, in a sentence. */
   readonly about: string;
@@ -62,7 +62,7 @@ export interface Offer {
 
 /** A part of a menu. Screen readers hear its title. */
 export interface MenuSection<Target> {
-  readonly title: string;
+  readonly title: Untranslated;
   /** Lessons leave it out: always, or in some worlds. */
   readonly isAdvanced?: true | ((world: World) => boolean);
   readonly actions: readonly TargetAction<Target>[];

@@ -1,6 +1,7 @@
 // What clients can be asked to do, without choosing one.
 import type { KvCall } from '../../model/command.ts';
 import { clerksOf, type World } from '../../model/world.ts';
+import { later, t, type Untranslated } from '../../translations/translate.ts';
 import type { PageState } from '../store/store.ts';
 import type { Action } from './action.ts';
 
@@ -11,17 +12,17 @@ function freeClerk(world: World | null) {
 }
 
 const noClerk = ({ world }: PageState) =>
-  freeClerk(world) ? null : 'no client is running. You can add clients in the settings';
+  freeClerk(world) ? null : t`no client is running. You can add clients in the settings`;
 
 function call(
   id: string,
-  label: string,
+  label: Untranslated,
   keys: readonly string[],
   make: (count: number) => Omit<KvCall, 'key'>,
 ): Action {
   return {
     id,
-    group: 'Clients',
+    group: 'clients',
     label,
     keys,
     unavailable: noClerk,
@@ -37,13 +38,13 @@ function call(
 const isLoaded = ({ world }: PageState) => world !== null && clerksOf(world).some((clerk) => clerk.load !== null);
 
 export const CLIENT_ACTIONS: readonly Action[] = [
-  call('put', 'Send a write: put x', ['c'], (n) => ({ type: 'put', value: `${n}`, expected: null })),
-  call('get', 'Send a read: get x', ['g'], () => ({ type: 'get', value: '', expected: null })),
-  call('append', 'Send an append to x', [], (n) => ({ type: 'append', value: `${n}`, expected: null })),
+  call('put', later`Send a write: put x`, ['c'], (n) => ({ type: 'put', value: `${n}`, expected: null })),
+  call('get', later`Send a read: get x`, ['g'], () => ({ type: 'get', value: '', expected: null })),
+  call('append', later`Send an append to x`, [], (n) => ({ type: 'append', value: `${n}`, expected: null })),
   {
     id: 'workload',
-    group: 'Clients',
-    label: 'Start or stop a steady load from all clients',
+    group: 'clients',
+    label: later`Start or stop a steady load from all clients`,
     keys: ['w'],
     unavailable: noClerk,
     run: (session, state) => {

@@ -1,5 +1,7 @@
 // What can be done to the cluster as a whole.
 import { hasCuts, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { later, t } from '../../translations/translate.ts';
+import { listed } from '../../wording/richText.ts';
 import { notify } from '../session/notices.ts';
 import type { Session } from '../session/session.ts';
 import { type Action, type MenuSection, only, restartDown, type TargetAction } from './action.ts';
@@ -8,30 +10,30 @@ import { JOB } from './jobActions.ts';
 const LEADER = [
   {
     id: 'crash-leader',
-    label: 'Crash the leader',
+    label: later`Crash the leader`,
     keys: ['Shift+R'],
     offer: (world) => ({
-      about: 'The other servers will miss its heartbeats and elect a new leader.',
+      about: t`The other servers will miss its heartbeats and elect a new leader.`,
       command: { type: 'crash', nodes: [{ kind: 'leader' }] },
       unavailable: noLeader(world),
     }),
   },
   {
     id: 'cut-leader',
-    label: 'Cut off the leader',
+    label: later`Cut off the leader`,
     keys: ['i'],
     offer: (world) => ({
-      about: 'It still thinks it’s the leader, but it can’t commit anything.',
+      about: t`It still thinks it’s the leader, but it can’t commit anything.`,
       command: { type: 'partition', sides: [[{ kind: 'leader' }], [{ kind: 'rest' }]] },
       unavailable: noLeader(world) ?? atLeast(3, world),
     }),
   },
   {
     id: 'leader-in-minority',
-    label: 'Put the leader in a minority',
+    label: later`Put the leader in a minority`,
     keys: ['m'],
     offer: (world) => ({
-      about: 'Splits the network: the leader and one follower on one side, all others on the other.',
+      about: t`Splits the network: the leader and one follower on one side, all others on the other.`,
       command: {
         type: 'partition',
         sides: [[{ kind: 'leader' }, { kind: 'any', count: 1, of: { kind: 'followers' } }], [{ kind: 'rest' }]],
@@ -43,34 +45,36 @@ const LEADER = [
 
 function noLeader(world: World): string | null {
   const servers = serversOf(world);
-  if (servers.length === 0) return 'there are no servers';
-  if (world.setup.shards > 0) return 'each group has its own leader';
+  if (servers.length === 0) return t`there are no servers`;
+  if (world.setup.shards > 0) return t`each group has its own leader`;
   return servers.some(({ health, raft }) => health !== 'down' && raft.role.kind === 'leader')
     ? null
-    : 'there’s no leader';
+    : t`there’s no leader`;
 }
 
-const atLeast = (count: 3 | 5, world: World) =>
-  serversOf(world).length < count ? `you need at least ${count === 3 ? 'three' : 'five'} servers` : null;
+function atLeast(count: 3 | 5, world: World): string | null {
+  if (serversOf(world).length >= count) return null;
+  return count === 3 ? t`you need at least three servers` : t`you need at least five servers`;
+}
 
 const NETWORK = [
   {
     id: 'split',
-    label: 'Split the network',
+    label: later`Split the network`,
     offer: (world) => ({
-      about: 'A random majority on one side, the rest on the other.',
+      about: t`A random majority on one side, the rest on the other.`,
       command: { type: 'partition', sides: [[{ kind: 'majority' }], [{ kind: 'rest' }]] },
       unavailable: atLeast(3, world),
     }),
   },
   {
     id: 'heal',
-    label: 'Repair the network',
+    label: later`Repair the network`,
     keys: ['h'],
     offer: (world) => ({
-      about: 'Restores all cut links. Loss and delay stay as they are.',
+      about: t`Restores all cut links. Loss and delay stay as they are.`,
       command: { type: 'heal' },
-      unavailable: hasCuts(world) ? null : 'no link is cut',
+      unavailable: hasCuts(world) ? null : t`no link is cut`,
     }),
   },
 ] as const satisfies readonly TargetAction<World>[];
@@ -78,43 +82,43 @@ const NETWORK = [
 const SERVERS = [
   {
     id: 'crash-all',
-    label: 'Crash all servers',
+    label: later`Crash all servers`,
     offer: (world) => ({
-      about: 'They lose everything that isn’t on their disks.',
+      about: t`They lose everything that isn’t on their disks.`,
       command: { type: 'crash', nodes: [{ kind: 'servers' }] },
       unavailable:
         serversOf(world).length === 0
-          ? 'there are no servers'
+          ? t`there are no servers`
           : serversOf(world).every(({ health }) => health === 'down')
-            ? 'all servers are already down'
+            ? t`all servers are already down`
             : null,
     }),
   },
   {
     id: 'restart-all',
-    label: 'Restart all crashed',
+    label: later`Restart all crashed`,
     offer: (world) => ({
-      about: 'Everything that crashed starts again with the data on its disk.',
+      about: t`Everything that crashed starts again with the data on its disk.`,
       command: restartDown(world),
-      unavailable: world.nodes.some(({ health }) => health === 'down') ? null : 'nothing has crashed',
+      unavailable: world.nodes.some(({ health }) => health === 'down') ? null : t`nothing has crashed`,
     }),
   },
   {
     id: 'resume-all',
-    label: 'Resume all paused',
+    label: later`Resume all paused`,
     offer: ({ nodes }) => ({
-      about: 'Everything that’s paused continues where it stopped.',
+      about: t`Everything that’s paused continues where it stopped.`,
       command: { type: 'resume', nodes: [{ kind: 'all' }] },
-      unavailable: nodes.some(({ health }) => health === 'paused') ? null : 'nothing is paused',
+      unavailable: nodes.some(({ health }) => health === 'paused') ? null : t`nothing is paused`,
     }),
   },
 ] as const satisfies readonly TargetAction<World>[];
 
 export const CLUSTER_MENU = [
-  { title: 'Job', actions: JOB },
-  { title: 'Leader', actions: LEADER },
-  { title: 'Network', actions: NETWORK },
-  { title: 'Servers', actions: SERVERS },
+  { title: later`Job`, actions: JOB },
+  { title: later`Leader`, actions: LEADER },
+  { title: later`Network`, actions: NETWORK },
+  { title: later`Servers`, actions: SERVERS },
 ] as const satisfies readonly MenuSection<World>[];
 
 /** Servers that are waiting for a leader. */
@@ -124,51 +128,51 @@ const waiting = (world: World | null) =>
 /** `detail` explains what this will lead to. */
 function timeOut(session: Session, servers: readonly ServerNode[], detail: string): void {
   void session.perform({ type: 'timeout', nodes: servers.map(({ id }) => only(id)) });
-  notify(session.store, { tone: 'info', title: 'Election timeout', detail, action: null });
+  notify(session.store, { tone: 'info', title: t`Election timeout`, detail, action: null });
 }
 
 /** Those that choose servers themselves, or give several commands. Their keys are the same as in RaftScope. */
 export const CLUSTER_ACTIONS: readonly Action[] = [
   {
     id: 'restart-leader',
-    group: 'Cluster',
-    label: 'Crash the leader and restart it',
+    group: 'cluster',
+    label: later`Crash the leader and restart it`,
     keys: ['r'],
-    unavailable: ({ world }) => (world ? noLeader(world) : 'there’s no leader'),
+    unavailable: ({ world }) => (world ? noLeader(world) : t`there’s no leader`),
     run: (session) => void session.perform({ type: 'restart', nodes: [{ kind: 'leader' }] }),
   },
   {
     id: 'timeout-one',
-    group: 'Cluster',
-    label: 'Time out one follower',
+    group: 'cluster',
+    label: later`Time out one follower`,
     keys: ['t'],
-    unavailable: ({ world }) => (waiting(world).length > 0 ? null : 'no server is waiting for a leader'),
+    unavailable: ({ world }) => (waiting(world).length > 0 ? null : t`no server is waiting for a leader`),
     run: (session, { world }) => {
       const firesAt = (server: ServerNode) => server.electionTimer?.firesAt ?? Number.POSITIVE_INFINITY;
       const [next] = waiting(world).toSorted((a, b) => firesAt(a) - firesAt(b));
       if (next)
-        timeOut(session, [next], `${next.id} times out before the others, so it will probably win the election.`);
+        timeOut(session, [next], t`${next.id} times out before the others, so it will probably win the election.`);
     },
   },
   {
     id: 'timeout-two',
-    group: 'Cluster',
-    label: 'Time out two followers together (split vote)',
+    group: 'cluster',
+    label: later`Time out two followers together (split vote)`,
     keys: ['a'],
-    unavailable: ({ world }) => (waiting(world).length > 1 ? null : 'you need two running followers'),
+    unavailable: ({ world }) => (waiting(world).length > 1 ? null : t`you need two running followers`),
     run: (session, { world }) => {
       const pair = waiting(world).slice(0, 2);
-      const names = pair.map(({ id }) => id).join(' and ');
-      timeOut(session, pair, `${names} time out at the same time, and each votes for itself.`);
+      const names = listed(pair.map(({ id }) => id));
+      timeOut(session, pair, t`${names} time out at the same time, and each votes for itself.`);
     },
   },
   {
     id: 'start-all',
-    group: 'Cluster',
-    label: 'Restart and resume all',
+    group: 'cluster',
+    label: later`Restart and resume all`,
     keys: ['b'],
     unavailable: ({ world }) =>
-      world?.nodes.some(({ health }) => health !== 'up') ? null : 'everything is already running',
+      world?.nodes.some(({ health }) => health !== 'up') ? null : t`everything is already running`,
     run: async (session, { world }) => {
       const has = (wanted: 'down' | 'paused') => world?.nodes.some(({ health }) => health === wanted);
       if (world && has('down')) await session.perform(restartDown(world));

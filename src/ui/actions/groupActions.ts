@@ -4,6 +4,7 @@ import { comingConfig, groupMembers, leaderOf, newestConfig } from '../../model/
 import type { GroupId, NodeId } from '../../model/ids.ts';
 import { CONTROLLER_GROUP } from '../../model/shard.ts';
 import { clerksOf, type World } from '../../model/world.ts';
+import { later, t } from '../../translations/translate.ts';
 import { groupName } from '../../wording/groupWords.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 
@@ -28,44 +29,44 @@ export function adminOf(world: World): NodeId | null {
 const SERVERS = [
   {
     id: 'crash-group',
-    label: 'Crash the group',
+    label: later`Crash the group`,
     offer: (group, world) => ({
-      label: `Crash ${groupName(group)}`,
-      about: 'All its servers crash and keep only what’s on their disks.',
+      label: t`Crash ${groupName(group)}`,
+      about: t`All its servers crash and keep only what’s on their disks.`,
       command: groupCommand('crash', group),
       unavailable: groupMembers(world, group).every(({ health }) => health === 'down')
-        ? 'all its servers are already down'
+        ? t`all its servers are already down`
         : null,
     }),
   },
   {
     id: 'restart-group',
-    label: 'Restart the group',
+    label: later`Restart the group`,
     offer: (group, world) => ({
-      label: `Restart ${groupName(group)}`,
-      about: 'Its crashed servers start again with the data on their disks.',
+      label: t`Restart ${groupName(group)}`,
+      about: t`Its crashed servers start again with the data on their disks.`,
       command: groupCommand('restart', group),
       unavailable: groupMembers(world, group).some(({ health }) => health === 'down')
         ? null
-        : 'none of its servers has crashed',
+        : t`none of its servers has crashed`,
     }),
   },
   {
     id: 'crash-leader-of',
-    label: 'Crash the leader of the group',
+    label: later`Crash the leader of the group`,
     offer: (group, world) => ({
-      label: `Crash the leader of ${groupName(group)}`,
-      about: 'The next leader continues the moves that were in progress.',
+      label: t`Crash the leader of ${groupName(group)}`,
+      about: t`The next leader continues the moves that were in progress.`,
       command: { type: 'crash', nodes: [{ kind: 'of', group, of: { kind: 'leader' } }] },
-      unavailable: leaderOf(world, group) ? null : 'it has no leader',
+      unavailable: leaderOf(world, group) ? null : t`it has no leader`,
     }),
   },
   {
     id: 'part-group',
-    label: 'Disconnect the group',
+    label: later`Disconnect the group`,
     offer: (group) => ({
-      label: `Disconnect ${groupName(group)}`,
-      about: 'Cuts its links to all other servers. Clients can still reach it.',
+      label: t`Disconnect ${groupName(group)}`,
+      about: t`Cuts its links to all other servers. Clients can still reach it.`,
       command: { type: 'partition', sides: [[{ kind: 'of', group, of: { kind: 'servers' } }], [{ kind: 'rest' }]] },
       unavailable: null,
     }),
@@ -75,28 +76,28 @@ const SERVERS = [
 const SHARDS = [
   {
     id: 'join-group',
-    label: 'Add the group',
+    label: later`Add the group`,
     offer: (gid, world) =>
       askController(world, gid, {
-        label: `Add group ${gid}`,
-        wish: 'give it a share of the shards',
+        label: t`Add group ${gid}`,
+        about: (clerk) => t`${clerk} asks the shard controller to give it a share of the shards.`,
         call: { type: 'join', groups: [{ gid, servers: null }] },
         unavailable: willBeIn(world, gid)
           ? isIn(world, gid)
-            ? 'it has already joined'
-            : 'it’s already joining'
+            ? t`it has already joined`
+            : t`it’s already joining`
           : null,
       }),
   },
   {
     id: 'leave-group',
-    label: 'Remove the group',
+    label: later`Remove the group`,
     offer: (gid, world) =>
       askController(world, gid, {
-        label: `Remove group ${gid}`,
-        wish: 'give its shards to the other groups',
+        label: t`Remove group ${gid}`,
+        about: (clerk) => t`${clerk} asks the shard controller to give its shards to the other groups.`,
         call: { type: 'leave', gids: [gid] },
-        unavailable: willBeIn(world, gid) ? null : isIn(world, gid) ? 'it’s already leaving' : 'it hasn’t joined',
+        unavailable: willBeIn(world, gid) ? null : isIn(world, gid) ? t`it’s already leaving` : t`it hasn’t joined`,
       }),
   },
 ] as const satisfies readonly TargetAction<GroupId>[];
@@ -108,19 +109,23 @@ const willBeIn = (world: World, gid: GroupId) => Object.hasOwn(comingConfig(worl
 function askController(
   world: World,
   gid: GroupId,
-  ask: Pick<Offer, 'unavailable'> & { readonly label: string; readonly wish: string; readonly call: ControlCall },
+  ask: Pick<Offer, 'unavailable'> & {
+    readonly label: string;
+    readonly about: (clerk: string) => string;
+    readonly call: ControlCall;
+  },
 ): Offer | null {
   if (gid === CONTROLLER_GROUP) return null;
   const clerk = adminOf(world);
   return {
     label: ask.label,
-    about: `${clerk ?? 'A client'} asks the shard controller to ${ask.wish}.`,
+    about: ask.about(clerk ?? t`A client`),
     command: controlCommand(clerk ?? 'c1', ask.call),
-    unavailable: clerk === null ? 'no client is running' : ask.unavailable,
+    unavailable: clerk === null ? t`no client is running` : ask.unavailable,
   };
 }
 
 export const GROUP_MENU = [
-  { title: 'Group', actions: SERVERS },
-  { title: 'Shards', actions: SHARDS },
+  { title: later`Group`, actions: SERVERS },
+  { title: later`Shards`, actions: SHARDS },
 ] as const satisfies readonly MenuSection<GroupId>[];

@@ -2,6 +2,7 @@
 import { taskName } from '../../model/mapreduce.ts';
 import type { World } from '../../model/world.ts';
 import { coordinatorOf, storeOf, workersOf } from '../../model/world.ts';
+import { later, t } from '../../translations/translate.ts';
 import { canContinue, isNeeded } from '../../wording/jobSummary.ts';
 import { only, type TargetAction } from './action.ts';
 
@@ -9,65 +10,65 @@ import { only, type TargetAction } from './action.ts';
 export const JOB = [
   {
     id: 'crash-worker',
-    label: 'Crash a busy worker',
+    label: later`Crash a busy worker`,
     offer: (world) => {
       if (world.setup.job === null) return null;
       const busy = workersOf(world).find((worker) => worker.health !== 'down' && isNeeded(world, worker));
       return {
-        ...(busy?.assignment && { label: `Crash ${busy.id} during ${taskName(busy.assignment.task)}` }),
+        ...(busy?.assignment && { label: t`Crash ${busy.id} during ${taskName(busy.assignment.task)}` }),
         about:
           coordinatorOf(world)?.health === 'down'
-            ? 'Nobody notices, because the coordinator has crashed.'
+            ? t`Nobody notices, because the coordinator has crashed.`
             : canContinue(world, busy)
-              ? 'The coordinator isn’t told. It waits, then gives the task to another worker.'
-              : 'The coordinator isn’t told, and for now, no other worker can do the task.',
+              ? t`The coordinator isn’t told. It waits, then gives the task to another worker.`
+              : t`The coordinator isn’t told, and for now, no other worker can do the task.`,
         command: { type: 'crash', nodes: [only(busy?.id ?? 'w1')] },
-        unavailable: busy ? null : 'no worker is at work on a task',
+        unavailable: busy ? null : t`no worker is at work on a task`,
       };
     },
   },
   {
     id: 'slow-worker',
-    label: 'Slow down a worker',
+    label: later`Slow down a worker`,
     offer: (world) => {
       if (world.setup.job === null) return null;
       const fast = workersOf(world).findLast(({ health, rate }) => health === 'up' && rate >= 1000);
       return {
-        ...(fast && { label: `Slow down ${fast.id}` }),
-        about: 'From now on, its tasks take ten times as long.',
+        ...(fast && { label: t`Slow down ${fast.id}` }),
+        about: t`From now on, its tasks take ten times as long.`,
         command: { type: 'clock', nodes: [only(fast?.id ?? 'w1')], rate: 100 },
-        unavailable: fast ? null : 'no running worker is left to slow down',
+        unavailable: fast ? null : t`no running worker is left to slow down`,
       };
     },
   },
   {
     id: 'crash-coordinator',
-    label: 'Crash the coordinator',
+    label: later`Crash the coordinator`,
     offer: (world) => {
       const coordinator = coordinatorOf(world);
       return coordinator
         ? {
-            about: 'Its list of tasks is only in memory, so the job starts over when it restarts.',
+            about: t`Its list of tasks is only in memory, so the job starts over when it restarts.`,
             command: { type: 'crash', nodes: [{ kind: 'coordinator' }] },
-            unavailable: coordinator.health === 'down' ? 'it’s already down' : null,
+            unavailable: coordinator.health === 'down' ? t`it’s already down` : null,
           }
         : null;
     },
   },
   {
     id: 'pause-store',
-    label: 'Pause the store',
+    label: later`Pause the store`,
     offer: (world) =>
       storeOf(world)?.health === 'paused'
         ? null
-        : storeOffer(world, 'pause', 'All reads and writes of files have to wait.'),
+        : storeOffer(world, 'pause', t`All reads and writes of files have to wait.`),
   },
   {
     id: 'resume-store',
-    label: 'Resume the store',
+    label: later`Resume the store`,
     offer: (world) =>
       storeOf(world)?.health === 'paused'
-        ? storeOffer(world, 'resume', 'It handles all the requests that have been waiting.')
+        ? storeOffer(world, 'resume', t`It handles all the requests that have been waiting.`)
         : null,
   },
 ] as const satisfies readonly TargetAction<World>[];
@@ -78,6 +79,6 @@ function storeOffer(world: World, type: 'pause' | 'resume', about: string) {
   return {
     about,
     command: { type, nodes: [{ kind: 'store' as const }] },
-    unavailable: store.health === 'down' ? 'it’s down' : null,
+    unavailable: store.health === 'down' ? t`it’s down` : null,
   };
 }

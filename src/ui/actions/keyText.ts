@@ -1,10 +1,12 @@
 // How keys are shown.
+import { verbatim } from '../../translations/translate.ts';
+
 const NAMES: Readonly<Record<string, string>> = {
   ArrowLeft: '←',
   ArrowRight: '→',
   Space: 'Space',
-  Escape: 'Esc',
-  Delete: 'Del',
+  Escape: verbatim`Esc`,
+  Delete: verbatim`Del`,
   Shift: '⇧',
 };
 
@@ -15,7 +17,11 @@ export function keyText(key: string): string {
     .split(/\b\+/)
     .filter((part, i, parts) => !(part === 'Shift' && /^[?+]$/.test(parts[i + 1] ?? '')))
     .map((part) =>
-      part === '$mod' ? (isMac ? '⌘' : 'Ctrl') : (NAMES[part] ?? (part.length === 1 ? part.toUpperCase() : part)),
+      part === '$mod'
+        ? isMac
+          ? '⌘'
+          : verbatim`Ctrl`
+        : (NAMES[part] ?? (part.length === 1 ? part.toUpperCase() : part)),
     )
     .join(isMac ? '' : ' ');
 }

@@ -1,4 +1,6 @@
 // Actions of a lesson. Remote controls for presentations send PageDown and PageUp.
+
+import { later } from '../../translations/translate.ts';
 import { goBack, goForward, goForwardOrPause } from '../lessons/lessonControl.ts';
 import type { Action } from './action.ts';
 import { notLoaded } from './timeActions.ts';
@@ -6,8 +8,8 @@ import { notLoaded } from './timeActions.ts';
 export const LESSON_ACTIONS: readonly Action[] = [
   {
     id: 'continue',
-    group: 'Lesson',
-    label: 'Continue',
+    group: 'lesson',
+    label: later`Continue`,
     keys: ['ArrowRight', 'PageDown', 'Enter'],
     areas: ['learn'],
     unavailable: notLoaded,
@@ -15,8 +17,8 @@ export const LESSON_ACTIONS: readonly Action[] = [
   },
   {
     id: 'continue-or-pause',
-    group: 'Lesson',
-    label: 'Continue, or pause a scenario',
+    group: 'lesson',
+    label: later`Continue, or pause a scenario`,
     keys: ['Space'],
     areas: ['learn'],
     isHidden: true,
@@ -25,8 +27,8 @@ export const LESSON_ACTIONS: readonly Action[] = [
   },
   {
     id: 'back',
-    group: 'Lesson',
-    label: 'Go back',
+    group: 'lesson',
+    label: later`Go back [as in a lesson]`,
     keys: ['ArrowLeft', 'PageUp'],
     areas: ['learn'],
     unavailable: notLoaded,

@@ -5,7 +5,8 @@ import { hasRunningMajority, leaderOf, membersInUse } from '../../model/group.ts
 import { partOf } from '../../model/members.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
-import { listed } from '../../wording/richText.ts';
+import { later, t, type Untranslated } from '../../translations/translate.ts';
+import { listed, plural } from '../../wording/richText.ts';
 import type { PageState } from '../store/store.ts';
 import { openSettingsAt } from '../store/view.ts';
 import { type Action, type Offer, only, type TargetAction } from './action.ts';
@@ -13,67 +14,67 @@ import { type Action, type Offer, only, type TargetAction } from './action.ts';
 export const MEMBERSHIP = [
   {
     id: 'add-server',
-    label: 'Add to the cluster',
+    label: later`Add to the cluster`,
     offer: (server, world) =>
       offer(server, world, ['none'], {
-        fullLabel: `Add ${server.id} to the cluster`,
-        about: `It gets a vote at once, and ${leaderOf(world, server.group)?.id ?? 'the leader'} sends it the log.`,
+        fullLabel: t`Add ${server.id} to the cluster`,
+        about: t`It gets a vote at once, and ${leaderOf(world, server.group)?.id ?? t`the leader`} sends it the log.`,
         command: { type: 'add', nodes: [only(server.id)], as: 'voter' },
       }),
   },
   {
     id: 'add-learner',
-    label: 'Add as a learner',
+    label: later`Add as a learner`,
     offer: (server, world) =>
       offer(server, world, ['none'], {
-        fullLabel: `Add ${server.id} as a learner`,
-        about: 'It gets the log, but no vote yet.',
+        fullLabel: t`Add ${server.id} as a learner`,
+        about: t`It gets the log, but no vote yet.`,
         command: { type: 'add', nodes: [only(server.id)], as: 'learner' },
       }),
   },
   {
     id: 'add-witness',
-    label: 'Add as a witness',
+    label: later`Add as a witness`,
     offer: (server, world) =>
       offer(server, world, ['none'], {
-        fullLabel: `Add ${server.id} as a witness`,
-        about: 'It votes and stores the log, but never leads.',
+        fullLabel: t`Add ${server.id} as a witness`,
+        about: t`It votes and stores the log, but never leads.`,
         command: { type: 'add', nodes: [only(server.id)], as: 'witness' },
       }),
   },
   {
     id: 'promote-server',
-    label: 'Give it a vote',
+    label: later`Give it a vote`,
     offer: (server, world) =>
       offer(server, world, ['learner'], {
-        fullLabel: `Give ${server.id} a vote`,
-        about: 'A learner becomes a full member.',
+        fullLabel: t`Give ${server.id} a vote`,
+        about: t`A learner becomes a full member.`,
         command: { type: 'promote', nodes: [only(server.id)] },
       }),
   },
   {
     id: 'demote-server',
-    label: 'Make it a learner',
+    label: later`Make it a learner`,
     offer: (server, world) =>
       offer(server, world, ['voter', 'witness'], {
-        fullLabel: `Demote ${server.id} to a learner`,
-        about: 'It still gets the log, but has no vote.',
+        fullLabel: t`Demote ${server.id} to a learner`,
+        about: t`It still gets the log, but has no vote.`,
         command: { type: 'demote', nodes: [only(server.id)] },
       }),
   },
   {
     id: 'remove-server',
-    label: 'Remove from the cluster',
+    label: later`Remove from the cluster`,
     offer: (server, world) =>
       offer(server, world, ['voter', 'witness', 'learner'], {
-        fullLabel: `Remove ${server.id} from the cluster`,
-        about: 'It keeps running, but the others go on without it.',
+        fullLabel: t`Remove ${server.id} from the cluster`,
+        about: t`It keeps running, but the others go on without it.`,
         command: { type: 'remove', nodes: [only(server.id)] },
       }),
   },
   {
     id: 'recover-cluster',
-    label: 'Recover by force',
+    label: later`Recover by force`,
     offer: (server, world) =>
       whyNoRecovery(world) === null && survivors(world).some(({ id }) => id === server.id) ? recovery(world) : null,
   },
@@ -90,19 +91,23 @@ function survivors(world: World): ServerNode[] {
 
 /** The page offers force only where Raft can't help itself. A scenario can use it at any time. */
 function whyNoRecovery(world: World): string | null {
-  if (world.setup.shards > 0) return FIXED_GROUPS;
-  if (serversOf(world).length === 0) return 'there are no servers';
-  if (hasRunningMajority(world, CLUSTER)) return 'a majority is still running';
-  return survivors(world).length === 0 ? 'no running member has a log to recover from' : null;
+  if (world.setup.shards > 0) return t(FIXED_GROUPS);
+  if (serversOf(world).length === 0) return t`there are no servers`;
+  if (hasRunningMajority(world, CLUSTER)) return t`a majority is still running`;
+  return survivors(world).length === 0 ? t`no running member has a log to recover from` : null;
 }
 
-const FIXED_GROUPS = 'the groups of a sharded store always have the same servers';
+const FIXED_GROUPS = later`the groups of a sharded store always have the same servers`;
 
 function recovery(world: World): Offer {
   const ids = survivors(world).map(({ id }) => id);
   return {
-    fullLabel: `Recover the cluster by force from ${listed(ids)}`,
-    about: `${listed(ids)} ${ids.length === 1 ? 'becomes the only member' : 'become the only members'}. Committed writes can be lost.`,
+    fullLabel: t`Recover the cluster by force from ${listed(ids)}`,
+    about: plural(
+      ids.length,
+      t`${listed(ids)} becomes the only member. Committed writes can be lost.`,
+      t`${listed(ids)} become the only members. Committed writes can be lost.`,
+    ),
     command: { type: 'recover', nodes: ids.map(only) },
     unavailable: null,
   };
@@ -111,12 +116,12 @@ function recovery(world: World): Offer {
 /** For the palette, which finds it also if nothing is selected. */
 export const RECOVER_ACTION: Action = {
   id: 'any-recover-cluster',
-  group: 'Cluster',
-  label: 'Recover the cluster by force',
-  keywords: 'majority quorum lost disaster recovery force-new-cluster peers.json survivors',
+  group: 'cluster',
+  label: later`Recover the cluster by force`,
+  keywords: later`majority quorum lost disaster recovery force-new-cluster peers.json survivors`,
   unavailable: ({ recording, world }) => {
-    if (recording) return 'a recording can’t be changed';
-    return world ? whyNoRecovery(world) : 'there are no servers';
+    if (recording) return t`a recording can’t be changed`;
+    return world ? whyNoRecovery(world) : t`there are no servers`;
   },
   run: (session, { world }) => {
     if (world) void session.perform(recovery(world).command);
@@ -132,16 +137,16 @@ function offer(
 ): Offer | null {
   if (!parts.includes(partOf(membersInUse(world, group), id))) return null;
   const hasLeader = leaderOf(world, group)?.health === 'up';
-  return { ...action, unavailable: hasLeader ? null : 'there’s no leader that could change the members' };
+  return { ...action, unavailable: hasLeader ? null : t`there’s no leader that could change the members` };
 }
 
 /** For the palette, which finds them also if nothing is selected. Without a server that could be added, they lead to one. */
 export const ADD_ACTIONS: readonly Action[] = [
-  adding('add-server', 'Add a server to the cluster'),
-  adding('add-learner', 'Add a server as a learner'),
+  adding('add-server', later`Add a server to the cluster`),
+  adding('add-learner', later`Add a server as a learner`),
 ];
 
-function adding(id: 'add-server' | 'add-learner', label: string): Action {
+function adding(id: 'add-server' | 'add-learner', label: Untranslated): Action {
   const offers = ({ world }: PageState) => {
     const action = MEMBERSHIP.find((one) => one.id === id);
     const servers = world && world.setup.shards === 0 ? serversOf(world) : [];
@@ -150,21 +155,21 @@ function adding(id: 'add-server' | 'add-learner', label: string): Action {
   };
   return {
     id: `any-${id}`,
-    group: 'Cluster',
+    group: 'cluster',
     label,
-    keywords: 'new more spare member node join grow voter',
+    keywords: later`new more spare member node join grow voter`,
     unavailable: (state) => {
-      if (state.recording) return 'a recording can’t be changed';
+      if (state.recording) return t`a recording can’t be changed`;
       const { shards, servers } = state.scenario.setup;
-      if (shards > 0) return FIXED_GROUPS;
-      return servers === 0 ? 'there are no servers' : (offers(state)[0]?.unavailable ?? null);
+      if (shards > 0) return t(FIXED_GROUPS);
+      return servers === 0 ? t`there are no servers` : (offers(state)[0]?.unavailable ?? null);
     },
     run: (session, state) => {
       const [offer] = offers(state);
       if (offer) void session.perform(offer.command);
       else {
         const value = state.scenario.setup.spares + 1;
-        const why = `Only a spare server can be added. Press “Start new run” to get one. Once there is a leader, choose “${label}” again.`;
+        const why = t`Only a spare server can be added. Press “Start new run” to get one. Once there is a leader, choose “${t(label)}” again.`;
         openSettingsAt({ field: 'spares', value, why });
       }
     },

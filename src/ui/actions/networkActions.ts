@@ -3,6 +3,7 @@ import type { Command } from '../../model/command.ts';
 import type { MessageId, NodeId } from '../../model/ids.ts';
 import { type Envelope, messageId } from '../../model/message.ts';
 import { linkRule, type World } from '../../model/world.ts';
+import { later, t } from '../../translations/translate.ts';
 import { percent, range } from '../../wording/amounts.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 
@@ -10,7 +11,7 @@ export function inFlight(world: World, id: MessageId): Envelope | undefined {
   return world.bus.find((envelope) => messageId(envelope) === id);
 }
 
-const arrived = (world: World, id: MessageId) => (inFlight(world, id) ? null : 'it’s no longer in flight');
+const arrived = (world: World, id: MessageId) => (inFlight(world, id) ? null : t`it’s no longer in flight`);
 
 /** In ms. */
 const DELAY = 50;
@@ -18,41 +19,44 @@ const DELAY = 50;
 const MESSAGE = [
   {
     id: 'deliver',
-    label: 'Deliver now',
+    label: later`Deliver now`,
     keys: ['Enter'],
     offer: (id, world) => ({
-      fullLabel: `Deliver ${id} now`,
-      about: 'It arrives right now, before all other messages.',
+      fullLabel: t`Deliver ${id} now`,
+      about: t`It arrives right now, before all other messages.`,
       command: { type: 'deliver', message: id },
       unavailable: arrived(world, id),
     }),
   },
   {
     id: 'delay',
-    label: `Delay ${DELAY} ms`,
+    label: later`Delay [as action]`,
     offer: (id, world) => ({
-      fullLabel: `Delay ${id} by ${DELAY} ms`,
-      about: 'It arrives later, and messages sent after it may overtake it.',
+      label: t`Delay ${DELAY} ms`,
+      fullLabel: t`Delay ${id} by ${DELAY} ms`,
+      about: t`It arrives later, and messages sent after it may overtake it.`,
       command: { type: 'delay', message: id, by: DELAY },
       unavailable: arrived(world, id),
     }),
   },
   {
     id: 'duplicate',
-    label: 'Duplicate',
+    label: later`Duplicate [as action]`,
     keys: ['d'],
     offer: (id, world) => ({
-      about: 'It arrives twice.',
+      fullLabel: t`Duplicate ${id}`,
+      about: t`It arrives twice.`,
       command: { type: 'duplicate', message: id },
       unavailable: arrived(world, id),
     }),
   },
   {
     id: 'drop',
-    label: 'Drop',
+    label: later`Drop`,
     keys: ['Delete', 'Backspace'],
     offer: (id, world) => ({
-      about: 'It never arrives. In the labs’ network, the sender is told.',
+      fullLabel: t`Drop ${id}`,
+      about: t`It never arrives. In the labs’ network, the sender is told.`,
       command: { type: 'drop', message: id },
       unavailable: arrived(world, id),
     }),
@@ -60,7 +64,7 @@ const MESSAGE = [
 ] as const satisfies readonly TargetAction<MessageId>[];
 
 export const MESSAGE_MENU = [
-  { title: 'Message', actions: MESSAGE },
+  { title: later`Message`, actions: MESSAGE },
 ] as const satisfies readonly MenuSection<MessageId>[];
 
 /** A link, seen in one direction. */
@@ -76,31 +80,31 @@ const bothWays = (world: World, { from, to }: Link) => [linkRule(world, from, to
 const CUTS = [
   {
     id: 'cut',
-    label: 'Cut one way',
+    label: later`Cut one way`,
     offer: ({ from, to }, world) => ({
-      label: `Cut ${from} → ${to}`,
-      fullLabel: `Cut the link from ${from} to ${to}`,
-      about: `Messages from ${from} to ${to} are lost. The other direction still works.`,
+      label: t`Cut ${from} → ${to}`,
+      fullLabel: t`Cut the link from ${from} to ${to}`,
+      about: t`Messages from ${from} to ${to} are lost. The other direction still works.`,
       command: { type: 'cut', ...ends({ from, to }), both: false },
-      unavailable: linkRule(world, from, to).cut ? 'this direction is already cut' : null,
+      unavailable: linkRule(world, from, to).cut ? t`this direction is already cut` : null,
     }),
   },
   {
     id: 'cut-both',
-    label: 'Cut both ways',
+    label: later`Cut both ways`,
     offer: (link, world) => ({
-      fullLabel: `Cut the link between ${link.from} and ${link.to}`,
-      about: 'All messages between the two are lost.',
+      fullLabel: t`Cut the link between ${link.from} and ${link.to}`,
+      about: t`All messages between the two are lost.`,
       command: { type: 'cut', ...ends(link), both: true },
-      unavailable: bothWays(world, link).every(({ cut }) => cut) ? 'both directions are already cut' : null,
+      unavailable: bothWays(world, link).every(({ cut }) => cut) ? t`both directions are already cut` : null,
     }),
   },
   {
     id: 'mend',
-    label: 'Restore',
+    label: later`Restore [as a link]`,
     offer: (link, world) => ({
-      fullLabel: `Restore the link between ${link.from} and ${link.to}`,
-      about: 'Messages get through in both directions again.',
+      fullLabel: t`Restore the link between ${link.from} and ${link.to}`,
+      about: t`Messages get through in both directions again.`,
       command: { type: 'mend', ...ends(link), both: true },
       unavailable: whyNotMend(world, link),
     }),
@@ -110,8 +114,8 @@ const CUTS = [
 /** A server that is disconnected as a whole stays so, whatever is done to its links. */
 function whyNotMend(world: World, link: Link): string | null {
   const off = [link.from, link.to].find((id) => world.unplugged.includes(id));
-  if (off !== undefined) return `${off} is disconnected. Reconnect it first`;
-  return bothWays(world, link).some(({ cut }) => cut) ? null : 'this link isn’t cut';
+  if (off !== undefined) return t`${off} is disconnected. Reconnect it first`;
+  return bothWays(world, link).some(({ cut }) => cut) ? null : t`this link isn’t cut`;
 }
 
 /** Per mille. */
@@ -122,39 +126,41 @@ const SLOW = [100, 200] as const;
 const QUALITY = [
   {
     id: 'lossy',
-    label: `Lose ${percent(LOSSY)}`,
+    label: later`Lose messages`,
     offer: (link, world) => ({
-      fullLabel: `Lose ${percent(LOSSY)}, ${link.from} and ${link.to}`,
-      about: 'Three in ten messages are lost in each direction.',
+      label: t`Lose ${percent(LOSSY)}`,
+      fullLabel: t`Lose ${percent(LOSSY)}, ${link.from} and ${link.to}`,
+      about: t`Three in ten messages are lost in each direction.`,
       command: quality(link, { loss: LOSSY, latency: null }),
-      unavailable: bothWays(world, link).every(({ loss }) => loss === LOSSY) ? 'it already loses that many' : null,
+      unavailable: bothWays(world, link).every(({ loss }) => loss === LOSSY) ? t`it already loses that many` : null,
     }),
   },
   {
     id: 'slow-link',
-    label: `Slow down to ${range(SLOW)}`,
+    label: later`Slow down the link`,
     offer: (link, world) => ({
-      fullLabel: `Slow down to ${range(SLOW)}, ${link.from} and ${link.to}`,
-      about: 'Messages take so long that followers may time out.',
+      label: t`Slow down to ${range(SLOW)}`,
+      fullLabel: t`Slow down to ${range(SLOW)}, ${link.from} and ${link.to}`,
+      about: t`Messages take so long that followers may time out.`,
       command: quality(link, { loss: null, latency: SLOW }),
       unavailable: bothWays(world, link).every(({ latency }) => latency[1] === SLOW[1])
-        ? 'it’s already that slow'
+        ? t`it’s already that slow`
         : null,
     }),
   },
   {
     id: 'usual-link',
-    label: 'Reset',
+    label: later`Reset`,
     offer: (link, world): Offer => {
       const { loss, latency } = world.setup;
       const isUsual = bothWays(world, link).every(
         (rule) => rule.loss === loss && rule.latency[0] === latency[0] && rule.latency[1] === latency[1],
       );
       return {
-        fullLabel: `Reset, ${link.from} and ${link.to}`,
-        about: 'Back to the loss and delay from the settings, in both directions.',
+        fullLabel: t`Reset, ${link.from} and ${link.to}`,
+        about: t`Back to the loss and delay from the settings, in both directions.`,
         command: quality(link, { loss, latency }),
-        unavailable: isUsual ? 'loss and delay are unchanged' : null,
+        unavailable: isUsual ? t`loss and delay are unchanged` : null,
       };
     },
   },
@@ -165,6 +171,6 @@ function quality(link: Link, change: Pick<Extract<Command, { type: 'link' }>, 'l
 }
 
 export const LINK_MENU = [
-  { title: 'Cuts', actions: CUTS },
-  { title: 'Loss and delay', isAdvanced: true, actions: QUALITY },
+  { title: later`Cuts`, actions: CUTS },
+  { title: later`Loss and delay`, isAdvanced: true, actions: QUALITY },
 ] as const satisfies readonly MenuSection<Link>[];

@@ -9,78 +9,82 @@ import { newValue } from '../../model/newValue.ts';
 import { snapshotEnd } from '../../model/raft.ts';
 import type { CommandRefusal } from '../../model/refusal.ts';
 import { type ClerkNode, linkRule, type Node, type ServerNode, type World } from '../../model/world.ts';
+import { later, t, type Untranslated, verbatim } from '../../translations/translate.ts';
 import { range } from '../../wording/amounts.ts';
 import { refusalLine } from '../../wording/problemLine.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 import { MEMBERSHIP } from './memberActions.ts';
 
 /** What is lost in a crash, and what a process has after a restart. */
-const LOSSES: { readonly [K in Node['kind']]: { readonly crash: string; readonly restart: string } } = {
+const LOSSES: { readonly [K in Node['kind']]: { readonly crash: Untranslated; readonly restart: Untranslated } } = {
   server: {
-    crash: 'It loses its memory and any write that isn’t on disk yet.',
-    restart: 'It starts again with the data on its disk.',
+    crash: later`It loses its memory and any write that isn’t on disk yet.`,
+    restart: later`It starts again with the data on its disk.`,
   },
   clerk: {
-    crash: 'It loses its memory and any write that isn’t on disk yet.',
-    restart: 'It starts again with the data on its disk.',
+    crash: later`It loses its memory and any write that isn’t on disk yet.`,
+    restart: later`It starts again with the data on its disk.`,
   },
   coordinator: {
-    crash: 'It loses its list of tasks, which is only in memory.',
-    restart: 'It starts the job over. The files in the store stay.',
+    crash: later`It loses its list of tasks, which is only in memory.`,
+    restart: later`It starts the job over. The files in the store stay.`,
   },
   worker: {
-    crash: 'Its current task is lost. The coordinator isn’t told and keeps waiting.',
-    restart: 'It starts again without a task and asks for one.',
+    crash: later`Its current task is lost. The coordinator isn’t told and keeps waiting.`,
+    restart: later`It starts again without a task and asks for one.`,
   },
   store: {
-    crash: 'Its files stay, but requests are lost and writes stay unfinished.',
-    restart: 'It starts again with its files.',
+    crash: later`Its files stay, but requests are lost and writes stay unfinished.`,
+    restart: later`It starts again with its files.`,
   },
 };
 
 const PROCESS = [
   {
     id: 'crash',
-    label: 'Crash',
+    label: later`Crash`,
     keys: ['x'],
     offer: ({ id, health, kind }) => ({
-      about: LOSSES[kind].crash,
+      fullLabel: t`Crash ${id}`,
+      about: t(LOSSES[kind].crash),
       command: { type: 'crash', nodes: [only(id)] },
-      unavailable: health === 'down' ? `${id} is already down` : null,
+      unavailable: health === 'down' ? t`${id} is already down` : null,
     }),
   },
   {
     id: 'restart',
-    label: 'Restart',
+    label: later`Restart`,
     keys: ['Shift+X'],
-    offer: (node) => (node.health === 'down' ? restart(node, `Restart ${node.id}`) : null),
+    offer: (node) => (node.health === 'down' ? restart(node, t`Restart ${node.id}`) : null),
   },
   {
     id: 'crash-restart',
-    label: 'Crash and restart',
-    offer: (node) => (node.health === 'down' ? null : restart(node, `Crash and restart ${node.id}`)),
+    label: later`Crash and restart`,
+    offer: (node) => (node.health === 'down' ? null : restart(node, t`Crash and restart ${node.id}`)),
   },
   {
     id: 'pause',
-    label: 'Pause',
+    label: later`Pause [as a process]`,
     keys: ['p'],
     offer: ({ id, health }) =>
       health === 'paused'
         ? null
         : {
-            about: 'It stops but keeps its memory. Messages to it wait.',
+            fullLabel: t`Pause ${id}`,
+            about: t`It stops but keeps its memory. Messages to it wait.`,
             command: { type: 'pause', nodes: [only(id)] },
-            unavailable: health === 'down' ? `${id} is down` : null,
+            unavailable: health === 'down' ? t`${id} is down` : null,
           },
   },
   {
     id: 'resume',
-    label: 'Resume',
+    label: later`Resume [as a process]`,
     keys: ['Shift+P'],
     offer: ({ id, health }) =>
       health === 'paused'
         ? {
-            about: 'It continues where it stopped and handles all waiting messages.',
+            fullLabel: t`Resume ${id}`,
+            about: t`It continues where it stopped and handles all waiting messages.`,
             command: { type: 'resume', nodes: [only(id)] },
             unavailable: null,
           }
@@ -91,7 +95,7 @@ const PROCESS = [
 function restart({ id, kind }: Node, fullLabel: string): Offer {
   return {
     fullLabel,
-    about: LOSSES[kind].restart,
+    about: t(LOSSES[kind].restart),
     command: { type: 'restart', nodes: [only(id)] },
     unavailable: null,
   };
@@ -100,85 +104,88 @@ function restart({ id, kind }: Node, fullLabel: string): Offer {
 const RAFT = [
   {
     id: 'timeout',
-    label: 'Time out',
+    label: later`Time out [as action]`,
     keys: ['e'],
     offer: (server) => ({
-      about: 'It stops waiting for the leader and starts an election.',
+      fullLabel: t`Time out ${server.id}`,
+      about: t`It stops waiting for the leader and starts an election.`,
       command: { type: 'timeout', nodes: [only(server.id)] },
       unavailable:
         notUp(server) ??
-        (server.raft.role.kind === 'leader' ? `${server.id} is the leader, so it can’t time out` : null) ??
+        (server.raft.role.kind === 'leader' ? t`${server.id} is the leader, so it can’t time out` : null) ??
         said(whyNotStand(server.raft, server.id)),
     }),
   },
   {
     id: 'transfer',
-    label: 'Make it the leader',
+    label: later`Make it the leader`,
     offer: (server, world) => ({
-      fullLabel: `Make ${server.id} the leader`,
-      about: 'The leader sends it all entries, then asks it to take over.',
+      fullLabel: t`Make ${server.id} the leader`,
+      about: t`The leader sends it all entries, then asks it to take over.`,
       command: { type: 'transfer', to: only(server.id) },
       unavailable: notUp(server) ?? noTransfer(server, world),
     }),
   },
   {
     id: 'snapshot',
-    label: 'Take snapshot',
+    label: later`Take snapshot`,
     keys: ['s'],
     offer: (server) => ({
-      fullLabel: `Take a snapshot on ${server.id}`,
-      about: 'Replaces all applied log entries with a snapshot of the state.',
+      fullLabel: t`Take a snapshot on ${server.id}`,
+      about: t`Replaces all applied log entries with a snapshot of the state.`,
       command: { type: 'snapshot', nodes: [only(server.id)] },
       unavailable:
         notUp(server) ??
         (server.raft.lastApplied <= snapshotEnd(server.raft)
-          ? `${server.id} hasn’t applied anything since its last snapshot`
+          ? t`${server.id} hasn’t applied anything since its last snapshot`
           : null),
     }),
   },
 ] as const satisfies readonly TargetAction<ServerNode>[];
 
 function noTransfer({ id, group, raft }: ServerNode, { nodes, unplugged }: World): string | null {
-  if (raft.role.kind === 'leader') return `${id} is already the leader`;
+  if (raft.role.kind === 'leader') return t`${id} is already the leader`;
   const leader = leaderOf({ nodes }, group);
-  if (leader?.health !== 'up') return 'there’s no leader that could hand over';
-  if (unplugged.includes(leader.id)) return `the leader, ${leader.id}, is disconnected`;
+  if (leader?.health !== 'up') return t`there’s no leader that could hand over`;
+  if (unplugged.includes(leader.id)) return t`the leader, ${leader.id}, is disconnected`;
   // Servers can disagree about who the members are.
-  if (partOf(leader.raft.members, id) === 'none') return `${leader.id} doesn’t count ${id} as a member`;
+  if (partOf(leader.raft.members, id) === 'none') return t`${leader.id} doesn’t count ${id} as a member`;
   return said(whyNotLead(leader.raft.members, id));
 }
 
 const said = (refusal: CommandRefusal | null) => refusal && refusalLine(refusal);
 
-const notUp = ({ id, health }: Node) => (health === 'up' ? null : `${id} is ${health}`);
+const notUp = (node: Node): string | null => (node.health === 'paused' ? t`${node.id} is paused` : isDown(node));
 
 const NETWORK = [
   {
     id: 'isolate',
-    label: 'Disconnect',
+    label: later`Disconnect`,
     offer: ({ id }, world) => {
       const cuts = cutLinks(world, id);
       return {
-        about: 'All messages to and from it are lost.',
+        fullLabel: t`Disconnect ${id}`,
+        about: t`All messages to and from it are lost.`,
         command: { type: 'disconnect', nodes: [only(id)] },
         unavailable:
           cuts.length === 0
-            ? `there’s nothing to disconnect ${id} from`
+            ? t`there’s nothing to disconnect ${id} from`
             : cuts.every(Boolean)
-              ? `${id} is already disconnected`
+              ? t`${id} is already disconnected`
               : null,
       };
     },
   },
   {
     id: 'reconnect',
-    label: 'Reconnect',
+    label: later`Reconnect`,
     offer: ({ id }, world) => {
       const unplugged = world.unplugged.includes(id);
       // What is cut because another server is disconnected can only be repaired there.
       if (!unplugged && !cutLinks({ ...world, unplugged: [] }, id).some(Boolean)) return null;
       return {
-        about: unplugged ? 'It can send and receive messages again.' : 'Restores all its cut links.',
+        fullLabel: t`Reconnect ${id}`,
+        about: unplugged ? t`It can send and receive messages again.` : t`Restores all its cut links.`,
         command: unplugged
           ? { type: 'connect', nodes: [only(id)] }
           : { type: 'mend', from: [only(id)], to: [{ kind: 'rest' }], both: true },
@@ -200,97 +207,97 @@ const SLOW_DISK = [40, 80] as const;
 const DISK = [
   {
     id: 'disk-slow',
-    label: 'Slow down disk',
+    label: later`Slow down disk`,
     offer: ({ id, disk }) => ({
-      fullLabel: `Slow down the disk of ${id}`,
-      about: `A disk write takes ${range(SLOW_DISK)}, and its answers have to wait for it.`,
+      fullLabel: t`Slow down the disk of ${id}`,
+      about: t`A disk write takes ${range(SLOW_DISK)}, and its answers have to wait for it.`,
       command: { type: 'disk', nodes: [only(id)], delay: SLOW_DISK },
-      unavailable: isSameRange(disk.delay, SLOW_DISK) ? 'its disk is already that slow' : null,
+      unavailable: isSameRange(disk.delay, SLOW_DISK) ? t`its disk is already that slow` : null,
     }),
   },
   {
     id: 'disk-usual',
-    label: 'Reset disk speed',
+    label: later`Reset disk speed`,
     offer: ({ id, disk }, { setup }) =>
       isSameRange(disk.delay, setup.disk)
         ? null
         : {
-            fullLabel: `Reset the disk speed of ${id}`,
+            fullLabel: t`Reset the disk speed of ${id}`,
             about:
               setup.disk[1] === 0
-                ? 'Data is on disk at once, as in the settings.'
-                : `A disk write takes ${range(setup.disk)}, as in the settings.`,
+                ? t`Data is on disk at once, as in the settings.`
+                : t`A disk write takes ${range(setup.disk)}, as in the settings.`,
             command: { type: 'disk', nodes: [only(id)], delay: setup.disk },
             unavailable: null,
           },
   },
   {
     id: 'disk-fails',
-    label: 'Let next write fail',
+    label: later`Let next write fail`,
     offer: ({ id, disk }) => ({
-      fullLabel: `Let the next disk write on ${id} fail`,
-      about: 'The server then stops, because it can’t know what is on its disk.',
+      fullLabel: t`Let the next disk write on ${id} fail`,
+      about: t`The server then stops, because it can’t know what is on its disk.`,
       command: { type: 'disk', nodes: [only(id)], health: 'failing' },
-      unavailable: disk.fault?.kind === 'failing' ? 'its next write already fails' : null,
+      unavailable: disk.fault?.kind === 'failing' ? t`its next write already fails` : null,
     }),
   },
   {
     id: 'disk-lies',
-    label: 'Let disk lie',
+    label: later`Let disk lie`,
     offer: ({ id, disk }) =>
       disk.fault?.kind === 'lying'
         ? null
         : {
-            fullLabel: `Let the disk of ${id} lie`,
-            about: 'It reports writes as done that a crash will lose.',
+            fullLabel: t`Let the disk of ${id} lie`,
+            about: t`It reports writes as done that a crash will lose.`,
             command: { type: 'disk', nodes: [only(id)], health: 'lying' },
             unavailable: null,
           },
   },
   {
     id: 'disk-repair',
-    label: 'Repair disk',
+    label: later`Repair disk`,
     offer: ({ id, disk }) =>
       disk.fault === undefined
         ? null
         : {
-            fullLabel: `Repair the disk of ${id}`,
-            about: 'It writes everything that it has reported, and works again.',
+            fullLabel: t`Repair the disk of ${id}`,
+            about: t`It writes everything that it has reported, and works again.`,
             command: { type: 'disk', nodes: [only(id)], health: 'reliable' },
             unavailable: null,
           },
   },
   {
     id: 'backup',
-    label: 'Back up disk',
+    label: later`Back up disk`,
     offer: ({ id }) => ({
-      fullLabel: `Back up the disk of ${id}`,
-      about: 'Copies its term, vote, log and snapshot, so that you can restore them later.',
+      fullLabel: t`Back up the disk of ${id}`,
+      about: t`Copies its term, vote, log and snapshot, so that you can restore them later.`,
       command: { type: 'backup', nodes: [only(id)] },
       unavailable: null,
     }),
   },
   {
     id: 'restore',
-    label: 'Restore backup',
+    label: later`Restore backup`,
     offer: ({ id, disk, health }) =>
       disk.backup === undefined
         ? null
         : {
-            fullLabel: `Restore the backup of ${id}`,
-            about: 'Its disk is as it was when it was copied.',
+            fullLabel: t`Restore the backup of ${id}`,
+            about: t`Its disk is as it was when it was copied.`,
             command: { type: 'restore', nodes: [only(id)] },
-            unavailable: health === 'down' ? null : `crash ${id} first`,
+            unavailable: health === 'down' ? null : t`crash ${id} first`,
           },
   },
   {
     id: 'wipe',
-    label: 'Wipe disk',
+    label: later`Wipe disk`,
     offer: ({ id, health }) => ({
-      fullLabel: `Wipe the disk of ${id}`,
-      about: 'Deletes its term, vote, log and snapshot.',
+      fullLabel: t`Wipe the disk of ${id}`,
+      about: t`Deletes its term, vote, log and snapshot.`,
       command: { type: 'wipe', nodes: [only(id)] },
-      unavailable: health === 'down' ? null : `crash ${id} first`,
+      unavailable: health === 'down' ? null : t`crash ${id} first`,
     }),
   },
 ] as const satisfies readonly TargetAction<ServerNode>[];
@@ -300,48 +307,62 @@ const isSameRange = (a: readonly [number, number], b: readonly [number, number])
 const CLOCK = [
   {
     id: 'clock-slow',
-    label: 'Halve clock speed',
-    offer: (node) => clock(node, 500, 'Halve clock speed', 'take twice as long'),
+    label: later`Halve clock speed`,
+    offer: (node) => ({
+      fullLabel: t`Halve clock speed, ${node.id}`,
+      about: node.kind === 'worker' ? t`Its tasks take twice as long.` : t`New timers take twice as long.`,
+      ...clock(node, 500),
+    }),
   },
   {
     id: 'clock-fast',
-    label: 'Double clock speed',
-    offer: (node) => clock(node, 2000, 'Double clock speed', 'take half as long'),
+    label: later`Double clock speed`,
+    offer: (node) => ({
+      fullLabel: t`Double clock speed, ${node.id}`,
+      about: node.kind === 'worker' ? t`Its tasks take half as long.` : t`New timers take half as long.`,
+      ...clock(node, 2000),
+    }),
   },
   {
     id: 'clock-true',
-    label: 'Reset clock speed',
-    offer: (node) => (node.rate === 1000 ? null : clock(node, 1000, 'Reset clock speed', 'take their normal time')),
+    label: later`Reset clock speed`,
+    offer: (node) =>
+      node.rate === 1000
+        ? null
+        : {
+            fullLabel: t`Reset clock speed, ${node.id}`,
+            about:
+              node.kind === 'worker' ? t`Its tasks take their normal time.` : t`New timers take their normal time.`,
+            ...clock(node, 1000),
+          },
   },
 ] as const satisfies readonly TargetAction<Node>[];
 
-function clock({ id, kind, rate: now }: Node, rate: number, label: string, effect: string): Offer {
+function clock({ id, rate: now }: Node, rate: number): Pick<Offer, 'command' | 'unavailable'> {
   return {
-    fullLabel: `${label}, ${id}`,
-    about: kind === 'worker' ? `Its tasks ${effect}.` : `New timers ${effect}.`,
     command: { type: 'clock', nodes: [only(id)], rate },
-    unavailable: now === rate ? 'its clock already runs at that speed' : null,
+    unavailable: now === rate ? t`its clock already runs at that speed` : null,
   };
 }
 
 const REQUESTS = [
   {
     id: 'put',
-    label: 'Put x',
+    label: later`Put x`,
     offer: (clerk, world) => ({
-      label: `Put x ${newValue(world, clerk)}`,
-      fullLabel: `Send put x ${newValue(world, clerk)} from ${clerk.id}`,
-      about: 'Sends a request to set x to this value.',
+      label: t`Put x ${newValue(world, clerk)}`,
+      fullLabel: t`Send put x ${newValue(world, clerk)} from ${clerk.id}`,
+      about: t`Sends a request to set x to this value.`,
       command: put(world, clerk, null),
       unavailable: isDown(clerk),
     }),
   },
   {
     id: 'get',
-    label: 'Get x',
+    label: later`Get x`,
     offer: (clerk) => ({
-      fullLabel: `Send get x from ${clerk.id}`,
-      about: 'Sends a request for the value of x.',
+      fullLabel: t`Send get x from ${clerk.id}`,
+      about: t`Sends a request for the value of x.`,
       command: {
         type: 'call',
         clerk: only(clerk.id),
@@ -353,25 +374,25 @@ const REQUESTS = [
   },
   {
     id: 'load-start',
-    label: 'Start load',
+    label: later`Start load`,
     offer: (clerk) =>
       clerk.load
         ? null
         : {
-            fullLabel: `Start a load from ${clerk.id}`,
-            about: 'It sends one random request after another.',
+            fullLabel: t`Start a load from ${clerk.id}`,
+            about: t`It sends one random request after another.`,
             command: { type: 'workload', clerks: [only(clerk.id)], load: DEFAULT_LOAD },
             unavailable: isDown(clerk),
           },
   },
   {
     id: 'load-stop',
-    label: 'Stop load',
+    label: later`Stop load`,
     offer: (clerk) =>
       clerk.load
         ? {
-            fullLabel: `Stop the load from ${clerk.id}`,
-            about: 'It stops sending random requests.',
+            fullLabel: t`Stop the load from ${clerk.id}`,
+            about: t`It stops sending random requests.`,
             command: { type: 'workload', clerks: [only(clerk.id)], load: null },
             unavailable: isDown(clerk),
           }
@@ -379,7 +400,7 @@ const REQUESTS = [
   },
 ] as const satisfies readonly TargetAction<ClerkNode>[];
 
-const isDown = ({ id, health }: Node) => (health === 'down' ? `${id} is down` : null);
+const isDown = ({ id, health }: Node) => (health === 'down' ? t`${id} is down` : null);
 
 /** `via`: asks only this server. */
 function put(world: World, clerk: ClerkNode | undefined, via: ServerNode | null): Command {
@@ -394,16 +415,16 @@ function put(world: World, clerk: ClerkNode | undefined, via: ServerNode | null)
 const REQUEST_HERE = [
   {
     id: 'send',
-    label: 'Send put x here',
+    label: later`Send put x here`,
     offer: (server, world) => {
       const clerk = world.nodes.find((node): node is ClerkNode => node.kind === 'clerk' && node.health !== 'down');
-      const text = `put x ${newValue(world, clerk)}`;
+      const text = verbatim`put x ${newValue(world, clerk)}`;
       return {
-        label: `Send ${text} here`,
-        fullLabel: `Send ${text} to ${server.id}`,
-        about: 'A client asks only this server, even if it isn’t the leader.',
+        label: t`Send ${text} here`,
+        fullLabel: t`Send ${text} to ${server.id}`,
+        about: t`A client asks only this server, even if it isn’t the leader.`,
         command: put(world, clerk, server),
-        unavailable: clerk ? null : 'no client is running',
+        unavailable: clerk ? null : t`no client is running`,
       };
     },
   },
@@ -412,23 +433,23 @@ const REQUEST_HERE = [
 // What undoes something is offered only where it has been done, so that a menu fits on a low page.
 
 export const SERVER_MENU = [
-  { title: 'Process', actions: PROCESS },
-  { title: 'Raft', actions: RAFT },
-  { title: 'Network', actions: NETWORK },
+  { title: later`Process`, actions: PROCESS },
+  { title: later`Raft`, actions: RAFT },
+  { title: later`Network`, actions: NETWORK },
   // A lesson with spare servers is about adding and removing them.
-  { title: 'Cluster', isAdvanced: ({ setup }) => setup.spares === 0, actions: MEMBERSHIP },
-  { title: 'Clock and disk', isAdvanced: true, actions: [...DISK, ...CLOCK] },
-  { title: 'Client', isAdvanced: true, actions: REQUEST_HERE },
+  { title: later`Cluster`, isAdvanced: ({ setup }) => setup.spares === 0, actions: MEMBERSHIP },
+  { title: later`Clock and disk`, isAdvanced: true, actions: [...DISK, ...CLOCK] },
+  { title: later`Client`, isAdvanced: true, actions: REQUEST_HERE },
 ] as const satisfies readonly MenuSection<ServerNode>[];
 
 export const CLERK_MENU = [
-  { title: 'Requests', actions: REQUESTS },
-  { title: 'Process', actions: PROCESS },
-  { title: 'Network', actions: NETWORK },
+  { title: later`Requests`, actions: REQUESTS },
+  { title: later`Process`, actions: PROCESS },
+  { title: later`Network`, actions: NETWORK },
 ] as const satisfies readonly MenuSection<ClerkNode>[];
 
 export const JOB_NODE_MENU = [
-  { title: 'Process', actions: PROCESS },
-  { title: 'Network', actions: NETWORK },
-  { title: 'Clock', actions: CLOCK },
+  { title: later`Process`, actions: PROCESS },
+  { title: later`Network`, actions: NETWORK },
+  { title: later`Clock`, actions: CLOCK },
 ] as const satisfies readonly MenuSection<JobNode>[];

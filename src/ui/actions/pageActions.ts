@@ -1,4 +1,6 @@
 // Actions of the page itself: dialogs, tabs, theme.
+
+import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { openArea } from '../app/areas.ts';
 import { loadPreset } from '../app/loadPreset.ts';
 import { notify } from '../session/notices.ts';
@@ -13,12 +15,12 @@ import type { Action } from './action.ts';
 import { collectKeys, takeKeys } from './pendingKeys.ts';
 import { notLoaded } from './timeActions.ts';
 
-const TAB_ACTIONS = TABS.filter((tab: Tab) => !tab.isPanel).map(
-  ({ id, label, hasContent, keywords = '' }: Tab & { readonly id: TabId }): Action => ({
+const TAB_ACTIONS = TABS.filter((tab) => 'command' in tab).map(
+  ({ id, command, hasContent, keywords }: Tab & { readonly id: TabId; readonly command: Untranslated }): Action => ({
     id: `tab-${id}`,
-    group: 'Page',
-    label: `Show ${label}`,
-    keywords,
+    group: 'page',
+    label: command,
+    ...(keywords && { keywords }),
     unavailable: (state) =>
       hasContent({
         ...state.scenario.setup,
@@ -27,16 +29,16 @@ const TAB_ACTIONS = TABS.filter((tab: Tab) => !tab.isPanel).map(
         hasImpliedLogs: selectHasImpliedLogs(state),
       })
         ? null
-        : 'this run has nothing to show there',
+        : t`this run has nothing to show there`,
     run: () => openTab(id),
   }),
 );
 
 const AREA_ACTIONS = AREAS.map(
-  ({ id, label, about }): Action => ({
+  ({ id, command, about }): Action => ({
     id: `area-${id}`,
-    group: 'Page',
-    label: `Go to ${label}`,
+    group: 'page',
+    label: command,
     keywords: about,
     run: () => void openArea(id),
   }),
@@ -45,7 +47,7 @@ const AREA_ACTIONS = AREAS.map(
 const TEST_ACTIONS = TEST_TABS.map(
   ({ id, command }): Action => ({
     id: `test-${id}`,
-    group: 'Page',
+    group: 'page',
     label: command,
     run: () => {
       pageStore.setState({ testTab: id });
@@ -54,23 +56,23 @@ const TEST_ACTIONS = TEST_TABS.map(
   }),
 );
 
-function enlarging(panel: PanelId, name: string): Action {
+function enlarging(panel: PanelId, label: Untranslated): Action {
   return {
     id: `large-${panel}`,
-    group: 'Page',
-    label: `Make ${name} large`,
-    keywords: 'maximize enlarge panel',
+    group: 'page',
+    label,
+    keywords: later`maximize enlarge panel`,
     areas: ['play', 'debug'],
-    unavailable: ({ large }) => (large === panel ? 'it’s already large' : null),
+    unavailable: ({ large }) => (large === panel ? t`it’s already large` : null),
     // On a phone, what the side column has is among the views.
     run: () => enlarge(panel === 'side' && holds(ONE_PANEL) ? 'view' : panel),
   };
 }
 
 export const ENLARGE: Readonly<Record<PanelId, Action>> = {
-  stage: enlarging('stage', 'the cluster'),
-  view: enlarging('view', 'the view'),
-  side: enlarging('side', 'the side column'),
+  stage: enlarging('stage', later`Make the cluster large`),
+  view: enlarging('view', later`Make the view large`),
+  side: enlarging('side', later`Make the side column large`),
 };
 
 /** Also if only the system's theme is dark. */
@@ -81,12 +83,12 @@ export function isDark({ theme }: Pick<PageState, 'theme'>): boolean {
 /** Everything typed while the palette is loading is typed into it. */
 export const PALETTE: Action = {
   id: 'palette',
-  group: 'Page',
-  label: 'Run a command',
+  group: 'page',
+  label: later`Run a command`,
   keys: ['$mod+k'],
   isHidden: true,
   // Most of it leads to places that a frame doesn't have.
-  unavailable: () => (isEmbedded ? 'this is a frame in another page' : null),
+  unavailable: () => (isEmbedded ? t`this is a frame in another page` : null),
   run: () => {
     collectKeys('field');
     openDialog('palette');
@@ -94,43 +96,43 @@ export const PALETTE: Action = {
 };
 export const SHARE: Action = {
   id: 'share',
-  group: 'Page',
-  label: 'Share this moment',
-  keywords: 'link url export save embed iframe png svg picture video clip mp4 animation mermaid shiviz trace offline',
+  group: 'page',
+  label: later`Share this moment`,
+  keywords: later`link url export save embed iframe png svg picture video clip mp4 animation mermaid shiviz trace offline`,
   keys: ['$mod+Shift+l'],
   unavailable: (state) => {
-    if (state.area === 'build') return 'your exercises stay on this device';
-    if (state.area === 'test') return 'only a run can be shared, such as that of a failed test';
-    if (state.area === 'debug' && state.clusterLogs) return 'a link can’t contain logs';
-    return state.recording ? 'a link can’t contain a recording' : notLoaded(state);
+    if (state.area === 'build') return t`your exercises stay on this device`;
+    if (state.area === 'test') return t`only a run can be shared, such as that of a failed test`;
+    if (state.area === 'debug' && state.clusterLogs) return t`a link can’t contain logs`;
+    return state.recording ? t`a link can’t contain a recording` : notLoaded(state);
   },
   run: () => openDialog('share'),
 };
 
 export const SETTINGS: Action = {
   id: 'settings',
-  group: 'Page',
-  label: 'Set up the cluster',
-  keywords: 'settings options config seed bugs',
+  group: 'page',
+  label: later`Set up the cluster`,
+  keywords: later`settings options config seed bugs`,
   run: () => openDialog('settings'),
 };
 
 export const ADD_BUG: Action = {
   id: 'add-bug',
-  group: 'Page',
-  label: 'Add a bug',
-  keywords: 'mistake break remove',
-  unavailable: (state) => (selectIsRecording(state) ? 'a recording can’t be changed' : notLoaded(state)),
+  group: 'page',
+  label: later`Add a bug`,
+  keywords: later`mistake break remove`,
+  unavailable: (state) => (selectIsRecording(state) ? t`a recording can’t be changed` : notLoaded(state)),
   run: () => openDialog('bug'),
 };
 
 export const EDIT_RULE: Action = {
   id: 'edit-rule',
-  group: 'Page',
-  label: 'Change a rule in JavaScript',
-  keywords: 'code own write edit raft decision vote commit',
+  group: 'page',
+  label: later`Change a rule in JavaScript`,
+  keywords: later`code own write edit raft decision vote commit`,
   unavailable: ({ scenario, recording }) =>
-    recording ? 'a recording can’t be changed' : scenario.setup.servers > 0 ? null : 'there are no servers',
+    recording ? t`a recording can’t be changed` : scenario.setup.servers > 0 ? null : t`there are no servers`,
   run: () => openDialog('rule'),
 };
 
@@ -140,54 +142,54 @@ const hasOtherRules = ({ world }: PageState) =>
 
 export const COMPARE: Action = {
   id: 'compare',
-  group: 'Page',
-  label: 'Compare without bugs',
-  keywords: 'difference side by side without bug own code',
+  group: 'page',
+  label: later`Compare without bugs`,
+  keywords: later`difference side by side without bug own code`,
   unavailable: (state) => {
-    if (state.recording) return 'a recording can’t be run again';
-    return hasOtherRules(state) ? null : 'there are no bugs, and no rules of your own';
+    if (state.recording) return t`a recording can’t be run again`;
+    return hasOtherRules(state) ? null : t`there are no bugs, and no rules of your own`;
   },
   run: () => openDialog('compare'),
 };
 
 export const START_JOB: Action = {
   id: 'start-job',
-  group: 'Page',
-  label: 'Start a MapReduce job',
-  keywords: 'count words own text code',
+  group: 'page',
+  label: later`Start a MapReduce job`,
+  keywords: later`count words own text code`,
   run: () => openDialog('job'),
 };
 
 export const WRITE_LESSON: Action = {
   id: 'write-lesson',
-  group: 'Page',
-  label: 'Write a lesson',
-  keywords: 'teach lecturer students homework quiz own create edit',
+  group: 'page',
+  label: later`Write a lesson`,
+  keywords: later`teach lecturer students homework quiz own create edit`,
   run: () => void import('../app/openLessonEditor.ts').then(({ openLessonEditor }) => openLessonEditor()),
 };
 
 export const SAVED_WORK: Action = {
   id: 'saved-work',
-  group: 'Page',
-  label: 'Save or load your work',
-  keywords: 'progress code exercises lessons draft file export import backup restore download upload browser',
+  group: 'page',
+  label: later`Save or load your work`,
+  keywords: later`progress code exercises lessons draft file export import backup restore download upload browser`,
   run: () => openDialog('work'),
 };
 
 export const HELP: Action = {
   id: 'help',
-  group: 'Page',
-  label: 'Show help and keyboard shortcuts',
-  keywords: 'legend learn tutorial',
+  group: 'page',
+  label: later`Show help and keyboard shortcuts`,
+  keywords: later`legend learn tutorial`,
   keys: ['Shift+?', '?'],
   run: () => openDialog('help'),
 };
 
 export const PRESENT: Action = {
   id: 'present',
-  group: 'Page',
-  label: 'Presentation mode',
-  keywords: 'projector lecture full screen slides',
+  group: 'page',
+  label: later`Presentation mode`,
+  keywords: later`projector lecture full screen slides`,
   keys: ['Shift+f'],
   unavailable: notLoaded,
   run: (_, { presenting }) => present(presenting === null),
@@ -195,9 +197,9 @@ export const PRESENT: Action = {
 
 export const THEME: Action = {
   id: 'theme',
-  group: 'Page',
-  label: 'Switch between light and dark',
-  keywords: 'theme colors colours',
+  group: 'page',
+  label: later`Switch between light and dark`,
+  keywords: later`theme colors colours`,
   run: (_, state) => pageStore.setState({ theme: (isDark(state) ? 'light' : 'dark') satisfies Theme }),
 };
 
@@ -216,8 +218,8 @@ export const PAGE_ACTIONS: readonly Action[] = [
   THEME,
   {
     id: 'theme-system',
-    group: 'Page',
-    label: 'Use the system’s theme',
+    group: 'page',
+    label: later`Use the system’s theme`,
     run: () => pageStore.setState({ theme: 'system' }),
   },
   ...Object.values(ENLARGE),
@@ -226,20 +228,20 @@ export const PAGE_ACTIONS: readonly Action[] = [
   ...TAB_ACTIONS,
   {
     id: 'replication',
-    group: 'Page',
-    label: 'Open the log replication scenario',
+    group: 'page',
+    label: later`Open the log replication scenario`,
     keys: ['l'],
     areas: ['learn', 'play'],
     run: () => void loadPreset('replication'),
   },
   {
     id: 'escape',
-    group: 'Page',
-    label: 'Clear the selection',
+    group: 'page',
+    label: later`Clear the selection`,
     keys: ['Escape'],
     isHidden: true,
     unavailable: ({ selection, dialog, presenting, large }) =>
-      selection || dialog || presenting || large ? null : 'nothing is selected',
+      selection || dialog || presenting || large ? null : t`nothing is selected`,
     run: (_, { selection, dialog, presenting }) => {
       if (dialog === null) return selection ? select(null) : presenting ? present(false) : enlarge(null);
       takeKeys(); // they were meant for the dialog
@@ -248,19 +250,19 @@ export const PAGE_ACTIONS: readonly Action[] = [
   },
   {
     id: 'fork',
-    group: 'Time',
-    label: 'Start a branch here',
-    keywords: 'fork future',
+    group: 'time',
+    label: later`Start a branch here`,
+    keywords: later`fork future`,
     keys: ['f'],
     unavailable: notLoaded,
     run: ({ store }, { step, headStep }) =>
       notify(store, {
         tone: 'info',
-        title: step < headStep ? 'Give a command here to start a branch' : 'This is the latest moment',
+        title: step < headStep ? t`Give a command here to start a branch` : t`This is the latest moment`,
         detail:
           step < headStep
-            ? 'Give any command now, and the run continues differently from here. The old course stays on its own branch.'
-            : 'Go back in time first. If you give a command there, a new branch starts, and this one stays.',
+            ? t`Give any command now, and the run continues differently from here. The old course stays on its own branch.`
+            : t`Go back in time first. If you give a command there, a new branch starts, and this one stays.`,
         action: null,
       }),
   },

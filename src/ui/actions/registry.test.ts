@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { later } from '../../translations/translate.ts';
 import { server, worldOf } from '../sampleWorld.fixture.ts';
 import type { Session } from '../session/session.ts';
 import { AREAS } from '../store/areas.ts';
@@ -56,8 +57,8 @@ describe('the keys of a menu', () => {
 describe('the keys of an area', () => {
   const action = (id: string, keys: readonly string[], areas?: Action['areas']): Action => ({
     id,
-    group: 'Time',
-    label: id,
+    group: 'time',
+    label: later`Continue`,
     keys,
     run: () => {},
     ...(areas && { areas }),

@@ -1,4 +1,6 @@
 // All actions in one list, and what each key does.
+
+import { later, t, type Untranslated } from '../../translations/translate.ts';
 import type { AreaId } from '../store/areas.ts';
 import type { PageState } from '../store/store.ts';
 import type { Action, ActionGroup, MenuSection } from './action.ts';
@@ -15,13 +17,24 @@ import { TIME_ACTIONS } from './timeActions.ts';
 const selected = ({ selection }: PageState) => selection;
 const cluster = (): Target => ({ kind: 'cluster' });
 
+/** The headings under which the palette and the help show actions. */
+export const GROUP_TITLES: Readonly<Record<ActionGroup, Untranslated>> = {
+  lesson: later`Lesson [as group of actions]`,
+  time: later`Time`,
+  server: later`Selected server`,
+  message: later`Selected message`,
+  cluster: later`Cluster`,
+  clients: later`Clients`,
+  page: later`Page`,
+};
+
 /** In the order of the palette and the help. */
 export const ACTIONS: readonly Action[] = [
   ...LESSON_ACTIONS,
   ...TIME_ACTIONS,
-  ...withKeys('Selected server', SERVER_MENU, selected),
-  ...withKeys('Selected message', MESSAGE_MENU, selected),
-  ...withKeys('Cluster', CLUSTER_MENU, cluster),
+  ...withKeys('server', SERVER_MENU, selected),
+  ...withKeys('message', MESSAGE_MENU, selected),
+  ...withKeys('cluster', CLUSTER_MENU, cluster),
   ...CLUSTER_ACTIONS,
   ...ADD_ACTIONS,
   RECOVER_ACTION,
@@ -49,7 +62,7 @@ function withKeys(
       isHidden: true,
       unavailable: (state) => {
         const found = find(state);
-        return found ? found.unavailable : 'nothing is selected that this can be done to';
+        return found ? found.unavailable : t`nothing is selected that this can be done to`;
       },
       run: (session, state) => {
         const found = find(state);

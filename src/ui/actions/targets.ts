@@ -1,6 +1,7 @@
 // What can be done to what's under the pointer or selected: the menu of each kind of target.
 import type { GroupId } from '../../model/ids.ts';
 import { nodeOf, type World } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
 import { groupName } from '../../wording/groupWords.ts';
 import type { Selection } from '../store/store.ts';
 import type { MenuSection, Offer } from './action.ts';
@@ -47,7 +48,7 @@ export function menuFor(world: World, target: Target): readonly OfferedSection[]
     case 'entry':
       return nodeMenu(world, target.node);
     case 'message':
-      return offers(world, MESSAGE_MENU, target.id, target.id);
+      return offers(world, MESSAGE_MENU, target.id);
     case 'link':
       return offers(world, LINK_MENU, target);
     case 'group':
@@ -66,27 +67,26 @@ function nodeMenu(world: World, id: string): readonly OfferedSection[] {
   switch (node.kind) {
     case 'server':
       return [
-        ...offers(world, SERVER_MENU, node, id),
+        ...offers(world, SERVER_MENU, node),
         ...(world.setup.shards > 0 ? offers(world, GROUP_MENU, node.group) : []),
       ];
     case 'clerk':
-      return offers(world, CLERK_MENU, node, id);
+      return offers(world, CLERK_MENU, node);
     default:
-      return offers(world, JOB_NODE_MENU, node, id);
+      return offers(world, JOB_NODE_MENU, node);
   }
 }
 
-/** `name`: of the target, if the labels don't contain it. */
-function offers<T>(world: World, menu: readonly MenuSection<T>[], target: T, name = ''): readonly OfferedSection[] {
+function offers<T>(world: World, menu: readonly MenuSection<T>[], target: T): readonly OfferedSection[] {
   return menu
     .map(({ title, isAdvanced = false, actions }) => ({
-      title,
+      title: t(title),
       isAdvanced: typeof isAdvanced === 'function' ? isAdvanced(world) : isAdvanced,
       actions: actions.flatMap(({ id, keys = [], offer, ...action }) => {
         const offered = offer(target, world);
         if (!offered) return [];
-        const { label = action.label } = offered;
-        return [{ fullLabel: `${label} ${name}`.trim(), ...offered, label, keys, id: id as TargetActionId }];
+        const { label = t(action.label) } = offered;
+        return [{ fullLabel: label, ...offered, label, keys, id: id as TargetActionId }];
       }),
     }))
     .filter(({ actions }) => actions.length > 0);
@@ -105,18 +105,18 @@ export function targetName(target: Target): string {
     case 'node':
       return target.id;
     case 'message':
-      return `Message ${target.id.replace('>', ' → ').replace(/@.*/, '')}`;
+      return t`Message ${target.id.replace('>', ' → ').replace(/@.*/, '')}`;
     case 'entry':
-      return `${target.node}, entry ${target.index}`;
+      return t`${target.node}, entry ${target.index}`;
     case 'link':
       return `${target.from} – ${target.to}`;
     case 'operation':
-      return 'Operation';
+      return t`Operation`;
     case 'event':
-      return 'Event';
+      return t`Event`;
     case 'group':
       return groupName(target.group);
     case 'cluster':
-      return 'Cluster';
+      return t`Cluster`;
   }
 }

@@ -6,6 +6,7 @@ import { newValue } from '../../model/newValue.ts';
 import { CLUSTER } from '../../model/setup.ts';
 import { gidsOf } from '../../model/shard.ts';
 import { clerksOf, hasCuts, type Node, type ServerNode, serversOf, type World, workersOf } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
 import { only, restartDown } from './action.ts';
 
 /** The commands to give, in order; or why there are none, to follow "Not available:". */
@@ -20,9 +21,9 @@ const isRunning = ({ health }: Node): boolean => health !== 'down';
 export const write: Tool = (world, picked) => {
   const up = clerksOf(world).filter(({ health }) => health === 'up');
   const clerk = up.find(({ id }) => id === picked?.id) ?? up.find(({ pending }) => pending === null) ?? up[0];
-  if (!clerk) return { unavailable: 'no client is running' };
+  if (!clerk) return { unavailable: t`no client is running` };
   if (world.setup.shards > 0 && gidsOf(newestConfig(world)).length === 0)
-    return { unavailable: 'no group has shards yet. Let one join in the view Shards' };
+    return { unavailable: t`no group has shards yet. Let one join in the view Shards` };
   const call = { type: 'put', key: 'x', value: newValue(world, clerk), expected: null } as const;
   return { commands: [{ type: 'call', clerk: only(clerk.id), call, via: null }] };
 };
@@ -51,9 +52,10 @@ function targetOf(world: World, picked: Node | null): Node | undefined {
   );
 }
 
-const nobodyRuns = ({ setup }: World): Plan => ({
-  unavailable: setup.job ? 'no worker is running' : `no server${setup.shards > 0 ? ' of this group' : ''} is running`,
-});
+function nobodyRuns({ setup }: World): Plan {
+  if (setup.job) return { unavailable: t`no worker is running` };
+  return { unavailable: setup.shards > 0 ? t`no server of this group is running` : t`no server is running` };
+}
 
 export const crash: Tool = (world, picked) => {
   const target = targetOf(world, picked);
@@ -74,7 +76,7 @@ export const split: Tool = (world, picked) => {
   const size = Math.max(1, Math.floor((members.length - 1) / 2));
   const side: readonly NodeId[] = from < 0 ? [target.id] : [...members, ...members].slice(from, from + size);
   const others = serversOf(world).flatMap(({ id }) => (side.includes(id) ? [] : [id]));
-  if (others.length === 0) return { unavailable: 'there’s only one server' };
+  if (others.length === 0) return { unavailable: t`there’s only one server` };
   const clerks = clerksOf(world).map(({ id }) => id);
   const divided = clerks.length > 1 && world.setup.shards === 0 ? clerks : [];
   const sides = [
@@ -94,7 +96,7 @@ export const heal: Tool = (world) => {
     commands.push(areAll ? restartDown(world) : { type: 'restart', nodes: down.map(({ id }) => only(id)) });
   if (world.nodes.some(({ health }) => health === 'paused'))
     commands.push({ type: 'resume', nodes: [{ kind: 'all' }] });
-  return commands.length > 0 ? { commands } : { unavailable: 'no link is cut, and nothing has crashed or is paused' };
+  return commands.length > 0 ? { commands } : { unavailable: t`no link is cut, and nothing has crashed or is paused` };
 };
 
 /** Not the processes of a job that is done, nor servers that a recovery by force has left out: they would form a second cluster. */

@@ -1,6 +1,7 @@
 // The page as a frame in somebody else's page: what that page can ask for, and what it's told. docs/embed.md describes the messages.
 import * as v from 'valibot';
 import { countStops, isGoalOpen } from '../../model/director.ts';
+import { inEnglish, verbatim } from '../../translations/translate.ts';
 import { lessonState } from '../lessons/lesson.ts';
 import { goBack, goForward, selectHelp } from '../lessons/lessonControl.ts';
 import { session } from '../session/pageSession.ts';
@@ -18,7 +19,7 @@ export const FrameCommand = v.variant('raft', [
 ]);
 type FrameCommand = v.InferOutput<typeof FrameCommand>;
 
-/** What the other page is told. */
+/** What the other page is told. It's for a program, and so in English. */
 export type FrameEvent =
   | { readonly raft: 'ready' }
   | { readonly raft: 'moment'; readonly step: number; readonly time: number; readonly playing: boolean }
@@ -55,7 +56,7 @@ export function talkToParent(): void {
     if (source !== parent || typeof data?.raft !== 'string') return;
     const read = v.safeParse(FrameCommand, data);
     if (read.success) void obey(read.output, tell);
-    else tell({ raft: 'error', message: `This isn’t a command: ${JSON.stringify(data).slice(0, 200)}` });
+    else tell({ raft: 'error', message: verbatim`This isn’t a command: ${JSON.stringify(data).slice(0, 200)}` });
   });
   tell({ raft: 'ready' });
   let told = pageStore.getInitialState();
@@ -70,7 +71,7 @@ export function talkToParent(): void {
       momentAt = now;
       tell({ raft: 'moment', step: is.step, time: Math.floor(is.shownAt), playing: is.playing });
     }
-    if (is.fault !== null && is.fault !== told.fault) tell({ raft: 'error', message: is.fault.detail });
+    if (is.fault !== null && is.fault !== told.fault) tell({ raft: 'error', message: inEnglish(is.fault.detail) });
     told = is;
     if (is.playing && !(is.world && isGoalOpen(is.world.director))) return;
     for (const event of lessonEvents(is, lesson)) tell(event);
@@ -103,7 +104,7 @@ async function obey(command: FrameCommand, tell: (event: FrameEvent) => void): P
       return session.seek('step' in command ? { step: command.step } : { tick: command.time });
     case 'open': {
       const error = await openLink(session, command.link.replace(/^[^#]*#/, ''));
-      if (error) tell({ raft: 'error', message: error.message });
+      if (error) tell({ raft: 'error', message: inEnglish(error.message) });
     }
   }
 }

@@ -1,19 +1,37 @@
 // The language of the page: the one that the address names, or else the reader's choice, or else the browser's.
+import { namedLanguage, withLanguage } from '../../links/linkLanguage.ts';
 import { ENGLISH } from '../../translations/catalogue.ts';
 import { type Language, languageFor } from '../../translations/languages.ts';
 import { setTranslation } from '../../translations/translate.ts';
-import { notify, PART_MISSING } from '../session/notices.ts';
+import { notify, partMissing } from '../session/notices.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { changeSaved, readSaved } from '../store/saved.ts';
 import { SLOTS } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 
-/** `?lang=zh`, or `&lang=zh` at the end of a link, where people add it. */
-const NAMED = /([?#&]lang=)([\w-]*)/;
-
 export function firstLanguage(): Language {
-  const named = [location.search, location.hash].map((part) => NAMED.exec(part)?.[2]);
-  return languageFor([...named, readSaved(SLOTS.preferences).language, ...navigator.languages]) ?? 'en';
+  return languageFor([takeNamedLanguage(), readSaved(SLOTS.preferences).language, ...navigator.languages]) ?? 'en';
+}
+
+/** After somebody has changed the address of the open page. */
+export async function speakNamedLanguage(): Promise<void> {
+  const language = languageFor([takeNamedLanguage()]);
+  if (language !== null) await speak(language);
+}
+
+/** What the address names. It's moved out of the link, which leaves the address with the next run. */
+function takeNamedLanguage(): string | null {
+  const named = namedLanguage(location.href);
+  if (named !== null) nameInAddress(named);
+  return named;
+}
+
+function nameInAddress(tag: string): void {
+  try {
+    history.replaceState(history.state, '', withLanguage(location.href, tag));
+  } catch {
+    // A sandboxed frame may not change its address. So it keeps its link, too.
+  }
 }
 
 /** The language that was asked for last. An earlier one may take longer to arrive. */
@@ -28,15 +46,15 @@ export async function speak(language: Language): Promise<void> {
     if (language !== wanted || language === pageStore.getState().language) return;
     setTranslation(translation);
   } catch {
-    return notify(pageStore, PART_MISSING);
+    return notify(pageStore, partMissing());
   }
   document.documentElement.lang = language;
-  pageStore.setState({ language });
+  pageStore.setState({ language, notices: [] }); // they have the words of the old one
 }
 
 /** The reader's own choice. It lasts, also over a reload of an address that named another language. */
 export function chooseLanguage(language: Language): Promise<void> {
   if (!isEmbedded) changeSaved(SLOTS.preferences, () => ({ language }));
-  if (NAMED.test(location.href)) history.replaceState(history.state, '', location.href.replace(NAMED, `$1${language}`));
+  if (namedLanguage(location.href) !== null) nameInAddress(language);
   return speak(language);
 }

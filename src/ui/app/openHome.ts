@@ -1,5 +1,6 @@
 // What each area shows at first.
 import type { Scenario } from '../../model/scenario.ts';
+import { varying } from '../../translations/scenarioText.ts';
 import { session } from '../session/pageSession.ts';
 import type { AreaId } from '../store/areas.ts';
 import { recall, SLOTS } from '../store/storage.ts';
@@ -12,7 +13,7 @@ import { FIRST } from './firstScenario.ts';
  */
 const QUIET_CLUSTER: Scenario = {
   ...BLANK_SCENARIO,
-  title: 'Your cluster',
+  title: varying`Your cluster`,
   setup: { ...BLANK_SCENARIO.setup, seed: 106, clerks: 2 },
 };
 

@@ -1,4 +1,6 @@
 // Shows what the page's address names: a link's run, a served file, or the area of the last visit.
+
+import { later, t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { session } from '../session/pageSession.ts';
 import type { AreaId } from '../store/areas.ts';
@@ -31,10 +33,10 @@ export async function openUrl(): Promise<void> {
 }
 
 function showLinkError({ message, text }: LinkError): void {
-  const start = { label: 'Start a new run', run: () => void openHome('play') };
-  const edit = text !== null && { label: 'Edit this text', run: () => void editLink(text) };
+  const start = { label: later`Start a new run`, run: () => void openHome('play') };
+  const edit = text !== null && { label: later`Edit this text`, run: () => void editLink(text) };
   pageStore.setState({
-    fault: { title: 'This link can’t be opened', detail: message, actions: edit ? [edit, start] : [start] },
+    fault: { title: later`This link can’t be opened`, detail: message, actions: edit ? [edit, start] : [start] },
   });
 }
 
@@ -46,8 +48,8 @@ async function editLink(text: string): Promise<void> {
   if (draft === null) return;
   notify(pageStore, {
     tone: 'info',
-    title: 'The link’s text has replaced your draft',
-    detail: 'You were writing another scenario.',
-    action: { label: 'Go back to my draft', run: () => write(draft) },
+    title: t`The link’s text has replaced your draft`,
+    detail: t`You were writing another scenario.`,
+    action: { label: t`Go back to my draft`, run: () => write(draft) },
   });
 }

@@ -98,11 +98,15 @@ describe('a link', () => {
 
   it('says why it can’t be opened, with its text if there is an error in it', async () => {
     const { session, requests } = testSession();
-    expect(await openLink(session, 'hello')).toEqual({ message: expect.stringMatching(/isn’t a link/), text: null });
-    expect(await openLink(session, 'v=1&t=raft+1%0Acrahs+n1')).toEqual({
-      message: expect.stringMatching(/^Line 2, column 1 of its scenario: .*crahs/),
-      text: 'raft 1\ncrahs n1',
-    });
+    const told = async (hash: string) => {
+      const error = await openLink(session, hash);
+      return [error?.message(), error?.text];
+    };
+    expect(await told('hello')).toEqual([expect.stringMatching(/isn’t a link/), null]);
+    expect(await told('v=1&t=raft+1%0Acrahs+n1')).toEqual([
+      expect.stringMatching(/^Line 2, column 1 of its scenario: .*crahs/),
+      'raft 1\ncrahs n1',
+    ]);
     expect(requests).toEqual([]);
   });
 });

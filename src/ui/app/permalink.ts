@@ -9,6 +9,7 @@ import { countStops, isGoalOpen } from '../../model/director.ts';
 import { NEVER, type StepIndex } from '../../model/ids.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
+import { t } from '../../translations/translate.ts';
 import { linkProblemText, missedMomentText } from '../../wording/linkProblem.ts';
 import { errorText } from '../../wording/scenario/errors.ts';
 import { countText } from '../../wording/timeText.ts';
@@ -69,7 +70,7 @@ export const MAX_STEPS: StepIndex = 1_000_000;
 
 /** Why a link can't be opened, as a sentence. If its scenario has an error, `text` is that scenario. */
 export interface LinkError {
-  readonly message: string;
+  readonly message: () => string;
   readonly text: string | null;
 }
 
@@ -83,20 +84,23 @@ export async function openLink(
   futures: Futures | null = null,
 ): Promise<LinkError | null> {
   const decoded = decodeLink(hash);
-  if (!decoded.ok) return { message: linkProblemText(decoded.error), text: null };
+  if (!decoded.ok) return { message: () => linkProblemText(decoded.error), text: null };
   const { preset } = decoded.link;
   const linked = isForToday(decoded.link) ? {} : await loadLinkedTexts();
   if (linked === null) {
-    return { message: 'Its scenario couldn’t be loaded. Check your connection, and reload the page.', text: null };
+    return {
+      message: () => t`Its scenario couldn’t be loaded. Check your connection, and reload the page.`,
+      text: null,
+    };
   }
   const target = linkForToday(decoded.link, linked);
-  if (!target.ok) return { message: linkProblemText(target.error), text: null };
+  if (!target.ok) return { message: () => linkProblemText(target.error), text: null };
   const { link } = target;
   const read = scenarioOfLink(link);
   if (!read.ok) {
     const [error] = read.errors;
-    const place = `Line ${error.line}, column ${error.column} of its scenario`;
-    return { message: `${place}: ${errorText(error)}`, text: textOfLink(link) };
+    const message = () => t`Line ${error.line}, column ${error.column} of its scenario: ${errorText(error)}`;
+    return { message, text: textOfLink(link) };
   }
   session.store.setState({ area: areaOf(link.view.tab, read.scenario) });
   if (!isCodeAllowed(read.scenario)) {
@@ -116,7 +120,7 @@ export async function openLink(
   if (futures && store.getState().scenario.script === read.scenario.script) await session.regrow(futures);
   const shown = store.getState();
   if (shown.world === null || shown.fault) {
-    return { message: 'The engine couldn’t load its scenario. Reload the page to try again.', text: null };
+    return { message: () => t`The engine couldn’t load its scenario. Reload the page to try again.`, text: null };
   }
   if (shown.scenario.script !== read.scenario.script) return null; // the user has opened something else
   showView(store, { ...link, preset: shown.preset });
@@ -167,12 +171,16 @@ function compareMoment({ store, seek }: Session, link: Link, fingerprint: string
   const { cursor } = link;
   const { step, world, nextAt, headStep } = store.getState();
   const warn = (detail: string, action: Notice['action'] = null) =>
-    notify(store, { tone: 'warning', title: 'This isn’t exactly the shared moment', detail, action });
+    notify(store, { tone: 'warning', title: t`This isn’t exactly the shared moment`, detail, action });
   const isOver = nextAt === NEVER && step >= headStep;
   if (cursor && step < cursor.step && !isOver) {
-    const why = step >= MAX_STEPS ? 'the rest is too long to run automatically' : 'you stopped on the way';
-    const goOn = { label: 'Continue', run: () => void seek({ step: cursor.step }) };
-    warn(`The link leads to step ${countText(cursor.step)}, but this is step ${countText(step)}: ${why}.`, goOn);
+    const [wanted, shown] = [countText(cursor.step), countText(step)];
+    const detail =
+      step >= MAX_STEPS
+        ? t`The link leads to step ${wanted}, but this is step ${shown}: the rest is too long to run automatically.`
+        : t`The link leads to step ${wanted}, but this is step ${shown}: you stopped on the way.`;
+    const goOn = { label: t`Continue`, run: () => void seek({ step: cursor.step }) };
+    warn(detail, goOn);
     return;
   }
   const missed = world && missedMoment(link, { step, now: world.now, nextAt, fingerprint });

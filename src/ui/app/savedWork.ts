@@ -3,8 +3,10 @@
 import { createStore } from 'zustand/vanilla';
 import { decodeText, startDecoding } from '../../files/decodeText.ts';
 import { OWN_RULE_IDS, type OwnRuleId } from '../../model/ownRule.ts';
+import { t } from '../../translations/translate.ts';
 import { bytes, count } from '../../wording/amounts.ts';
 import { encodingText } from '../../wording/encoding.ts';
+import { listed, sentences } from '../../wording/richText.ts';
 import { resumeLesson } from '../lessons/openLesson.ts';
 import { takeDraft } from '../store/draft.ts';
 import { readExercises, saveExercises } from '../store/exercises.ts';
@@ -45,16 +47,17 @@ export async function isWorkFile(file: File): Promise<boolean> {
 
 /** Adds a file's work to what is here, and shows the result. None of its code runs. */
 export async function loadWorkFile(file: File): Promise<void> {
-  const refuse = (why: string) => loadStore.setState({ text: `${why} Nothing has changed here.`, isRefused: true });
+  const refuse = (why: string) =>
+    loadStore.setState({ text: sentences(why, t`Nothing has changed here.`), isRefused: true });
   openDialog('work');
-  if (file.size > LARGEST_FILE) return refuse(`${file.name} has ${bytes(file.size)}, too much for saved work.`);
+  if (file.size > LARGEST_FILE) return refuse(t`${file.name} has ${bytes(file.size)}, too much for saved work.`);
   const decoded = await bytesOf(file).then(decodeText, () => null);
-  if (decoded === null) return refuse(`${file.name} can’t be read. Choose it again.`);
+  if (decoded === null) return refuse(t`${file.name} can’t be read. Choose it again.`);
   if (!decoded.ok && (await isWorkFile(file)))
-    return refuse(`${file.name}, line ${decoded.line}: ${encodingText(decoded)}`);
+    return refuse(t`${file.name}, line ${decoded.line}: ${encodingText(decoded)}`);
   const read = readWorkFile(file.name, decoded.ok ? decoded.text : '');
   if (!read.ok) return refuse(read.message);
-  loadStore.setState({ text: [...add(read.work), read.warning ?? ''].join(' ').trim(), isRefused: false });
+  loadStore.setState({ text: sentences(...add(read.work), read.warning), isRefused: false });
 }
 
 /** Returns sentences that say what was added. */
@@ -71,16 +74,16 @@ function add(work: SavedWork): readonly string[] {
   const rules = Object.keys(code).length;
   const added = [
     progress.finished.length > 0 && count(progress.finished.length, 'finished lesson'),
-    hasMoved && 'your place in the lessons',
-    rules > 0 && `code for ${count(rules, 'exercise')}`,
-    draft !== null && 'a draft of a scenario',
-    lessonDraft !== null && 'a draft of a lesson',
+    hasMoved && t`your place in the lessons`,
+    rules > 0 && t`code for ${count(rules, 'exercise')}`,
+    draft !== null && t`a draft of a scenario`,
+    lessonDraft !== null && t`a draft of a lesson`,
   ].filter((part) => part !== false);
-  if (added.length === 0 && copies.length === 0) return ['The file has nothing that isn’t here already.'];
+  if (added.length === 0 && copies.length === 0) return [t`The file has nothing that isn’t here already.`];
   return [
-    ...(added.length > 0 ? [`Loaded ${new Intl.ListFormat('en-GB').format(added)}.`] : []),
+    ...(added.length > 0 ? [t`Loaded ${listed(added)}.`] : []),
     ...(copies.length > 0
-      ? ['Where the file differs, your work here stays. The file’s version is under “Other versions”.']
+      ? [t`Where the file differs, your work here stays. The file’s version is under “Other versions”.`]
       : []),
   ];
 }

@@ -4,6 +4,7 @@ import { decodeText } from '../../files/decodeText.ts';
 import { BOUNDS } from '../../language/bounds.ts';
 import { parse } from '../../language/parse.ts';
 import { LIMITS } from '../../model/setup.ts';
+import { t } from '../../translations/translate.ts';
 import { bytes } from '../../wording/amounts.ts';
 import { encodingText } from '../../wording/encoding.ts';
 import { notify } from '../session/notices.ts';
@@ -16,11 +17,11 @@ export async function readScenarioFile(file: File): Promise<{ readonly text: str
   const { name, size } = file;
   if (size > BOUNDS.fileBytes) {
     return {
-      refusal: `${name} has ${bytes(size)}. A scenario has at most ${LIMITS.text} characters: open a smaller file.`,
+      refusal: t`${name} has ${bytes(size)}. A scenario has at most ${LIMITS.text} characters: open a smaller file.`,
     };
   }
   const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
-  return decoded.ok ? { text: decoded.text } : { refusal: `${name}, line ${decoded.line}: ${encodingText(decoded)}` };
+  return decoded.ok ? { text: decoded.text } : { refusal: t`${name}, line ${decoded.line}: ${encodingText(decoded)}` };
 }
 
 /** Whether a file that was dropped is meant as a scenario, with errors or without. */
@@ -36,7 +37,7 @@ export async function openScenarioFile(file: File): Promise<void> {
   if ('refusal' in read)
     return notify(pageStore, {
       tone: 'warning',
-      title: 'This scenario can’t be read',
+      title: t`This scenario can’t be read`,
       detail: read.refusal,
       action: null,
     });
@@ -46,8 +47,8 @@ export async function openScenarioFile(file: File): Promise<void> {
   if (draft === null || draft === read.text) return;
   notify(pageStore, {
     tone: 'info',
-    title: 'The file has replaced your draft',
-    detail: 'You were writing another scenario.',
-    action: { label: 'Go back to my draft', run: () => write(draft) },
+    title: t`The file has replaced your draft`,
+    detail: t`You were writing another scenario.`,
+    action: { label: t`Go back to my draft`, run: () => write(draft) },
   });
 }

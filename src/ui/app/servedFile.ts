@@ -1,4 +1,6 @@
 // The recording that `raft-playground open FILE` hands to the page (src/cli/pageServer.ts).
+
+import { t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { takeSourcesFrom } from '../sideRuns/sourceFiles.ts';
 import { pageStore } from '../store/store.ts';
@@ -15,9 +17,8 @@ export async function openServedFile(secret: string): Promise<void> {
   showStart(true);
   notify(pageStore, {
     tone: 'warning',
-    title: 'The recording can’t be loaded',
-    detail:
-      'This address works only while the command that printed it is running. Run it again, or drop the file here.',
+    title: t`The recording can’t be loaded`,
+    detail: t`This address works only while the command that printed it is running. Run it again, or drop the file here.`,
     action: null,
   });
 }

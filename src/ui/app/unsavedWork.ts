@@ -1,15 +1,16 @@
 // Tells the user when the browser doesn't keep what they write.
 
+import { t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { isUnsaved, recall, SLOTS, watchSlot } from '../store/storage.ts';
-import { pageStore } from '../store/store.ts';
+import { type Notice, pageStore } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
 
-export const UNSAVED = {
-  title: 'This browser doesn’t keep your work',
-  detail: 'Its storage is full or switched off. Save your work to a file before you close the page.',
-} as const;
+export const unsavedText = (): Pick<Notice, 'title' | 'detail'> => ({
+  title: t`This browser doesn’t keep your work`,
+  detail: t`Its storage is full or switched off. Save your work to a file before you close the page.`,
+});
 
 /** Once a visit. Not for the lessons, which note their progress before the reader has done anything. */
 export function watchUnsavedWork(): void {
@@ -19,7 +20,11 @@ export function watchUnsavedWork(): void {
     watchSlot(slot, () => {
       if (hasTold || !isUnsaved(slot) || recall(slot) === null) return;
       hasTold = true;
-      notify(pageStore, { ...UNSAVED, tone: 'warning', action: { label: 'Save…', run: () => openDialog('work') } });
+      notify(pageStore, {
+        ...unsavedText(),
+        tone: 'warning',
+        action: { label: t`Save…`, run: () => openDialog('work') },
+      });
     });
   }
 }

@@ -1,10 +1,13 @@
 // The browser's Back and Forward lead from one run or area to the other, and a reload leads to the run that was shown. Every entry
 // of the browser's history has a number; under it, the tab keeps what was last shown there.
+
+import { t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { entryNumber, markEntry, SLOTS } from '../store/storage.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { keepVisit } from './keepVisit.ts';
+import { speakNamedLanguage } from './language.ts';
 import { openUrl, servedFile } from './openUrl.ts';
 import { firstReleaseVisit, readVisit, type Visit } from './savedVisit.ts';
 import { showKept, showVisit } from './showKept.ts';
@@ -52,8 +55,8 @@ export async function resumeVisit(): Promise<boolean> {
   pageStore.setState({ area: 'debug' });
   notify(pageStore, {
     tone: 'info',
-    title: 'Open your recording again',
-    detail: 'The page doesn’t keep files when it’s reloaded.',
+    title: t`Open your recording again`,
+    detail: t`The page doesn’t keep files when it’s reloaded.`,
     action: null,
   });
   return true;
@@ -67,6 +70,7 @@ export async function revisit(state: unknown): Promise<void> {
   entry = number ?? entry + 1;
   if (number === null) markEntry(entry, 'replaceState');
   pageStore.setState({ fault: null, dialog: null });
+  if (number === null) await speakNamedLanguage();
   if (number === null || !(await showKept(SLOTS.visit(entry)))) await openUrl();
 }
 

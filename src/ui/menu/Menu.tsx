@@ -3,6 +3,7 @@ import { MenuGroup, MenuItem, MenuList, Popover, useMenuStore, useStoreState } f
 import {
   type KeyboardEvent as ReactKeyboardEvent,
   type MouseEvent as ReactMouseEvent,
+  type ReactNode,
   useEffect,
   useRef,
   useState,
@@ -10,6 +11,7 @@ import {
 import { printCommand } from '../../language/printCommand.ts';
 import type { Command } from '../../model/command.ts';
 import type { NodeId } from '../../model/ids.ts';
+import { t } from '../../translations/translate.ts';
 import { keyText } from '../actions/keyText.ts';
 import { takeKeys } from '../actions/pendingKeys.ts';
 import { keyOf } from '../actions/registry.ts';
@@ -18,6 +20,7 @@ import { session } from '../session/pageSession.ts';
 import { selectArea, selectIsPresenting, selectIsRecording, selectWorld } from '../store/selectors.ts';
 import { usePage } from '../store/store.ts';
 import { select } from '../store/view.ts';
+import { richWith } from '../widgets/Rich.tsx';
 import { useMedia } from '../widgets/useMedia.ts';
 import './menu.css';
 
@@ -27,14 +30,14 @@ type Line = Pick<OfferedAction, 'label' | 'about' | 'unavailable' | 'keys'> & {
   readonly command: Command | null;
 };
 
-const INSPECT: Line = {
+const inspectLine = (): Line => ({
   id: 'inspect',
-  label: 'Inspect',
-  about: 'Shows all its details and explains them.',
+  label: t`Inspect`,
+  about: t`Shows all its details and explains them.`,
   unavailable: null,
   keys: [],
   command: null,
-};
+});
 
 /** There, the menu is a sheet at the foot of the screen (menu.css). */
 const NARROW = '(max-width: 47.5rem)';
@@ -77,7 +80,7 @@ export function Menu({ target, x, y, close }: Props) {
   }));
   const hasDetails = isSelection(target) && !isPresenting;
   const sections: readonly { readonly title: string; readonly actions: readonly Line[] }[] = hasDetails
-    ? [...answered, { title: 'Details', actions: [INSPECT] }]
+    ? [...answered, { title: t`Details`, actions: [inspectLine()] }]
     : answered;
   const items = sections.flatMap(({ actions }) => actions);
   const now = items.find((item) => itemId(item) === activeId);
@@ -115,7 +118,7 @@ export function Menu({ target, x, y, close }: Props) {
       ref={box}
       role="region"
       className="menu context-menu"
-      aria-label={`Actions for ${targetName(target)}`}
+      aria-label={t`Actions for ${targetName(target)}`}
       fixed
       slide
       overlap
@@ -170,17 +173,16 @@ export function Menu({ target, x, y, close }: Props) {
 /** Explains the active item. Screen readers get the same text as the item's description. */
 function Foot({ item }: { readonly item: Line | undefined }) {
   if (!item) {
+    const key = (words: ReactNode) => <span className="menu-undo-key">{words}</span>;
     return (
       <div className="menu-foot">
-        <p>
-          You can undo every action<span className="menu-undo-key"> with Ctrl+Z</span>.
-        </p>
+        <p>{richWith({ key })`You can undo every action<key> with Ctrl+Z</key>.`}</p>
       </div>
     );
   }
   return (
     <div className="menu-foot">
-      <p>{item.unavailable === null ? item.about : `Not available: ${item.unavailable}.`}</p>
+      <p>{item.unavailable === null ? item.about : t`Not available: ${item.unavailable}.`}</p>
       {item.command ? <code>{printCommand(item.command)}</code> : null}
     </div>
   );

@@ -3,6 +3,7 @@ import { NEVER, type Tick } from '../../model/ids.ts';
 import type { Condition, Cursor } from '../../model/scenario.ts';
 import type { BugId } from '../../model/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
+import { t } from '../../translations/translate.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { Figure2Id } from '../../wording/figure2.ts';
 import { requestProblemText } from '../../wording/requestProblem.ts';
@@ -84,7 +85,7 @@ export function createNavigation(
     await ask(
       () => request,
       (reply) => {
-        requests.showOrRefuse(reply, forward ? 'Nothing more found' : 'Nothing earlier found', 'info');
+        requests.showOrRefuse(reply, forward ? t`Nothing more found` : t`Nothing earlier found`, 'info');
         if (forward) notify(notices.endReached(getState(), play));
       },
     );
@@ -133,7 +134,7 @@ export function createNavigation(
     const id = requests.begin();
     const isReached = await ask(
       () => ({ type: 'switch', branch, cursor: target }),
-      (reply) => requests.showOrRefuse(reply, 'Couldn’t show that branch'),
+      (reply) => requests.showOrRefuse(reply, t`Couldn’t show that branch`),
     );
     if (!isReached) await requests.seekTo(() => target, id);
   }

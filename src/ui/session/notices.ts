@@ -1,5 +1,7 @@
 // Notices: short messages in a corner of the page. And what a session says in them.
 import type { StepIndex } from '../../model/ids.ts';
+import { later, t } from '../../translations/translate.ts';
+import { sentences } from '../../wording/richText.ts';
 import { earlyEndText } from '../../wording/scriptProblem.ts';
 import { countText, secondsText } from '../../wording/timeText.ts';
 import type { Fault, Notice, PageState, PageStore } from '../store/store.ts';
@@ -33,21 +35,21 @@ export function dismissInfos(store: PageStore): void {
 
 export const newBranch = (goBack: (() => void) | null): NewNotice => ({
   tone: 'info',
-  title: 'New branch started',
-  detail: 'The old run is kept.',
-  action: goBack && { label: 'Go back', run: goBack },
+  title: t`New branch started`,
+  detail: t`The old run is kept.`,
+  action: goBack && { label: t`Go back [as to the old branch]`, run: goBack },
 });
 
 /** Not for the Learn area: there, a button beside the text says how to go on. */
 export const scenarioFinished = (state: PageState, play: () => void): NewNotice => ({
   tone: 'info',
-  title: 'The scenario is finished',
+  title: t`The scenario is finished`,
   detail: selectHasPassed(state)
-    ? 'The test has passed.'
+    ? t`The test has passed.`
     : state.world?.director.handStep === null
       ? ''
-      : 'You changed the run, so it may not have shown what it was written to show.',
-  action: { label: 'Keep playing', run: play },
+      : t`You changed the run, so it may not have shown what it was written to show.`,
+  action: { label: t`Keep playing`, run: play },
 });
 
 /**
@@ -61,39 +63,38 @@ export function endReached(state: PageState, play: () => void): NewNotice | null
   if (world.director.ended) return selectHasPassed(state) ? scenarioFinished(state, play) : null;
   return {
     ...scenarioFinished(state, play),
-    title: 'The scenario has ended early',
+    title: t`The scenario has ended early`,
     detail: earlyEndText(world.director.failures.at(-1)?.problem),
   };
 }
 
-export const NOTHING_LEFT: NewNotice = {
+export const nothingLeft = (): NewNotice => ({
   tone: 'info',
-  title: 'Nothing left to happen',
-  detail:
-    'No message is on its way and no timer is running. Restart something that has crashed or exited, or send a request, to continue.',
+  title: t`Nothing left to happen`,
+  detail: t`No message is on its way and no timer is running. Restart something that has crashed or exited, or send a request, to continue.`,
   action: null,
-};
+});
 
 export const commandIgnored = (reason: string): NewNotice => ({
   tone: 'warning',
-  title: 'Nothing changed',
+  title: t`Nothing changed`,
   detail: reason,
   action: null,
 });
 
-export const PART_MISSING: NewNotice = {
+export const partMissing = (): NewNotice => ({
   tone: 'warning',
-  title: 'This part of the page can’t be loaded',
-  detail: 'The page may have been updated since you opened it. After a reload, your run is still there.',
-  action: { label: 'Reload', run: () => location.reload() },
-};
+  title: t`This part of the page can’t be loaded`,
+  detail: t`The page may have been updated since you opened it. After a reload, your run is still there.`,
+  action: { label: t`Reload`, run: () => location.reload() },
+});
 
-export const RECORDING_ENDS: NewNotice = {
+export const recordingEnds = (): NewNotice => ({
   tone: 'info',
-  title: 'The recording ends here',
-  detail: 'Go back in time to look at any moment of it.',
+  title: t`The recording ends here`,
+  detail: t`Go back in time to look at any moment of it.`,
   action: null,
-};
+});
 
 export const conditionFound = (
   label: string,
@@ -102,40 +103,40 @@ export const conditionFound = (
 ): NewNotice => ({
   tone: 'info',
   title: label,
-  detail: `True since step ${countText(step)}, at ${secondsText(shownAt)} s.`,
-  action: { label: 'Find the next time', run: findNext },
+  detail: t`True since step ${countText(step)}, at ${secondsText(shownAt)} s.`,
+  action: { label: t`Find the next time`, run: findNext },
 });
 
 /** `reason` is a sentence about the condition. `showBug` runs the scenario of the bug that was expected to break a rule. */
 export const conditionNotFound = (label: string, reason: string, showBug: (() => void) | undefined): NewNotice => ({
   tone: 'info',
-  title: `Not found: ${label}`,
-  detail: `${reason} ${showBug ? 'The bug may need a special situation.' : 'You’re back where you started.'}`,
-  action: showBug ? { label: 'Show me one', run: showBug } : null,
+  title: t`Not found: ${label}`,
+  detail: sentences(reason, showBug ? t`The bug may need a special situation.` : t`You’re back where you started.`),
+  action: showBug ? { label: t`Show me one`, run: showBug } : null,
 });
 
 /** `reason` is a clause. */
 export const engineRestarted = (reason: string): NewNotice => ({
   tone: 'warning',
-  title: 'The engine was restarted',
-  detail: `It had stopped working: ${reason}. The run was replayed, and you’re at the same moment as before.`,
+  title: t`The engine was restarted`,
+  detail: t`It had stopped working: ${reason}. The run was replayed, and you’re at the same moment as before.`,
   action: null,
 });
 
 /** Replaces the page's main part when restarting the engine doesn't help. `reason` is a sentence. */
-export const engineFault = (reason: string, restart: () => void): Fault => ({
-  title: 'The engine can’t continue this run',
-  detail: `${reason} Your scenario isn’t lost.`,
+export const engineFault = (reason: () => string, restart: () => void): Fault => ({
+  title: later`The engine can’t continue this run`,
+  detail: () => sentences(reason(), t`Your scenario isn’t lost.`),
   actions: [
-    { label: 'Restart this scenario', run: restart },
-    { label: 'Reload the page', run: () => location.reload() },
+    { label: later`Restart this scenario`, run: restart },
+    { label: later`Reload the page`, run: () => location.reload() },
   ],
 });
 
 /** A bug's scenario has been opened, and doesn't play by itself. */
 export const bugScenarioWaits = (play: () => void): NewNotice => ({
   tone: 'info',
-  title: 'This scenario triggers the bug',
-  detail: 'The browser’s Back button returns to your run.',
-  action: { label: 'Watch it', run: play },
+  title: t`This scenario triggers the bug`,
+  detail: t`The browser’s Back button returns to your run.`,
+  action: { label: t`Watch it`, run: play },
 });

@@ -2,6 +2,7 @@
 import { isGoalOpen } from '../../model/director.ts';
 import { NEVER } from '../../model/ids.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
+import { t } from '../../translations/translate.ts';
 import { selectIsLesson, selectIsRecording, selectUserCommands } from '../store/selectors.ts';
 import type { PageStore } from '../store/store.ts';
 import type { Remote } from '../workers/remote.ts';
@@ -44,7 +45,7 @@ export function createPlayback(store: PageStore, remote: Remote, requests: Reque
     const { playing, nextAt, step, headStep, world } = getState();
     if (playing || world === null) return;
     if (nextAt === NEVER && step >= headStep && remote.isIdle())
-      return notify(selectIsRecording(getState()) ? notices.RECORDING_ENDS : notices.NOTHING_LEFT);
+      return notify(selectIsRecording(getState()) ? notices.recordingEnds() : notices.nothingLeft());
     requests.begin();
     playedFrom = getState().shownAt;
     setState({ playing: true });
@@ -90,7 +91,7 @@ export function createPlayback(store: PageStore, remote: Remote, requests: Reque
       (reply) => {
         if (reply.type !== 'frame') {
           pause();
-          return requests.refuse(reply, 'The run can’t continue');
+          return requests.refuse(reply, t`The run can’t continue`);
         }
         const { playing, step: from } = getState();
         requests.show(reply, reachedInstant(instant, reply));

@@ -2,6 +2,7 @@
 import type { LogExcerpt } from '../../model/clusterLogs.ts';
 import { CHOSEN_RUN, type Corrections } from '../../model/recording.ts';
 import type { Cursor } from '../../model/scenario.ts';
+import { later, t } from '../../translations/translate.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
 import { BLANK_SCENARIO, type PageState, type PageStore } from '../store/store.ts';
 import type { RemoteReply } from '../workers/remote.ts';
@@ -55,7 +56,7 @@ export function createRecordings(
       for (let from = 0; (from < one.size || from === 0) && !isRefused; from += PIECE) {
         const piece = await read(one, from);
         if (!isCurrent()) return;
-        if (!piece) return fail(`${one.name} can’t be read. It may have been changed or moved. Choose it again.`);
+        if (!piece) return fail(t`${one.name} can’t be read. It may have been changed or moved. Choose it again.`);
         sent += piece.length;
         isRefused = await ask(
           () => ({ type: 'read', name: one.name, piece, isFirst: from === 0, joins: one !== file }),
@@ -97,13 +98,13 @@ export function createRecordings(
   }
 
   function stop(reply: RemoteReply): void {
-    if (reply.type === 'lost') fail('The engine had to be restarted while it was reading the file. Open it again.');
-    else refuse(reply, FAILED, 'error');
+    if (reply.type === 'lost') fail(t`The engine had to be restarted while it was reading the file. Open it again.`);
+    else refuse(reply, t(FAILED), 'error');
   }
 
   function fail(detail: string): void {
     setState({ opening: null });
-    notify(store, { tone: 'error', title: FAILED, detail, action: null });
+    notify(store, { tone: 'error', title: t(FAILED), detail, action: null });
   }
 
   /** Stops reading a file. The run that is shown stays. */
@@ -130,8 +131,8 @@ export function createRecordings(
         if (reply.type === 'excerpt') return reply.excerpt;
         notify(store, {
           tone: 'warning',
-          title: 'Couldn’t show these lines',
-          detail: 'Open the logs again.',
+          title: t`Couldn’t show these lines`,
+          detail: t`Open the logs again.`,
           action: null,
         });
         return null;
@@ -154,7 +155,7 @@ export function createRecordings(
     await ask(
       () => request,
       (reply) => {
-        if (reply.type !== 'frame') return refuse(reply, 'That didn’t work');
+        if (reply.type !== 'frame') return refuse(reply, t`That didn’t work`);
         setState((state) => ({ ...freshRun(state, reply, state.scenario.title), continuedFrom }));
       },
     );
@@ -169,7 +170,7 @@ export function createRecordings(
     await askSequence(
       (function* () {
         const restored = yield* restoreRun(lost, null, SLICE, (userCommands) => ({ type: 'continue', userCommands }));
-        if (typeof restored !== 'string') setState({ ...restored, continuedFrom });
+        if (typeof restored !== 'function') setState({ ...restored, continuedFrom });
       })(),
     );
   }
@@ -185,7 +186,7 @@ export function createRecordings(
   };
 }
 
-const FAILED = 'Couldn’t open the recording';
+const FAILED = later`Couldn’t open the recording`;
 
 /** The page's state when another run is shown. */
 function freshRun(state: PageState, frame: FrameReply, title: string): Partial<PageState> {

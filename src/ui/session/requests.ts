@@ -2,6 +2,7 @@
 // as soon as the user asks for something else.
 
 import type { Cursor } from '../../model/scenario.ts';
+import { t } from '../../translations/translate.ts';
 import type { FrameReply, Request } from '../../wire/protocol.ts';
 import { requestProblemText } from '../../wording/requestProblem.ts';
 import { countText, secondsText } from '../../wording/timeText.ts';
@@ -89,7 +90,7 @@ export function createRequests(store: PageStore, remote: Remote) {
     while (!isReached && isLatest(id)) {
       const isLate = getState().searching === null && performance.now() - since > PATIENCE;
       if (isLate && target.cursor) setState({ searching: placeText(target.cursor) });
-      isReached = await ask(request, (reply) => showOrRefuse(reply, 'Couldn’t go to that moment'));
+      isReached = await ask(request, (reply) => showOrRefuse(reply, t`Couldn’t go to that moment`));
     }
     if (isLatest(id)) stopSearching();
   }
@@ -125,5 +126,5 @@ function withinRecording(state: PageState, cursor: Cursor): Cursor {
 }
 
 function placeText(cursor: Cursor): string {
-  return 'step' in cursor ? `step ${countText(cursor.step)}` : `${secondsText(cursor.tick)} s`;
+  return 'step' in cursor ? t`step ${countText(cursor.step)}` : `${secondsText(cursor.tick)} s`;
 }

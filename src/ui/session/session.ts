@@ -8,6 +8,7 @@ import type { Corrections } from '../../model/recording.ts';
 import type { Cursor, Scenario } from '../../model/scenario.ts';
 import type { BugId } from '../../model/setup.ts';
 import { hasLeftFuture } from '../../model/timeline.ts';
+import { t } from '../../translations/translate.ts';
 import type { Request } from '../../wire/protocol.ts';
 import { refusalText } from '../../wording/refusal.ts';
 import { selectIsLesson, withUserCommands } from '../store/selectors.ts';
@@ -22,7 +23,7 @@ import { speedOnLoad } from './player.ts';
 import { createQuestions } from './questions.ts';
 import type { OpenOptions, RecordingFile, Recordings } from './recordings.ts';
 import { createRequests, SLICE } from './requests.ts';
-import { type Futures, restoreRun } from './restore.ts';
+import { type Futures, type Restored, restoreRun } from './restore.ts';
 
 /** After so many lost workers in a row, the page stops trying. */
 const MAX_LOSSES = 3;
@@ -114,7 +115,7 @@ export function createSession({
       () => ({ type: 'load', scenario, cursor, ...(newData && { data: newData }) }),
       (reply) => {
         if (loading === mine) loading = null;
-        if (reply.type !== 'frame') return requests.showOrRefuse(reply, 'Couldn’t load the scenario');
+        if (reply.type !== 'frame') return requests.showOrRefuse(reply, t`Couldn’t load the scenario`);
         losses = 0;
         data = newData;
         const isUntouched = requests.isLatest(id) && mayAutoplay();
@@ -208,7 +209,7 @@ export function createSession({
     await ask(request, (reply) => {
       if (reply.type !== 'frame') {
         pause();
-        return requests.refuse(reply, 'That didn’t work');
+        return requests.refuse(reply, t`That didn’t work`);
       }
       requests.show(reply);
       if (reply.nextAt === NEVER) pause();
@@ -231,35 +232,35 @@ export function createSession({
       scenario: withUserCommands(state),
       options: { preset: state.preset, keepsUrl: true },
     };
-    const giveUp = (why: string) => {
+    const giveUp = (why: () => string) => {
       const again = () =>
         void (state.recording
           ? recordings?.restore(state)
           : load(scenario, { ...options, cursor: { step: 0 }, autoplay: true }));
       setState({ fault: notices.engineFault(why, again) });
     };
-    if (losses >= MAX_LOSSES) return giveUp(`Its worker was lost ${losses} times in a row: ${reason}.`);
+    if (losses >= MAX_LOSSES) return giveUp(() => t`Its worker was lost ${mine} times in a row: ${reason()}.`);
     if (loading) loading.retry = load(scenario, options);
     else if (state.recording) void recordings?.restore(state);
     else {
-      const receive = (restored: Partial<PageState> | string) => {
+      const receive = (restored: Restored) => {
         if (mine !== losses) return; // lost again
-        if (typeof restored === 'string') return giveUp(restored);
+        if (typeof restored === 'function') return giveUp(restored);
         losses = 0;
         setState(restored);
       };
       void requests.askSequence(restore(state, receive));
     }
-    notify(notices.engineRestarted(reason)); // after `load`, which removes all notices
+    notify(notices.engineRestarted(reason())); // after `load`, which removes all notices
   };
 
-  function* restore(state: PageState, receive: (restored: Partial<PageState> | string) => void) {
+  function* restore(state: PageState, receive: (restored: Restored) => void) {
     receive(yield* restoreRun(state, data, SLICE));
   }
 
   /** Grows the branches again that a run had before, which has just been loaded at the moment that was shown. */
   const regrow = (futures: Futures): Promise<void> =>
-    requests.askSequence(restore({ ...getState(), ...futures }, (all) => typeof all !== 'string' && setState(all)));
+    requests.askSequence(restore({ ...getState(), ...futures }, (all) => typeof all !== 'function' && setState(all)));
 
   return {
     ...playback,

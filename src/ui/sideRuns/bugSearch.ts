@@ -1,4 +1,5 @@
 // A search for bugs: runs are tried in threads of their own until something goes wrong, the user stops it, or a minute has passed.
+
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { printCondition } from '../../language/printCondition.ts';
@@ -9,10 +10,14 @@ import type { Condition, Scenario } from '../../model/scenario.ts';
 import { ownRulesIn } from '../../model/scriptParts.ts';
 import { addSeen, NOTHING_SEEN, type Seen } from '../../model/sight.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
+import { t } from '../../translations/translate.ts';
 import type { FoundRun, SearchReply, SearchRequest } from '../../wire/protocol.ts';
 import { count } from '../../wording/amounts.ts';
 import { BUG_TEXTS } from '../../wording/bugs.ts';
+import { listed } from '../../wording/richText.ts';
 import { countText } from '../../wording/timeText.ts';
+import { selectLanguage } from '../store/selectors.ts';
+import { pageStore } from '../store/store.ts';
 import { createRemote, type Remote, whyFailed } from '../workers/remote.ts';
 
 /** Longest search, in ms of wall time. */
@@ -61,14 +66,17 @@ export const useBugSearch = <T>(selector: (search: BugSearch) => T): T => useSto
 const threads: Remote[] = [];
 /** The number of the latest search. What older ones still answer doesn't count. */
 let latest = 0;
+/** Words its `about`, also anew in another language. */
+let sayAbout = (): string => '';
+pageStore.subscribe(selectLanguage, () => store.setState({ about: sayAbout() }));
 
 /** Forgets the last search and begins a new one. `until`: it begins at this step of the scenario. */
 export async function startSearch(scenario: Scenario, until: StepIndex | null, goal: Condition | null): Promise<void> {
   const search = ++latest;
   const threadCount = Math.max(1, Math.min(MOST_THREADS, navigator.hardwareConcurrency - 1));
   while (threads.length < threadCount) threads.push(createRemote({ timeout: TIMEOUT }));
-  const about = searchedText(scenario, until, goal);
-  store.setState({ ...NOTHING, isRunning: true, about, servers: serverIds(scenario.setup).length });
+  sayAbout = () => searchedText(scenario, until, goal);
+  store.setState({ ...NOTHING, isRunning: true, about: sayAbout(), servers: serverIds(scenario.setup).length });
   const began = performance.now();
   const replies: SearchReply[] = [];
   let foundAt = Number.POSITIVE_INFINITY;
@@ -92,7 +100,7 @@ export async function startSearch(scenario: Scenario, until: StepIndex | null, g
         );
         if (isOver()) return;
         if (reply.type !== 'searched') {
-          const problem = whyFailed(reply) ?? 'The engine gave an unexpected answer.';
+          const problem = whyFailed(reply) ?? t`The engine gave an unexpected answer.`;
           store.setState({ isRunning: false, problem });
           return;
         }
@@ -134,17 +142,22 @@ export function together(
 export function searchedText(scenario: Scenario, until: StepIndex | null, goal: Condition | null): string {
   const { setup } = scenario;
   const [first, ...others] = new Set(setup.bugs.map(({ bug }) => bug));
-  const bugs = first && (others.length > 0 ? `${others.length + 1} bugs` : `the bug “${BUG_TEXTS[first].title}”`);
-  const rules = ownRulesIn(scenario).length > 0 && 'your rules';
-  const replaced = [bugs, rules].filter(Boolean).join(' and ') || 'no bug';
-  const start = until === null ? '' : ` from step ${countText(until)} on`;
-  const wanted = goal === null ? '' : ` for “${printCondition(goal)}”`;
-  return `with ${count(serverIds(setup).length, 'server')} and ${replaced}${start}${wanted}`;
+  const bugs =
+    first && (others.length > 0 ? count(others.length + 1, 'bug') : t`the bug “${t(BUG_TEXTS[first].title)}”`);
+  const rules = ownRulesIn(scenario).length > 0 ? t`your rules` : undefined;
+  const replaced = listed([bugs, rules].filter((part) => part !== undefined)) || t`no bug`;
+  const servers = count(serverIds(setup).length, 'server');
+  const [step, wanted] = [until === null ? null : countText(until), goal && printCondition(goal)];
+  if (step === null)
+    return wanted ? t`with ${servers} and ${replaced} for “${wanted}”` : t`with ${servers} and ${replaced}`;
+  return wanted
+    ? t`with ${servers} and ${replaced} from step ${step} on for “${wanted}”`
+    : t`with ${servers} and ${replaced} from step ${step} on`;
 }
 
 /** How many servers a found run has. The search leaves out those that it can do without. */
 export function serversText(left: number, before: number): string {
-  return left < before ? `Needs only ${left} of the ${before} servers` : count(left, 'server');
+  return left < before ? t`Needs only ${left} of the ${before} servers` : count(left, 'server');
 }
 
 /** The address of a moment of a found run, with its `#`. */

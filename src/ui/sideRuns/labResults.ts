@@ -8,9 +8,11 @@ import type { Tick } from '../../model/ids.ts';
 import { bySeverity } from '../../model/invariants.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { ENGINE_VERSION } from '../../model/version.ts';
+import { perLanguage, t } from '../../translations/translate.ts';
 import type { TrialReply } from '../../wire/protocol.ts';
 import { count } from '../../wording/amounts.ts';
-import { invariantOf } from '../../wording/invariants.ts';
+import { invariantName } from '../../wording/invariants.ts';
+import { sentences } from '../../wording/richText.ts';
 import { scriptProblemText } from '../../wording/scriptProblem.ts';
 import { violationText } from '../../wording/violation.ts';
 
@@ -70,12 +72,9 @@ export function total(results: readonly (LabResult | undefined)[]): LabResult {
 /** `20 passed`, `18 passed, 2 failed, 40 to go`; '' where nothing was asked for. */
 export function tallyText({ wanted, passed, failed }: LabResult): string {
   const left = wanted - passed - failed;
-  const parts = [
-    `${passed} passed`,
-    ...(failed > 0 ? [`${failed} failed`] : []),
-    ...(left > 0 ? [`${left} left`] : []),
-  ];
-  return wanted === 0 ? '' : parts.join(', ');
+  if (wanted === 0) return '';
+  if (failed === 0) return left > 0 ? t`${passed} passed, ${left} left` : t`${passed} passed`;
+  return left > 0 ? t`${passed} passed, ${failed} failed, ${left} left` : t`${passed} passed, ${failed} failed`;
 }
 
 /** `14 seeds per second`; '' before the first run is over. */
@@ -83,7 +82,7 @@ export function rateText({ passed, failed, wallMs }: LabResult): string {
   const runs = passed + failed;
   if (runs === 0 || wallMs <= 0) return '';
   const rate = (runs * 1000) / wallMs;
-  return rate < 10 ? `${rate.toFixed(1)} seeds per second` : `${count(Math.round(rate), 'seed')} per second`;
+  return rate < 10 ? t`${rate.toFixed(1)} seeds per second` : t`${count(Math.round(rate), 'seed')} per second`;
 }
 
 /** The suites, in order, each with its labs. */
@@ -102,7 +101,7 @@ export function failureOf(
   longest: Tick = LONGEST_LAB,
 ): LabFailure | null {
   const { seed } = scenario.setup;
-  if (typeof reply === 'string') return { seed, where: 'not run', message: reply, alarm: false, link: null };
+  if (typeof reply === 'string') return worded({ seed, alarm: false, link: null }, () => [t`not run`, reply]);
   const isInTime = reply.endedAt <= longest;
   if (reply.ok && reply.ended && isInTime) return null;
   const { fault } = reply;
@@ -111,26 +110,44 @@ export function failureOf(
   const link = linkTo(text, { step: place.step, tick: place.at });
 
   const failure = reply.failures.find(({ step }) => step === fault?.step);
-  if (failure)
-    return {
-      seed,
-      where: failure.line > 0 ? `line ${failure.line}` : 'your code',
-      message: scriptProblemText(failure.problem),
-      alarm: false,
-      link,
-    };
+  if (failure) {
+    const { line, problem } = failure;
+    return worded({ seed, alarm: false, link }, () => [
+      line > 0 ? t`line ${line}` : t`your code`,
+      scriptProblemText(problem),
+    ]);
+  }
   const broken = bySeverity(reply.violations).find(({ step }) => step === fault?.step);
   if (!broken) {
-    const late = `It took ${reply.endedAt} ms, but only ${longest} ms are allowed.`;
-    const message = reply.ended ? late : 'It never finished.';
-    return { seed, where: 'end', message, alarm: false, link };
+    const { ended, endedAt } = reply;
+    return worded({ seed, alarm: false, link }, () => [
+      t`end [as where a test failed]`,
+      ended ? t`It took ${endedAt} ms, but only ${longest} ms are allowed.` : t`It never finished.`,
+    ]);
   }
-  const where = `Broken rule: ${invariantOf(broken.invariant)?.name ?? broken.invariant}`;
-  return { seed, where, message: violationText(broken), alarm: true, link };
+  return worded({ seed, alarm: true, link }, () => [
+    t`Broken rule: ${invariantName(broken.invariant)}`,
+    violationText(broken),
+  ]);
+}
+
+/** Results outlast a change of language, so a failure is worded when it's read. */
+function worded(facts: Omit<LabFailure, 'where' | 'message'>, say: () => [where: string, message: string]): LabFailure {
+  const words = perLanguage(say);
+  return {
+    ...facts,
+    get where() {
+      return words()[0];
+    },
+    get message() {
+      return words()[1];
+    },
+  };
 }
 
 /** What failed and why, in one line. */
-export const failureText = ({ where, message, alarm }: LabFailure): string => `${where}${alarm ? '.' : ':'} ${message}`;
+export const failureText = ({ where, message, alarm }: LabFailure): string =>
+  alarm ? sentences(t`${where}.`, message) : t`${where}: ${message}`;
 
 /** The address of a moment of a scenario, with its `#`. */
 function linkTo(text: string, cursor: Link['cursor']): string {

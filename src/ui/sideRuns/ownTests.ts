@@ -2,6 +2,7 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { ProgramProblem } from '../../model/programProblem.ts';
 import type { JudgedRun, OwnRaftReply } from '../../userCode/wasi/protocol.ts';
 import { programProblemText } from '../../wording/programProblem.ts';
 import { openRecording } from '../app/openRecording.ts';
@@ -24,14 +25,20 @@ export interface OwnTests {
   readonly refusal: string | null;
 }
 
-const ownTests = createStore<{ readonly program: OwnTests | null }>()(() => ({ program: null }));
+/** The refusal is kept without words, because it outlasts a change of language. */
+type Kept = Omit<OwnTests, 'refusal'> & { readonly refusal: ProgramProblem | null };
+
+const ownTests = createStore<{ readonly program: Kept | null }>()(() => ({ program: null }));
 const { getState, setState } = ownTests;
 
-export const useOwnTests = () => useStore(ownTests, ({ program }) => program);
+export function useOwnTests(): OwnTests | null {
+  const kept = useStore(ownTests, ({ program }) => program);
+  return kept && { ...kept, refusal: kept.refusal && programProblemText(kept.refusal) };
+}
 
 let stop = () => {};
 
-function change(to: Partial<OwnTests>): void {
+function change(to: Partial<Kept>): void {
   const { program } = getState();
   if (program) setState({ program: { ...program, ...to } });
 }
@@ -72,7 +79,7 @@ export function closeProgram(): void {
 }
 
 function receive(reply: OwnRaftReply): void {
-  if (reply.kind === 'refused') return change({ refusal: programProblemText(reply.problem), isRunning: false });
+  if (reply.kind === 'refused') return change({ refusal: reply.problem, isRunning: false });
   if (reply.kind === 'opened') return change({ tests: reply.tests, useless: reply.useless });
   if (reply.kind === 'ran') {
     const { test, seed, verdict, broken } = reply.run;

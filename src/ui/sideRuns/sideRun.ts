@@ -1,5 +1,6 @@
 // A run beside the page's own, with its own engine and store. A stage shows it under `StoreContext`.
 import type { Scenario } from '../../model/scenario.ts';
+import { t } from '../../translations/translate.ts';
 import { applyFrame } from '../session/applyFrame.ts';
 import { jobData } from '../session/pageSession.ts';
 import { reachedInstant } from '../session/player.ts';
@@ -22,7 +23,7 @@ export function createSideRun(onFailed: (problem: string) => void): SideRun {
   // As in a lesson, the stage has no words of its own.
   store.setState({ area: 'learn' });
   const remote = createRemote();
-  remote.onLost = (reason) => onFailed(`The engine stopped working: ${reason}.`);
+  remote.onLost = (reason) => onFailed(t`The engine stopped working: ${reason()}.`);
   const requests = createRequests(store, remote);
 
   async function load(scenario: Scenario): Promise<void> {

@@ -15,6 +15,7 @@ import { DEFAULT_SETUP } from '../../model/setup.ts';
 import type { BranchInfo, Milestone, Undone } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
 import type { Language } from '../../translations/languages.ts';
+import type { Untranslated } from '../../translations/translate.ts';
 import type { Judgement } from '../../wire/protocol.ts';
 import type { AreaId, TestTabId } from './areas.ts';
 import type { TabId } from './tabs.ts';
@@ -40,11 +41,14 @@ export interface Notice {
   readonly action: { readonly label: string; readonly run: () => void } | null;
 }
 
-/** Why the page can't show a run, in full sentences, and what the user can do. It replaces the page's main part. */
+/**
+ * Why the page can't show a run, in full sentences, and what the user can do. It replaces the page's main part. It's worded where
+ * it's shown, because it outlasts a change of language.
+ */
 export interface Fault {
-  readonly title: string;
-  readonly detail: string;
-  readonly actions: readonly { readonly label: string; readonly run: () => void }[];
+  readonly title: Untranslated;
+  readonly detail: () => string;
+  readonly actions: readonly { readonly label: Untranslated; readonly run: () => void }[];
 }
 
 /** An option that the settings open at: what it's set to there, and why. */

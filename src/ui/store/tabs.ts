@@ -1,6 +1,7 @@
 // The table of tabs: the views of a run below the cluster. Their menu, the palette, links and new runs use it.
 import type { Missing } from '../../model/recording.ts';
 import type { Setup } from '../../model/setup.ts';
+import { later, type Untranslated } from '../../translations/translate.ts';
 
 type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'processes' | 'isRecorded'> & {
   /** Our own Raft has gone on from a recording. */
@@ -11,11 +12,13 @@ type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'processes' | 'isRecorded'
 
 export interface Tab {
   readonly id: string;
-  readonly label: string;
+  readonly label: Untranslated;
+  /** What the palette calls it. It doesn't offer panels. */
+  readonly command?: Untranslated;
   /** What it shows, for the menu. */
-  readonly about: string;
+  readonly about: Untranslated;
   /** Other words that find it in the palette. */
-  readonly keywords?: string;
+  readonly keywords?: Untranslated;
   /** On a wide page, it's in the side column. */
   readonly isPanel?: true;
   readonly hasContent: (run: Run) => boolean;
@@ -35,45 +38,94 @@ export const TABS = [
   // They are about the recording, so they go while something else is shown.
   {
     id: 'findings',
-    label: 'Findings',
-    about: 'What is wrong in the recording',
+    label: later`Findings`,
+    command: later`Show Findings`,
+    about: later`What is wrong in the recording`,
     hasContent: (run) => isRecorded(run) && !run.isContinued,
   },
   {
     id: 'logs',
-    label: 'Logs',
-    about: 'The entries of each server',
+    label: later`Logs`,
+    command: later`Show Logs`,
+    about: later`The entries of each server`,
     hasContent: (run) => withState(run) && (tells(run, 'logs') || run.hasImpliedLogs === true),
   },
-  { id: 'inspector', label: 'Inspector', about: 'What you have picked, and why', isPanel: true, hasContent: always },
-  { id: 'events', label: 'Events', about: 'What has happened', isPanel: true, hasContent: always },
-  { id: 'spacetime', label: 'Space-time', about: 'Messages over time', keywords: 'diagram', hasContent: always },
-  { id: 'clients', label: 'Clients', about: 'Requests and their answers', keywords: 'send', hasContent: withClients },
-  { id: 'shards', label: 'Shards', about: 'Which group has which keys', hasContent: ({ shards }) => shards > 0 },
-  { id: 'mapreduce', label: 'MapReduce', about: 'Tasks, files and output', hasContent: ({ job }) => job !== null },
-  { id: 'history', label: 'History', about: 'Are the answers linearizable?', hasContent: withClients },
+  {
+    id: 'inspector',
+    label: later`Inspector`,
+    about: later`What you have picked, and why`,
+    isPanel: true,
+    hasContent: always,
+  },
+  { id: 'events', label: later`Events`, about: later`What has happened`, isPanel: true, hasContent: always },
+  {
+    id: 'spacetime',
+    label: later`Space-time`,
+    command: later`Show Space-time`,
+    about: later`Messages over time`,
+    keywords: later`diagram [as keywords]`,
+    hasContent: always,
+  },
+  {
+    id: 'clients',
+    label: later`Clients`,
+    command: later`Show Clients`,
+    about: later`Requests and their answers`,
+    keywords: later`send [as keywords]`,
+    hasContent: withClients,
+  },
+  {
+    id: 'shards',
+    label: later`Shards`,
+    command: later`Show Shards`,
+    about: later`Which group has which keys`,
+    hasContent: ({ shards }) => shards > 0,
+  },
+  {
+    id: 'mapreduce',
+    label: later`MapReduce`,
+    command: later`Show MapReduce`,
+    about: later`Tasks, files and output`,
+    hasContent: ({ job }) => job !== null,
+  },
+  {
+    id: 'history',
+    label: later`History`,
+    command: later`Show History`,
+    about: later`Are the answers linearizable?`,
+    hasContent: withClients,
+  },
   {
     id: 'overview',
-    label: 'Overview',
-    about: 'This moment in figures',
-    keywords: 'seed step',
+    label: later`Overview`,
+    command: later`Show Overview`,
+    about: later`This moment in figures`,
+    keywords: later`seed step [as keywords]`,
     hasContent: (run) => tells(run, 'state'),
   },
   {
     id: 'checks',
-    label: 'Rules',
-    about: 'What is checked after every step',
-    keywords: 'bug invariant check',
+    label: later`Rules`,
+    command: later`Show Rules`,
+    about: later`What is checked after every step`,
+    keywords: later`bug invariant check`,
     hasContent: (run) => tells(run, 'state'),
   },
   {
     id: 'figure2',
-    label: 'Figure 2',
-    about: 'Raft’s rules, from the paper',
-    keywords: 'paper rules raft',
+    label: later`Figure 2`,
+    command: later`Show Figure 2`,
+    about: later`Raft’s rules, from the paper`,
+    keywords: later`paper rules raft`,
     hasContent: withState,
   },
-  { id: 'scenario', label: 'Scenario', about: 'This run as text, to edit', hasContent: (run) => !isRecorded(run) },
+  {
+    id: 'scenario',
+    label: later`Scenario`,
+    command: later`Show Scenario`,
+    about: later`This run as text, to edit`,
+    hasContent: (run) => !isRecorded(run),
+  },
 ] as const satisfies readonly Tab[];
 
 /** Links contain it, so it never changes. */

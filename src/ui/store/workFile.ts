@@ -1,4 +1,6 @@
 // The reader's work as a file, and what such a file adds to the work that is here.
+
+import { t } from '../../translations/translate.ts';
 import { type Codes, exercisesIn, type SavedExercises } from './exercises.ts';
 import { LESSON_DRAFT } from './lessonDraft.ts';
 import { type Progress, progressIn } from './progress.ts';
@@ -70,15 +72,15 @@ export function readWorkFile(name: string, text: string): WorkFile {
   const parts = fieldsIn(parseJson(text));
   if (parts.format !== WORK_FORMAT) {
     const message = text.includes(`"${WORK_FORMAT}"`)
-      ? `${name} was cut off or changed, so it can’t be read. Save your work again in the other browser.`
-      : `${name} isn’t a file of saved work. Choose one that “Save to a file” has written.`;
+      ? t`${name} was cut off or changed, so it can’t be read. Save your work again in the other browser.`
+      : t`${name} isn’t a file of saved work. Choose one that “Save to a file” has written.`;
     return { ok: false, message };
   }
   const warning =
     versionOf(parts) > SAVED_VERSION
-      ? 'The file is from a newer version of this page, and may have more than was loaded. Keep it.'
+      ? t`The file is from a newer version of this page, and may have more than was loaded. Keep it.`
       : hasDamage(parts)
-        ? 'Parts of the file are damaged, and were left out. Keep it.'
+        ? t`Parts of the file are damaged, and were left out. Keep it.`
         : null;
   return { ok: true, work: workIn(parts), warning };
 }

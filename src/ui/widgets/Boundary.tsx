@@ -1,5 +1,6 @@
 // A fault in one view stays in that view: the page never goes blank.
 import { Component, type ErrorInfo, type ReactNode } from 'react';
+import { t } from '../../translations/translate.ts';
 
 interface Props {
   /** What is inside, for the message: "The stage". */
@@ -24,16 +25,16 @@ export class Boundary extends Component<Props, { readonly error: Error | null }>
     if (error === null) return this.props.children;
     return (
       <div className="fault" role="alert">
-        <h2>{this.props.name} couldn’t be shown</h2>
-        <p className="muted">Your run is safe. Only this part of the page has a problem.</p>
+        <h2>{t`${this.props.name} couldn’t be shown`}</h2>
+        <p className="muted">{t`Your run is safe. Only this part of the page has a problem.`}</p>
         <p className="code faint">{error.message}</p>
         <div className="fault-actions">
-          <button type="button" className="button solid" onClick={() => this.setState({ error: null })}>
-            Try again
-          </button>
-          <button type="button" className="button" onClick={() => location.reload()}>
-            Reload the page
-          </button>
+          <button
+            type="button"
+            className="button solid"
+            onClick={() => this.setState({ error: null })}
+          >{t`Try again`}</button>
+          <button type="button" className="button" onClick={() => location.reload()}>{t`Reload the page`}</button>
         </div>
       </div>
     );

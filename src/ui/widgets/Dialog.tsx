@@ -1,6 +1,9 @@
 // A native <dialog>: it holds the focus, closes by Escape, by its cross, and by a click beside it.
+
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
+import { t } from '../../translations/translate.ts';
+import { isComposing } from './isComposing.ts';
 
 /** Opens when it is drawn; `onClose` is called however it was closed. `foot` holds its buttons. */
 export function Dialog(props: {
@@ -29,14 +32,14 @@ export function Dialog(props: {
       onClose={onClose}
       onClick={(click) => click.target === ref.current && close()}
       onKeyDown={(press) => {
-        if (press.key !== 'Escape' || press.defaultPrevented) return;
+        if (press.key !== 'Escape' || press.defaultPrevented || isComposing(press.nativeEvent)) return;
         press.preventDefault();
         close();
       }}
     >
       <header className="dialog-head">
         <h2>{title}</h2>
-        <button type="button" className="button bare icon small" aria-label="Close" onClick={close}>
+        <button type="button" className="button bare icon small" aria-label={t`Close`} onClick={close}>
           <X aria-hidden />
         </button>
       </header>

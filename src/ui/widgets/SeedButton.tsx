@@ -1,5 +1,6 @@
 // The die beside a seed.
 import { Dices } from 'lucide-react';
+import { t } from '../../translations/translate.ts';
 
 /** A button that draws another seed; chance of the page's own, and no part of any run. */
 export function SeedButton({ draw }: { readonly draw: (seed: string) => void }) {
@@ -7,8 +8,8 @@ export function SeedButton({ draw }: { readonly draw: (seed: string) => void }) 
     <button
       type="button"
       className="button icon"
-      aria-label="Choose a random seed"
-      title="Choose a random seed"
+      aria-label={t`Choose a random seed`}
+      title={t`Choose a random seed`}
       onClick={() => draw(String(Math.floor(Math.random() * 10_000)))}
     >
       <Dices aria-hidden="true" />

@@ -1,11 +1,12 @@
 // A row of tabs over one panel: arrows move, Home and End go to the ends, as screen readers expect.
 import { type KeyboardEvent as ReactKeyboardEvent, type ReactNode, useLayoutEffect } from 'react';
+import { t, type Untranslated } from '../../translations/translate.ts';
 import { useSize } from './useSize.ts';
 
 /** One tab: its id in the page's state and its word. */
 export interface Tab<Id extends string> {
   readonly id: Id;
-  readonly label: string;
+  readonly label: Untranslated;
 }
 
 /** Tabs and the panel of the open one. `name` is what the row of tabs is about, for screen readers. */
@@ -55,7 +56,7 @@ export function Tabs<Id extends string>(props: {
               tabIndex={tab.id === open ? 0 : -1}
               onClick={() => onOpen(tab.id)}
             >
-              {tab.label}
+              {t(tab.label)}
             </button>
           ))}
         </div>

@@ -1,5 +1,6 @@
 // A term as a number in its colour: the mark by which the page tells leaderships apart.
 import type { Term } from '../../model/ids.ts';
+import { t } from '../../translations/translate.ts';
 import { termColor, termInk } from '../theme/termColor.ts';
 
 /** A small square with the number of a term, filled with the term's colour. */
@@ -18,8 +19,8 @@ export function TermBadge({ term }: { readonly term: Term }) {
     fontVariantNumeric: 'tabular-nums',
   } as const;
   return (
-    <span style={style} title={`Term ${term}`}>
-      <span className="unseen">term </span>
+    <span style={style} title={t`Term ${term}`}>
+      <span className="unseen">{t`term [as before its number]`} </span>
       {term}
     </span>
   );

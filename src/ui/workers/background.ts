@@ -4,6 +4,7 @@ import type { JobData } from '../../model/mapreduce.ts';
 import type { Operation } from '../../model/operation.ts';
 import type { Called, OwnRuleId } from '../../model/ownRule.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { t } from '../../translations/translate.ts';
 import type { ExportFormat, Judgement, TrialReply } from '../../wire/protocol.ts';
 import { createRemote, type RemoteReply, whyFailed } from './remote.ts';
 
@@ -60,5 +61,5 @@ export function createBackground(
 }
 
 function reasonOf(reply: RemoteReply): string {
-  return whyFailed(reply) ?? `The engine gave an unexpected answer (${reply.type}).`;
+  return whyFailed(reply) ?? t`The engine gave an unexpected answer (${reply.type}).`;
 }

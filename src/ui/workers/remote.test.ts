@@ -105,7 +105,7 @@ describe('the connection to the worker', () => {
     let started = 0;
     const lost = vi.fn();
     const remote = createRemote({ start: () => threads[started++]?.thread as EngineWorker });
-    remote.onLost = lost;
+    remote.onLost = (reason) => lost(reason());
     const replies = [remote.ask(UNDO, typeOf), remote.ask(UNDO, typeOf)];
     vi.advanceTimersByTime(9_999);
     expect(lost).not.toHaveBeenCalled();
@@ -122,7 +122,7 @@ describe('the connection to the worker', () => {
     let started = 0;
     const lost = vi.fn();
     const remote = createRemote({ start: () => threads[started++]?.thread as EngineWorker });
-    remote.onLost = lost;
+    remote.onLost = (reason) => lost(reason());
     const reply = remote.ask(UNDO, typeOf);
     threads[0]?.thread.onerror?.call(threads[0].thread as Worker, { message: 'out of memory' } as ErrorEvent);
     expect(await reply).toBe('lost');

@@ -2,7 +2,7 @@
 // or doesn't answer is replaced. The new one knows nothing, so whoever owns the run has to load it again (see `onLost`).
 
 import { ENGLISH } from '../../translations/catalogue.ts';
-import { currentTranslation } from '../../translations/translate.ts';
+import { currentTranslation, t } from '../../translations/translate.ts';
 import type { Numbered, Reply, Request } from '../../wire/protocol.ts';
 import { requestProblemText } from '../../wording/requestProblem.ts';
 
@@ -27,8 +27,8 @@ export interface Remote {
   isIdle(): boolean;
   /** Resolves as soon as the remote is idle. */
   settled(): Promise<void>;
-  /** Called when the worker was lost, with the reason as a clause. What it asks comes before all other new requests. */
-  onLost: (reason: string) => void;
+  /** Called when the worker was lost, with what says the reason as a clause. What it asks comes before all other new requests. */
+  onLost: (reason: () => string) => void;
 }
 
 /** The part of a Worker that a remote uses. Tests have their own. */
@@ -58,8 +58,8 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
     const fresh = start();
     told = ENGLISH;
     fresh.onmessage = (message: MessageEvent<Numbered<Reply>>) => receive(message.data);
-    fresh.onerror = (error: ErrorEvent) => lose(error.message || 'it couldn’t be started');
-    fresh.onmessageerror = () => lose('its answer couldn’t be read');
+    fresh.onerror = (error: ErrorEvent) => lose(() => error.message || t`it couldn’t be started`);
+    fresh.onmessageerror = () => lose(() => t`its answer couldn’t be read`);
     return fresh;
   }
 
@@ -81,7 +81,7 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
     }
     const id = nextId++;
     asked = { id, answer: waiting.answer };
-    timer = setTimeout(() => lose(`it hasn’t answered for ${timeout / 1000} seconds`), timeout);
+    timer = setTimeout(() => lose(() => t`it hasn’t answered for ${timeout / 1000} seconds`), timeout);
     worker ??= connect();
     const message: Numbered<Request> = { id, body: waiting.request() };
     const translation = currentTranslation();
@@ -89,7 +89,7 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
     told = translation;
   }
 
-  function lose(reason: string): void {
+  function lose(reason: () => string): void {
     clearTimeout(timer);
     if (worker) {
       worker.onmessage = worker.onerror = worker.onmessageerror = null;
@@ -99,7 +99,7 @@ export function createRemote({ start = startEngine, timeout = 10_000 } = {}): Re
     const unanswered = [...(asked ? [asked] : []), ...queue.splice(0)];
     asked = null;
     remote.onLost(reason); // first, so that the run is restored before anything else is asked
-    for (const { answer } of unanswered) answer({ type: 'lost', message: `The engine stopped working: ${reason}.` });
+    for (const { answer } of unanswered) answer({ type: 'lost', message: t`The engine stopped working: ${reason()}.` });
     sendNext();
   }
 

@@ -1,29 +1,38 @@
 // The way from a frame in somebody else's page to the whole page, at the same moment.
+
 import { ArrowUpRight } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
+import { namedLanguage, withLanguage } from '../../../links/linkLanguage.ts';
+import { t } from '../../../translations/translate.ts';
 import { addressOf } from '../../app/permalink.ts';
 import { pageStore } from '../../store/store.ts';
 import './embed.css';
 
+/** If the frame's address names a language. Otherwise, both pages follow the reader. */
+function inSameLanguage(address: string): string {
+  const named = namedLanguage(location.href);
+  return named === null ? address : withLanguage(address, named);
+}
+
 /** The address is only made when it's needed, since every frame of the run has another one. */
 function update({ currentTarget }: SyntheticEvent<HTMLAnchorElement>): void {
   const state = pageStore.getState();
-  if (state.world !== null) currentTarget.href = addressOf(state);
+  if (state.world !== null) currentTarget.href = inSameLanguage(addressOf(state));
 }
 
 export default function WholePage() {
   return (
     <a
       className="whole-page"
-      href="./"
+      href={inSameLanguage('./')}
       target="_blank"
       rel="noopener"
-      title="Open in Raft Playground"
+      title={t`Open in Raft Playground`}
       onPointerDown={update}
       onFocus={update}
       onClick={update}
     >
-      <span>Open in Raft Playground</span>
+      <span>{t`Open in Raft Playground`}</span>
       <ArrowUpRight aria-hidden />
     </a>
   );

@@ -1,8 +1,9 @@
 // The help: what Raft is, what the symbols mean, and what each key does.
 import { textOf } from '../../../language/text.ts';
+import { t } from '../../../translations/translate.ts';
 import type { ActionGroup } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
-import { actionsIn, keyOf } from '../../actions/registry.ts';
+import { actionsIn, GROUP_TITLES, keyOf } from '../../actions/registry.ts';
 import type { AreaId } from '../../store/areas.ts';
 import { selectArea, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
@@ -14,25 +15,23 @@ import './help.css';
 
 export default function Help() {
   return (
-    <Dialog title="Help" className="help" onClose={() => openDialog(null)}>
+    <Dialog title={t`Help`} className="help" onClose={() => openDialog(null)}>
+      <p className="help-intro">{t`This page runs a Raft cluster in your browser. Play it, step through it, or drag the timeline to go back. Select a server or a message to see its details and change what happens. If you change something in the past, the old course of the run stays as a branch.`}</p>
       <p className="help-intro">
-        This page runs a Raft cluster in your browser. Play it, step through it, or drag the timeline to go back. Select
-        a server or a message to see its details and change what happens. If you change something in the past, the old
-        course of the run stays as a branch.
-      </p>
-      <p className="help-intro">
-        You can also write your own scenario.{' '}
-        <button type="button" className="button small" onClick={writeScenario}>
-          Open the editor and its language reference
-        </button>
+        {t`You can also write your own scenario.`}{' '}
+        <button
+          type="button"
+          className="button small"
+          onClick={writeScenario}
+        >{t`Open the editor and its language reference`}</button>
       </p>
       <div className="help-columns">
         <div>
           <section>
-            <h3 className="heading">Raft in five sentences</h3>
+            <h3 className="heading">{t`Raft in five sentences`}</h3>
             <ol className="help-raft">
               {RAFT_IN_FIVE_LINES.map((line) => (
-                <li key={line}>{line}</li>
+                <li key={t(line)}>{t(line)}</li>
               ))}
             </ol>
           </section>
@@ -41,7 +40,7 @@ export default function Help() {
         <div className="help-keyboard">
           {[...keysIn(usePage(selectArea))].map(([group, rows]) => (
             <section key={group}>
-              <h3 className="heading">{group}</h3>
+              <h3 className="heading">{t(GROUP_TITLES[group])}</h3>
               <dl className="help-keys">
                 {rows.map(({ key, label }) => (
                   <KeyRow key={key} shown={keyText(key)} label={label} />
@@ -66,7 +65,7 @@ function keysIn(area: AreaId) {
   for (const action of actionsIn(area)) {
     const key = keyOf(action, area);
     if (key !== undefined)
-      groups.set(action.group, [...(groups.get(action.group) ?? []), { key, label: action.label }]);
+      groups.set(action.group, [...(groups.get(action.group) ?? []), { key, label: t(action.label) }]);
   }
   return groups;
 }

@@ -2,6 +2,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Term } from '../../../model/ids.ts';
 import type { Message } from '../../../model/message.ts';
+import { t } from '../../../translations/translate.ts';
 import { EntrySample } from '../../figures/EntryFigure.tsx';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLook } from '../../figures/messageLook.ts';
@@ -36,7 +37,7 @@ function drawing(sign: SignData): ReactNode {
     case 'terms':
       return (
         <g className="server" style={colours(2)}>
-          <TermBadge text="term 2" fontSize={10} height={14} />
+          <TermBadge text={t`term ${2}`} fontSize={10} height={14} />
         </g>
       );
     case 'data':

@@ -1,15 +1,17 @@
 // How to read the picture: each sign with its meaning, in groups.
+
+import { t } from '../../../translations/translate.ts';
 import { LEGEND } from './legend.ts';
 import { Sign } from './Sign.tsx';
 
 /** All signs, or those of some groups. */
 export function SignList({ groups = LEGEND }: { readonly groups?: typeof LEGEND }) {
   return groups.map(({ title, signs }) => (
-    <section key={title}>
-      <h3 className="heading">{title}</h3>
+    <section key={t(title)}>
+      <h3 className="heading">{t(title)}</h3>
       <dl className="help-signs">
         {signs.map(({ sign, meaning }) => (
-          <SignRow key={meaning} sign={sign} meaning={meaning} />
+          <SignRow key={t(meaning)} sign={sign} meaning={meaning} />
         ))}
       </dl>
     </section>
@@ -22,7 +24,7 @@ function SignRow({ sign, meaning }: (typeof LEGEND)[number]['signs'][number]) {
       <dt>
         <Sign sign={sign} />
       </dt>
-      <dd>{meaning}</dd>
+      <dd>{t(meaning)}</dd>
     </>
   );
 }

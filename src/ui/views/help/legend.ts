@@ -3,6 +3,7 @@ import type { Term } from '../../../model/ids.ts';
 import type { TaskId } from '../../../model/mapreduce.ts';
 import type { Part } from '../../../model/members.ts';
 import type { Message } from '../../../model/message.ts';
+import { later, type Untranslated } from '../../../translations/translate.ts';
 import type { EntryLook } from '../../figures/EntryFigure.tsx';
 
 const APPEND = {
@@ -86,147 +87,151 @@ export type Sign =
 
 /** Signs that belong together. */
 export interface SignGroup {
-  readonly title: string;
-  readonly signs: readonly { readonly sign: Sign; readonly meaning: string }[];
+  readonly title: Untranslated;
+  readonly signs: readonly { readonly sign: Sign; readonly meaning: Untranslated }[];
 }
 
 /** All signs, in the order in which a newcomer meets them. */
 export const LEGEND: readonly SignGroup[] = [
   {
-    title: 'Servers',
+    title: later`Servers`,
     signs: [
       {
         sign: { kind: 'data' },
-        meaning:
-          'Inside a server is its data, as far as it has applied its log. Where there are no keys, it’s the last value applied.',
+        meaning: later`Inside a server is its data, as far as it has applied its log. Where there are no keys, it’s the last value applied.`,
       },
       {
         sign: { kind: 'terms' },
-        meaning:
-          'The badge is the server’s term. Each term has its own colour. Among many servers, “t2” is short for it, and most followers have none.',
+        meaning: later`The badge is the server’s term. Each term has its own colour. Among many servers, “t2” is short for it, and most followers have none.`,
       },
       {
         sign: { kind: 'server', shape: 'follower', term: 1 },
-        meaning:
-          'A follower. The arc shows how much of its election timeout is left. When it’s empty, the server starts an election.',
+        meaning: later`A follower. The arc shows how much of its election timeout is left. When it’s empty, the server starts an election.`,
       },
       {
         sign: { kind: 'server', shape: 'candidate', term: 2 },
-        meaning: 'A candidate, with a dot for each server: filled for yes, crossed for no, hollow for no answer yet.',
+        meaning: later`A candidate, with a dot for each server: filled for yes, crossed for no, hollow for no answer yet.`,
       },
       {
         sign: { kind: 'server', shape: 'leader', term: 2 },
-        meaning: 'A leader is filled and has a frame. An arc around that is its lease.',
+        meaning: later`A leader is filled and has a frame. An arc around that is its lease.`,
       },
       {
         sign: { kind: 'server', shape: 'stale', term: 1 },
-        meaning: 'Dotted frame: it still thinks it’s the leader, but there’s a newer term.',
+        meaning: later`Dotted frame: it still thinks it’s the leader, but there’s a newer term.`,
       },
       {
         sign: { kind: 'server', shape: 'crashed', term: 1 },
-        meaning: 'Dashed and empty: it has crashed. Only the data on its disk is left.',
+        meaning: later`Dashed and empty: it has crashed. Only the data on its disk is left.`,
       },
       {
         sign: { kind: 'server', shape: 'follower', part: 'none', term: 0 },
-        meaning: 'A thin circle without an arc: it runs, but isn’t a member of the cluster.',
+        meaning: later`A thin circle without an arc: it runs, but isn’t a member of the cluster.`,
       },
       {
         sign: { kind: 'server', shape: 'follower', part: 'learner', term: 1 },
-        meaning: 'A small circle: a learner. It gets the log, but has no vote yet.',
+        meaning: later`A small circle: a learner. It gets the log, but has no vote yet.`,
       },
       {
         sign: { kind: 'server', shape: 'follower', part: 'witness', term: 1 },
-        meaning: 'Eight corners: a witness. It votes, but never leads.',
+        meaning: later`Eight corners: a witness. It votes, but never leads.`,
       },
-      { sign: { kind: 'pointer' }, meaning: 'Corners: this is what the lesson is speaking of.' },
+      { sign: { kind: 'pointer' }, meaning: later`Corners: this is what the lesson is speaking of.` },
     ],
   },
   {
-    title: 'Messages',
+    title: later`Messages`,
     signs: [
       {
         sign: { kind: 'messages', of: 'entries' },
-        meaning: 'Filled: a request. “+3” means that it carries 3 log entries.',
+        meaning: later`Filled: a request. “+3” means that it carries 3 log entries.`,
       },
       {
         sign: { kind: 'messages', of: 'heartbeat' },
-        meaning: 'Small and light: a heartbeat, which carries no entries.',
+        meaning: later`Small and light: a heartbeat, which carries no entries.`,
       },
-      { sign: { kind: 'messages', of: 'vote' }, meaning: 'Diamond: a request for a vote.' },
-      { sign: { kind: 'messages', of: 'snapshot' }, meaning: 'Page: a snapshot, sent instead of old entries.' },
+      { sign: { kind: 'messages', of: 'vote' }, meaning: later`Diamond: a request for a vote.` },
+      { sign: { kind: 'messages', of: 'snapshot' }, meaning: later`Page: a snapshot, sent instead of old entries.` },
       {
         sign: { kind: 'messages', of: 'shard' },
-        meaning: 'Box with a number: a shard on its way, in the colour of its new group.',
+        meaning: later`Box with a number: a shard on its way, in the colour of its new group.`,
       },
-      { sign: { kind: 'messages', of: 'replies' }, meaning: 'Hollow: a reply, with + for yes and − for no.' },
-      { sign: { kind: 'cut' }, meaning: 'A cut link. All messages sent over it are lost.' },
+      { sign: { kind: 'messages', of: 'replies' }, meaning: later`Hollow: a reply, with + for yes and − for no.` },
+      { sign: { kind: 'cut' }, meaning: later`A cut link. All messages sent over it are lost.` },
       {
         sign: { kind: 'one-way' },
-        meaning: 'A link that is cut in one direction. The arrow is the one that still works.',
+        meaning: later`A link that is cut in one direction. The arrow is the one that still works.`,
       },
       {
         sign: { kind: 'wall' },
-        meaning: 'A partition. No message crosses it. Each side says how many of the voters it has running.',
+        meaning: later`A partition. No message crosses it. Each side says how many of the voters it has running.`,
       },
     ],
   },
   {
-    title: 'Logs',
+    title: later`Logs`,
     signs: [
-      { sign: { kind: 'entry', state: 'memory' }, meaning: 'Dashed: only in memory. A crash would lose it.' },
+      { sign: { kind: 'entry', state: 'memory' }, meaning: later`Dashed: only in memory. A crash would lose it.` },
       {
         sign: { kind: 'entry', state: 'stored' },
-        meaning: 'Outlined: stored on disk, but as far as this server knows, not committed yet.',
+        meaning: later`Outlined: stored on disk, but as far as this server knows, not committed yet.`,
       },
-      { sign: { kind: 'entry', state: 'committed' }, meaning: 'Filled: committed. It can’t be lost any more.' },
-      { sign: { kind: 'entry', state: 'applied' }, meaning: 'With a tick: applied to the state machine.' },
+      { sign: { kind: 'entry', state: 'committed' }, meaning: later`Filled: committed. It can’t be lost any more.` },
+      { sign: { kind: 'entry', state: 'applied' }, meaning: later`With a tick: applied to the state machine.` },
       {
         sign: { kind: 'entry', state: 'skipped' },
-        meaning: 'With a dash, and struck out: skipped, because the same request had been applied before.',
+        meaning: later`With a dash, and struck out: skipped, because the same request had been applied before.`,
       },
-      { sign: { kind: 'entry', state: 'compacted' }, meaning: 'Hatched: replaced by a snapshot.' },
+      { sign: { kind: 'entry', state: 'compacted' }, meaning: later`Hatched: replaced by a snapshot.` },
       {
         sign: { kind: 'belief', of: 'matchIndex' },
-        meaning:
-          'Dot, while a server is selected: as far as the leader knows, the log matches its own up to here (matchIndex).',
+        meaning: later`Dot, while a server is selected: as far as the leader knows, the log matches its own up to here (matchIndex).`,
       },
-      { sign: { kind: 'belief', of: 'nextIndex' }, meaning: 'Arrow: the leader sends this entry next (nextIndex).' },
-      { sign: { kind: 'alarm' }, meaning: 'Red: a rule of Raft is broken. Nothing else is red.' },
+      {
+        sign: { kind: 'belief', of: 'nextIndex' },
+        meaning: later`Arrow: the leader sends this entry next (nextIndex).`,
+      },
+      { sign: { kind: 'alarm' }, meaning: later`Red: a rule of Raft is broken. Nothing else is red.` },
     ],
   },
   {
-    title: 'MapReduce',
+    title: later`MapReduce`,
     signs: [
       {
         sign: { kind: 'messages', of: 'tasks' },
-        meaning: 'A tile is a task on its way to a worker. Map and reduce tasks have different colours.',
+        meaning: later`A tile is a task on its way to a worker. Map and reduce tasks have different colours.`,
       },
-      { sign: { kind: 'messages', of: 'results' }, meaning: 'Hollow, with a tick: a worker reports a finished task.' },
+      {
+        sign: { kind: 'messages', of: 'results' },
+        meaning: later`Hollow, with a tick: a worker reports a finished task.`,
+      },
       {
         sign: { kind: 'tasks' },
-        meaning:
-          'Hollow: no worker has the task. Tinted: a worker is doing it. Dashed: its worker has crashed. Solid: done.',
+        meaning: later`Hollow: no worker has the task. Tinted: a worker is doing it. Dashed: its worker has crashed. Solid: done.`,
       },
-      { sign: { kind: 'messages', of: 'written files' }, meaning: 'Filled page: files on their way to the store.' },
-      { sign: { kind: 'messages', of: 'read files' }, meaning: 'Hollow page: files that a worker has asked for.' },
+      {
+        sign: { kind: 'messages', of: 'written files' },
+        meaning: later`Filled page: files on their way to the store.`,
+      },
+      { sign: { kind: 'messages', of: 'read files' }, meaning: later`Hollow page: files that a worker has asked for.` },
       {
         sign: { kind: 'attempt', outcome: 'won' },
-        meaning: 'One attempt at a task over time. The strong part is the actual work.',
+        meaning: later`One attempt at a task over time. The strong part is the actual work.`,
       },
-      { sign: { kind: 'attempt', outcome: 'died' }, meaning: 'Dashed, with a cross: its worker crashed.' },
+      { sign: { kind: 'attempt', outcome: 'died' }, meaning: later`Dashed, with a cross: its worker crashed.` },
       {
         sign: { kind: 'attempt', outcome: 'ignored' },
-        meaning: 'Hatched: too late. Another attempt finished first.',
+        meaning: later`Hatched: too late. Another attempt finished first.`,
       },
     ],
   },
 ];
 
 /** Raft for somebody who has never heard of it, in five lines. */
-export const RAFT_IN_FIVE_LINES: readonly string[] = [
-  'Several servers keep the same log of operations, so a service keeps working when some of them crash.',
-  'One server is the leader. It adds each client’s operation to its log and sends it to the others.',
-  'Once a majority has stored an operation from the current term, it’s committed: every later leader will have it, so it’s never lost.',
-  'If the others stop hearing from the leader, one of them starts an election. To win, it needs the votes of a majority and a log as new as theirs.',
-  'Each election starts a new term, and a term has at most one leader, because two majorities always share a server.',
+export const RAFT_IN_FIVE_LINES: readonly Untranslated[] = [
+  later`Several servers keep the same log of operations, so a service keeps working when some of them crash.`,
+  later`One server is the leader. It adds each client’s operation to its log and sends it to the others.`,
+  later`Once a majority has stored an operation from the current term, it’s committed: every later leader will have it, so it’s never lost.`,
+  later`If the others stop hearing from the leader, one of them starts an election. To win, it needs the votes of a majority and a log as new as theirs.`,
+  later`Each election starts a new term, and a term has at most one leader, because two majorities always share a server.`,
 ];

@@ -2,6 +2,7 @@
 // error stays.
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { dismiss, dismissInfos } from '../../session/notices.ts';
 import { selectNotices } from '../../store/selectors.ts';
 import { type Notice, pageStore, usePage } from '../../store/store.ts';
@@ -32,7 +33,7 @@ export function Notices() {
     };
   }, []);
   return (
-    <section ref={section} className="notices" aria-label="Notices" aria-live="polite">
+    <section ref={section} className="notices" aria-label={t`Notices`} aria-live="polite">
       {notices.map((notice) => (
         <NoticeCard key={notice.id} notice={notice} />
       ))}
@@ -71,7 +72,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
       <button
         type="button"
         className="button bare small icon"
-        aria-label="Dismiss"
+        aria-label={t`Dismiss`}
         onClick={() => dismiss(pageStore, id)}
       >
         <X aria-hidden />

@@ -1,6 +1,7 @@
 // Says aloud, to who listens to the page, what each step did. Nothing of it is seen.
 import { useEffect, useState } from 'react';
 import type { Event, EventType } from '../../../model/event.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { pageStore } from '../../store/store.ts';
 
@@ -21,10 +22,8 @@ const MOST = 3;
 export function spokenText(events: readonly Event[], step: number): string {
   const here = events.filter((event) => event.step === step);
   const telling = here.filter((event) => !SMALL_TALK.has(event.type));
-  return (telling.length > 0 ? telling : here)
-    .slice(0, MOST)
-    .map((event) => plain(sentence(event)))
-    .join(' ');
+  const spoken = (telling.length > 0 ? telling : here).slice(0, MOST);
+  return sentences(...spoken.map((event) => plain(sentence(event))));
 }
 
 /** A live region; silent while time runs. */

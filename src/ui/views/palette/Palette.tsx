@@ -1,4 +1,5 @@
 // The command palette: finds every action by typing, and performs commands of the scenario language.
+
 import {
   Combobox,
   ComboboxGroup,
@@ -9,19 +10,31 @@ import {
   Dialog,
   useComboboxStore,
 } from '@ariakit/react';
-import { type KeyboardEvent as ReactKeyboardEvent, useMemo, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent as ReactKeyboardEvent, useMemo, useRef, useState } from 'react';
+import { t, verbatim } from '../../../translations/translate.ts';
 import { runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { opensPalette, takeKeys, textOf } from '../../actions/pendingKeys.ts';
+import { chooseLanguage } from '../../app/language.ts';
 import { loadPreset } from '../../app/loadPreset.ts';
 import { runUntilText } from '../../session/breakpoint.ts';
 import { session } from '../../session/pageSession.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
+import { isComposing } from '../../widgets/isComposing.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { entriesFor, noEntryText, type PaletteEntry } from './entries.ts';
 import './palette.css';
 
 const MOVES = /^(Arrow(Up|Down)|Home|End|PageUp|PageDown)$/;
+
+const EXAMPLES = [
+  verbatim`crash leader`,
+  verbatim`partition n1, n2 | rest`,
+  verbatim`call c1 put x 1`,
+  verbatim`link n1 <> n3 loss 30%`,
+  verbatim`until n3.commitIndex >= 5`,
+];
 
 /** The entries are those of the moment when it was opened, even if time goes on. */
 export default function Palette() {
@@ -39,8 +52,9 @@ export default function Palette() {
 
   // Enter runs the first entry for the text in the field, even if the list hasn't been updated yet.
   const enter = (key: ReactKeyboardEvent<HTMLInputElement>) => {
+    if (isComposing(key.nativeEvent)) return key.stopPropagation(); // the list mustn't move, either
     if (MOVES.test(key.key)) hasMoved.current = true;
-    if (key.key !== 'Enter' || key.nativeEvent.isComposing) return;
+    if (key.key !== 'Enter') return;
     key.preventDefault();
     const offered = entriesFor(state, key.currentTarget.value);
     const active = combobox.item(combobox.getState().activeId);
@@ -68,11 +82,18 @@ export default function Palette() {
     setTyped(textOf(line));
   };
 
+  const examples = EXAMPLES.map((example, i) => (
+    <Fragment key={example}>
+      {i > 0 && ', '}
+      <code>{example}</code>
+    </Fragment>
+  ));
   return (
     <Dialog
       open
       className="palette"
-      aria-label="Run a command"
+      aria-label={t`Run a command`}
+      hideOnEscape={(press) => !isComposing('nativeEvent' in press ? press.nativeEvent : press)}
       backdrop={<div className="backdrop" />}
       onClose={() => pageStore.getState().dialog === 'palette' && openDialog(null)}
     >
@@ -80,7 +101,7 @@ export default function Palette() {
         <Combobox
           autoSelect="always"
           className="palette-input"
-          placeholder="Search for an action, or type a command"
+          placeholder={t`Search for an action, or type a command`}
           onChange={(change) => {
             hasMoved.current = false;
             setTyped(change.currentTarget.value);
@@ -100,11 +121,7 @@ export default function Palette() {
           {entries.length === 0 ? <p className="empty">{noEntryText(state, typed)}</p> : null}
         </ComboboxList>
       </ComboboxProvider>
-      <p className="palette-hint">
-        You can also type a scenario command: <code>crash leader</code>, <code>partition n1, n2 | rest</code>,{' '}
-        <code>call c1 put x 1</code>, <code>link n1 {'<>'} n3 loss 30%</code>,{' '}
-        <code>until n3.commitIndex {'>='} 5</code>
-      </p>
+      <p className="palette-hint">{rich`You can also type a scenario command: ${examples}`}</p>
     </Dialog>
   );
 }
@@ -117,7 +134,7 @@ function grouped(entries: readonly PaletteEntry[]): ReadonlyMap<string, readonly
 
 /** `point` is called when the mouse moves over it. Then it's the active one. */
 function Entry({ entry, point }: { readonly entry: PaletteEntry; readonly point: () => boolean }) {
-  const { label, key, unavailable, id } = entry;
+  const { label, key, unavailable, id, does } = entry;
   return (
     <ComboboxItem
       className="menu-item"
@@ -130,7 +147,9 @@ function Entry({ entry, point }: { readonly entry: PaletteEntry; readonly point:
       disabled={unavailable !== null}
       onClick={() => runEntry(entry)}
     >
-      <span className={id === 'typed' ? 'code' : undefined}>{label}</span>
+      <span className={id === 'typed' ? 'code' : undefined} lang={does.kind === 'language' ? does.language : undefined}>
+        {label}
+      </span>
       {unavailable !== null ? <span className="reason">{unavailable}</span> : key ? <kbd>{keyText(key)}</kbd> : null}
     </ComboboxItem>
   );
@@ -151,6 +170,9 @@ function runEntry({ does, unavailable }: PaletteEntry): void {
       break;
     case 'preset':
       void loadPreset(does.id);
+      break;
+    case 'language':
+      void chooseLanguage(does.language);
       break;
   }
 }

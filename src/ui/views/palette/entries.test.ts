@@ -1,21 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETUP } from '../../../model/setup.ts';
+import { entriesOf } from '../../../translations/catalogue.ts';
+import { nameOf } from '../../../translations/languages.ts';
+import { t, withTranslation } from '../../../translations/translate.ts';
 import { worldOf } from '../../sampleWorld.fixture.ts';
 import { TEST_TABS } from '../../store/areas.ts';
 import { pageStore } from '../../store/store.ts';
 import { tabsOn } from '../../store/tabs.ts';
-import { entriesFor } from './entries.ts';
+import { entriesFor, noEntryText } from './entries.ts';
 
 const state = { ...pageStore.getInitialState(), world: worldOf() };
 const labels = (typed: string) => entriesFor(state, typed).map(({ label }) => label);
 
 describe('the palette', () => {
   it('opens every tab', () => {
-    for (const { label } of tabsOn(false, DEFAULT_SETUP)) expect(labels(label)).toContain(`Show ${label}`);
+    for (const { label } of tabsOn(false, DEFAULT_SETUP)) expect(labels(t(label))).toContain(`Show ${t(label)}`);
   });
 
   it('opens every tab of the tests', () => {
-    for (const { label, command } of TEST_TABS) expect(labels(label)).toContain(command);
+    for (const { label, command } of TEST_TABS) expect(labels(t(label))).toContain(t(command));
   });
 
   it('finds what people call by another name', () => {
@@ -40,5 +43,28 @@ describe('the palette', () => {
   it('names first what is called as it was typed', () => {
     expect(labels('back')[0]).toMatch(/back/);
     expect(labels('bug')[0]).toBe('Add a bug');
+  });
+});
+
+describe('the palette in Chinese', () => {
+  const texts = entriesOf([
+    { a: { 'Add a server to the cluster': '向集群添加节点', 'Crash the leader': '让 Leader 崩溃' } },
+  ]);
+  const inChinese = <T>(say: () => T): T => withTranslation({ language: 'zh-Hans', texts, scenarios: new Map() }, say);
+
+  it.each([
+    ['添加节点', '向集群添加节点'],
+    ['节点添加', '向集群添加节点'],
+    ['崩溃leader', '让 Leader 崩溃'],
+    ['kill leader', '让 Leader 崩溃'],
+    ['add a server to the cluster', '向集群添加节点'],
+  ])('finds an action by %s', (typed, label) => expect(inChinese(() => labels(typed))).toContain(label));
+
+  it('doesn’t take Chinese words for a wrong command', () => {
+    expect(noEntryText(state, '没有这个')).toBe('No action matches your search.');
+  });
+
+  it('can be reached from the English page', () => {
+    for (const typed of ['language', 'chinese', '中文']) expect(labels(typed), typed).toContain(nameOf('zh-Hans'));
   });
 });

@@ -8,13 +8,18 @@ import { synonymsOf } from '../../../language/synonyms.ts';
 import type { Command } from '../../../model/command.ts';
 import { groupIds } from '../../../model/processes.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { LANGUAGES, type Language, nameOf } from '../../../translations/languages.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { currentLanguage, inEnglish, t } from '../../../translations/translate.ts';
 import { errorText } from '../../../wording/scenario/errors.ts';
 import type { Action } from '../../actions/action.ts';
-import { actionsIn, keyOf } from '../../actions/registry.ts';
+import { actionsIn, GROUP_TITLES, keyOf } from '../../actions/registry.ts';
 import { menuFor, type Target, targetName } from '../../actions/targets.ts';
 import type { PageState } from '../../store/store.ts';
+import { isUnspaced, phrasesOf, searchable, wordsOf } from '../../widgets/searchList/searchWords.ts';
 
 export interface PaletteEntry {
+  /** The same in every language. */
   readonly id: string;
   readonly group: string;
   readonly label: string;
@@ -27,7 +32,8 @@ export interface PaletteEntry {
     | { readonly kind: 'action'; readonly action: Action }
     | { readonly kind: 'command'; readonly command: Command }
     | { readonly kind: 'until'; readonly condition: string }
-    | { readonly kind: 'preset'; readonly id: string };
+    | { readonly kind: 'preset'; readonly id: string }
+    | { readonly kind: 'language'; readonly language: Language };
 }
 
 /**
@@ -35,23 +41,26 @@ export interface PaletteEntry {
  * aren't available now are at the end.
  */
 export function entriesFor(state: PageState, typed: string): readonly PaletteEntry[] {
-  const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const offered = [...targetEntries(state), ...actionEntries(state), ...presetEntries()];
+  const [phrases, words] = [phrasesOf(typed), wordsOf(typed)];
+  const offered = offeredEntries(state);
   const byBeginning = offered.filter(({ label, group }) => {
-    const text = ` ${label} ${group}`.toLowerCase();
-    return words.every((word) => text.includes(` ${word}`));
+    const text = searchable(` ${label} ${group}`);
+    return phrases.every((phrase) => text.includes(isUnspaced(phrase) ? phrase : ` ${phrase}`));
   });
   const byName = offered.filter(({ label, group }) => {
-    const text = `${label} ${group}`.toLowerCase();
+    const text = searchable(`${label} ${group}`);
     return words.every((word) => text.includes(word));
   });
-  const byOtherWords = offered.filter(({ label, group, keywords = '' }) => {
-    const text = `${label} ${group} ${keywords}`.toLowerCase();
+  // The docs and most people who talk about Raft use English words, so those find an entry in every language.
+  const english = new Map(inEnglish(() => offeredEntries(state)).map((entry) => [entry.id, entry]));
+  const byOtherWords = offered.filter((entry) => {
+    const text = searchable(`${allWords(entry)} ${allWords(english.get(entry.id) ?? entry)}`);
     return words.every((word) => [word, ...synonymsOf(word)].some((name) => text.includes(name)));
   });
   const found = [...new Set([...byBeginning, ...byName, ...byOtherWords])];
   // Someone who types `crash the leader` while there's none doesn't want the scenario "The leader crashes".
-  const isMeant = ({ label }: PaletteEntry) => label.toLowerCase() === words.join(' ');
+  const isMeant = ({ id, label }: PaletteEntry) =>
+    [label, english.get(id)?.label ?? label].some((name) => phrasesOf(name).join(' ') === phrases.join(' '));
   const hidden = found.some((entry) => entry.unavailable !== null && isMeant(entry)) ? 'preset' : null;
   const possible = (entry: PaletteEntry) => entry.unavailable === null && entry.does.kind !== hidden;
   const { setup } = state.scenario;
@@ -66,6 +75,12 @@ export function entriesFor(state: PageState, typed: string): readonly PaletteEnt
   ];
 }
 
+function offeredEntries(state: PageState): PaletteEntry[] {
+  return [...targetEntries(state), ...actionEntries(state), ...languageEntries(state), ...presetEntries()];
+}
+
+const allWords = ({ label, group, keywords = '' }: PaletteEntry): string => `${label} ${group} ${keywords}`;
+
 /** The message if nothing matches: the parser's error if the text starts like a command. */
 export function noEntryText({ scenario }: PageState, typed: string): string {
   const isCondition = UNTIL.test(typed);
@@ -74,9 +89,10 @@ export function noEntryText({ scenario }: PageState, typed: string): string {
     : parseCommand(typed.trim(), scenario.setup);
   if (read.ok) return '';
   const { error } = read;
-  const isSearch =
+  const isUnknownWord =
     error.code === 'unexpected' && error.wanted === 'command' && error.found !== null && error.meant.length === 0;
-  return isCondition || !isSearch ? errorText(error) : 'No action matches your search.';
+  const isSearch = isUnknownWord || isUnspaced(phrasesOf(typed)[0] ?? '');
+  return isCondition || !isSearch ? errorText(error) : t`No action matches your search.`;
 }
 
 const UNTIL = /^\s*(run\s+)?until\s+/i;
@@ -89,8 +105,8 @@ function typedCondition(typed: string, setup: Setup): PaletteEntry[] {
   return [
     {
       id: 'typed-condition',
-      group: 'Time',
-      label: `Run until ${condition}`,
+      group: t`Time`,
+      label: t`Run until ${condition}`,
       unavailable: null,
       does: { kind: 'until', condition },
     },
@@ -105,7 +121,7 @@ function typedCommand(typed: string, setup: Setup): PaletteEntry[] {
   return [
     {
       id: 'typed',
-      group: 'Command',
+      group: t`Command`,
       label: printCommand(command),
       unavailable: null,
       does: { kind: 'command', command },
@@ -126,7 +142,7 @@ function targetEntries(state: PageState): PaletteEntry[] {
     menuFor(world, target).flatMap(({ actions }) =>
       actions.map(
         (action): PaletteEntry => ({
-          id: `${targetName(target)}-${action.id}`,
+          id: `${target.kind === 'group' ? target.group : target.kind}-${action.id}`,
           group: targetName(target),
           label: action.fullLabel,
           key: keyOf(action, state.area),
@@ -146,21 +162,34 @@ function actionEntries(state: PageState): PaletteEntry[] {
     .filter(({ isHidden }) => !isHidden)
     .map((action) => ({
       id: action.id,
-      group: action.group,
-      label: action.label,
-      keywords: action.keywords,
+      group: t(GROUP_TITLES[action.group]),
+      label: t(action.label),
+      keywords: action.keywords && t(action.keywords),
       key: keyOf(action, state.area),
       unavailable: action.unavailable?.(state) ?? null,
       does: { kind: 'action', action },
     }));
 }
 
+/** Each under its own name. Its tag finds it, too, and its name in the reader's language. */
+function languageEntries(state: PageState): PaletteEntry[] {
+  const names = new Intl.DisplayNames(currentLanguage(), { type: 'language' });
+  return LANGUAGES.filter((language) => language !== state.language).map((language) => ({
+    id: `language-${language}`,
+    group: t`Language`,
+    label: nameOf(language),
+    keywords: `${language} ${names.of(language)}`,
+    unavailable: null,
+    does: { kind: 'language', language },
+  }));
+}
+
 function presetEntries(): PaletteEntry[] {
   return PRESETS.map(({ id, title }) => ({
     id: `preset-${id}`,
-    group: 'Scenarios',
-    label: title,
-    keywords: 'learn lesson tutorial example preset',
+    group: t`Scenarios`,
+    label: scenarioText(title),
+    keywords: t`learn lesson tutorial example preset`,
     unavailable: null,
     does: { kind: 'preset', id },
   }));

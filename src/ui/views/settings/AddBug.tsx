@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { runningSetup } from '../../../model/runningSetup.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
 import { session } from '../../session/pageSession.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
@@ -20,7 +21,7 @@ export default function AddBug() {
     return world ? runningSetup(world) : scenario.setup;
   });
   return (
-    <Dialog title="Add a bug" className="search-dialog" onClose={() => openDialog(null)}>
+    <Dialog title={t`Add a bug`} className="search-dialog" onClose={() => openDialog(null)}>
       <ActiveBugs bugs={setup.bugs} onRemove={(bug) => switchBug(bug, false)} />
       <BugPicker setup={setup} onAdd={(bug) => switchBug(bug, true)} />
     </Dialog>

@@ -1,12 +1,17 @@
 // The bugs that are switched on, and the picker that adds one: for every server, or for one.
+
 import { Fragment, useEffect, useRef, useState } from 'react';
 import { JOB_BUG_IDS } from '../../../model/mapreduce.ts';
 import { serverIds } from '../../../model/processes.ts';
 import type { BugId, Setup } from '../../../model/setup.ts';
+import { listWords } from '../../../translations/formats.ts';
+import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import type { Sighting } from '../../../wording/sightings.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
+import { rich } from '../../widgets/Rich.tsx';
+import { searchItems } from '../../widgets/searchList/matching.ts';
 import { SearchList } from '../../widgets/searchList/SearchList.tsx';
 import { offeredBugs } from './offeredBugs.ts';
 import './bugs.css';
@@ -17,21 +22,20 @@ export function ActiveBugs(props: { readonly bugs: Setup['bugs']; readonly onRem
   const { bugs, onRemove } = props;
   if (bugs.length === 0) return null;
   return (
-    <ul className="active-bugs" aria-label="Bugs that are switched on">
+    <ul className="active-bugs" aria-label={t`Bugs that are switched on`}>
       {bugs.map((switched) => {
         const { bug, node } = switched;
-        const name = `${BUG_TEXTS[bug].title}${node === '*' ? '' : `, on ${node}`}`;
+        const title = t(BUG_TEXTS[bug].title);
+        const name = node === '*' ? title : t`${title}, on ${node}`;
         return (
           <li key={`${bug} ${node}`}>
             {name}
             <button
               type="button"
               className="button small"
-              aria-label={`Remove: ${name}`}
+              aria-label={t`Remove: ${name}`}
               onClick={() => onRemove(switched)}
-            >
-              Remove
-            </button>
+            >{t`Remove`}</button>
           </li>
         );
       })}
@@ -43,9 +47,9 @@ export function BugPicker({ setup, onAdd }: { readonly setup: Setup; readonly on
   const [open, setOpen] = useState<BugId | null>(null);
   return (
     <SearchList
-      label="Search bugs"
-      items={offeredBugs(setup)}
-      nothing="No bug for this kind of run matches your search."
+      label={t`Search bugs`}
+      items={searchItems(() => offeredBugs(setup))}
+      nothing={t`No bug for this kind of run matches your search.`}
       onPick={(bug) => setOpen(bug === open ? null : bug)}
       unfolded={{ id: open, content: open && <BugDetails bug={open} setup={setup} onAdd={onAdd} /> }}
     />
@@ -68,19 +72,23 @@ function BugDetails(props: { readonly bug: BugId; readonly setup: Setup; readonl
   return (
     <div className="bug-details" ref={box}>
       <p>
-        <b>Correct:</b> {right}
-        <FoundIn seen={seen} />
+        {seen.length === 0
+          ? rich`<b>Correct:</b> ${t(right)}`
+          : rich`<b>Correct:</b> ${t(right)} The bug was found in ${<Sources seen={seen} />}.`}
       </p>
       <div className="bug-buttons">
-        <button type="button" className="button solid" onClick={() => onAdd({ bug, node })}>
-          Add this bug
-        </button>
+        <button type="button" className="button solid" onClick={() => onAdd({ bug, node })}>{t`Add this bug`}</button>
         {!isOfJob && (
-          <select className="field" aria-label="Where" value={node} onChange={(change) => setNode(change.target.value)}>
-            <option value="*">on every server</option>
+          <select
+            className="field"
+            aria-label={t`Where [as on which server]`}
+            value={node}
+            onChange={(change) => setNode(change.target.value)}
+          >
+            <option value="*">{t`on every server`}</option>
             {serverIds(setup).map((id) => (
               <option key={id} value={id}>
-                on {id}
+                {t`on ${id} [as where a bug is]`}
               </option>
             ))}
           </select>
@@ -88,11 +96,9 @@ function BugDetails(props: { readonly bug: BugId; readonly setup: Setup; readonl
         <button
           type="button"
           className="button"
-          title="Opens the shortest scenario in which it does harm"
+          title={t`Opens the shortest scenario in which it does harm`}
           onClick={show}
-        >
-          Show me
-        </button>
+        >{t`Show me`}</button>
         <code>{bug}</code>
       </div>
     </div>
@@ -100,20 +106,15 @@ function BugDetails(props: { readonly bug: BugId; readonly setup: Setup; readonl
 }
 
 /** The sources open in a new tab, so that the settings that aren't applied yet stay. */
-function FoundIn({ seen }: { readonly seen: readonly Sighting[] }) {
-  if (seen.length === 0) return null;
-  return (
-    <>
-      {' The bug was found in '}
-      {seen.map(({ where, source }, i) => (
-        <Fragment key={source}>
-          {i > 0 && (i === seen.length - 1 ? ' and ' : ', ')}
-          <a className="text-button" href={source} target="_blank" rel="noreferrer">
-            {where}
-          </a>
-        </Fragment>
-      ))}
-      .
-    </>
-  );
+function Sources({ seen }: { readonly seen: readonly Sighting[] }) {
+  const names = seen.map(({ where }) => t(where));
+  const between = listWords(names, 'and');
+  return seen.map(({ source }, i) => (
+    <Fragment key={source}>
+      {between[i]}
+      <a className="text-button" href={source} target="_blank" rel="noreferrer">
+        {names[i]}
+      </a>
+    </Fragment>
+  ));
 }

@@ -3,6 +3,7 @@
 import { createContext, useContext, useId } from 'react';
 import { SETUP_FIELDS, SETUP_OPTIONS, type SetupField } from '../../../model/setup.ts';
 import type { SetupOption } from '../../../model/setupOption.ts';
+import { t } from '../../../translations/translate.ts';
 import { OPTION_TEXTS, type OptionText, SETUP_SECTIONS } from '../../../wording/setupOptions.ts';
 import type { WantedSetting } from '../../store/store.ts';
 import { SeedButton } from '../../widgets/SeedButton.tsx';
@@ -29,8 +30,8 @@ export function Fields() {
   return (
     <div className="settings-groups">
       {SETUP_SECTIONS.map((section) => (
-        <section key={section}>
-          <h3 className="heading">{section}</h3>
+        <section key={t(section)}>
+          <h3 className="heading">{t(section)}</h3>
           {fieldsOf(section).map((field) => (
             <Field key={field} field={field} />
           ))}
@@ -56,7 +57,7 @@ function Field({ field }: { readonly field: SetupField }) {
     return (
       <label className="setting-check">
         <input type="checkbox" checked={value} onChange={(change) => set({ [field]: change.target.checked })} />
-        {OPTION_TEXTS[field].label}
+        {t(OPTION_TEXTS[field].label)}
       </label>
     );
   }
@@ -67,7 +68,7 @@ function Field({ field }: { readonly field: SetupField }) {
 /** Off, or an order of servers. Without a text, they're in the order of their numbers. */
 function OrderField({ field, value }: { readonly field: SetupField; readonly value: boolean | string }) {
   const { errors, set } = useForm();
-  const { label, hint } = OPTION_TEXTS[field];
+  const { label, hint }: OptionText = OPTION_TEXTS[field];
   const id = useId();
   const error = errors[field];
   return (
@@ -78,11 +79,11 @@ function OrderField({ field, value }: { readonly field: SetupField; readonly val
           checked={value !== false}
           onChange={(change) => set({ [field]: change.target.checked })}
         />
-        {label}
+        {t(label)}
       </label>
       {value === false ? null : (
         <div className="setting">
-          <label htmlFor={id}>Order</label>
+          <label htmlFor={id}>{t`Order [as of priorities]`}</label>
           <input
             id={id}
             className="field"
@@ -95,7 +96,7 @@ function OrderField({ field, value }: { readonly field: SetupField; readonly val
             onChange={({ target }) => set({ [field]: target.value === '' ? true : target.value })}
           />
           <p id={`${id}-hint`} className={error ? 'setting-error' : 'setting-hint'}>
-            {error ?? hint}
+            {error ?? (hint && t(hint))}
           </p>
         </div>
       )}
@@ -106,10 +107,11 @@ function OrderField({ field, value }: { readonly field: SetupField; readonly val
 function ChoiceField({ field, value }: { readonly field: SetupField; readonly value: string }) {
   const { draft, set } = useForm();
   const { label, choices = {} }: OptionText = OPTION_TEXTS[field];
+  const hint = choices[value]?.hint;
   const id = useId();
   return (
     <div className="setting">
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={id}>{t(label)}</label>
       <select
         id={id}
         className="field"
@@ -119,11 +121,11 @@ function ChoiceField({ field, value }: { readonly field: SetupField; readonly va
       >
         {Object.entries(choices).map(([choice, { label }]) => (
           <option key={choice} value={choice}>
-            {label}
+            {t(label)}
           </option>
         ))}
       </select>
-      <p className="setting-hint">{choices[value]?.hint}</p>
+      <p className="setting-hint">{hint && t(hint)}</p>
     </div>
   );
 }
@@ -131,27 +133,28 @@ function ChoiceField({ field, value }: { readonly field: SetupField; readonly va
 /** A number, or the two ends of a range. */
 function NumberField({ field, values }: { readonly field: SetupField; readonly values: readonly string[] }) {
   const { draft, errors, wanted, set } = useForm();
-  const { label, unit, hint: ownHint } = OPTION_TEXTS[field];
+  const { label, unit, hint: ownHint }: OptionText = OPTION_TEXTS[field];
   const id = useId();
   const error = errors[field];
   const isWanted = wanted?.field === field;
-  const hint = field === 'servers' && isSharded(draft) ? 'In each group. Odd numbers are best.' : ownHint;
+  const hint =
+    field === 'servers' && isSharded(draft) ? t`In each group. Odd numbers are best.` : ownHint && t(ownHint);
   return (
     <div className="setting" data-setting={field}>
       <label htmlFor={id} title={hint}>
-        {label}
+        {t(label)}
       </label>
       <div className="setting-fields">
         {values.map((value, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the ends of a range are told apart by their order alone
           <span key={i} className="setting-field">
-            {i === 0 ? null : <span className="muted">to</span>}
+            {i === 0 ? null : <span className="muted">{t`to [as in a range]`}</span>}
             <input
               id={i === 0 ? id : undefined}
               className={field === 'seed' ? 'field number wide' : 'field number'}
               inputMode="decimal"
               autoComplete="off"
-              aria-label={i === 0 ? undefined : `${label}, at most`}
+              aria-label={i === 0 ? undefined : t`${t(label)}, at most`}
               aria-invalid={error !== undefined}
               aria-describedby={`${id}-hint`}
               disabled={!hasEffect(field, draft)}
@@ -162,7 +165,7 @@ function NumberField({ field, values }: { readonly field: SetupField; readonly v
             />
           </span>
         ))}
-        {unit ? <span className="muted">{unit}</span> : null}
+        {unit ? <span className="muted">{t(unit)}</span> : null}
         {field === 'seed' ? <SeedButton draw={(seed) => set({ seed })} /> : null}
       </div>
       <p id={`${id}-hint`} className={error ? 'setting-error' : isWanted ? 'setting-wanted' : 'setting-hint'}>

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { runningSetup } from '../../../model/runningSetup.ts';
 import { DEFAULT_SETUP, type Setup } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
 import { session } from '../../session/pageSession.ts';
@@ -40,7 +41,7 @@ export default function Settings() {
   };
   return (
     <Dialog
-      title="Set up the cluster"
+      title={t`Set up the cluster`}
       className="settings"
       onClose={close}
       foot={
@@ -71,11 +72,14 @@ function Bugs({ setup }: { readonly setup: Setup }) {
   };
   return (
     <section className="settings-bugs">
-      <h3 className="heading">Bugs</h3>
+      <h3 className="heading">{t`Bugs`}</h3>
       <ActiveBugs bugs={draft.bugs} onRemove={({ bug }) => set({ bugs: withBug(draft.bugs, bug, '') })} />
-      <button type="button" className="button" aria-expanded={isPicking} onClick={() => setPicking(!isPicking)}>
-        Add a bug…
-      </button>
+      <button
+        type="button"
+        className="button"
+        aria-expanded={isPicking}
+        onClick={() => setPicking(!isPicking)}
+      >{t`Add a bug…`}</button>
       {isPicking && <BugPicker setup={setup} onAdd={add} />}
     </section>
   );
@@ -85,7 +89,7 @@ function Warnings({ setup }: { readonly setup: Setup }) {
   const warnings = warningsOf(setup);
   if (warnings.length === 0) return null;
   return (
-    <ul className="warnings" role="status" aria-label="Warnings">
+    <ul className="warnings" role="status" aria-label={t`Warnings`}>
       {warnings.map(({ id, text }) => (
         <li key={id}>{text}</li>
       ))}
@@ -106,7 +110,7 @@ function ScriptChoice({
   return (
     <label className="setting-check">
       <input type="checkbox" checked={withScript} onChange={(change) => onChange(change.target.checked)} />
-      Keep the script ({count(script.length, 'line')})
+      {t`Keep the script (${count(script.length, 'line')})`}
     </label>
   );
 }
@@ -129,16 +133,16 @@ function Foot(props: {
 
   const misfit = again && !again.ok ? again.reason : null;
   const notAgain = !next
-    ? 'Some values aren’t valid.'
+    ? t`Some values aren’t valid.`
     : misfit === null
       ? null
-      : `The script doesn’t fit these settings: ${misfit}`;
+      : t`The script doesn’t fit these settings: ${misfit}`;
   const notLive = !next
-    ? 'Some values aren’t valid.'
+    ? t`Some values aren’t valid.`
     : fixed.length > 0
-      ? `To change the ${listed(fixed)}, start a new run.`
+      ? t`To change the ${listed(fixed)}, start a new run.`
       : commands.length === 0
-        ? 'You haven’t changed anything.'
+        ? t`You haven’t changed anything.`
         : null;
 
   const start = () => {
@@ -159,27 +163,23 @@ function Foot(props: {
           (fixed.length > 0
             ? notLive
             : userCommands.length > 0
-              ? `A new run drops your ${count(userCommands.length, 'command')}.`
+              ? t`A new run drops your ${count(userCommands.length, 'command')}.`
               : '')}
       </p>
       <button
         type="button"
         className="button"
         aria-disabled={notLive !== null}
-        title={notLive ?? 'Changes the settings without a restart. You can undo it'}
+        title={notLive ?? t`Changes the settings without a restart. You can undo it`}
         onClick={() => void change()}
-      >
-        Apply to this run
-      </button>
+      >{t`Apply to this run`}</button>
       <button
         type="button"
         className="button solid"
         aria-disabled={notAgain !== null}
         title={notAgain ?? undefined}
         onClick={start}
-      >
-        Start new run
-      </button>
+      >{t`Start new run`}</button>
     </>
   );
 }

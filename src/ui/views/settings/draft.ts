@@ -12,6 +12,7 @@ import {
   type SetupField,
 } from '../../../model/setup.ts';
 import type { Bounds, OptionValue, Order, ValueOf } from '../../../model/setupOption.ts';
+import { t } from '../../../translations/translate.ts';
 
 /** A setup in which numbers and lists of servers are texts, and ranges are two texts. The job is in the scenario: it isn't changed here. */
 export type SettingsDraft = { readonly [F in keyof Setup]: Typed<Setup[F]> };
@@ -52,7 +53,7 @@ export function readDraft(
   const setup: Setup = { ...draft, ...Object.fromEntries(values) };
   const { shards, groups, servers } = setup;
   if (shards > 0 && groups * servers > LIMITS.allServers) {
-    errors.groups = `${groups} groups of ${servers} are ${groups * servers} servers, but at most ${LIMITS.allServers} are possible.`;
+    errors.groups = t`${groups} groups of ${servers} are ${groups * servers} servers, but at most ${LIMITS.allServers} are possible.`;
   }
   if (Object.keys(errors).length > 0) return { ok: false, errors };
   const ids = serverIds(setup);
@@ -64,8 +65,8 @@ export function readDraft(
 
 const notInOrder = (word: string) =>
   /^n\d+$/.test(word)
-    ? `There is no server ${word}.`
-    : 'List the servers with commas, such as n3, n1. No two have the same priority.';
+    ? t`There is no server ${word}.`
+    : t`List the servers with commas, such as n3, n1. No two have the same priority.`;
 
 /** Only a job can do without servers. */
 function optionFor(field: SetupField, { job }: SettingsDraft): OptionValue {
@@ -94,9 +95,9 @@ function readValue(option: OptionValue, typed: Typed<ValueOf<OptionValue>>): Rea
   return option.kind === 'number' ? readWhole(typed as string, option.bounds) : readPercent(typed as string);
 }
 
-/** Whether the servers exist can only be told when the setup is complete. */
+/** Chinese commas count, too. Whether the servers exist can only be told when the setup is complete. */
 function readOrder(typed: string): Order {
-  const ids = typed.split(/[\s,]+/).filter((id) => id !== '');
+  const ids = typed.split(/[\s,\uff0c\u3001]+/).filter((id) => id !== '');
   return ids.length === 0 ? true : [...new Set(ids)];
 }
 
@@ -104,14 +105,14 @@ function readWhole(typed: string, [low, high]: Bounds): Read<number> {
   const text = typed.trim();
   const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= low && value <= high) return { ok: true, value };
-  return { ok: false, error: `Enter a whole number from ${low} to ${high}.` };
+  return { ok: false, error: t`Enter a whole number from ${low} to ${high}.` };
 }
 
 function readRange([first, second]: readonly [string, string], bounds: Bounds): Read<readonly [Tick, Tick]> {
   const [from, to] = [readWhole(first, bounds), readWhole(second, bounds)];
   if (!from.ok) return from;
   if (!to.ok) return to;
-  if (from.value > to.value) return { ok: false, error: `The second number must be at least ${from.value}.` };
+  if (from.value > to.value) return { ok: false, error: t`The second number must be at least ${from.value}.` };
   return { ok: true, value: [from.value, to.value] };
 }
 
@@ -119,7 +120,7 @@ function readPercent(typed: string): Read<number> {
   const match = /^(\d{1,3})(?:[.,](\d))?\s*%?$/.exec(typed.trim());
   const value = match ? Number(match[1]) * 10 + Number(match[2] ?? 0) : Number.NaN;
   if (value <= 1000) return { ok: true, value };
-  return { ok: false, error: 'Enter a number from 0 to 100 with at most one decimal.' };
+  return { ok: false, error: t`Enter a number from 0 to 100 with at most one decimal.` };
 }
 
 /** Where a bug is switched on: nowhere (''), on every server ('*') or on one. */

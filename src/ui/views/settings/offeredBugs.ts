@@ -2,6 +2,7 @@
 import { CARRIER_BUGS, FLOW_BUGS, MEMBER_BUGS, READ_BUGS, SHARD_BUGS } from '../../../model/bugGroups.ts';
 import { JOB_BUG_IDS } from '../../../model/mapreduce.ts';
 import { BUG_IDS, type BugId, type Setup } from '../../../model/setup.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { ELECTION_BUG_TEXTS } from '../../../wording/electionBugs.ts';
 import { REPLICATION_BUG_TEXTS } from '../../../wording/replicationBugs.ts';
@@ -10,7 +11,7 @@ import type { SearchItem } from '../../widgets/searchList/matching.ts';
 export type BugSetup = Pick<Setup, 'servers' | 'shards' | 'handover' | 'job'>;
 
 interface Subject {
-  readonly name: string;
+  readonly name: Untranslated;
   readonly bugs: readonly string[];
   /** Whether a run has the processes that could make these mistakes. */
   readonly isIn: (setup: BugSetup) => boolean;
@@ -20,15 +21,15 @@ const hasServers = ({ servers }: BugSetup): boolean => servers > 0;
 
 /** A bug belongs to the first that has it. What only some runs have comes first, because that's what they're about. */
 const SUBJECTS: readonly Subject[] = [
-  { name: 'MapReduce', bugs: JOB_BUG_IDS, isIn: ({ job }) => job !== null },
-  { name: 'Shards', bugs: SHARD_BUGS, isIn: ({ shards }) => shards > 0 },
-  { name: 'Shards', bugs: CARRIER_BUGS, isIn: ({ shards, handover }) => shards > 0 && handover === 'clerk' },
-  { name: 'Elections', bugs: Object.keys(ELECTION_BUG_TEXTS), isIn: hasServers },
-  { name: 'The log', bugs: Object.keys(REPLICATION_BUG_TEXTS), isIn: hasServers },
-  { name: 'Reads', bugs: READ_BUGS, isIn: hasServers },
-  { name: 'Adding and removing servers', bugs: MEMBER_BUGS, isIn: hasServers },
-  { name: 'Flow control', bugs: FLOW_BUGS, isIn: hasServers },
-  { name: 'Disks, snapshots and clients', bugs: BUG_IDS, isIn: hasServers },
+  { name: later`MapReduce`, bugs: JOB_BUG_IDS, isIn: ({ job }) => job !== null },
+  { name: later`Shards`, bugs: SHARD_BUGS, isIn: ({ shards }) => shards > 0 },
+  { name: later`Shards`, bugs: CARRIER_BUGS, isIn: ({ shards, handover }) => shards > 0 && handover === 'clerk' },
+  { name: later`Elections`, bugs: Object.keys(ELECTION_BUG_TEXTS), isIn: hasServers },
+  { name: later`The log`, bugs: Object.keys(REPLICATION_BUG_TEXTS), isIn: hasServers },
+  { name: later`Reads`, bugs: READ_BUGS, isIn: hasServers },
+  { name: later`Adding and removing servers`, bugs: MEMBER_BUGS, isIn: hasServers },
+  { name: later`Flow control`, bugs: FLOW_BUGS, isIn: hasServers },
+  { name: later`Disks, snapshots and clients`, bugs: BUG_IDS, isIn: hasServers },
 ];
 
 export function offeredBugs(setup: BugSetup): SearchItem<BugId>[] {
@@ -38,10 +39,10 @@ export function offeredBugs(setup: BugSetup): SearchItem<BugId>[] {
       const { title, what, right, seen } = BUG_TEXTS[id];
       return {
         id,
-        group: subject.name,
-        title,
-        about: what,
-        keywords: [right, ...seen.map(({ where }) => where)].join(' '),
+        group: t(subject.name),
+        title: t(title),
+        about: t(what),
+        keywords: [right, ...seen.map(({ where }) => where)].map((text) => t(text)).join(' '),
       };
     }),
   );

@@ -1,5 +1,6 @@
 // Whether a setup can work: broadcast time ≪ election timeout (§5.6), and what follows when it does not hold.
 import type { Setup } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
 
 /** Something that will strike the reader as wrong although every figure is allowed. */
 export interface Warning {
@@ -19,42 +20,42 @@ export function warningsOf(setup: Setup): Warning[] {
     if (heartbeat >= election[0]) {
       warn(
         'heartbeat',
-        `Heartbeats come every ${heartbeat} ms, but followers may time out after ${election[0]} ms. Healthy leaders will be replaced.`,
+        t`Heartbeats come every ${heartbeat} ms, but followers may time out after ${election[0]} ms. Healthy leaders will be replaced.`,
       );
     } else if (heartbeat + slowest >= election[0]) {
       warn(
         'late',
-        `The next heartbeat may take ${heartbeat + slowest} ms to arrive, but followers may time out after ${election[0]} ms. Healthy leaders may be replaced.`,
+        t`The next heartbeat may take ${heartbeat + slowest} ms to arrive, but followers may time out after ${election[0]} ms. Healthy leaders may be replaced.`,
       );
     }
     if (2 * latency[1] + disk[1] >= election[0]) {
       warn(
         'broadcast',
-        `Collecting votes may take ${2 * latency[1] + disk[1]} ms, as long as an election timeout. Elections may never finish (§5.6).`,
+        t`Collecting votes may take ${2 * latency[1] + disk[1]} ms, as long as an election timeout. Elections may never finish (§5.6).`,
       );
     }
     if (election[1] - election[0] < latency[1]) {
       warn(
         'spread',
-        'All election timeouts are almost the same, so servers become candidates at the same time and split the votes (§5.2).',
+        t`All election timeouts are almost the same, so servers become candidates at the same time and split the votes (§5.2).`,
       );
     }
-    if (loss >= 400) warn('loss', 'With this much loss, a majority rarely answers in time.');
+    if (loss >= 400) warn('loss', t`With this much loss, a majority rarely answers in time.`);
   }
   if (retry <= 2 * latency[1] + 2 * disk[1]) {
-    warn('retry', `Clients retry after ${retry} ms, before an answer can arrive.`);
+    warn('retry', t`Clients retry after ${retry} ms, before an answer can arrive.`);
   }
   if (setup.shards > 0 && setup.groups > setup.shards) {
     warn(
       'shards',
-      `There are more groups (${setup.groups}) than shards (${setup.shards}), so some groups will own no shard.`,
+      t`There are more groups (${setup.groups}) than shards (${setup.shards}), so some groups will own no shard.`,
     );
   }
   if (setup.shards > 0 && setup.clerks === 0) {
-    warn('no-clerk', 'Without a client, no group can join, because only clients can ask the shard controller.');
+    warn('no-clerk', t`Without a client, no group can join, because only clients can ask the shard controller.`);
   }
   if (servers > 0 && servers % 2 === 0) {
-    warn('even', `${servers} servers don’t survive more crashes than ${servers - 1}.`);
+    warn('even', t`${servers} servers don’t survive more crashes than ${servers - 1}.`);
   }
   return warnings;
 }

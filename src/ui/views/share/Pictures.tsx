@@ -1,7 +1,9 @@
 // The moment as a picture, and the time before it as a clip, below a preview of both.
 import { useRef, useState } from 'react';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { createPageStore, type PageState } from '../../store/store.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { FRAME_RATE, framesBetween } from './clip.ts';
 import { slidePng, slideSvg } from './picture.ts';
 import { forSlide, hasVideoEncoder, NO_VIDEO, recordClip } from './recordClip.ts';
@@ -42,36 +44,31 @@ export function Pictures({
   const svg = async (shown: HTMLElement) => new Blob([await slideSvg(shown)], { type: 'image/svg+xml' });
   const clip = (shown: HTMLElement) =>
     recordClip({ slide: shown, store }, state, frames, (share) =>
-      tell(`Drawing the clip: ${Math.floor(share * 100)} %`),
+      tell(t`Drawing the clip: ${Math.floor(share * 100)} %`),
     );
   const noClip = !hasVideoEncoder()
-    ? NO_VIDEO
+    ? t(NO_VIDEO)
     : state.shownAt < 1
-      ? 'no time has passed yet. Let the run play first'
+      ? t`no time has passed yet. Let the run play first`
       : null;
+  const lengthField = (
+    <input
+      className="field"
+      type="number"
+      min={1}
+      max={Math.floor(state.shownAt)}
+      value={length}
+      onChange={({ target }) => setLength(target.value)}
+    />
+  );
   return (
     <>
       <Slide store={store} last={world} ref={slide} />
       <ul className="share-files">
-        <SaveRow label="PNG" isBusy={isBusy} onSave={saveSlide(slidePng)}>
-          This picture, for slides
-        </SaveRow>
-        <SaveRow label="SVG" isBusy={isBusy} onSave={saveSlide(svg)}>
-          For print, at any size
-        </SaveRow>
-        <SaveRow label="Video" isBusy={isBusy} unavailable={noClip} onSave={saveSlide(clip)}>
-          <label>
-            The last{' '}
-            <input
-              className="field"
-              type="number"
-              min={1}
-              max={Math.floor(state.shownAt)}
-              value={length}
-              onChange={({ target }) => setLength(target.value)}
-            />{' '}
-            ms, as a clip of {Math.round(frames.length / FRAME_RATE)} s
-          </label>
+        <SaveRow label="PNG" isBusy={isBusy} onSave={saveSlide(slidePng)}>{t`This picture, for slides`}</SaveRow>
+        <SaveRow label="SVG" isBusy={isBusy} onSave={saveSlide(svg)}>{t`For print, at any size`}</SaveRow>
+        <SaveRow label={t`Video`} isBusy={isBusy} unavailable={noClip} onSave={saveSlide(clip)}>
+          <label>{rich`The last ${lengthField} ms, as a clip of ${Math.round(frames.length / FRAME_RATE)} s`}</label>
         </SaveRow>
       </ul>
       <p className="muted" role="status">

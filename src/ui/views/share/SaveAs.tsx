@@ -1,6 +1,7 @@
 // The run as files for other programs.
 import { encodeLink, type Link } from '../../../links/link.ts';
 import { groupIds, processesOf } from '../../../model/processes.ts';
+import { currentLanguage, later, t, type Untranslated } from '../../../translations/translate.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
 import { background } from '../../session/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
@@ -8,8 +9,8 @@ import type { PageState } from '../../store/store.ts';
 import { SaveRow, useSaving } from './Saving.tsx';
 
 interface FileKind {
-  readonly label: string;
-  readonly about: string;
+  readonly label: Untranslated;
+  readonly about: Untranslated;
   /** What follows the run's name in the name of the file. */
   readonly ending: string;
   /** Why it can't be made of this run, to follow "Not available:". */
@@ -19,56 +20,57 @@ interface FileKind {
 
 const text = (format: ExportFormat) => async (state: PageState) => {
   const made = await background.exported(withUserCommands(state), format, state.step);
-  if (made === null) throw new Error('The engine couldn’t write this file. Try again.');
+  if (made === null) throw new Error(t`The engine couldn’t write this file. Try again.`);
   return new Blob([made], { type: 'text/plain' });
 };
 
-const isOwnRun = ({ recording }: PageState) => (recording === null ? null : 'this run is a recording');
+const isOwnRun = ({ recording }: PageState) => (recording === null ? null : t`this run is a recording`);
 const hasOneGroup = (state: PageState) => {
   const { setup } = state.scenario;
   return setup.job === null && groupIds(processesOf(setup)).length === 1
     ? isOwnRun(state)
-    : 'a trace has only one group of servers';
+    : t`a trace has only one group of servers`;
 };
 
 const FILES: readonly FileKind[] = [
   {
-    label: 'HTML',
-    about: 'This page with everything in it, for a place without a network',
+    label: later`HTML`,
+    about: later`This page with everything in it, for a place without a network`,
     ending: '.html',
     unavailable: isOwnRun,
     make: wholePage,
   },
   {
-    label: 'Mermaid',
-    about: 'A sequence diagram for notes',
+    label: later`Mermaid`,
+    about: later`A sequence diagram for notes`,
     ending: '.mmd',
     unavailable: isOwnRun,
     make: text('mermaid'),
   },
   {
-    label: 'ShiViz',
-    about: 'A log with vector clocks',
+    label: later`ShiViz`,
+    about: later`A log with vector clocks`,
     ending: '-shiviz.log',
     unavailable: isOwnRun,
     make: text('shiviz'),
   },
   {
-    label: 'Trace',
-    about: 'All events and states as NDJSON',
+    label: later`Trace [as format]`,
+    about: later`All events and states as NDJSON`,
     ending: '.ndjson',
     unavailable: hasOneGroup,
     make: text('trace'),
   },
 ];
 
-/** The whole page as one file, which opens as the link does (scripts/build/oneFile.ts). */
+/** The whole page as one file, which opens as the link does, in the reader's language (scripts/build/oneFile.ts). */
 async function wholePage(_: PageState, link: Link): Promise<Blob> {
   const answer = await fetch('./offline.html').catch(() => null);
   const page = answer?.ok ? await answer.text() : '';
   const empty = 'data-moment=""';
-  if (!page.includes(empty)) throw new Error('This file is only on the website, and it can’t be reached now.');
-  const moment = encodeLink(link).replaceAll('&', '&amp;');
+  if (!page.includes(empty)) throw new Error(t`This file is only on the website, and it can’t be reached now.`);
+  const language = currentLanguage() === 'en' ? '' : `&lang=${currentLanguage()}`;
+  const moment = (encodeLink(link) + language).replaceAll('&', '&amp;');
   return new Blob([page.replace(empty, () => `data-moment="${moment}"`)], { type: 'text/html' });
 }
 
@@ -88,8 +90,8 @@ export function SaveAs({
       <ul className="share-files">
         {FILES.map(({ label, about, ending, unavailable, make }) => (
           <SaveRow
-            key={label}
-            label={label}
+            key={t(label)}
+            label={t(label)}
             isBusy={isBusy}
             unavailable={unavailable?.(state) ?? null}
             onSave={() =>
@@ -99,7 +101,7 @@ export function SaveAs({
               )
             }
           >
-            {about}
+            {t(about)}
           </SaveRow>
         ))}
       </ul>

@@ -1,5 +1,6 @@
 // A row with a button that saves a file, and what the user is told while it's made.
 import { type ReactNode, useState } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { bytes } from '../../../wording/amounts.ts';
 import { saveFile } from '../../widgets/copy.ts';
 
@@ -17,11 +18,12 @@ export function useSaving(name: string): Saving {
   const [isBusy, setBusy] = useState(false);
   const save: Saving['save'] = async (make, endingOf) => {
     setBusy(true);
-    tell('One moment…');
+    tell(t`One moment…`);
     try {
       const file = await make();
-      saveFile(name + endingOf(file), file);
-      tell(`Saved as ${name}${endingOf(file)}, ${bytes(file.size)}`);
+      const fullName = name + endingOf(file);
+      saveFile(fullName, file);
+      tell(t`Saved as ${fullName}, ${bytes(file.size)}`);
     } catch (error) {
       tell(error instanceof Error ? error.message : String(error));
     }
@@ -45,7 +47,7 @@ export function SaveRow({ label, isBusy, unavailable = null, onSave, children }:
       <button type="button" className="button" disabled={isBusy || unavailable !== null} onClick={onSave}>
         {label}
       </button>
-      <span>{unavailable === null ? children : `Not available: ${unavailable}`}</span>
+      <span>{unavailable === null ? children : t`Not available: ${unavailable}`}</span>
     </li>
   );
 }

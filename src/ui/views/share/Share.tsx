@@ -1,10 +1,14 @@
 // This moment as a link, and the scenario behind it as text and as a file.
+
 import { Check, Copy, Download } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { textOf } from '../../../language/text.ts';
 import { encodeLink } from '../../../links/link.ts';
+import { withLanguage } from '../../../links/linkLanguage.ts';
 import { studentLink } from '../../../links/studentLink.ts';
 import { countStops } from '../../../model/director.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { currentLanguage, t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { fullAddress, linkOf } from '../../app/permalink.ts';
@@ -22,8 +26,8 @@ import './share.css';
 export default function Share() {
   const moment = useMoment();
   return (
-    <Dialog title="Share this moment" className="share" onClose={() => openDialog(null)}>
-      {moment ? <Shared state={moment} /> : <p className="muted">One moment…</p>}
+    <Dialog title={t`Share this moment`} className="share" onClose={() => openDialog(null)}>
+      {moment ? <Shared state={moment} /> : <p className="muted">{t`One moment…`}</p>}
     </Dialog>
   );
 }
@@ -39,7 +43,7 @@ function Shared({ state }: { readonly state: PageState }) {
   const name = fileName(scenario.title).replace('.raft', '');
   const [hasPictures, setHasPictures] = useState(false);
   const parts = contents({
-    title: scenario.title,
+    title: scenarioText(scenario.title),
     preset: link.preset,
     lines: lineCount(text),
     userCommands: scenario.userCommands.length,
@@ -50,25 +54,25 @@ function Shared({ state }: { readonly state: PageState }) {
   return (
     <>
       {isLesson && (
-        <div className="share-kinds" role="radiogroup" aria-label="What the link opens">
+        <div className="share-kinds" role="radiogroup" aria-label={t`What the link opens`}>
           {[true, false].map((one) => (
             <label key={`${one}`}>
               <input type="radio" name="kind" checked={one === isForStudents} onChange={() => setForStudents(one)} />
-              {one ? 'Link for students' : 'This moment'}
+              {one ? t`Link for students` : t`This moment`}
             </label>
           ))}
         </div>
       )}
       <p className="share-intro">
         {isForStudents
-          ? 'This link opens the lesson at its first stop. It shows neither the text nor the answers.'
-          : 'This link opens exactly what you see now: the same run at the same moment.'}
+          ? t`This link opens the lesson at its first stop. It shows neither the text nor the answers.`
+          : t`This link opens exactly what you see now: the same run at the same moment.`}
       </p>
       <CopyField
-        label={`Link, ${countText(address.length)} characters`}
+        label={t`Link, ${countText(address.length)} characters`}
         text={address}
         rows={3}
-        button="Copy link"
+        button={t`Copy link`}
         solid
       />
       <dl className="share-parts">
@@ -79,29 +83,29 @@ function Shared({ state }: { readonly state: PageState }) {
           </div>
         ))}
       </dl>
-      <p className="share-note">The link contains everything. Nothing is uploaded.</p>
+      <p className="share-note">{t`The link contains everything. Nothing is uploaded.`}</p>
       <details className="share-text" onToggle={({ currentTarget }) => setHasPictures(currentTarget.open)}>
-        <summary>Picture or video</summary>
+        <summary>{t`Picture or video`}</summary>
         {hasPictures && state.world && <Pictures state={state} world={state.world} name={name} />}
       </details>
       <details className="share-text">
-        <summary>Embed in a web page</summary>
+        <summary>{t`Embed in a web page`}</summary>
         <CopyField
-          label="HTML code. A frame needs at least 480 × 270 pixels"
+          label={t`HTML code. A frame needs at least 480 × 270 pixels`}
           text={frameCode(address)}
           rows={3}
-          button="Copy code"
+          button={t`Copy code`}
         />
       </details>
       <details className="share-text">
-        <summary>Save as a file</summary>
+        <summary>{t`Save as a file`}</summary>
         <SaveAs state={state} link={link} name={name} />
       </details>
       <details className="share-text">
-        <summary>Scenario text</summary>
-        <CopyField label="You can also run it on the command line" text={text} rows={8} button="Copy text" />
+        <summary>{t`Scenario text`}</summary>
+        <CopyField label={t`You can also run it on the command line`} text={text} rows={8} button={t`Copy text`} />
         <button type="button" className="button" onClick={() => saveFile(fileName(scenario.title), text)}>
-          <Download aria-hidden="true" /> Save as {fileName(scenario.title)}
+          <Download aria-hidden="true" /> {t`Save as ${fileName(scenario.title)}`}
         </button>
       </details>
     </>
@@ -168,13 +172,13 @@ function CopyField(props: {
       <div className="copy-line">
         <button type="button" className={solid ? 'button solid' : 'button'} onClick={() => void copy()}>
           {told === 'copied' ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
-          {told === 'copied' ? 'Copied' : button}
+          {told === 'copied' ? t`Copied` : button}
         </button>
         <span className="muted" role="status">
           {told === 'by hand' ? (
-            'Your browser blocked copying. The text is selected: press Ctrl+C or ⌘C.'
+            t`Your browser blocked copying. The text is selected: press Ctrl+C or ⌘C.`
           ) : told === 'copied' ? (
-            <span className="unseen">Copied</span>
+            <span className="unseen">{t`Copied`}</span>
           ) : (
             ''
           )}
@@ -197,22 +201,24 @@ export function contents(moment: {
   readonly fingerprint: string | null;
 }): readonly { readonly name: string; readonly text: string }[] {
   const { title, preset, lines, userCommands, at, step, fingerprint } = moment;
-  const scenario =
-    preset !== null ? `“${title || preset}”` : `${title ? `“${title}”, ` : ''}${count(lines, 'line')} of text`;
+  const size = t`${count(lines, 'line')} of text`;
+  const scenario = preset !== null ? `“${title || preset}”` : title ? t`“${title}”, ${size}` : size;
   return [
-    { name: 'Scenario', text: scenario },
-    { name: 'Your commands', text: userCommands === 0 ? 'none' : count(userCommands, 'command') },
-    { name: 'Moment', text: `${secondsText(at)} s, step ${countText(step)}` },
+    { name: t`Scenario`, text: scenario },
+    { name: t`Your commands`, text: userCommands === 0 ? t`none [as commands]` : count(userCommands, 'command') },
+    { name: t`Moment`, text: t`${secondsText(at)} s, step ${countText(step)}` },
     {
-      name: 'Fingerprint',
-      text: fingerprint === null ? 'unknown' : `${fingerprint}, to check that the reader sees the same run`,
+      name: t`Fingerprint`,
+      text: fingerprint === null ? t`unknown` : t`${fingerprint}, to check that the reader sees the same run`,
     },
   ];
 }
 
-/** The HTML that shows an address of this page in another page. */
+/** The HTML that shows an address of this page in another page, in the reader's language. */
 export function frameCode(address: string): string {
-  const source = address.replace('#', '?embed#').replaceAll('&', '&amp;').replaceAll('"', '%22');
+  const embedded = address.replace('#', '?embed#');
+  const named = currentLanguage() === 'en' ? embedded : withLanguage(embedded, currentLanguage());
+  const source = named.replaceAll('&', '&amp;').replaceAll('"', '%22');
   return `<iframe src="${source}" title="Raft Playground" width="800" height="580"></iframe>`;
 }
 
@@ -225,7 +231,7 @@ export function lineCount(text: string): number {
 export function fileName(title: string): string {
   const word = title
     .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/[^a-z0-9\p{Script=Han}]+/gu, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 60);
   return `${word || 'scenario'}.raft`;

@@ -2,9 +2,11 @@
 import { type CSSProperties, type Ref, Suspense } from 'react';
 import { countStops } from '../../../model/director.ts';
 import { serversOf, type World } from '../../../model/world.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
 import { secondsText } from '../../../wording/timeText.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { LogBoard, Stage } from '../../LazyViews.tsx';
 import { isBetweenStops, lessonState } from '../../lessons/lesson.ts';
 import { useScene } from '../../lessons/useScene.ts';
@@ -45,9 +47,10 @@ function Content({ last }: Pick<Props, 'last'>) {
   const servers = serversOf(last);
   const rows = servers.filter(({ group }) => group === servers.at(-1)?.group).length;
   const hasLogs = servers.some(({ raft: { log } }) => log.base + log.entries.size > 0);
+  const isLong = textWidth(sentence, 1, { weight: 650 }) > LARGE_LINES;
   return (
     <Suspense fallback={<div className="slide-loading" />}>
-      <p className={sentence.length > LARGE_LETTERS ? 'slide-sentence long' : 'slide-sentence'}>{sentence}</p>
+      <p className={isLong ? 'slide-sentence long' : 'slide-sentence'}>{sentence}</p>
       <Stage hides={scene.hides.filter((what) => what !== 'messages' || world === last)} />
       {hasLogs && (
         <div className="slide-logs" style={{ '--rows': rows } as CSSProperties}>
@@ -55,22 +58,22 @@ function Content({ last }: Pick<Props, 'last'>) {
         </div>
       )}
       <p className="slide-foot">
-        <span>{title}</span>
+        <span>{scenarioText(title)}</span>
         <span className="number">{time} s</span>
       </p>
     </Suspense>
   );
 }
 
-/** So many letters fit into two large lines. */
-const LARGE_LETTERS = 140;
+/** What fits into two large lines, in em. */
+const LARGE_LINES = 70;
 
 /** The text of the lesson or scenario for as long as it's true, otherwise what the page makes of the situation. */
 function sentenceOf({ world, scenario, shownAt }: PageState): string {
   if (world === null) return '';
   const state = lessonState(world, countStops(scenario.script));
   const { phase, stop } = state;
-  if (phase === 'ask' && stop) return stop.action.text;
+  if (phase === 'ask' && stop) return scenarioText(stop.action.text);
   const isOfScript = phase !== 'answered' && !isBetweenStops(state, world);
   return (isOfScript ? scriptCaption(world) : null) ?? situation(world, Math.floor(shownAt)).title;
 }

@@ -93,16 +93,19 @@ function boxOf(style: CSSStyleDeclaration, box: DOMRect): string {
   return rings.join('') + ground + (border > 0 ? rect(border / 2, edge) : '');
 }
 
+/** What a browser never breaks: a character of Chinese, Japanese or Korean, or else a word up to a space or a hyphen. */
+const UNBROKEN = /[\u2e80-\uffef] ?|[^ \n\u2e80-\uffef-]*-+ ?|[^ \n\u2e80-\uffef-]+ ?/gu;
+
 /** SVG doesn't wrap text, so each line is put where the browser has put it. */
 function lines(text: Text, style: CSSStyleDeclaration, locate: Locate): string {
   const range = new Range();
   const found: { readonly box: DOMRect; words: string }[] = [];
-  for (const { 0: word, index } of text.data.matchAll(/[^ \n-]*-+ ?|[^ \n-]+ ?/g)) {
+  for (const { 0: word, index } of text.data.matchAll(UNBROKEN)) {
     range.setStart(text, index);
     range.setEnd(text, index + word.trimEnd().length);
     const box = locate(range.getBoundingClientRect());
     const last = found.at(-1);
-    if (last && Math.abs(last.box.y - box.y) < 1) last.words += word;
+    if (last && Math.abs(last.box.y - box.y) < box.height / 2) last.words += word;
     else found.push({ box, words: word });
   }
   const look = TYPE.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');

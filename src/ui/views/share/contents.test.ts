@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { contents, fileName, lineCount } from './Share.tsx';
+import { ENGLISH } from '../../../translations/catalogue.ts';
+import { withTranslation } from '../../../translations/translate.ts';
+import { contents, fileName, frameCode, lineCount } from './Share.tsx';
 
 const moment = {
   title: 'Split vote',
@@ -27,8 +29,16 @@ describe('what is shared', () => {
   });
   it('becomes a file named after its title', () => {
     expect(fileName('Put the leader in a minority!')).toBe('put-the-leader-in-a-minority.raft');
+    expect(fileName('选票瓜分！')).toBe('选票瓜分.raft');
     expect(fileName('…')).toBe('scenario.raft');
     expect(fileName('a'.repeat(100))).toHaveLength(65);
+  });
+  it('is embedded in the reader’s language', () => {
+    const code = () => frameCode('https://example.org/#v=1&p=terms');
+    expect(code()).toContain('/?embed#v=1&amp;p=terms"');
+    expect(withTranslation({ ...ENGLISH, language: 'zh-Hans' }, code)).toContain(
+      '/?embed&amp;lang=zh-Hans#v=1&amp;p=terms"',
+    );
   });
   it('counts the lines that say something', () => expect(lineCount('raft 1\n\nheal\n')).toBe(2));
 });

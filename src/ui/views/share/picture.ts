@@ -1,4 +1,5 @@
 // A slide as a picture that looks the same without the page: its styles and typefaces become a part of it.
+import { currentLanguage } from '../../../translations/translate.ts';
 import { asSvg } from './asSvg.ts';
 
 /** In pixels of a clip, and in units of the page. */
@@ -8,7 +9,7 @@ export const SLIDE = { width: 1280, height: 720 } as const;
 export async function slideSvg(slide: HTMLElement): Promise<string> {
   while (slide.querySelector('.slide-loading')) await new Promise(requestAnimationFrame);
   const size = `width="${SLIDE.width}" height="${SLIDE.height}" viewBox="0 0 ${slide.offsetWidth} ${slide.offsetHeight}"`;
-  return `<svg xmlns="http://www.w3.org/2000/svg" ${size}><style>${await typefaces()}</style>${asSvg(slide)}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${size} xml:lang="${currentLanguage()}"><style>${await typefaces()}</style>${asSvg(slide)}</svg>`;
 }
 
 /** A PNG file with twice as many pixels in each direction. */

@@ -1,12 +1,12 @@
 // Makes a clip: a run of its own goes through the frames' instants, and the slide is painted at each.
 import { flushSync } from 'react-dom';
+import { later, t } from '../../../translations/translate.ts';
 import { createSideRun, type SideRun } from '../../sideRuns/sideRun.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import type { PageState, PageStore } from '../../store/store.ts';
 import { paintSlide, SLIDE } from './picture.ts';
 
-export const NO_VIDEO =
-  'this browser can’t encode video here. Use a current Chrome, Edge, Firefox or Safari, over https';
+export const NO_VIDEO = later`this browser can’t encode video here. Use a current Chrome, Edge, Firefox or Safari, over https`;
 
 /** WebCodecs is missing in old browsers, and in pages that are served over plain http. */
 export const hasVideoEncoder = (): boolean => typeof VideoEncoder !== 'undefined';
@@ -44,7 +44,7 @@ export async function recordClip(
     if (frame > moving) return;
     const shownAt = instants[frame] ?? state.shownAt;
     if (frame < moving) await runTo(shownAt, () => slide.isConnected);
-    if (problem !== null || !slide.isConnected) throw new Error(problem ?? 'The clip wasn’t saved.');
+    if (problem !== null || !slide.isConnected) throw new Error(problem ?? t`The clip wasn’t saved.`);
     show(frame < moving ? { ...ofRun.getState(), speed: state.speed } : state);
     await paintSlide(slide, canvas);
     onProgress(frame / moving);
@@ -52,7 +52,7 @@ export async function recordClip(
   try {
     await load(withUserCommands(state));
     const video = await encodeVideo(canvas, instants.length, paint);
-    if (video === null) throw new Error(`No clip was saved: ${NO_VIDEO}.`);
+    if (video === null) throw new Error(t`No clip was saved: ${t(NO_VIDEO)}.`);
     return video;
   } finally {
     show(state);

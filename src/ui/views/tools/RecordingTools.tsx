@@ -1,12 +1,18 @@
 // The tools of a recording. Its past can't be changed, but our own servers can go on from the moment shown.
+
 import { ArrowRight, RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { missingState } from '../../../model/recording.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { listed } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { showStart } from '../../app/openRecording.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectContinuedFrom, selectHasImpliedLogs, selectMissing } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { richWith } from '../../widgets/Rich.tsx';
+
+const PART_NAMES = { terms: later`terms`, votes: later`votes [as saved state]`, logs: later`logs` } as const;
 
 export function ContinueRecording() {
   const missing = missingState(usePage(selectMissing));
@@ -17,26 +23,24 @@ export function ContinueRecording() {
   if (isImplied) {
     return (
       <div className="tools">
-        <p>This file doesn’t have the servers’ own logs. Those shown are what each server has sent or confirmed.</p>
+        <p>{t`This file doesn’t have the servers’ own logs. Those shown are what each server has sent or confirmed.`}</p>
       </div>
     );
   }
   return (
-    <div className="tools" role="toolbar" aria-label="Tools">
+    <div className="tools" role="toolbar" aria-label={t`Tools`}>
       {missing.length > 0 ? (
         <>
-          <p>
-            The servers’ {listed(missing)} can’t be read from this file. Record them, and more rules can be checked.
-          </p>
+          <p>{t`The servers’ ${listed(missing.map((part) => t(PART_NAMES[part])))} can’t be read from this file. Record them, and more rules can be checked.`}</p>
           <button type="button" className="button" onClick={() => showStart(true)}>
-            See inside your servers <ArrowRight aria-hidden />
+            {t`See inside your servers`} <ArrowRight aria-hidden />
           </button>
         </>
       ) : (
         <>
-          <p>What would correct servers do with these terms, votes and logs?</p>
+          <p>{t`What would correct servers do with these terms, votes and logs?`}</p>
           <button type="button" className="button" onClick={() => void session.continueFromHere()}>
-            Continue with correct Raft <ArrowRight aria-hidden />
+            {t`Continue with correct Raft`} <ArrowRight aria-hidden />
           </button>
         </>
       )}
@@ -44,26 +48,27 @@ export function ContinueRecording() {
   );
 }
 
+/** Left out where the row is narrow. */
+const aside = (words: ReactNode) => <span className="tools-aside">{words}</span>;
+
 export function BackToRecording() {
   const from = usePage(selectContinuedFrom);
   return (
     <>
       <p
         className="tools-aside"
-        title="They began with no messages on their way. Candidates started again as followers."
+        title={t`They began with no messages on their way. Candidates started again as followers.`}
       >
-        This page’s own servers took over at {secondsText(from?.at ?? 0)} s.
+        {t`This page’s own servers took over at ${secondsText(from?.at ?? 0)} s.`}
       </p>
       <button
         type="button"
         className="button tool"
-        aria-label="Back to the recording"
+        aria-label={t`Back to the recording`}
         onClick={() => void session.backToRecording()}
       >
         <RotateCcw aria-hidden />
-        <span>
-          Back<span className="tools-aside"> to the recording</span>
-        </span>
+        <span>{richWith({ aside })`Back<aside> to the recording</aside>`}</span>
       </button>
     </>
   );

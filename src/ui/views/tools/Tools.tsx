@@ -1,6 +1,7 @@
 // The row of tools above the cluster. They look the same at every moment: one that can't be used now says why when it's pressed.
 import { Bug, HeartPulse, PencilLine, Scissors, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { tellRefusal } from '../../actions/ActionButton.tsx';
 import { runAction } from '../../actions/action.ts';
 import { ADD_BUG } from '../../actions/pageActions.ts';
@@ -16,29 +17,37 @@ export default function Tools() {
   const isContinued = usePage(selectContinuedFrom) !== null;
   if (usePage(selectIsRecording)) return <ContinueRecording />;
   const isJob = setup.job !== null;
-  const usual = isJob ? 'a busy worker' : setup.shards > 0 ? 'the leader of a group' : 'the leader';
+  const usual = isJob ? t`a busy worker` : setup.shards > 0 ? t`the leader of a group` : t`the leader`;
   return (
-    <div className="tools" role="toolbar" aria-label="Tools">
+    <div className="tools" role="toolbar" aria-label={t`Tools`}>
       {isContinued && <BackToRecording />}
       {setup.clerks > 0 && (
-        <ToolButton label="Write" about="A client sets x to a new value" run={() => apply(write)}>
+        <ToolButton label={t`Write [as tool]`} about={t`A client sets x to a new value`} run={() => apply(write)}>
           <PencilLine aria-hidden />
         </ToolButton>
       )}
-      <ToolButton label="Crash" about={`Crash ${usual}, or what you have picked`} run={() => apply(crash)}>
+      <ToolButton label={t`Crash`} about={t`Crash ${usual}, or what you have picked`} run={() => apply(crash)}>
         <Zap aria-hidden />
       </ToolButton>
       <ToolButton
-        label="Split"
-        about={`Split the network: cut ${usual}, or what you have picked, off from the ${isJob ? 'others' : 'majority'}`}
+        label={t`Split [as tool]`}
+        about={
+          isJob
+            ? t`Split the network: cut ${usual}, or what you have picked, off from the others`
+            : t`Split the network: cut ${usual}, or what you have picked, off from the majority`
+        }
         run={() => apply(split)}
       >
         <Scissors aria-hidden />
       </ToolButton>
-      <ToolButton label="Heal" about="Repair the network, and restart what has crashed" run={() => apply(heal)}>
+      <ToolButton
+        label={t`Heal [as tool]`}
+        about={t`Repair the network, and restart what has crashed`}
+        run={() => apply(heal)}
+      >
         <HeartPulse aria-hidden />
       </ToolButton>
-      <ToolButton label="Add a bug" about="Replace a rule by a well-known mistake" run={() => runAction(ADD_BUG)}>
+      <ToolButton label={t`Add a bug`} about={t`Replace a rule by a well-known mistake`} run={() => runAction(ADD_BUG)}>
         <Bug aria-hidden />
       </ToolButton>
     </div>
@@ -65,7 +74,7 @@ function ToolButton(props: {
 async function apply(tool: Tool): Promise<string | null> {
   await session.settled(); // a second click sees what the first has done
   const state = pageStore.getState();
-  if (state.world === null) return 'the engine is still starting';
+  if (state.world === null) return t`the engine is still starting`;
   const plan = tool(state.world, selectSelectedNode(state));
   if ('unavailable' in plan) return plan.unavailable;
   for (const command of plan.commands) session.performAndPlay(command);

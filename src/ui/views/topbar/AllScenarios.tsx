@@ -1,11 +1,21 @@
 // All scenarios, by chapter, with a search.
+import { CHAPTER_HEADINGS } from '../../../content/presets/preset.ts';
 import { PRESETS } from '../../../content/presets/presets.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { t } from '../../../translations/translate.ts';
 import { loadPreset } from '../../app/loadPreset.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
+import { type SearchItem, searchItems } from '../../widgets/searchList/matching.ts';
 import { SearchList } from '../../widgets/searchList/SearchList.tsx';
 
-const ITEMS = PRESETS.map(({ id, chapter, title, summary }) => ({ id, group: chapter, title, about: summary }));
+const presetItems = (): SearchItem[] =>
+  PRESETS.map(({ id, chapter, title, summary }) => ({
+    id,
+    group: t(CHAPTER_HEADINGS[chapter]),
+    title: scenarioText(title),
+    about: t(summary),
+  }));
 
 export default function AllScenarios() {
   const open = (id: string) => {
@@ -13,8 +23,13 @@ export default function AllScenarios() {
     void loadPreset(id);
   };
   return (
-    <Dialog title="Scenarios" className="search-dialog" onClose={() => openDialog(null)}>
-      <SearchList label="Search scenarios" items={ITEMS} nothing="No scenario matches your search." onPick={open} />
+    <Dialog title={t`Scenarios`} className="search-dialog" onClose={() => openDialog(null)}>
+      <SearchList
+        label={t`Search scenarios`}
+        items={searchItems(presetItems)}
+        nothing={t`No scenario matches your search.`}
+        onPick={open}
+      />
     </Dialog>
   );
 }

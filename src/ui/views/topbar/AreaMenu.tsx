@@ -1,6 +1,7 @@
 // The areas on a phone, whose bar has no room for all their names.
 import { MenuButton, MenuItemRadio, MenuProvider } from '@ariakit/react';
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { openArea } from '../../app/areas.ts';
 import { AREAS } from '../../store/areas.ts';
 import { selectArea } from '../../store/selectors.ts';
@@ -13,7 +14,7 @@ export default function AreaMenu(props: { readonly className: string; readonly c
   return (
     <MenuProvider defaultOpen values={{ area }}>
       <MenuButton {...props} />
-      <ButtonMenu className="area-menu" aria-label="Areas">
+      <ButtonMenu className="area-menu" aria-label={t`Areas`}>
         {AREAS.map(({ id, label, about }) => (
           <MenuItemRadio
             key={id}
@@ -23,8 +24,8 @@ export default function AreaMenu(props: { readonly className: string; readonly c
             hideOnClick
             onClick={() => void openArea(id)}
           >
-            <h3>{label}</h3>
-            <p>{about}</p>
+            <h3>{t(label)}</h3>
+            <p>{t(about)}</p>
           </MenuItemRadio>
         ))}
       </ButtonMenu>

@@ -1,6 +1,7 @@
 // The menu at the end of the top bar: what concerns the page as a whole.
 import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/react';
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { type Action, runAction } from '../../actions/action.ts';
 import { keyText } from '../../actions/keyText.ts';
 import {
@@ -30,8 +31,8 @@ export default function PageMenu(props: { readonly className: string; readonly c
   const hasPanels = area === 'play' || (area === 'debug' && !isAtDebugStart);
   return (
     <MenuProvider defaultOpen>
-      <MenuButton {...props} aria-label="Menu" />
-      <ButtonMenu className="page-menu" aria-label="Menu">
+      <MenuButton {...props} aria-label={t`Menu`} />
+      <ButtonMenu className="page-menu" aria-label={t`Menu`}>
         {(phone || hasPanels) && (
           <>
             <Item action={UNDO} />
@@ -48,7 +49,7 @@ export default function PageMenu(props: { readonly className: string; readonly c
         {area === 'play' && <Item action={SETTINGS} />}
         <Item action={WRITE_LESSON} />
         <Item action={SAVED_WORK} />
-        <Item action={THEME} label={dark ? 'Light colours' : 'Dark colours'} />
+        <Item action={THEME} label={dark ? t`Light colours` : t`Dark colours`} />
         <Item action={HELP} />
       </ButtonMenu>
     </MenuProvider>
@@ -60,12 +61,12 @@ function Figure2Item() {
   const isOpen = usePage(selectTab) === 'figure2';
   return (
     <MenuItem className="menu-item" onClick={() => openTab(isOpen ? 'logs' : 'figure2')}>
-      {isOpen ? 'Hide Figure 2' : 'Show Figure 2'}
+      {isOpen ? t`Hide Figure 2` : t`Show Figure 2`}
     </MenuItem>
   );
 }
 
-function Item({ action, label = action.label }: { readonly action: Action; readonly label?: string }) {
+function Item({ action, label = t(action.label) }: { readonly action: Action; readonly label?: string }) {
   const isEnabled = usePage((state) => action.unavailable?.(state) ?? null) === null;
   const [key] = action.keys ?? [];
   return (

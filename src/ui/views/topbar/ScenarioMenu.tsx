@@ -3,6 +3,8 @@ import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from
 import { Search } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { PRESETS } from '../../../content/presets/presets.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { t } from '../../../translations/translate.ts';
 import { loadPreset } from '../../app/loadPreset.ts';
 import { openHome } from '../../app/openHome.ts';
 import { selectIsPresenting, selectPreset } from '../../store/selectors.ts';
@@ -32,7 +34,7 @@ export default function ScenarioMenu(props: { readonly className: string; readon
       <MenuButton {...props} />
       <ButtonMenu
         className="scenario-menu more-below"
-        aria-label="Scenarios"
+        aria-label={t`Scenarios`}
         {...(FEATURED.some(({ id }) => id === preset) && { initialFocus: open })}
       >
         {FEATURED.map(({ id, title, summary }) => (
@@ -42,32 +44,27 @@ export default function ScenarioMenu(props: { readonly className: string; readon
             className="menu-item"
             name="preset"
             value={id}
-            title={summary}
+            title={t(summary)}
             hideOnClick
             onClick={() => void loadPreset(id)}
           >
-            {title}
+            {scenarioText(title)}
           </MenuItemRadio>
         ))}
         <MenuItem className="menu-item" onClick={() => openDialog('scenarios')}>
-          Search all {PRESETS.length} scenarios…
+          {t`Search all ${PRESETS.length} scenarios…`}
           <Search aria-hidden />
         </MenuItem>
         {isPresenting ? null : (
           <>
             <MenuSeparator className="menu-line" />
-            <MenuItem className="menu-item" onClick={() => void openHome('play')}>
-              Start a quiet cluster
-            </MenuItem>
-            <MenuItem className="menu-item" onClick={() => openDialog('settings')}>
-              Set up a cluster…
-            </MenuItem>
-            <MenuItem className="menu-item" onClick={() => openDialog('job')}>
-              Start a MapReduce job…
-            </MenuItem>
-            <MenuItem className="menu-item" onClick={() => openTab('scenario')}>
-              Write or open a scenario…
-            </MenuItem>
+            <MenuItem className="menu-item" onClick={() => void openHome('play')}>{t`Start a quiet cluster`}</MenuItem>
+            <MenuItem className="menu-item" onClick={() => openDialog('settings')}>{t`Set up a cluster…`}</MenuItem>
+            <MenuItem className="menu-item" onClick={() => openDialog('job')}>{t`Start a MapReduce job…`}</MenuItem>
+            <MenuItem
+              className="menu-item"
+              onClick={() => openTab('scenario')}
+            >{t`Write or open a scenario…`}</MenuItem>
           </>
         )}
       </ButtonMenu>

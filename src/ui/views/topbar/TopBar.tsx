@@ -1,6 +1,8 @@
 // The top of the page: the areas, and what concerns the page as a whole.
 import { ChevronDown, Ellipsis, Languages, Share2, Undo2 } from 'lucide-react';
 import { lazy } from 'react';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { SHARE } from '../../actions/pageActions.ts';
 import { UNDO } from '../../actions/timeActions.ts';
@@ -30,22 +32,22 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
     <header className="topbar">
       <div className="brand">
         <Mark />
-        <h1>Raft Playground</h1>
+        <h1>{verbatim`Raft Playground`}</h1>
       </div>
       {phone ? (
         <AreaButton area={area} />
       ) : (
-        <nav className="areas" aria-label="Areas">
+        <nav className="areas" aria-label={t`Areas`}>
           {AREAS.map(({ id, label, about }) => (
             <button
               key={id}
               type="button"
               className="area"
-              title={about}
+              title={t(about)}
               aria-current={id === area ? 'page' : undefined}
               onClick={() => void openArea(id)}
             >
-              {label}
+              {t(label)}
             </button>
           ))}
         </nav>
@@ -61,22 +63,22 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
           menu={LanguageMenu}
           load={loadLanguages}
           className="button bare icon language-button"
-          label="Language"
+          label={t`Language`}
           look={<Languages aria-hidden />}
         />
         <ActionButton
           action={SHARE}
           className={phone ? 'button icon' : 'button topbar-share'}
-          label="Share this moment"
+          label={t`Share this moment`}
         >
           <Share2 aria-hidden />
-          {phone ? null : <span>Share</span>}
+          {phone ? null : <span>{t`Share`}</span>}
         </ActionButton>
         <LazyMenu
           menu={PageMenu}
           load={loadPageMenu}
           className="button bare icon"
-          label="Menu"
+          label={t`Menu`}
           look={<Ellipsis aria-hidden />}
         />
       </div>
@@ -86,10 +88,11 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
 
 /** The name of the open area, and the way to the others. */
 function AreaButton({ area }: { readonly area: AreaId }) {
+  const open = AREAS.find(({ id }) => id === area);
   const look = (
     <>
-      <span className="unseen">Area: </span>
-      {AREAS.find(({ id }) => id === area)?.label}
+      <span className="unseen">{t`Area:`} </span>
+      {open && t(open.label)}
       <ChevronDown aria-hidden />
     </>
   );
@@ -100,7 +103,7 @@ function AreaButton({ area }: { readonly area: AreaId }) {
 export function ScenarioButton() {
   const { title } = usePage(selectScenario);
   const isLoaded = usePage(selectIsLoaded);
-  const name = title !== '' ? title : isLoaded ? 'Untitled' : 'Scenario';
+  const name = title !== '' ? scenarioText(title) : isLoaded ? t`Untitled` : t`Scenario`;
   const look = (
     <>
       <span>{name}</span>

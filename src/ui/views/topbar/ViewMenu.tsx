@@ -1,6 +1,7 @@
 // The menu of the views that can stand below the cluster.
 import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
 import { type ReactNode, useRef } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { selectLarge } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useTabs } from '../../store/useTabs.ts';
@@ -16,7 +17,7 @@ export default function ViewMenu(props: { readonly className: string; readonly c
   return (
     <MenuProvider defaultOpen values={{ view: open?.id ?? '' }}>
       <MenuButton {...props} />
-      <ButtonMenu className="view-menu more-below" aria-label="Views" initialFocus={current}>
+      <ButtonMenu className="view-menu more-below" aria-label={t`Views`} initialFocus={current}>
         {tabs.map(({ id, label, about }) => (
           <MenuItemRadio
             key={id}
@@ -24,18 +25,18 @@ export default function ViewMenu(props: { readonly className: string; readonly c
             className="menu-item"
             name="view"
             value={id}
-            aria-label={label}
-            aria-description={about}
+            aria-label={t(label)}
+            aria-description={t(about)}
             hideOnClick
             onClick={() => openTab(id)}
           >
-            <span>{label}</span>
-            <span className="muted">{about}</span>
+            <span>{t(label)}</span>
+            <span className="muted">{t(about)}</span>
           </MenuItemRadio>
         ))}
         <MenuSeparator className="menu-line" />
         <MenuItem className="menu-item" onClick={() => enlarge(isLarge ? null : 'view')}>
-          {isLarge ? 'Show all panels' : 'Make the view large'}
+          {isLarge ? t`Show all panels` : t`Make the view large`}
         </MenuItem>
       </ButtonMenu>
     </MenuProvider>

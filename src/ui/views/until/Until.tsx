@@ -1,6 +1,7 @@
 // Until what the run is to go on: the dialog of breakpoints.
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { parseCondition, type ScenarioError } from '../../../language/parse.ts';
+import { t } from '../../../translations/translate.ts';
 import { runUntilText } from '../../session/breakpoint.ts';
 import { selectBreakpoint, selectScenario } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -36,22 +37,20 @@ export default function Until() {
   };
 
   return (
-    <Dialog title="Run until…" className="until" onClose={() => openDialog(null)}>
+    <Dialog title={t`Run until…`} className="until" onClose={() => openDialog(null)}>
       <form className="until-form" onSubmit={submit}>
         <ConditionField
           field={field}
           text={text}
           error={error}
-          about="Stops at the next step where this becomes true. If that doesn’t happen within 60 s, you stay here."
+          about={t`Stops at the next step where this becomes true. If that doesn’t happen within 60 s, you stay here.`}
           examples={examples}
           onChange={(typed) => {
             setText(typed);
             setError(null);
           }}
         >
-          <button type="submit" className="button solid">
-            Run
-          </button>
+          <button type="submit" className="button solid">{t`Run [as verb]`}</button>
         </ConditionField>
       </form>
       <ConditionExamples examples={examples} onPick={run} />

@@ -4,10 +4,12 @@ import { Download, Upload } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { OWN_RULE_IDS } from '../../../model/ownRule.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { loadStore, loadWorkFile, restoreCopy, ruleOfCopy, saveWorkToFile } from '../../app/savedWork.ts';
-import { UNSAVED } from '../../app/unsavedWork.ts';
+import { unsavedText } from '../../app/unsavedWork.ts';
 import { LESSON_DRAFT } from '../../store/lessonDraft.ts';
 import { type Copy, deleteCopy } from '../../store/saved.ts';
 import { isUnsaved, SLOTS, watchSlot } from '../../store/storage.ts';
@@ -19,8 +21,8 @@ import './work.css';
 const WORK_SLOTS = [SLOTS.lessons, SLOTS.exercises, SLOTS.draft, SLOTS.lessonDraft, SLOTS.copies];
 
 const DRAFTS = new Map([
-  ['draft', 'A draft of a scenario'],
-  [LESSON_DRAFT, 'A draft of a lesson'],
+  ['draft', later`A draft of a scenario`],
+  [LESSON_DRAFT, later`A draft of a lesson`],
 ]);
 
 function useSavedWork() {
@@ -41,22 +43,20 @@ function close(): void {
 export default function SavedWork() {
   const { progress, exercises, draft, lessonDraft, copies } = useSavedWork();
   const loaded = useStore(loadStore);
+  const unsaved = unsavedText();
   const written = OWN_RULE_IDS.filter((rule) => exercises.code[rule]?.trim()).length;
   return (
-    <Dialog title="Save or load your work" className="saved-work" onClose={close} foot={<Buttons />}>
-      <p>
-        Your work is kept only in this browser. To go on in another one, save it to a file and load the file there.
-        Loading adds to your work, and replaces nothing.
-      </p>
-      <ul className="saved-work-parts" aria-label="Your work">
+    <Dialog title={t`Save or load your work`} className="saved-work" onClose={close} foot={<Buttons />}>
+      <p>{t`Your work is kept only in this browser. To go on in another one, save it to a file and load the file there. Loading adds to your work, and replaces nothing.`}</p>
+      <ul className="saved-work-parts" aria-label={t`Your work`}>
         <li>{count(progress.finished.length, 'finished lesson')}</li>
-        <li>Code for {count(written, 'exercise')}</li>
-        {draft !== null && <li>A draft of a scenario</li>}
-        {lessonDraft !== null && <li>A draft of a lesson</li>}
+        <li>{t`Code for ${count(written, 'exercise')}`}</li>
+        {draft !== null && <li>{t`A draft of a scenario`}</li>}
+        {lessonDraft !== null && <li>{t`A draft of a lesson`}</li>}
       </ul>
       {WORK_SLOTS.some(isUnsaved) && (
         <p className="saved-work-note" data-problem>
-          {UNSAVED.title}. {UNSAVED.detail}
+          {sentences(t`${unsaved.title}.`, unsaved.detail)}
         </p>
       )}
       <div role="status">
@@ -67,8 +67,8 @@ export default function SavedWork() {
         )}
       </div>
       {copies.length > 0 && (
-        <section aria-label="Other versions">
-          <h3 className="heading">Other versions</h3>
+        <section aria-label={t`Other versions`}>
+          <h3 className="heading">{t`Other versions`}</h3>
           {copies.map((copy) => (
             <OtherVersion key={`${copy.of}\n${copy.text}`} copy={copy} />
           ))}
@@ -94,10 +94,10 @@ function Buttons() {
         }}
       />
       <button type="button" className="button" onClick={() => field.current?.click()}>
-        <Upload aria-hidden /> Load a file…
+        <Upload aria-hidden /> {t`Load a file…`}
       </button>
       <button type="button" className="button solid" onClick={saveWorkToFile}>
-        <Download aria-hidden /> Save to a file
+        <Download aria-hidden /> {t`Save to a file`}
       </button>
     </>
   );
@@ -108,17 +108,17 @@ function OtherVersion({ copy }: { readonly copy: Copy }) {
   const title = rule ? OWN_RULE_TITLES[rule] : (DRAFTS.get(copy.of) ?? null);
   return (
     <details>
-      <summary>{title ?? `Something that this page can’t read (${copy.of})`}</summary>
+      <summary>{title ? t(title) : t`Something that this page can’t read (${copy.of})`}</summary>
       <pre className="code">{copy.text}</pre>
       <div className="saved-work-choice">
         {title !== null && (
-          <button type="button" className="button small" onClick={() => restoreCopy(copy)}>
-            Swap with the one in use
-          </button>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => restoreCopy(copy)}
+          >{t`Swap with the one in use`}</button>
         )}
-        <button type="button" className="button small" onClick={() => deleteCopy(copy)}>
-          Delete
-        </button>
+        <button type="button" className="button small" onClick={() => deleteCopy(copy)}>{t`Delete`}</button>
       </div>
     </details>
   );

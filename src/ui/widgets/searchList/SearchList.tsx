@@ -1,5 +1,7 @@
 // A long list with a search field above it. The arrow keys go from the field through the lines, and Enter picks the first.
+
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { isComposing } from '../isComposing.ts';
 import { holds } from '../useMedia.ts';
 import { matching, type SearchItem } from './matching.ts';
 import './searchList.css';
@@ -64,9 +66,10 @@ export function SearchList<Id extends string>(props: {
 }
 
 function walk(press: KeyboardEvent<HTMLElement>): void {
+  if (isComposing(press.nativeEvent)) return;
   const stops = [...press.currentTarget.querySelectorAll<HTMLElement>('[type=search], .line-button')];
   const here = stops.indexOf(press.target as HTMLElement);
-  const isPick = press.key === 'Enter' && here === 0 && !press.nativeEvent.isComposing;
+  const isPick = press.key === 'Enter' && here === 0;
   const by = press.key === 'ArrowDown' || isPick ? 1 : press.key === 'ArrowUp' ? -1 : 0;
   if (here < 0 || by === 0) return;
   press.preventDefault();

@@ -1,27 +1,21 @@
 import { expect, it } from 'vitest';
-import { matching } from './matching.ts';
+import { entriesOf } from '../../../translations/catalogue.ts';
+import { t, withTranslation } from '../../../translations/translate.ts';
+import { matching, searchItems } from './matching.ts';
 
-const ITEMS = [
-  { id: 'a', group: 'Log', title: 'Cuts its log', about: 'After a vote, it can’t go on.' },
-  { id: 'vote-twice', group: 'Elections', title: 'Says yes again', about: '', keywords: 'etcd' },
-  { id: 'c', group: 'Log', title: 'Keeps entries', about: '' },
-];
-const found = (typed: string) =>
-  [...matching(ITEMS, typed)].map(([group, items]) => [group, ...items.map(({ id }) => id)]);
+const texts = entriesOf([{ a: { 'A stale read': '读到过期的数据', 'The leader crashes': 'Leader 崩溃了' } }]);
+const items = withTranslation({ language: 'zh-Hans', texts, scenarios: new Map() }, () =>
+  searchItems(() => [
+    { id: 'a', group: '', title: t`A stale read`, about: '' },
+    { id: 'b', group: '', title: t`The leader crashes`, about: '' },
+  ]),
+);
 
-it('shows everything by group before anything is typed', () => {
-  expect(found(' ')).toEqual([
-    ['Log', 'a', 'c'],
-    ['Elections', 'vote-twice'],
-  ]);
-});
-
-it('finds names before descriptions, and needs every word', () => {
-  expect(found('VOTE')).toEqual([
-    ['Elections', 'vote-twice'],
-    ['Log', 'a'],
-  ]);
-  expect(found('etcd vote')).toEqual([['Elections', 'vote-twice']]);
-  expect(found("can't")).toEqual([['Log', 'a']]);
-  expect(found('vote (')).toEqual([]);
+it.each([
+  ['过期数据', 'a'],
+  ['leader崩溃', 'b'],
+  ['ｌｅａｄｅｒ', 'b'],
+  ['stale read', 'a'],
+])('finds a Chinese title by %s', (typed, id) => {
+  expect([...matching(items, typed).values()].flat()).toMatchObject([{ id }]);
 });
