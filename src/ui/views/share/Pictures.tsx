@@ -1,5 +1,5 @@
 // The moment as a picture, and the time before it as a clip, below a preview of both.
-import { useRef, useState } from 'react';
+import { useId, useRef, useState } from 'react';
 import type { World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { createPageStore, type PageState } from '../../store/store.ts';
@@ -51,8 +51,10 @@ export function Pictures({
     : state.shownAt < 1
       ? t`no time has passed yet. Let the run play first`
       : null;
+  const lengthId = useId();
   const lengthField = (
     <input
+      id={lengthId}
       className="field"
       type="number"
       min={1}
@@ -68,7 +70,9 @@ export function Pictures({
         <SaveRow label="PNG" isBusy={isBusy} onSave={saveSlide(slidePng)}>{t`This picture, for slides`}</SaveRow>
         <SaveRow label="SVG" isBusy={isBusy} onSave={saveSlide(svg)}>{t`For print, at any size`}</SaveRow>
         <SaveRow label={t`Video`} isBusy={isBusy} unavailable={noClip} onSave={saveSlide(clip)}>
-          <label>{rich`The last ${lengthField} ms, as a clip of ${Math.round(frames.length / FRAME_RATE)} s`}</label>
+          <label
+            htmlFor={lengthId}
+          >{rich`The last ${lengthField} ms, as a clip of ${Math.round(frames.length / FRAME_RATE)} s`}</label>
         </SaveRow>
       </ul>
       <p className="muted" role="status">
