@@ -1,5 +1,6 @@
 // Amounts as the page writes them: spans in the unit that reads best, sizes in bytes, chances.
 import { NEVER, type Tick } from '../model/ids.ts';
+import { t } from '../translations/translate.ts';
 import { countText } from './richText.ts';
 
 export { count } from './richText.ts';
@@ -12,9 +13,9 @@ export function span(ms: number): string {
 
 /** How long until an instant: `in 4 ms`, `now`, or `never`. */
 export function until(tick: Tick, now: number): string {
-  if (tick >= NEVER) return 'never';
+  if (tick >= NEVER) return t`never`;
   const left = tick - Math.floor(now);
-  return left <= 0 ? 'now' : `in ${span(left)}`;
+  return left <= 0 ? t`now [as countdown]` : t`in ${span(left)} [as countdown]`;
 }
 
 /** A size: `212 B`, `1 048 B`. Canonical bytes are never rounded, for they are compared with thresholds. */
@@ -41,5 +42,5 @@ export function unitsKept(text: string): string {
 
 /** A range of ms: `10 to 30 ms`, or `50 ms` when both ends are the same. */
 export function range([low, high]: readonly [Tick, Tick]): string {
-  return low === high ? `${low} ms` : `${low} to ${high} ms`;
+  return low === high ? `${low} ms` : t`${low} to ${high} ms`;
 }

@@ -1,7 +1,8 @@
 // Messages, timers and disks in sentences.
 import type { EventOf } from '../model/event.ts';
 import { type Envelope, messageId } from '../model/message.ts';
-import { RETRIED } from './clerks.ts';
+import { t } from '../translations/translate.ts';
+import { retriedText } from './clerks.ts';
 import { messageText } from './message.ts';
 import { paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
@@ -39,7 +40,7 @@ export function busSentence(event: BusEvent): Sentence {
       return report(write`Delayed ${named(event.envelope)}. It’s due **${event.by} ms** later.`);
     case 'CallFailed':
       return report(
-        paragraph(callFailed(event), causeOf(event), `The message was ${messageText(event.message).detail}.`),
+        paragraph(callFailed(event), causeOf(event), t`The message was ${messageText(event.message).detail}.`),
       );
     case 'TimerFired':
       return timer(event);
@@ -108,7 +109,7 @@ function causeOf({ reason, server }: EventOf<'CallFailed'>): readonly TextSpan[]
 
 /** `term 3 and its log up to entry 6`. */
 export function persistedText(term: number, lastIndex: number): string {
-  return lastIndex === 0 ? `term ${term} and an empty log` : `term ${term} and its log up to entry ${lastIndex}`;
+  return lastIndex === 0 ? t`term ${term} and an empty log` : t`term ${term} and its log up to entry ${lastIndex}`;
 }
 
 function timer({ node, timer: kind, at, armedAt, after }: EventOf<'TimerFired'>): Sentence {
@@ -138,7 +139,7 @@ function timer({ node, timer: kind, at, armedAt, after }: EventOf<'TimerFired'>)
       if (after !== null && after !== 'disk') {
         const again =
           at === armedAt ? write`${{ node }} tries again.` : write`${{ node }} tries again after a pause of ${passed}.`;
-        return report(paragraph(again, RETRIED[after]));
+        return report(paragraph(again, retriedText(after)));
       }
       return report(write`${{ node }} has waited ${passed} for an answer and tries again.`);
     case 'mover':

@@ -1,27 +1,30 @@
 // Client requests in sentences (§8).
 import type { EventOf } from '../model/event.ts';
 import type { Pending } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
 import { opPhrase, outcomeText } from './op.ts';
-import { paragraph, report, type Sentence, write } from './richText.ts';
+import { paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 
 /** The events of clients and of the servers that they ask. */
 export type ClerkEvent = EventOf<'OperationCalled' | 'OperationRetried' | 'OperationReturned' | 'RequestRefused'>;
 
 /** Why a client sends a request again. */
-export const RETRIED = {
-  'no-answer': write`**No answer came in time**.`,
-  'call-failed': write`**The last call failed**.`,
-  'not-leader': write`**The last server isn’t the leader**.`,
-  'wrong-group': write`**The last group doesn’t serve this key**.`,
-  'no-owner': write`**No group owned its shard**.`,
-} as const;
+export function retriedText(reason: EventOf<'OperationRetried'>['reason']): readonly TextSpan[] {
+  return {
+    'no-answer': write`**No answer came in time**.`,
+    'call-failed': write`**The last call failed**.`,
+    'not-leader': write`**The last server isn’t the leader**.`,
+    'wrong-group': write`**The last group doesn’t serve this key**.`,
+    'no-owner': write`**No group owned its shard**.`,
+  }[reason];
+}
 
 /** Whom a client asks, or why it pauses before it asks again. */
 export function askingText({ server, backingOff }: Pending): string {
-  if (server === '') return 'waits'; // a recording needn't tell a client's messages
-  if (backingOff === null) return `asks ${server}`;
-  if (backingOff === 'not-leader') return `refused, next ${server}`;
-  return backingOff === 'no-owner' ? 'no owner' : `refused by ${server}`;
+  if (server === '') return t`waits [as client]`; // a recording needn't tell a client's messages
+  if (backingOff === null) return t`asks ${server}`;
+  if (backingOff === 'not-leader') return t`refused, next ${server}`;
+  return backingOff === 'no-owner' ? t`no owner` : t`refused by ${server}`;
 }
 
 export function clerkSentence(event: ClerkEvent): Sentence {
@@ -39,11 +42,11 @@ export function clerkSentence(event: ClerkEvent): Sentence {
       const again = asksOwner
         ? write`${{ node: clerk }} asks ${{ node: server }} who owns the key of request ${requestId} now (attempt ${attempts}).`
         : write`${{ node: clerk }} sends request ${requestId} again, to ${{ node: server }} (attempt ${attempts}).`;
-      return report(paragraph(again, RETRIED[reason]));
+      return report(paragraph(again, retriedText(reason)));
     }
     case 'OperationReturned': {
       const { clerk, op, calledAt, result, server } = event.operation;
-      const outcome = result ? outcomeText(op, result) : 'is answered';
+      const outcome = result ? outcomeText(op, result) : t`is answered`;
       const ms = event.at - calledAt;
       if (server === null && result?.lacks === 'outcome')
         return report(write`${{ node: clerk }} stops waiting after ${ms} ms: ${opPhrase(op)} **${outcome}**.`);

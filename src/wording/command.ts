@@ -1,10 +1,11 @@
 // A command as a short instruction, for menus, undo buttons and the timeline: `Crash n3`, `Cut n1 off from n2`.
 
-import type { Command, DiskHealth, Load, MessageCommand, Selection, Selector } from '../model/command.ts';
+import type { Command, DiskHealth, FaultKind, Load, MessageCommand, Selection, Selector } from '../model/command.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { range } from './amounts.ts';
 import { groupName } from './groupWords.ts';
 import { clip, opText, wordText } from './op.ts';
-import { listed, plural, wayOf } from './richText.ts';
+import { listed, plural, wayOf, withCommas } from './richText.ts';
 import { OPTION_TEXTS, optionName } from './setupOptions.ts';
 
 /** A command as an instruction without a full stop. line.ts prints it too, so these words are part of that stable format. */
@@ -12,111 +13,111 @@ export function commandSentence(command: Command): string {
   switch (command.type) {
     case 'call': {
       const [call, clerk] = [clip(opText(command.call)), one(command.clerk)];
-      return command.via ? `Send ${call} from ${clerk} to ${one(command.via)} only` : `Send ${call} from ${clerk}`;
+      return command.via ? t`Send ${call} from ${clerk} to ${one(command.via)} only` : t`Send ${call} from ${clerk}`;
     }
     case 'start':
-      return `Propose ${clip(wordText(command.value))} to ${all(command.nodes)}`;
+      return t`Propose ${clip(wordText(command.value))} to ${all(command.nodes)}`;
     case 'workload':
       return command.load
-        ? `Start load from ${all(command.clerks)}: ${loadText(command.load)}`
-        : `Stop the load from ${all(command.clerks)}`;
+        ? t`Start load from ${all(command.clerks)}: ${loadText(command.load)}`
+        : t`Stop the load from ${all(command.clerks)}`;
     case 'nemesis': {
       const { nemesis } = command;
-      if (!nemesis) return 'Stop random faults';
+      if (!nemesis) return t`Stop random faults`;
       const { every, kinds, until } = nemesis;
       return until === null
-        ? `Start random faults every ${range(every)}: ${listed(kinds)}`
-        : `Start random faults every ${range(every)}: ${listed(kinds)}, until ${until} ms`;
+        ? t`Start random faults every ${range(every)}: ${faultsText(kinds)}`
+        : t`Start random faults every ${range(every)}: ${faultsText(kinds)}, until ${until} ms`;
     }
     case 'crash':
-      return `Crash ${all(command.nodes)}`;
+      return t`Crash ${all(command.nodes)}`;
     case 'restart':
-      return `Restart ${all(command.nodes)}`;
+      return t`Restart ${all(command.nodes)}`;
     case 'pause':
-      return `Pause ${all(command.nodes)}`;
+      return t`Pause ${all(command.nodes)}`;
     case 'resume':
-      return `Resume ${all(command.nodes)}`;
+      return t`Resume ${all(command.nodes)}`;
     case 'timeout':
-      return `Make ${all(command.nodes)} time out`;
+      return t`Make ${all(command.nodes)} time out`;
     case 'heartbeat':
-      return `Make ${all(command.nodes)} send heartbeats`;
+      return t`Make ${all(command.nodes)} send heartbeats`;
     case 'sync':
-      return `Finish the disk write of ${all(command.nodes)}`;
+      return t`Finish the disk write of ${all(command.nodes)}`;
     case 'transfer':
-      return `Make ${one(command.to)} the leader`;
+      return t`Make ${one(command.to)} the leader`;
     case 'add':
       return addText(command);
     case 'remove':
-      return `Remove ${all(command.nodes)} from the cluster`;
+      return t`Remove ${all(command.nodes)} from the cluster`;
     case 'promote':
-      return `Give ${all(command.nodes)} a vote`;
+      return t`Give ${all(command.nodes)} a vote`;
     case 'demote':
-      return `Take the vote from ${all(command.nodes)}`;
+      return t`Take the vote from ${all(command.nodes)}`;
     case 'recover':
-      return `Recover the cluster by force from ${all(command.nodes)}`;
+      return t`Recover the cluster by force from ${all(command.nodes)}`;
     case 'replace':
-      return `Replace ${all(command.nodes)} with ${all(command.by)}`;
+      return t`Replace ${all(command.nodes)} with ${all(command.by)}`;
     case 'switch':
-      if (typeof command.on !== 'boolean') return `Let ${inOrder(command.on)} lead if possible`;
-      return command.on ? `Switch ${optionName(command.option)} on` : `Switch ${optionName(command.option)} off`;
+      if (typeof command.on !== 'boolean') return t`Let ${inOrder(command.on)} lead if possible`;
+      return command.on ? t`Switch ${optionName(command.option)} on` : t`Switch ${optionName(command.option)} off`;
     case 'change':
-      return `Change ${optionName(command.option)} to ${changedValue(command)}`;
+      return t`Change ${optionName(command.option)} to ${changedValue(command)}`;
     case 'snapshot':
-      return `Take a snapshot on ${all(command.nodes)}`;
+      return t`Take a snapshot on ${all(command.nodes)}`;
     case 'wipe':
-      return `Wipe the disk of ${all(command.nodes)}`;
+      return t`Wipe the disk of ${all(command.nodes)}`;
     case 'backup':
-      return `Back up the disk of ${all(command.nodes)}`;
+      return t`Back up the disk of ${all(command.nodes)}`;
     case 'restore':
-      return `Restore the disk of ${all(command.nodes)} from its backup`;
+      return t`Restore the disk of ${all(command.nodes)} from its backup`;
     case 'disk':
       if ('health' in command) return DISK_TEXTS[command.health](all(command.nodes));
-      return `Make disk writes on ${all(command.nodes)} take ${range(command.delay)}`;
+      return t`Make disk writes on ${all(command.nodes)} take ${range(command.delay)}`;
     case 'clock':
       return command.rate === 1000
-        ? `Run the clock of ${all(command.nodes)} at normal speed`
-        : `Run the clock of ${all(command.nodes)} at ${percent(command.rate)} speed`;
+        ? t`Run the clock of ${all(command.nodes)} at normal speed`
+        : t`Run the clock of ${all(command.nodes)} at ${percent(command.rate)} speed`;
     case 'cut':
       return command.both
-        ? `Cut ${all(command.from)} off from ${all(command.to)}`
-        : `Cut the link from ${all(command.from)} to ${all(command.to)}`;
+        ? t`Cut ${all(command.from)} off from ${all(command.to)}`
+        : t`Cut the link from ${all(command.from)} to ${all(command.to)}`;
     case 'mend':
       return command.both
-        ? `Reconnect ${all(command.from)} with ${all(command.to)}`
-        : `Restore the link from ${all(command.from)} to ${all(command.to)}`;
+        ? t`Reconnect ${all(command.from)} with ${all(command.to)}`
+        : t`Restore the link from ${all(command.from)} to ${all(command.to)}`;
     case 'link':
       return linkText(command);
     case 'partition':
-      if (isOneFromRest(command.sides)) return `Cut ${all(command.sides[0] ?? [])} off from the other servers`;
+      if (isOneFromRest(command.sides)) return t`Cut ${all(command.sides[0] ?? [])} off from the other servers`;
       return command.sides.length === 2
-        ? `Split ${all(command.sides[0] ?? [])} from ${all(command.sides[1] ?? [])}`
-        : `Split the network into ${command.sides.map(all).join(' | ')}`;
+        ? t`Split ${all(command.sides[0] ?? [])} from ${all(command.sides[1] ?? [])}`
+        : t`Split the network into ${command.sides.map(all).join(' | ')}`;
     case 'disconnect':
-      return `Disconnect ${all(command.nodes)}`;
+      return t`Disconnect ${all(command.nodes)}`;
     case 'connect':
-      return `Reconnect ${all(command.nodes)}`;
+      return t`Reconnect ${all(command.nodes)}`;
     case 'network':
       return networkText(command);
     case 'heal':
-      return 'Repair the network';
+      return t`Repair the network`;
     case 'drop':
-      return `Drop ${messageMeant(command)}`;
+      return t`Drop ${messageMeant(command)}`;
     case 'duplicate':
-      return `Duplicate ${messageMeant(command)}`;
+      return t`Duplicate ${messageMeant(command)}`;
     case 'deliver':
-      return `Deliver ${messageMeant(command)} at once`;
+      return t`Deliver ${messageMeant(command)} at once`;
     case 'delay':
-      return `Delay ${messageMeant(command)} by ${command.by} ms`;
+      return t`Delay ${messageMeant(command)} by ${command.by} ms`;
     case 'bug': {
-      const where = command.nodes ? all(command.nodes) : 'every server';
+      const where = command.nodes ? all(command.nodes) : t`every server`;
       return command.on
-        ? `Switch on the bug ${command.bug} on ${where}`
-        : `Switch off the bug ${command.bug} on ${where}`;
+        ? t`Switch on the bug ${command.bug} on ${where}`
+        : t`Switch off the bug ${command.bug} on ${where}`;
     }
     case 'rule':
       return command.code === null
-        ? `Use the paper’s rule for ${command.rule} again`
-        : `Use your own code for ${command.rule}`;
+        ? t`Use the paper’s rule for ${command.rule} again`
+        : t`Use your own code for ${command.rule}`;
   }
 }
 
@@ -136,53 +137,74 @@ export function isOneFromRest([side, rest, ...more]: readonly Selection[]): bool
 }
 
 const DISK_TEXTS: { readonly [H in DiskHealth]: (servers: string) => string } = {
-  failing: (servers) => `Let the next disk write on ${servers} fail`,
-  lying: (servers) => `Let the disk of ${servers} report writes that it hasn’t made`,
-  reliable: (servers) => `Make the disk of ${servers} reliable`,
+  failing: (servers) => t`Let the next disk write on ${servers} fail`,
+  lying: (servers) => t`Let the disk of ${servers} report writes that it hasn’t made`,
+  reliable: (servers) => t`Make the disk of ${servers} reliable`,
 };
+
+const FAULTS: Readonly<Record<FaultKind, Untranslated>> = {
+  crash: later`crash [as fault]`,
+  restart: later`restart [as fault]`,
+  partition: later`partition [as fault]`,
+  heal: later`heal [as fault]`,
+  pause: later`pause [as fault]`,
+  cut: later`cut [as fault]`,
+  'slow-disk': later`slow-disk [as fault]`,
+  'failing-disk': later`failing-disk [as fault]`,
+  members: later`members [as fault]`,
+};
+
+/** `crash, restart and partition`. */
+export function faultsText(kinds: readonly FaultKind[]): string {
+  return listed(kinds.map((kind) => t(FAULTS[kind])));
+}
 
 /** `message n1→n3`, `the next heartbeat from n1 to n3`. */
 export function messageMeant({ message }: MessageCommand): string {
-  if (typeof message === 'string') return `message ${wayOf(message)}`;
-  return `the next ${message.next} from ${all(message.from)} to ${all(message.to)}`;
+  if (typeof message === 'string') return t`message ${wayOf(message)}`;
+  const { next, from, to } = message;
+  const kind = next === 'heartbeat' ? t`heartbeat` : next === 'message' ? t`message` : next;
+  return t`the next ${kind} from ${all(from)} to ${all(to)}`;
 }
 
 function addText({ as, nodes }: Extract<Command, { type: 'add' }>): string {
-  if (as === 'voter') return `Add ${all(nodes)} to the cluster`;
+  if (as === 'voter') return t`Add ${all(nodes)} to the cluster`;
   const part =
-    as === 'learner' ? plural(nodes.length, 'a learner', 'learners') : plural(nodes.length, 'a witness', 'witnesses');
-  return `Add ${all(nodes)} to the cluster as ${part}`;
+    as === 'learner'
+      ? plural(nodes.length, t`a learner`, t`learners`)
+      : plural(nodes.length, t`a witness`, t`witnesses`);
+  return t`Add ${all(nodes)} to the cluster as ${part}`;
 }
 
 /** `n3, then n1`. */
 export function inOrder(ids: readonly string[]): string {
-  return ids.join(', then ');
+  return ids.length === 0 ? '' : ids.reduce((before, id) => t`${before}, then ${id}`);
 }
 
 /** The new value of an option with its unit: `8 batches`. */
 export function changedValue({ option, value }: Extract<Command, { type: 'change' }>): string {
   const { unit } = OPTION_TEXTS[option];
-  return unit ? `${value} ${unit}` : `${value}`;
+  return unit ? `${value} ${t(unit)}` : `${value}`;
 }
 
 /** What one and several processes of a kind are called. */
-type Nouns = readonly [one: string, several: string];
+type Nouns<Text = string> = readonly [one: Text, several: Text];
 
 const KINDS = {
-  leaders: ['leader', 'leaders'],
-  followers: ['follower', 'followers'],
-  servers: ['server', 'servers'],
-  voters: ['voter', 'voters'],
-  learners: ['learner', 'learners'],
-  witnesses: ['witness', 'witnesses'],
-  workers: ['worker', 'workers'],
-  clerks: ['client', 'clients'],
-  all: ['process', 'processes'],
-  up: ['running server', 'running servers'],
-  down: ['crashed server', 'crashed servers'],
-  connected: ['connected server', 'connected servers'],
-  disconnected: ['disconnected server', 'disconnected servers'],
-} as const satisfies Partial<Record<Selector['kind'], Nouns>>;
+  leaders: [later`leader`, later`leaders`],
+  followers: [later`follower`, later`followers`],
+  servers: [later`server`, later`servers`],
+  voters: [later`voter`, later`voters`],
+  learners: [later`learner`, later`learners`],
+  witnesses: [later`witness`, later`witnesses`],
+  workers: [later`worker`, later`workers`],
+  clerks: [later`client`, later`clients`],
+  all: [later`process`, later`processes`],
+  up: [later`running server`, later`running servers`],
+  down: [later`crashed server`, later`crashed servers`],
+  connected: [later`connected server`, later`connected servers`],
+  disconnected: [later`disconnected server`, later`disconnected servers`],
+} as const satisfies Partial<Record<Selector['kind'], Nouns<Untranslated>>>;
 
 /** How a random choice is worded. An instruction says `any follower`, and what happens happens to `a follower`. */
 type Choice = 'open' | 'made';
@@ -195,17 +217,17 @@ export function one(selector: Selector, choice: Choice = 'open'): string {
     case 'name':
       return selector.name;
     case 'leader':
-      return 'the leader';
+      return t`the leader`;
     case 'coordinator':
-      return 'the coordinator';
+      return t`the coordinator`;
     case 'store':
-      return 'the store';
+      return t`the store`;
     case 'majority':
-      return 'a majority';
+      return t`a majority`;
     case 'minority':
-      return 'a minority';
+      return t`a minority`;
     case 'rest':
-      return 'the rest';
+      return t`the rest`;
     case 'of':
       return selector.of.kind === 'servers' ? groupName(selector.group) : narrowed(one(selector.of, choice), selector);
     case 'with':
@@ -215,30 +237,33 @@ export function one(selector: Selector, choice: Choice = 'open'): string {
       const n = selector.count;
       const [single, several] = nounsOf(selector.of);
       return choice === 'open'
-        ? plural(n, `any ${single}`, `any ${n} ${several}`)
-        : plural(n, `a ${single}`, `${n} ${several}`);
+        ? plural(n, t`any ${single} [as selection]`, t`any ${n} ${several} [as selection]`)
+        : plural(n, t`a ${single} [as selection]`, t`${n} ${several} [as selection]`);
     }
     default:
-      return `all ${KINDS[selector.kind][1]}`;
+      return t`all ${t(KINDS[selector.kind][1])} [as selection]`;
   }
 }
 
 /** `followers of group 101`, `followers without entry 4`. */
 function narrowed(who: string, by: Extract<Selector, { kind: 'of' | 'with' | 'without' }>): string {
-  if (by.kind === 'of') return `${who} of ${groupName(by.group)}`;
-  return by.kind === 'with' ? `${who} with entry ${by.index}` : `${who} without entry ${by.index}`;
+  if (by.kind === 'of') return t`${who} of ${groupName(by.group)} [as selection]`;
+  return by.kind === 'with' ? t`${who} with entry ${by.index}` : t`${who} without entry ${by.index}`;
 }
 
 const isKind = (kind: Selector['kind']): kind is keyof typeof KINDS => kind in KINDS;
 
 /** What the processes of a selector are called: `follower of group 101`, `servers of a minority`. */
 function nounsOf(selector: Selector): Nouns {
-  if (isKind(selector.kind)) return KINDS[selector.kind];
+  if (isKind(selector.kind)) {
+    const [single, several] = KINDS[selector.kind];
+    return [t(single), t(several)];
+  }
   if (selector.kind === 'of' || selector.kind === 'with' || selector.kind === 'without') {
     const [single, several] = nounsOf(selector.of);
     return [narrowed(single, selector), narrowed(several, selector)];
   }
-  return [`server of ${one(selector)}`, `servers of ${one(selector)}`];
+  return [t`server of ${one(selector)}`, t`servers of ${one(selector)}`];
 }
 
 /** The number that a verb has to agree with. `all servers` counts as 2, `a majority` and `group 101` as 1. */
@@ -253,12 +278,12 @@ export function numberOf(selection: Selection): number {
 
 /** A selection in words. */
 export function all(selection: Selection): string {
-  return selection.length === 0 ? 'no server' : listed(selection.map((selector) => one(selector)));
+  return selection.length === 0 ? t`no server` : listed(selection.map((selector) => one(selector)));
 }
 
 /** The same for something that happens: `a follower and 2 clients`. */
 export function chosen(selection: Selection): string {
-  return selection.length === 0 ? 'no server' : listed(selection.map((selector) => one(selector, 'made')));
+  return selection.length === 0 ? t`no server` : listed(selection.map((selector) => one(selector, 'made')));
 }
 
 /** Thousandths as a percentage: `12.5%`. */
@@ -269,29 +294,29 @@ export function percent(thousandths: number): string {
 
 export function loadText(load: Load): string {
   const kinds = (['get', 'put', 'append', 'cas', 'vput'] as const).filter((kind) => (load.mix[kind] ?? 0) > 0);
-  const keys = load.keys === 'own' ? 'own keys' : plural(load.keys, '1 key', `${load.keys} keys`);
+  const keys = load.keys === 'own' ? t`own keys` : plural(load.keys, t`1 key`, t`${load.keys} keys`);
   return load.until === null
-    ? `${listed(kinds)} on ${keys}, every ${range(load.gap)}`
-    : `${listed(kinds)} on ${keys}, every ${range(load.gap)}, until ${load.until} ms`;
+    ? t`${listed(kinds)} on ${keys}, every ${range(load.gap)}`
+    : t`${listed(kinds)} on ${keys}, every ${range(load.gap)}, until ${load.until} ms`;
 }
 
 function networkText(command: Extract<Command, { type: 'network' }>): string {
   const now = networkNow(command);
-  return now.length === 0 ? 'Leave the network unchanged' : `Change the network: ${now.join(', ')}`;
+  return now.length === 0 ? t`Leave the network unchanged` : t`Change the network: ${withCommas(now)}`;
 }
 
 /** What a command makes of the labs' network. */
 export function networkNow({ unreliable, reordering, longDelays }: Extract<Command, { type: 'network' }>): string[] {
   const now: string[] = [];
-  if (unreliable !== null) now.push(unreliable ? 'unreliable' : 'reliable');
-  if (reordering !== null) now.push(reordering ? 'replies out of order' : 'replies in order');
-  if (longDelays !== null) now.push(longDelays ? 'failed calls reported late' : 'failed calls reported quickly');
+  if (unreliable !== null) now.push(unreliable ? t`unreliable` : t`reliable`);
+  if (reordering !== null) now.push(reordering ? t`replies out of order` : t`replies in order`);
+  if (longDelays !== null) now.push(longDelays ? t`failed calls reported late` : t`failed calls reported quickly`);
   return now;
 }
 
 function linkText(command: Extract<Command, { type: 'link' }>): string {
   const [which, now] = linkNow(command);
-  return now.length === 0 ? `Leave ${which} unchanged` : `Set ${which} to ${listed(now)}`;
+  return now.length === 0 ? t`Leave ${which} unchanged` : t`Set ${which} to ${listed(now)}`;
 }
 
 /** Which links a command changes, and what it makes of them. */
@@ -300,17 +325,17 @@ export function linkNow(command: Extract<Command, { type: 'link' }>): readonly [
   const isAll = (side: Selection) => side.length === 1 && side[0]?.kind === 'all';
   const which =
     isAll(from) && isAll(to)
-      ? 'every link'
+      ? t`every link`
       : both
         ? isAll(from) || isAll(to)
-          ? `every link of ${all(isAll(from) ? to : from)}`
+          ? t`every link of ${all(isAll(from) ? to : from)}`
           : from.length + to.length === 2
-            ? `the link ${all(from)}–${all(to)}`
-            : `the link between ${all(from)} and ${all(to)}`
-        : `the link from ${all(from)} to ${all(to)}`;
+            ? t`the link ${all(from)}–${all(to)}`
+            : t`the link between ${all(from)} and ${all(to)}`
+        : t`the link from ${all(from)} to ${all(to)}`;
   const now: string[] = [];
-  if (loss !== null) now.push(`${percent(loss)} loss`);
-  if (duplicate !== null) now.push(`${percent(duplicate)} duplicates`);
-  if (latency !== null) now.push(`${range(latency)} latency`);
+  if (loss !== null) now.push(t`${percent(loss)} loss`);
+  if (duplicate !== null) now.push(t`${percent(duplicate)} duplicates`);
+  if (latency !== null) now.push(t`${range(latency)} latency`);
   return [which, now];
 }

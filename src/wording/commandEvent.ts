@@ -3,11 +3,13 @@
 import type { Command, DiskHealth, Selection } from '../model/command.ts';
 import type { NodeId } from '../model/ids.ts';
 import { withNodes } from '../model/meant.ts';
+import { t } from '../translations/translate.ts';
 import { range } from './amounts.ts';
 import {
   all,
   changedValue,
   chosen,
+  faultsText,
   inOrder,
   isOneFromRest,
   linkNow,
@@ -19,11 +21,11 @@ import {
   percent,
 } from './command.ts';
 import { clip, opText, wordText } from './op.ts';
-import { listed, plural } from './richText.ts';
+import { listed, plural, withCommas } from './richText.ts';
 import { optionName } from './setupOptions.ts';
 
 /**
- * A clause with a small letter and without a full stop. A command that the leader may refuse is worded as a request.
+ * A whole clause with a small letter and without a full stop. A command that the leader may refuse is worded as a request.
  * `meant`: the one process that the command affected, to be named in place of `the leader`; null: use the command's own words.
  */
 export function commandEvent(command: Command, meant: NodeId | null = null): string {
@@ -32,111 +34,113 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
   const [who, n] = [chosen(subject), numberOf(subject)];
   switch (command.type) {
     case 'call':
-      return `${one(command.clerk)} sends ${clip(opText(command.call))}`;
+      return t`${one(command.clerk)} sends ${clip(opText(command.call))}`;
     case 'start':
-      return `${clip(wordText(command.value))} is proposed to ${all(command.nodes)}`;
+      return t`${clip(wordText(command.value))} is proposed to ${all(command.nodes)}`;
     case 'workload':
       return command.load
-        ? `load from ${all(command.clerks)} starts: ${loadText(command.load)}`
-        : `the load from ${all(command.clerks)} stops`;
+        ? t`load from ${all(command.clerks)} starts: ${loadText(command.load)}`
+        : t`the load from ${all(command.clerks)} stops`;
     case 'nemesis':
-      return command.nemesis ? `random faults start: ${listed(command.nemesis.kinds)}` : 'random faults stop';
+      return command.nemesis ? t`random faults start: ${faultsText(command.nemesis.kinds)}` : t`random faults stop`;
     case 'crash':
-      return plural(n, `${who} crashes`, `${who} crash`);
+      return plural(n, t`${who} crashes [as event]`, t`${who} crash [as event]`);
     case 'restart':
-      return plural(n, `${who} restarts`, `${who} restart`);
+      return plural(n, t`${who} restarts [as event]`, t`${who} restart [as event]`);
     case 'pause':
-      return plural(n, `${who} is paused`, `${who} are paused`);
+      return plural(n, t`${who} is paused`, t`${who} are paused`);
     case 'resume':
-      return plural(n, `${who} resumes`, `${who} resume`);
+      return plural(n, t`${who} resumes`, t`${who} resume`);
     case 'timeout':
-      return plural(n, `${who} is made to time out`, `${who} are made to time out`);
+      return plural(n, t`${who} is made to time out`, t`${who} are made to time out`);
     case 'heartbeat':
-      return plural(n, `${who} sends heartbeats`, `${who} send heartbeats`);
+      return plural(n, t`${who} sends heartbeats`, t`${who} send heartbeats`);
     case 'sync':
-      return plural(n, `${who} finishes a disk write`, `${who} finish a disk write`);
+      return plural(n, t`${who} finishes a disk write`, t`${who} finish a disk write`);
     case 'transfer':
-      return `a request to make ${chosen([command.to])} the leader`;
+      return t`a request to make ${chosen([command.to])} the leader`;
     case 'add':
-      return `a request to add ${all(command.nodes)}`;
+      return t`a request to add ${all(command.nodes)}`;
     case 'remove':
-      return `a request to remove ${all(command.nodes)}`;
+      return t`a request to remove ${all(command.nodes)}`;
     case 'promote':
-      return `a request to give ${all(command.nodes)} a vote`;
+      return t`a request to give ${all(command.nodes)} a vote`;
     case 'demote':
-      return `a request to take the vote from ${all(command.nodes)}`;
+      return t`a request to take the vote from ${all(command.nodes)}`;
     case 'recover':
-      return `a recovery by force from ${all(command.nodes)}`;
+      return t`a recovery by force from ${all(command.nodes)}`;
     case 'replace':
-      return `a request to replace ${all(command.nodes)} with ${all(command.by)}`;
+      return t`a request to replace ${all(command.nodes)} with ${all(command.by)}`;
     case 'switch':
-      if (typeof command.on !== 'boolean') return `preferred leaders: ${inOrder(command.on)}`;
+      if (typeof command.on !== 'boolean') return t`preferred leaders: ${inOrder(command.on)}`;
       return command.on
-        ? `${optionName(command.option)} is switched on`
-        : `${optionName(command.option)} is switched off`;
+        ? t`${optionName(command.option)} is switched on`
+        : t`${optionName(command.option)} is switched off`;
     case 'change':
-      return `${optionName(command.option)} is now ${changedValue(command)}`;
+      return t`${optionName(command.option)} is now ${changedValue(command)}`;
     case 'snapshot':
-      return plural(n, `${who} takes a snapshot`, `${who} take a snapshot`);
+      return plural(n, t`${who} takes a snapshot`, t`${who} take a snapshot`);
     case 'wipe':
-      return `the disk of ${all(command.nodes)} is wiped`;
+      return t`the disk of ${all(command.nodes)} is wiped`;
     case 'backup':
-      return `the disk of ${all(command.nodes)} is backed up`;
+      return t`the disk of ${all(command.nodes)} is backed up`;
     case 'restore':
-      return `the disk of ${all(command.nodes)} is restored from its backup`;
+      return t`the disk of ${all(command.nodes)} is restored from its backup`;
     case 'disk':
       if ('health' in command) return DISKS[command.health](all(command.nodes));
-      return `disk writes on ${all(command.nodes)} now take ${range(command.delay)}`;
+      return t`disk writes on ${all(command.nodes)} now take ${range(command.delay)}`;
     case 'clock':
       return command.rate === 1000
-        ? `the clock of ${all(command.nodes)} now runs at normal speed`
-        : `the clock of ${all(command.nodes)} now runs at ${percent(command.rate)} speed`;
+        ? t`the clock of ${all(command.nodes)} now runs at normal speed`
+        : t`the clock of ${all(command.nodes)} now runs at ${percent(command.rate)} speed`;
     case 'cut':
       return command.both
-        ? plural(n, `${who} is cut off from ${all(command.to)}`, `${who} are cut off from ${all(command.to)}`)
-        : `the link from ${all(command.from)} to ${all(command.to)} is cut`;
+        ? plural(n, t`${who} is cut off from ${all(command.to)}`, t`${who} are cut off from ${all(command.to)}`)
+        : t`the link from ${all(command.from)} to ${all(command.to)} is cut`;
     case 'mend':
       return command.both
-        ? plural(n, `${who} is reconnected with ${all(command.to)}`, `${who} are reconnected with ${all(command.to)}`)
-        : `the link from ${all(command.from)} to ${all(command.to)} is restored`;
+        ? plural(n, t`${who} is reconnected with ${all(command.to)}`, t`${who} are reconnected with ${all(command.to)}`)
+        : t`the link from ${all(command.from)} to ${all(command.to)} is restored`;
     case 'link': {
       const [which, now] = linkNow(command);
-      return now.length === 0 ? `${which} stays as it is` : `${which} gets ${listed(now)}`;
+      return now.length === 0 ? t`${which} stays as it is` : t`${which} gets ${listed(now)} [as link]`;
     }
     case 'partition': {
       const { sides } = command;
       const [, second = []] = sides;
       if (isOneFromRest(sides))
-        return plural(n, `${who} is cut off from the other servers`, `${who} are cut off from the other servers`);
+        return plural(n, t`${who} is cut off from the other servers`, t`${who} are cut off from the other servers`);
       return sides.length === 2
-        ? plural(n, `${who} is split from ${all(second)}`, `${who} are split from ${all(second)}`)
-        : `the network is split into ${sides.map(all).join(' | ')}`;
+        ? plural(n, t`${who} is split from ${all(second)}`, t`${who} are split from ${all(second)}`)
+        : t`the network is split into ${sides.map(all).join(' | ')}`;
     }
     case 'disconnect':
-      return plural(n, `${who} is disconnected`, `${who} are disconnected`);
+      return plural(n, t`${who} is disconnected`, t`${who} are disconnected`);
     case 'connect':
-      return plural(n, `${who} is reconnected`, `${who} are reconnected`);
+      return plural(n, t`${who} is reconnected`, t`${who} are reconnected`);
     case 'network':
-      return `the network changes: ${networkNow(command).join(', ') || 'nothing'}`;
+      return t`the network changes: ${withCommas(networkNow(command)) || t`nothing [as change]`}`;
     case 'heal':
-      return 'the network is repaired';
+      return t`the network is repaired`;
     case 'drop':
-      return `${messageMeant(command)} is lost`;
+      return t`${messageMeant(command)} is lost`;
     case 'duplicate':
-      return `${messageMeant(command)} is duplicated`;
+      return t`${messageMeant(command)} is duplicated`;
     case 'deliver':
-      return `${messageMeant(command)} arrives at once`;
+      return t`${messageMeant(command)} arrives at once`;
     case 'delay':
-      return `${messageMeant(command)} is delayed by ${command.by} ms`;
+      return t`${messageMeant(command)} is delayed by ${command.by} ms`;
     case 'bug': {
       const { bug, on, nodes } = command;
-      if (!nodes) return on ? `the bug ${bug} is switched on` : `the bug ${bug} is switched off`;
-      return on ? `the bug ${bug} is switched on on ${all(nodes)}` : `the bug ${bug} is switched off on ${all(nodes)}`;
+      if (!nodes) return on ? t`the bug ${bug} is switched on` : t`the bug ${bug} is switched off`;
+      return on
+        ? t`the bug ${bug} is switched on on ${all(nodes)}`
+        : t`the bug ${bug} is switched off on ${all(nodes)}`;
     }
     case 'rule':
       return command.code === null
-        ? `the paper’s rule for ${command.rule} is back`
-        : `your own code decides ${command.rule}`;
+        ? t`the paper’s rule for ${command.rule} is back`
+        : t`your own code decides ${command.rule}`;
   }
 }
 
@@ -148,7 +152,7 @@ function subjectOf(command: Command): Selection {
 }
 
 const DISKS: { readonly [H in DiskHealth]: (servers: string) => string } = {
-  failing: (servers) => `the next disk write on ${servers} will fail`,
-  lying: (servers) => `the disk of ${servers} now reports writes that it hasn’t made`,
-  reliable: (servers) => `the disk of ${servers} is reliable now`,
+  failing: (servers) => t`the next disk write on ${servers} will fail`,
+  lying: (servers) => t`the disk of ${servers} now reports writes that it hasn’t made`,
+  reliable: (servers) => t`the disk of ${servers} is reliable now`,
 };

@@ -3,10 +3,12 @@
 import type { EventOf } from '../model/event.ts';
 import type { ProcessKind } from '../model/ids.ts';
 import { onlyMeant, withNodes } from '../model/meant.ts';
+import { scenarioText } from '../translations/scenarioText.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { persistedText } from './bus.ts';
 import { commandSentence, namedIds } from './command.ts';
 import { findingDetail, findingTitle } from './findings.ts';
-import { invariantOf } from './invariants.ts';
+import { invariantName, invariantOf } from './invariants.ts';
 import { refusalText } from './refusal.ts';
 import { nodes, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { ruleFaultText } from './ruleFault.ts';
@@ -51,20 +53,24 @@ export function commandEventSentence(event: CommandEvent): Sentence {
       return performed(event);
     case 'CommandIgnored': {
       const command = commandSentence(event.command);
-      return report(write`${by(event.line)}: ${command}. **Nothing happened**. ${refusalText(event.refusal)}`);
+      return report(paragraph(write`${by(event.line)}: ${command}. **Nothing happened**.`, refusalText(event.refusal)));
     }
     case 'RuleFailed':
       return report(
-        write`**Your code failed** in ${event.ownRule}. ${ruleFaultText(event.fault)} ${{ node: event.node }} goes on with the paper’s rule.`,
+        paragraph(
+          write`**Your code failed** in ${event.ownRule}.`,
+          ruleFaultText(event.fault),
+          write`${{ node: event.node }} goes on with the paper’s rule.`,
+        ),
       );
     case 'NoteShown':
-      return report(event.text === '' ? write`The caption is removed.` : write`${event.text}`);
+      return report(event.text === '' ? write`The caption is removed.` : write`${scenarioText(event.text)}`);
     case 'StopReached':
-      return report(write`${event.text}`);
+      return report(write`${scenarioText(event.text)}`);
     case 'AnswerShown':
-      return report(write`The answer is: ${event.text}`);
+      return report(write`The answer is: ${scenarioText(event.text)}`);
     case 'GoalReached':
-      return report(write`**Goal reached**: ${event.text}`);
+      return report(write`**Goal reached**: ${scenarioText(event.text)}`);
     case 'AwaitEnded':
       return report(write`Line ${event.line}: done waiting for “${event.text}”.`);
     case 'ExpectationHeld':
@@ -73,7 +79,10 @@ export function commandEventSentence(event: CommandEvent): Sentence {
       return report(write`Line ${event.line} **failed**: ${scriptProblemText(event.problem)}`);
     case 'ExpectationOutdated':
       return report(
-        write`Line ${event.line}: ${scriptProblemText(event.problem)} That’s fine, because you changed the run.`,
+        paragraph(
+          write`Line ${event.line}: ${scriptProblemText(event.problem)}`,
+          t`That’s fine, because you changed the run.`,
+        ),
       );
     case 'ScenarioEnded':
       return report(
@@ -109,8 +118,8 @@ function lossText({
   unkept,
 }: EventOf<'NodeCrashed'>): string | readonly TextSpan[] {
   const other = nodeKind && OTHER_PROCESSES[nodeKind];
-  if (other) return other.crash;
-  if (lost === null) return 'It loses its memory.';
+  if (other) return t(other.crash);
+  if (lost === null) return t`It loses its memory.`;
   if (unkept === 0)
     return write`Its **disk had lied**: it had reported a newer term or vote as written, and now it is gone.`;
   if (unkept !== undefined) {
@@ -120,56 +129,63 @@ function lossText({
       write`Its **disk had lied**: it had reported ${unkept} log entries as written, and now they are gone.`,
     );
   }
-  if (lost === 0 && undeleted === 0) return 'It loses its memory, but its whole log is on disk.';
+  if (lost === 0 && undeleted === 0) return t`It loses its memory, but its whole log is on disk.`;
   return paragraph(
     lost === 0
-      ? 'It loses its memory.'
+      ? t`It loses its memory.`
       : plural(
           lost,
-          'It loses its memory and 1 log entry that wasn’t on disk yet.',
-          `It loses its memory and ${lost} log entries that weren’t on disk yet.`,
+          t`It loses its memory and 1 log entry that wasn’t on disk yet.`,
+          t`It loses its memory and ${lost} log entries that weren’t on disk yet.`,
         ),
     undeleted > 0 &&
       plural(
         undeleted,
-        '1 entry that it had deleted is back, because the disk still had it.',
-        `${undeleted} entries that it had deleted are back, because the disk still had them.`,
+        t`1 entry that it had deleted is back, because the disk still had it.`,
+        t`${undeleted} entries that it had deleted are back, because the disk still had them.`,
       ),
   );
 }
 
 function restarted({ node, nodeKind, term, lastIndex }: EventOf<'NodeRestarted'>): Sentence {
   const other = nodeKind && OTHER_PROCESSES[nodeKind];
-  if (other) return report(paragraph(write`${{ node }} **restarts**.`, other.restart));
+  if (other) return report(paragraph(write`${{ node }} **restarts**.`, t(other.restart)));
   const restarts = write`${{ node }} **restarts** as a follower.`;
   if (lastIndex === null) return report(restarts);
   const found =
-    term === 0 && lastIndex === 0 ? 'Its disk is empty.' : `It reads ${persistedText(term, lastIndex)} from disk.`;
+    term === 0 && lastIndex === 0 ? t`Its disk is empty.` : t`It reads ${persistedText(term, lastIndex)} from disk.`;
   return decision(
-    paragraph(restarts, found, 'A leader will tell it what is committed.'),
+    paragraph(restarts, found, t`A leader will tell it what is committed.`),
     'recallState',
     WHY.recallState,
   );
 }
 
 /** What a crash and a restart mean for the processes that aren't Raft servers. */
-const OTHER_PROCESSES: Partial<Record<ProcessKind, { readonly crash: string; readonly restart: string }>> = {
-  clerk: {
-    crash: 'If it was waiting for an answer, it won’t get it.',
-    restart: 'Its request numbers continue where they left off.',
-  },
-  worker: { crash: 'It forgets everything, and nobody is told.', restart: 'It has no task and asks for one.' },
-  coordinator: {
-    crash: 'Its list of tasks was only in memory and is lost.',
-    restart: 'It starts the job over. The files written so far are still there.',
-  },
-  store: { crash: 'Its files are safe, but a write in progress stays unfinished.', restart: 'It still has its files.' },
-};
+const OTHER_PROCESSES: Partial<Record<ProcessKind, { readonly crash: Untranslated; readonly restart: Untranslated }>> =
+  {
+    clerk: {
+      crash: later`If it was waiting for an answer, it won’t get it.`,
+      restart: later`Its request numbers continue where they left off.`,
+    },
+    worker: {
+      crash: later`It forgets everything, and nobody is told.`,
+      restart: later`It has no task and asks for one.`,
+    },
+    coordinator: {
+      crash: later`Its list of tasks was only in memory and is lost.`,
+      restart: later`It starts the job over. The files written so far are still there.`,
+    },
+    store: {
+      crash: later`Its files are safe, but a write in progress stays unfinished.`,
+      restart: later`It still has its files.`,
+    },
+  };
 
 /** Who gave a command. */
 function by(line: number): string {
-  if (line < 0) return line === -2 ? 'The test' : 'Random faults';
-  return line === 0 ? 'You' : `Line ${line} of the scenario`;
+  if (line < 0) return line === -2 ? t`The test` : t`Random faults`;
+  return line === 0 ? t`You` : t`Line ${line} of the scenario`;
 }
 
 function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): Sentence {
@@ -196,9 +212,9 @@ function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): 
 function violated({ violation }: EventOf<'InvariantViolated'>): Sentence {
   const { invariant: id, index } = violation;
   const invariant = invariantOf(id);
-  const name = invariant?.name ?? id;
+  const name = invariantName(id);
   const title = index === null ? write`**Broken rule: ${name}**.` : write`**Broken rule: ${name}** at index ${index}.`;
   const text = paragraph(title, violationText(violation));
   if (!invariant) return report(text);
-  return { text, why: `The rule (${id}) says: ${invariant.statement}`, rule: null };
+  return { text, why: t`The rule (${id}) says: ${t(invariant.statement)}`, rule: null };
 }

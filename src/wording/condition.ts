@@ -1,12 +1,14 @@
 // What a scenario waits for, in words: `x = 1 is committed on 5 servers`.
 import type { Selection } from '../model/command.ts';
 import type { Director } from '../model/director.ts';
-import type { Condition, ServerField } from '../model/scenario.ts';
+import type { Condition, ROLE_WORDS, ServerField, ViewField } from '../model/scenario.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { all, one } from './command.ts';
-import { invariantOf } from './invariants.ts';
+import { invariantName } from './invariants.ts';
 import { wordText } from './op.ts';
 
 type Names = Director['names'];
+type RoleWord = (typeof ROLE_WORDS)[number];
 
 /** The processes that the names in a selection stand for. */
 const meant = (selection: Selection, names: Names): Selection =>
@@ -17,82 +19,100 @@ const meant = (selection: Selection, names: Names): Selection =>
 
 /** A clause for each comparison. */
 const COMPARED: Record<Extract<Condition, { kind: 'field' }>['op'], (what: string, value: string) => string> = {
-  '=': (what, value) => `${what} is ${value}`,
-  '!=': (what, value) => `${what} is not ${value}`,
-  '<': (what, value) => `${what} is below ${value}`,
-  '<=': (what, value) => `${what} is at most ${value}`,
-  '>': (what, value) => `${what} is above ${value}`,
-  '>=': (what, value) => `${what} is at least ${value}`,
+  '=': (what, value) => t`${what} is ${value} [as comparison]`,
+  '!=': (what, value) => t`${what} is not ${value}`,
+  '<': (what, value) => t`${what} is below ${value}`,
+  '<=': (what, value) => t`${what} is at most ${value}`,
+  '>': (what, value) => t`${what} is above ${value}`,
+  '>=': (what, value) => t`${what} is at least ${value}`,
 };
 
 /** The fields that the page calls something else than the scenario does. */
-const FIELDS: Partial<Record<ServerField, string>> = {
-  lastIndex: 'last index',
-  snapshotIndex: 'snapshot index',
-  config: 'configuration',
+const FIELDS: Partial<Record<ServerField, Untranslated>> = {
+  lastIndex: later`last index`,
+  snapshotIndex: later`snapshot index`,
+  config: later`configuration`,
 };
 
-/** A clause for "waits until …". `names`: what the script's `let` lines have kept. Null: only the script's own line can say it. */
+/** What a server's role can be compared with. */
+const ROLES: Readonly<Record<RoleWord, Untranslated>> = {
+  follower: later`a follower`,
+  candidate: later`a candidate`,
+  leader: later`the leader`,
+  down: later`a down`,
+  voter: later`a voter`,
+  learner: later`a learner`,
+  witness: later`a witness`,
+};
+
+const VIEWS: Readonly<Record<ViewField, Untranslated>> = {
+  voters: later`voters`,
+  learners: later`learners`,
+  witnesses: later`witnesses`,
+  members: later`members`,
+  leader: later`leader`,
+};
+
+/** A whole clause for "waits until …". `names`: what the script's `let` lines have kept. Null: only the script's own line can say it. */
 export function conditionText(condition: Condition, names: Names): string | null {
   const who = (selection: Selection) => all(meant(selection, names));
   switch (condition.kind) {
     case 'leader': {
-      if (!condition.nodes) return 'a server leads';
+      if (!condition.nodes) return t`a server leads`;
       const [only, ...others] = meant(condition.nodes, names);
-      return only?.kind === 'id' && others.length === 0 ? `${only.id} leads` : `one of ${who(condition.nodes)} leads`;
+      return only?.kind === 'id' && others.length === 0 ? t`${only.id} leads` : t`one of ${who(condition.nodes)} leads`;
     }
     case 'no leader':
-      return 'no server leads';
+      return t`no server leads`;
     case 'committed': {
       const { key, value, servers } = condition;
       const what = key === null ? wordText(value) : `${wordText(key)} = ${wordText(value)}`;
-      return servers > 1 ? `${what} is committed on ${servers} servers` : `${what} is committed`;
+      return servers > 1 ? t`${what} is committed on ${servers} servers` : t`${what} is committed`;
     }
     case 'value':
       return condition.value === null
-        ? `${wordText(condition.key)} has no value on ${who(condition.nodes)}`
-        : `${wordText(condition.key)} is ${wordText(condition.value)} on ${who(condition.nodes)}`;
+        ? t`${wordText(condition.key)} has no value on ${who(condition.nodes)}`
+        : t`${wordText(condition.key)} is ${wordText(condition.value)} on ${who(condition.nodes)}`;
     case 'field': {
       const { node, field, op, value } = condition;
-      if (field === 'role') return COMPARED[op](who([node]), value === 'leader' ? 'the leader' : `a ${value}`);
-      return COMPARED[op](`${who([node])}’s ${FIELDS[field] ?? field}`, `${value}`);
+      if (field === 'role') return COMPARED[op](who([node]), t(ROLES[value as RoleWord]));
+      const name = FIELDS[field];
+      return COMPARED[op](t`${who([node])}’s ${name ? t(name) : field}`, `${value}`);
     }
     case 'answered':
-      return condition.clerks ? `all requests of ${who(condition.clerks)} are answered` : 'all requests are answered';
+      return condition.clerks ? t`all requests of ${who(condition.clerks)} are answered` : t`all requests are answered`;
     case 'answer':
-      return `${one(condition.clerk)} gets the answer ${condition.value === null ? '“no such key”' : wordText(condition.value)}`;
+      return t`${one(condition.clerk)} gets the answer ${condition.value === null ? t`“no such key”` : wordText(condition.value)}`;
     case 'voters':
     case 'learners':
     case 'witnesses':
       return condition.nodes.length === 0
-        ? `there are no ${condition.kind}`
-        : `the ${condition.kind} are ${who(condition.nodes)}`;
+        ? t`there are no ${t(VIEWS[condition.kind])}`
+        : t`the ${t(VIEWS[condition.kind])} are ${who(condition.nodes)}`;
     case 'view': {
       const { node, field, op, nodes } = condition;
-      const server = who([node]);
+      const [server, part] = [who([node]), t(VIEWS[field])];
       if (nodes.length > 0)
         return op === '='
-          ? `${server} takes ${who(nodes)} for the ${field}`
-          : `${server} doesn’t take ${who(nodes)} for the ${field}`;
-      if (op === '=') return `${server} knows of no ${field}`;
-      return field === 'leader' ? `${server} knows of a leader` : `${server} knows of ${field}`;
+          ? t`${server} takes ${who(nodes)} for the ${part}`
+          : t`${server} doesn’t take ${who(nodes)} for the ${part}`;
+      if (op === '=') return t`${server} knows of no ${part}`;
+      return field === 'leader' ? t`${server} knows of a leader` : t`${server} knows of ${part}`;
     }
     case 'not linearizable':
-      return 'the clients’ answers contradict each other';
+      return t`the clients’ answers contradict each other`;
     case 'joint':
-      return 'joint consensus begins';
+      return t`joint consensus begins`;
     case 'terms agree':
-      return 'all servers are in the same term';
+      return t`all servers are in the same term`;
     case 'violation':
-      return condition.invariant === null
-        ? 'a rule is broken'
-        : `“${invariantOf(condition.invariant)?.name}” is broken`;
+      return condition.invariant === null ? t`a rule is broken` : t`“${invariantName(condition.invariant)}” is broken`;
     case 'shard':
-      return `group ${condition.gid} serves shard ${condition.shard}`;
+      return t`group ${condition.gid} serves shard ${condition.shard}`;
     case 'settled':
-      return 'every group has a leader, and all shards have moved';
+      return t`every group has a leader, and all shards have moved`;
     case 'job done':
-      return 'the job is done';
+      return t`the job is done`;
     default:
       return null;
   }

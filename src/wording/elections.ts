@@ -1,6 +1,7 @@
 // Elections in sentences (§5.1, §5.2, §5.4.1).
 import type { EventOf } from '../model/event.ts';
 import { compareEnds } from '../model/raft.ts';
+import { later, t } from '../translations/translate.ts';
 import { compared, oldVotesNeeded } from './leadership.ts';
 import { endText } from './op.ts';
 import { count, nodes, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
@@ -32,7 +33,7 @@ export function electionSentence(event: ElectionEvent): Sentence {
         write`${node} starts an election in **term ${term}** and votes for itself.`,
         write`It needs **${count(needed, 'vote')}** to win.`,
         oldVotesNeeded(event),
-        lastLog && (lastLog.index === 0 ? 'Its log is empty.' : `Its log ends with ${endText(lastLog)}.`),
+        lastLog && (lastLog.index === 0 ? t`Its log is empty.` : t`Its log ends with ${endText(lastLog)}.`),
       );
       return decision(text, rule, WHY[rule]);
     }
@@ -59,7 +60,9 @@ function counted(event: EventOf<'VoteCounted'>): readonly TextSpan[] {
     return write`${node} votes for itself, but that **doesn’t count**: it isn’t a voter any more.`;
   const got = isOwn ? write`${node} counts its own vote.` : write`${node} gets ${voter}’s vote.`;
   const sum =
-    votes < needed ? `${votes} of the ${count(needed, 'vote')}` : plural(needed, 'the vote', `all ${needed} votes`);
+    votes < needed
+      ? t`${votes} of the ${count(needed, 'vote')} [as needed votes]`
+      : plural(needed, t`the vote [as needed votes]`, t`all ${needed} votes [as needed votes]`);
   return paragraph(
     isGranted ? got : write`${node} doesn’t get ${voter}’s vote.`,
     old
@@ -85,7 +88,7 @@ function granted(event: EventOf<'VoteGranted'>): Sentence {
   const [node, candidate] = [{ node: event.node }, { node: event.candidate }];
   const because = (text: readonly TextSpan[]) => decision(text, rule, WHY.grantVote);
   if (votedFor !== undefined) {
-    const other = votedFor === event.node ? 'itself' : { node: votedFor };
+    const other = votedFor === event.node ? t`itself` : { node: votedFor };
     return because(
       write`${node} votes for ${candidate} in **term ${term}**, although it has already voted for ${other}. That’s a **bug**: it should refuse.`,
     );
@@ -113,16 +116,16 @@ function refused(event: EventOf<'VoteRefused'>): Sentence {
   switch (reason) {
     case 'old-term': {
       const text = write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: it’s already in **term ${term}**.`;
-      return decision(text, rule, 'A leader from an old term could undo what a later leader has committed');
+      return decision(text, rule, later`A leader from an old term could undo what a later leader has committed`);
     }
     case 'already-voted': {
-      const other = votedFor === null || votedFor === event.node ? 'itself' : { node: votedFor };
+      const other = votedFor === null || votedFor === event.node ? t`itself` : { node: votedFor };
       const text = write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: it has already voted for ${other}.`;
-      return decision(text, rule, 'If a server could vote twice in a term, two candidates could both win');
+      return decision(text, rule, later`If a server could vote twice in a term, two candidates could both win`);
     }
     case 'has-leader': {
       const text = write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: it already follows that term’s leader.`;
-      return decision(text, rule, 'A term has at most one leader');
+      return decision(text, rule, later`A term has at most one leader`);
     }
     case 'log-behind': {
       // A bug or a recorded program may refuse a log that isn't older.
@@ -130,7 +133,11 @@ function refused(event: EventOf<'VoteRefused'>): Sentence {
         compareEnds(candidateLog, ownLog) < 0
           ? write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: ${candidate}’s log (${endText(candidateLog)}) is **older** than its own (${endText(ownLog)}).`
           : paragraph(write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}.`, compared(event));
-      return decision(text, rule, 'A leader without all committed entries would overwrite them on the other servers');
+      return decision(
+        text,
+        rule,
+        later`A leader without all committed entries would overwrite them on the other servers`,
+      );
     }
     case 'own-rule': {
       const text = write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: your own code says no, where the paper says yes.`;
@@ -138,7 +145,7 @@ function refused(event: EventOf<'VoteRefused'>): Sentence {
     }
     case 'leading': {
       const text = write`${node} **doesn’t vote** for ${candidate} in term ${electionTerm}: it’s the leader of **term ${term}** itself.`;
-      return decision(text, rule, 'A term has at most one leader');
+      return decision(text, rule, later`A term has at most one leader`);
     }
   }
 }
@@ -150,7 +157,7 @@ function stepsDown(event: EventOf<'BecameFollower'>): Sentence {
   switch (reason) {
     case 'no-majority':
     case 'no-joint-majority': {
-      const whom = reason === 'no-majority' ? 'a majority' : 'a majority of both the old and the new voters';
+      const whom = reason === 'no-majority' ? t`a majority` : t`a majority of both the old and the new voters`;
       const text = write`${node} steps down as leader of **term ${term}**, because it hasn’t heard from ${whom} for an election timeout.`;
       return decision(text, 'hearsMajority', WHY.hearsMajority);
     }
@@ -160,7 +167,7 @@ function stepsDown(event: EventOf<'BecameFollower'>): Sentence {
     }
     case 'learner':
     case 'witness': {
-      const part = reason === 'learner' ? 'a learner' : 'a witness';
+      const part = reason === 'learner' ? t`a learner` : t`a witness`;
       const text = write`${node} steps down as leader of **term ${term}**, because it’s ${part} now. The others will elect a new leader.`;
       return decision(text, 'completeChange', WHY.completeChange);
     }
@@ -168,11 +175,11 @@ function stepsDown(event: EventOf<'BecameFollower'>): Sentence {
       return decision(
         write`${node} stops asking for votes, because ${by} says that **the members have changed**.`,
         'completeChange',
-        'It has asked a server that has no vote any more, so it will stand again among the new members',
+        later`It has asked a server that has no vote any more, so it will stand again among the new members`,
       );
     case 'refused': {
       const text = write`${node} gives up its election in **term ${term}**, because a majority has refused.`;
-      return decision(text, 'countVote', 'It can’t win any more, so it follows until its timer runs out');
+      return decision(text, 'countVote', later`It can’t win any more, so it follows until its timer runs out`);
     }
     case 'untold':
       return report(
@@ -200,7 +207,7 @@ function ignored(event: EventOf<'ReplyIgnored'>): Sentence {
   const [node, from] = [{ node: event.node }, { node: event.from }];
   if (reason === 'old-sender') {
     const text = write`${node} ignores a request from ${from}: **it’s from an earlier term**.`;
-    return decision(text, rule, 'In etcd, nobody answers requests from earlier terms');
+    return decision(text, rule, later`In etcd, nobody answers requests from earlier terms`);
   }
   const isVote = rule === 'countVote';
   const text = {

@@ -2,13 +2,14 @@
 // it applies, so that the page can show the line that just applied, and find the next moment at which it does.
 import type { Event, EventType } from '../model/event.ts';
 import type { RuleId } from '../model/rule.ts';
+import { later, type Untranslated } from '../translations/translate.ts';
 import type { GlossaryTerm } from './glossary.ts';
 
 /** What a server remembers. The glossary says what each field means. */
-export const FIGURE2_STATE: readonly { readonly title: string; readonly fields: readonly GlossaryTerm[] }[] = [
-  { title: 'Every server, on disk', fields: ['currentTerm', 'votedFor', 'log'] },
-  { title: 'Every server, in memory', fields: ['commitIndex', 'lastApplied'] },
-  { title: 'The leader, for each follower', fields: ['nextIndex', 'matchIndex'] },
+export const FIGURE2_STATE: readonly { readonly title: Untranslated; readonly fields: readonly GlossaryTerm[] }[] = [
+  { title: later`Every server, on disk`, fields: ['currentTerm', 'votedFor', 'log'] },
+  { title: later`Every server, in memory`, fields: ['commitIndex', 'lastApplied'] },
+  { title: later`The leader, for each follower`, fields: ['nextIndex', 'matchIndex'] },
 ];
 
 type Applies = (event: Event) => boolean;
@@ -32,125 +33,129 @@ const sends =
 /** The lines, by who follows them or when. */
 const SECTIONS = [
   {
-    title: 'All servers',
+    title: later`All servers`,
     lines: [
       {
         id: 'adopt-term',
-        text: 'If a message has a higher term than yours, take over that term and become a follower.',
+        text: later`If a message has a higher term than yours, take over that term and become a follower.`,
         applies: on('TermAdopted'),
       },
-      { id: 'apply', text: 'Apply every committed entry, one after the other.', applies: on('EntryApplied') },
+      { id: 'apply', text: later`Apply every committed entry, one after the other.`, applies: on('EntryApplied') },
       {
         id: 'persist',
-        text: 'Before you answer, make sure that your term, your vote and your log are on disk.',
+        text: later`Before you answer, make sure that your term, your vote and your log are on disk.`,
         applies: on('WriteDone'),
       },
     ],
   },
   {
-    title: 'Followers and candidates',
+    title: later`Followers and candidates`,
     lines: [
       {
         id: 'time-out',
-        text: 'If your time runs out, start an election: raise your term, vote for yourself, and ask all others for their votes.',
+        text: later`If your time runs out, start an election: raise your term, vote for yourself, and ask all others for their votes.`,
         applies: on('BecameCandidate'),
       },
     ],
   },
   {
-    title: 'When a candidate asks for your vote',
+    title: later`When a candidate asks for your vote`,
     lines: [
       {
         id: 'refuse-old-candidate',
-        text: 'Refuse if its term is lower than yours.',
+        text: later`Refuse if its term is lower than yours.`,
         applies: on('VoteRefused', ({ reason }) => reason === 'old-term'),
       },
       {
         id: 'refuse-vote',
-        text: 'Refuse if you’ve already voted for somebody else in this term.',
+        text: later`Refuse if you’ve already voted for somebody else in this term.`,
         applies: on('VoteRefused', ({ reason }) => reason === 'already-voted' || reason === 'leading'),
       },
       {
         id: 'refuse-old-log',
-        text: 'Refuse if your log is newer than that of the candidate.',
+        text: later`Refuse if your log is newer than that of the candidate.`,
         applies: on('VoteRefused', ({ reason }) => reason === 'log-behind'),
       },
-      { id: 'vote', text: 'Otherwise, vote for it.', applies: on('VoteGranted') },
+      { id: 'vote', text: later`Otherwise, vote for it.`, applies: on('VoteGranted') },
     ],
   },
   {
-    title: 'Candidates',
+    title: later`Candidates`,
     lines: [
-      { id: 'win', text: 'With the votes of a majority, become the leader.', applies: on('BecameLeader') },
+      { id: 'win', text: later`With the votes of a majority, become the leader.`, applies: on('BecameLeader') },
       {
         id: 'concede',
-        text: 'If somebody else leads this term, become a follower.',
+        text: later`If somebody else leads this term, become a follower.`,
         applies: on('BecameFollower', ({ reason }) => reason === 'leader-exists'),
       },
     ],
   },
   {
-    title: 'Leaders',
+    title: later`Leaders`,
     lines: [
       {
         id: 'heartbeat',
-        text: 'Send heartbeats at once and then again and again, so that nobody else starts an election.',
+        text: later`Send heartbeats at once and then again and again, so that nobody else starts an election.`,
         applies: sends(false),
       },
       {
         id: 'propose',
-        text: 'Add each request of a client to your log. Answer when you’ve applied it.',
+        text: later`Add each request of a client to your log. Answer when you’ve applied it.`,
         applies: on('EntryProposed', ({ entry }) => entry.op.type !== 'noop'),
       },
-      { id: 'send', text: 'If a follower is missing entries, send them, from its nextIndex on.', applies: sends(true) },
+      {
+        id: 'send',
+        text: later`If a follower is missing entries, send them, from its nextIndex on.`,
+        applies: sends(true),
+      },
       {
         id: 'confirmed',
-        text: 'When a follower has stored them, raise its nextIndex and matchIndex.',
+        text: later`When a follower has stored them, raise its nextIndex and matchIndex.`,
         applies: on('MatchAdvanced'),
       },
       {
         id: 'go-back',
-        text: 'When a follower refuses them because its log differs, lower its nextIndex and try again.',
+        text: later`When a follower refuses them because its log differs, lower its nextIndex and try again.`,
         applies: on('NextBackedUp'),
       },
       {
         id: 'commit',
-        text: 'When a majority has stored an entry of your own term, commit it, with all entries before it.',
+        text: later`When a majority has stored an entry of your own term, commit it, with all entries before it.`,
         applies: on('CommitAdvanced', ({ holders }) => holders.length > 0),
       },
       {
         id: 'wait-to-commit',
-        text: 'Never commit an entry of an earlier term just because a majority has stored it.',
+        text: later`Never commit an entry of an earlier term just because a majority has stored it.`,
         applies: on('CommitWithheld'),
       },
     ],
   },
   {
-    title: 'When the leader sends you entries',
+    title: later`When the leader sends you entries`,
     lines: [
       {
         id: 'refuse-old-leader',
-        text: 'Refuse if its term is lower than yours.',
+        text: later`Refuse if its term is lower than yours.`,
         applies: on('AppendRefused', ({ reason }) => reason === 'old-term'),
       },
       {
         id: 'refuse-gap',
-        text: 'Refuse if you don’t have the entry just before the new ones, with the same term.',
+        text: later`Refuse if you don’t have the entry just before the new ones, with the same term.`,
         applies: on('AppendRefused', ({ reason }) => reason !== 'old-term'),
       },
       {
         id: 'delete-conflict',
-        text: 'If you have an entry from another term in the place of a new one, delete it and everything after it.',
+        text: later`If you have an entry from another term in the place of a new one, delete it and everything after it.`,
         applies: on('EntriesTruncated'),
       },
       {
         id: 'append',
-        text: 'Add the entries that you don’t have yet.',
+        text: later`Add the entries that you don’t have yet.`,
         applies: on('AppendAccepted', ({ added }) => added > 0),
       },
       {
         id: 'follow-commit',
-        text: 'Commit as far as the leader has committed, but no further than the last entry in its message.',
+        text: later`Commit as far as the leader has committed, but no further than the last entry in its message.`,
         applies: on('CommitAdvanced', ({ holders }) => holders.length === 0),
       },
     ],
@@ -163,13 +168,13 @@ export type Figure2Id = (typeof SECTIONS)[number]['lines'][number]['id'];
 /** One line of Figure 2. */
 export interface Figure2Line {
   readonly id: Figure2Id;
-  readonly text: string;
+  readonly text: Untranslated;
   /** Whether a server did something because of this line. */
   readonly applies: Applies;
 }
 
 /** The lines, by who follows them or when. */
-export const FIGURE2: readonly { readonly title: string; readonly lines: readonly Figure2Line[] }[] = SECTIONS;
+export const FIGURE2: readonly { readonly title: Untranslated; readonly lines: readonly Figure2Line[] }[] = SECTIONS;
 
 const LINES = FIGURE2.flatMap(({ lines }) => lines);
 

@@ -1,37 +1,42 @@
 // Words for the groups of a sharded store and what they own.
 import type { GroupId, ShardId } from '../model/ids.ts';
 import { CONTROLLER_GROUP } from '../model/shard.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
 import { count, listed, plural } from './richText.ts';
 import type { Idle } from './shardSummary.ts';
 
 /** `group 101`, `the shard controller`. */
 export function groupName(gid: GroupId): string {
-  return gid === CONTROLLER_GROUP ? 'the shard controller' : `group ${gid}`;
+  return gid === CONTROLLER_GROUP ? t`the shard controller` : t`group ${gid}`;
 }
 
 /** The same at the beginning of a sentence. */
 export function groupTitle(gid: GroupId): string {
-  return gid === CONTROLLER_GROUP ? 'The shard controller' : `Group ${gid}`;
+  return gid === CONTROLLER_GROUP ? t`The shard controller` : t`Group ${gid}`;
 }
 
 /** `Groups 100 and 101`, at the beginning of a sentence. */
 export function groupsTitle(gids: readonly GroupId[]): string {
-  return plural(gids.length, `Group ${gids[0]}`, `Groups ${listed(gids.map(String))}`);
+  const numbers = listed(gids.map(String));
+  return plural(gids.length, t`Group ${numbers}`, t`Groups ${numbers}`);
 }
 
 /** `Shards 0 to 4`, at the beginning of a sentence. */
 export function shardsTitle(shards: readonly ShardId[]): string {
-  return plural(shards.length, `Shard ${shards[0]}`, `Shards ${numbersText(shards)}`);
+  const numbers = numbersText(shards);
+  return plural(shards.length, t`Shard ${numbers}`, t`Shards ${numbers}`);
 }
 
 /** `groups 100 and 101`. */
 export function groupsText(gids: readonly GroupId[]): string {
-  return plural(gids.length, `group ${gids[0]}`, `groups ${listed(gids.map(String))}`);
+  const numbers = listed(gids.map(String));
+  return plural(gids.length, t`group ${numbers}`, t`groups ${numbers}`);
 }
 
 /** `shard 3`, `shards 0 to 4 and 7`. */
 export function shardsText(shards: readonly ShardId[]): string {
-  return plural(shards.length, `shard ${shards[0]}`, `shards ${numbersText(shards)}`);
+  const numbers = numbersText(shards);
+  return plural(shards.length, t`shard ${numbers}`, t`shards ${numbers}`);
 }
 
 /** `3`, `0 to 4 and 7`. */
@@ -43,7 +48,7 @@ export function numbersText(shards: readonly ShardId[]): string {
     else runs.push([shard, shard]);
   }
   const parts = runs.flatMap(([from, to]) =>
-    to - from > 1 ? [`${from} to ${to}`] : from === to ? [`${from}`] : [`${from}`, `${to}`],
+    to - from > 1 ? [t`${from} to ${to} [as range]`] : from === to ? [`${from}`] : [`${from}`, `${to}`],
   );
   return listed(parts);
 }
@@ -51,14 +56,14 @@ export function numbersText(shards: readonly ShardId[]): string {
 /** `no keys`, `1 key`, `4 keys`. */
 export function keysText(data: Readonly<Record<string, string>>): string {
   const keys = Object.keys(data).length;
-  return keys === 0 ? 'no keys' : count(keys, 'key');
+  return keys === 0 ? t`no keys` : count(keys, 'key');
 }
 
 /** Said of a group that can't serve a shard that it has. */
-export const IDLE_WITH_SHARD: Readonly<Record<Idle, string>> = {
-  'no-server': 'has no running server, but has the shard on disk',
-  'no-majority': 'has no majority, but has the shard on disk',
-  'no-leader': 'has no leader, but has the shard on disk',
-  'leader-paused': 'has a paused leader, but has the shard on disk',
-  'leader-cut-off': 'has a leader that can’t reach a majority, but has the shard on disk',
+export const IDLE_WITH_SHARD: Readonly<Record<Idle, Untranslated>> = {
+  'no-server': later`has no running server, but has the shard on disk`,
+  'no-majority': later`has no majority, but has the shard on disk`,
+  'no-leader': later`has no leader, but has the shard on disk`,
+  'leader-paused': later`has a paused leader, but has the shard on disk`,
+  'leader-cut-off': later`has a leader that can’t reach a majority, but has the shard on disk`,
 };

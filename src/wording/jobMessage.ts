@@ -1,6 +1,7 @@
 // The messages of a MapReduce job, as phrases and as terse lines.
 import type { NodeId } from '../model/ids.ts';
 import { type JobMessage, taskName } from '../model/mapreduce.ts';
+import { t } from '../translations/translate.ts';
 import { clip } from './op.ts';
 import { count, listed } from './richText.ts';
 
@@ -10,45 +11,54 @@ const SHOWN = 3;
 /** A refusal by a server that isn't the leader. */
 export function redirect(requestId: number, leaderId: NodeId | null): string {
   return leaderId === null
-    ? `a refusal of request ${requestId} (not the leader, and none is known)`
-    : `a refusal of request ${requestId} (${leaderId} is the leader)`;
+    ? t`a refusal of request ${requestId} (not the leader, and none is known)`
+    : t`a refusal of request ${requestId} (${leaderId} is the leader)`;
 }
 
 /** The label and the phrase of a message (see `MessageText`). */
 export function jobMessageText(message: JobMessage): { readonly short: string; readonly detail: string } {
   switch (message.type) {
     case 'TaskRequest':
-      return { short: 'a task?', detail: `request ${message.requestId} (for a task)` };
+      return { short: t`a task?`, detail: t`request ${message.requestId} (for a task)` };
     case 'RegisterWorker':
-      return { short: 'register', detail: `request ${message.requestId} (register this worker)` };
+      return { short: t`register [as message]`, detail: t`request ${message.requestId} (register this worker)` };
     case 'AssignTask': {
       const { task, attempt, inputs } = message.assignment;
       const name = taskName(task);
-      return { short: name, detail: `${name} (assignment ${attempt}, ${count(inputs.length, 'input file')})` };
+      return { short: name, detail: t`${name} (assignment ${attempt}, ${count(inputs.length, 'input file')})` };
     }
     case 'NoTaskYet':
-      return { short: 'wait', detail: `the answer to request ${message.requestId} (no task available yet)` };
+      return {
+        short: t`wait [as message]`,
+        detail: t`the answer to request ${message.requestId} (no task available yet)`,
+      };
     case 'JobOver':
-      return { short: 'job over', detail: 'the news that the job is done' };
+      return { short: t`job over`, detail: t`the news that the job is done` };
     case 'WorkerNoted':
-      return { short: 'received', detail: `the answer to request ${message.requestId} (worker registered)` };
+      return {
+        short: t`received [as message]`,
+        detail: t`the answer to request ${message.requestId} (worker registered)`,
+      };
     case 'TurnedAway': {
       const { requestId, leaderId } = message;
-      return { short: leaderId === null ? 'not me' : `ask ${leaderId}`, detail: redirect(requestId, leaderId) };
+      return { short: leaderId === null ? t`not me` : t`ask ${leaderId}`, detail: redirect(requestId, leaderId) };
     }
     case 'TaskDone': {
       const { requestId, task, attempt } = message;
       return {
         short: `${taskName(task)} ✓`,
-        detail: `request ${requestId} (${taskName(task)}, assignment ${attempt}, is done)`,
+        detail: t`request ${requestId} (${taskName(task)}, assignment ${attempt}, is done)`,
       };
     }
     case 'TaskNoted':
-      return { short: 'received', detail: `the answer to request ${message.requestId} (result received)` };
+      return {
+        short: t`received [as message]`,
+        detail: t`the answer to request ${message.requestId} (result received)`,
+      };
     case 'ReadFiles':
       return {
-        short: `read·${message.names.length}`,
-        detail: `request ${message.requestId} (read ${fileList(message.names)})`,
+        short: t`read·${message.names.length}`,
+        detail: t`request ${message.requestId} (read ${fileList(message.names)})`,
       };
     case 'FilesRead': {
       const found = message.files.filter((file) => file !== null);
@@ -56,30 +66,30 @@ export function jobMessageText(message: JobMessage): { readonly short: string; r
       const lacking = message.files.length - found.length;
       const [files, size] = [count(found.length, 'file'), count(bytes, 'byte')];
       return {
-        short: `data·${found.length}`,
-        detail: lacking === 0 ? `${files} (${size})` : `${files} (${size}, ${lacking} missing)`,
+        short: t`data·${found.length}`,
+        detail: lacking === 0 ? t`${files} (${size})` : t`${files} (${size}, ${lacking} missing)`,
       };
     }
     case 'WriteFiles': {
       const names = message.files.map((file) => file.name);
       return {
-        short: `write·${names.length}`,
+        short: t`write·${names.length}`,
         detail: message.append
-          ? `request ${message.requestId} (append to ${fileList(names)})`
-          : `request ${message.requestId} (write ${fileList(names)})`,
+          ? t`request ${message.requestId} (append to ${fileList(names)})`
+          : t`request ${message.requestId} (write ${fileList(names)})`,
       };
     }
     case 'FilesWritten':
-      return { short: 'written', detail: `the answer to request ${message.requestId} (files written)` };
+      return { short: t`written [as message]`, detail: t`the answer to request ${message.requestId} (files written)` };
     case 'RenameFiles': {
       const names = message.renames.map((rename) => rename.to);
       return {
-        short: `name·${names.length}`,
-        detail: `request ${message.requestId} (rename to ${fileList(names)})`,
+        short: t`name·${names.length}`,
+        detail: t`request ${message.requestId} (rename to ${fileList(names)})`,
       };
     }
     case 'FilesRenamed':
-      return { short: 'named', detail: `the answer to request ${message.requestId} (files renamed)` };
+      return { short: t`named [as message]`, detail: t`the answer to request ${message.requestId} (files renamed)` };
   }
 }
 
@@ -112,7 +122,7 @@ export function jobMessageLine(message: JobMessage): string {
 export function fileList(all: readonly string[]): string {
   const more = all.length > SHOWN + 1 ? all.length - SHOWN : 0;
   const shown = (more === 0 ? all : all.slice(0, SHOWN)).map((name) => clip(name));
-  return listed(more === 0 ? shown : [...shown, `${more} more`]);
+  return listed(more === 0 ? shown : [...shown, t`${more} more [as files]`]);
 }
 
 function names(all: readonly string[]): string {

@@ -3,6 +3,7 @@
 import type { EventOf } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import { taskName } from '../model/mapreduce.ts';
+import { t } from '../translations/translate.ts';
 import { fileList } from './jobMessage.ts';
 import { missingInputText } from './missingInput.ts';
 import { count, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
@@ -21,13 +22,13 @@ export function jobSentence(event: JobEvent): Sentence {
       const { node, worker, kind, left } = event;
       const ofMaps = plural(
         left,
-        '1 map task is still running, and no reduce task can start until it is done.',
-        `${left} map tasks are still running, and no reduce task can start until they are done.`,
+        t`1 map task is still running, and no reduce task can start until it is done.`,
+        t`${left} map tasks are still running, and no reduce task can start until they are done.`,
       );
       const ofReduces = plural(
         left,
-        '1 reduce task is still running, and no tasks are left after that.',
-        `${left} reduce tasks are still running, and no tasks are left after that.`,
+        t`1 reduce task is still running, and no tasks are left after that.`,
+        t`${left} reduce tasks are still running, and no tasks are left after that.`,
       );
       const text = paragraph(
         write`${{ node }} has no task for ${{ node: worker }} right now.`,
@@ -40,11 +41,9 @@ export function jobSentence(event: JobEvent): Sentence {
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'ResultAccepted': {
-      const { kind } = event.task;
-      const left = event.left === 0 ? `That was the last ${kind} task.` : `${count(event.left, `${kind} task`)} left.`;
       const text = paragraph(
         write`${{ node: event.node }} marks ${taskName(event.task)} as **done** by ${{ node: event.worker }}.`,
-        left,
+        leftText(event),
       );
       return decision(text, event.rule, WHY[event.rule]);
     }
@@ -73,7 +72,9 @@ export function jobSentence(event: JobEvent): Sentence {
       return decision(text, event.rule, WHY[event.rule]);
     }
     case 'JobRefused':
-      return report(write`${{ node: event.node }} **can’t start** the job. ${missingInputText(event.missing)}`);
+      return report(
+        paragraph(write`${{ node: event.node }} **can’t start** the job.`, missingInputText(event.missing)),
+      );
     case 'TaskStarted': {
       const { node, task, bytes, until, at, missing } = event;
       const [name, size] = [taskName(task), count(bytes, 'byte')];
@@ -85,7 +86,7 @@ export function jobSentence(event: JobEvent): Sentence {
               write`${{ node }} starts **${name}** on ${size}, although 1 input file is missing.`,
               write`${{ node }} starts **${name}** on ${size}, although ${missing} input files are missing.`,
             );
-      return report(paragraph(starts, `This takes ${until - at} ms.`));
+      return report(paragraph(starts, t`This takes ${until - at} ms.`));
     }
     case 'TaskEnded': {
       const { node, task, files, bytes } = event;
@@ -121,6 +122,12 @@ function assigned({ node, worker, task, times, why, rule }: EventOf<'TaskAssigne
   return decision(text, rule, WHY[rule]);
 }
 
+function leftText({ task, left }: EventOf<'ResultAccepted'>): string {
+  if (left === 0) return task.kind === 'map' ? t`That was the last map task.` : t`That was the last reduce task.`;
+  const tasks = task.kind === 'map' ? count(left, 'map task') : count(left, 'reduce task');
+  return t`${tasks} left.`;
+}
+
 function ended({ node, reason }: EventOf<'ProcessEnded'>): readonly TextSpan[] {
   switch (reason) {
     case 'done':
@@ -143,7 +150,7 @@ function renamed({ node, names, replaced, by, rule }: EventOf<'FileRenamed'>): S
       write`${{ node }} gives ${{ node: by }}’s file its final name: ${fileList(names)}.`,
       write`${{ node }} gives ${{ node: by }}’s ${names.length} files their final names: ${fileList(names)}.`,
     ),
-    replaced > 0 && `This replaces ${count(replaced, 'older file')}.`,
+    replaced > 0 && t`This replaces ${count(replaced, 'older file')}.`,
   );
   return decision(text, rule, WHY[rule]);
 }

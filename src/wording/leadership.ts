@@ -1,6 +1,7 @@
 // What keeps a good leader and replaces a useless one, in sentences: PreVote, CheckQuorum and the transfer of leadership.
 import type { EventOf, Tally } from '../model/event.ts';
 import { compareEnds } from '../model/raft.ts';
+import { later, t } from '../translations/translate.ts';
 import { endText } from './op.ts';
 import { count, paragraph, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
@@ -17,7 +18,7 @@ export function leadershipSentence(event: LeadershipEvent): Sentence {
       const { term, needed } = event;
       const text = paragraph(
         write`${node} **asks first** whether it would win an election in term ${term}.`,
-        `It stays in term ${term - 1} until it knows that ${count(needed, 'server')} would vote for it.`,
+        t`It stays in term ${term - 1} until it knows that ${count(needed, 'server')} would vote for it.`,
         oldVotesNeeded(event),
       );
       return decision(text, rule, WHY.askFirst);
@@ -27,7 +28,7 @@ export function leadershipSentence(event: LeadershipEvent): Sentence {
     case 'PreVoteCounted': {
       const { granted, votes, needed, old } = event;
       const voter = { node: event.voter };
-      const sum = `${votes} of the ${count(needed, 'vote')}`;
+      const sum = t`${votes} of the ${count(needed, 'vote')} [as needed votes]`;
       const text = paragraph(
         granted ? write`${voter} would vote for ${node}.` : write`${voter} wouldn’t vote for ${node}.`,
         old
@@ -53,10 +54,14 @@ export function leadershipSentence(event: LeadershipEvent): Sentence {
     case 'TransferAbandoned': {
       if (event.reason === 'cannot-lead') {
         const text = write`${node} gives up handing over to ${{ node: event.to }}, which can’t lead the new members.`;
-        return decision(text, rule, 'Only a voter that isn’t a witness can lead');
+        return decision(text, rule, later`Only a voter that isn’t a witness can lead`);
       }
       const text = write`${node} gives up handing over to ${{ node: event.to }}, which hasn’t taken over in time.`;
-      return decision(text, rule, 'Clients can’t wait for ever, so after an election timeout the old leader goes on');
+      return decision(
+        text,
+        rule,
+        later`Clients can’t wait for ever, so after an election timeout the old leader goes on`,
+      );
     }
   }
 }
@@ -83,14 +88,14 @@ function answered(event: EventOf<'PreVoteAnswered'>): readonly TextSpan[] {
     case 'log-behind':
       return paragraph(no, compared(event));
     case 'old-term':
-      return paragraph(no, `It’s already in term ${term}.`);
+      return paragraph(no, t`It’s already in term ${term}.`);
     case 'already-voted':
       return paragraph(
         no,
-        write`It has already voted for ${votedFor === event.node ? 'itself' : { node: votedFor ?? '' }}.`,
+        write`It has already voted for ${votedFor === event.node ? t`itself` : { node: votedFor ?? '' }}.`,
       );
     case 'own-rule':
-      return paragraph(no, 'Your own code says no, where the paper says yes.');
+      return paragraph(no, t`Your own code says no, where the paper says yes.`);
   }
 }
 
@@ -110,5 +115,5 @@ export function compared({
 
 /** What a candidate needs besides, during joint consensus; otherwise ''. */
 export function oldVotesNeeded({ old }: Pick<Tally, 'old'>): string {
-  return old ? `It also needs ${old.needed} of the ${old.voters} old voters.` : '';
+  return old ? t`It also needs ${old.needed} of the ${old.voters} old voters.` : '';
 }

@@ -1,5 +1,5 @@
 // Events, messages and servers as terse lines, for transcripts, the console and tests. The format is stable: when, who, what, then
-// the values that decided, separated by single spaces.
+// the values that decided, separated by single spaces. They're English in every language.
 import type { Event, EventOf, EventType } from '../model/event.ts';
 import type { JobHappening } from '../model/jobEvent.ts';
 import { at } from '../model/list.ts';
@@ -7,6 +7,7 @@ import { taskName } from '../model/mapreduce.ts';
 import { type Envelope, type Message, messageId } from '../model/message.ts';
 import type { Entry } from '../model/raft.ts';
 import type { ServerNode } from '../model/world.ts';
+import { inEnglish } from '../translations/translate.ts';
 import { commandSentence } from './command.ts';
 import { findingDetail } from './findings.ts';
 import { fileList, jobMessageLine } from './jobMessage.ts';
@@ -22,17 +23,17 @@ const SHOWN = 12;
 /** An event: `@214 n3 candidate term 1`. */
 export function eventLine(event: Event): string {
   const line = LINES[event.type] as (event: never) => string; // one of many: the compiler cannot pair them
-  return `@${event.at} ${line(event as never)}`;
+  return `@${event.at} ${inEnglish(() => line(event as never))}`;
 }
 
 /** A log entry: `6(t3) put x 2`. */
 export function entryLine(entry: Entry): string {
-  return `${placeText(entry)} ${opText(entry.op)}`;
+  return `${placeText(entry)} ${inEnglish(() => opText(entry.op))}`;
 }
 
 /** A message by its name and with all it says: `n2>n1@214 RequestVote term 1 last 0(t0)`. */
 export function messageLine(envelope: Envelope): string {
-  return `${messageId(envelope)} ${contents(envelope.message)}`;
+  return `${messageId(envelope)} ${inEnglish(() => contents(envelope.message))}`;
 }
 
 /**
@@ -49,7 +50,7 @@ export function nodeLine({ id, health, raft }: ServerNode): string {
     words.push(`..${placeText({ index: before, term: at(log.entries, first - 1)?.term ?? log.baseTerm })}`);
   for (let offset = first; offset < log.entries.size; offset++) {
     const { term, op } = at(log.entries, offset) as Entry;
-    words.push(`${term}:${opShort(op)}`);
+    words.push(`${term}:${inEnglish(() => opShort(op))}`);
   }
   const glyph = health === 'paused' ? `${letter}=` : letter;
   return `${id} ${glyph} t${currentTerm} vote ${votedFor ?? '-'} commit ${commitIndex} applied ${lastApplied} [${words.join(' ')}]`;

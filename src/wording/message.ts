@@ -2,6 +2,7 @@
 import type { Term } from '../model/ids.ts';
 import type { ClerkReply, ForeignMessage, Message } from '../model/message.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVote, RequestVoteReply } from '../model/raft.ts';
+import { later, t } from '../translations/translate.ts';
 import { keysText } from './groupWords.ts';
 import { jobMessageText, redirect } from './jobMessage.ts';
 import { callWithin, clip, configInResult, configText, opPhrase, opText, wordText } from './op.ts';
@@ -27,87 +28,87 @@ export function messageText(message: Message): MessageText {
   switch (message.type) {
     case 'RequestVote': {
       const detail = message.isTransfer
-        ? `a vote request for term ${message.term} (${logText(message)}), as the leader wishes`
-        : `a vote request for term ${message.term} (${logText(message)})`;
-      return { short: 'vote?', detail };
+        ? t`a vote request for term ${message.term} (${logText(message)}), as the leader wishes`
+        : t`a vote request for term ${message.term} (${logText(message)})`;
+      return { short: t`vote?`, detail };
     }
     case 'PreVote':
       return {
-        short: 'would you?',
-        detail: `the question who would vote for ${message.candidateId} in term ${message.term} (${logText(message)})`,
+        short: t`would you?`,
+        detail: t`the question who would vote for ${message.candidateId} in term ${message.term} (${logText(message)})`,
       };
     case 'PreVoteReply': {
       const { term, electionTerm, voteGranted } = message;
       const answer = voteGranted
-        ? `a yes to an election in term ${electionTerm}`
-        : `a no to an election in term ${electionTerm}`;
+        ? t`a yes to an election in term ${electionTerm}`
+        : t`a no to an election in term ${electionTerm}`;
       return {
-        short: voteGranted ? 'would ✓' : 'would ✗',
+        short: voteGranted ? t`would ✓` : t`would ✗`,
         detail: term > electionTerm ? outdated(answer, term) : answer,
       };
     }
     case 'TimeoutNow':
-      return { short: 'take over', detail: `the leader’s request to take over (term ${message.term})` };
+      return { short: t`take over`, detail: t`the leader’s request to take over (term ${message.term})` };
     case 'ReadIndex':
       return {
-        short: 'how new?',
-        detail: `the question how new the answer to ${message.op.clientId}’s read must be (term ${message.term})`,
+        short: t`how new?`,
+        detail: t`the question how new the answer to ${message.op.clientId}’s read must be (term ${message.term})`,
       };
     case 'ReadIndexReply': {
       const { readIndex, clientId } = message;
-      if (readIndex === null) return { short: 'not leader', detail: 'a refusal, because the server doesn’t lead' };
+      if (readIndex === null) return { short: t`not leader`, detail: t`a refusal, because the server doesn’t lead` };
       return {
-        short: `read ${readIndex}`,
-        detail: `the answer that ${clientId}’s read needs entry ${readIndex}`,
+        short: t`read ${readIndex} [as index]`,
+        detail: t`the answer that ${clientId}’s read needs entry ${readIndex}`,
       };
     }
     case 'RequestVoteReply':
-      return { short: message.voteGranted ? 'vote ✓' : 'vote ✗', detail: verdict(message) };
+      return { short: message.voteGranted ? t`vote ✓` : t`vote ✗`, detail: verdict(message) };
     case 'AppendEntries':
       return {
-        short: message.entries.length === 0 ? 'heartbeat' : count(message.entries.length, 'entry', 'entries'),
+        short: message.entries.length === 0 ? t`heartbeat` : count(message.entries.length, 'entry', 'entries'),
         detail: append(message),
       };
     case 'AppendEntriesReply':
-      return { short: message.success ? 'ok' : 'refused', detail: appendReply(message) };
+      return { short: message.success ? t`ok [as reply]` : t`refused [as reply]`, detail: appendReply(message) };
     case 'Heartbeat': {
       const { term, leaderCommit } = message;
-      return { short: 'heartbeat', detail: `a heartbeat (term ${term}, commit index ${leaderCommit})` };
+      return { short: t`heartbeat`, detail: t`a heartbeat (term ${term}, commit index ${leaderCommit})` };
     }
     case 'HeartbeatReply':
-      return { short: 'ok', detail: `a reply to a heartbeat (term ${message.term})` };
+      return { short: t`ok [as reply]`, detail: t`a reply to a heartbeat (term ${message.term})` };
     case 'InstallSnapshot': {
       const { part } = message;
       const { lastIncludedIndex, lastIncludedTerm, bytes } = message.snapshot;
-      const whole = `a snapshot up to entry ${lastIncludedIndex}, term ${lastIncludedTerm} (from the leader of term ${message.term})`;
+      const whole = t`a snapshot up to entry ${lastIncludedIndex}, term ${lastIncludedTerm} (from the leader of term ${message.term})`;
       return {
-        short: part ? `part of snapshot ${lastIncludedIndex}` : `snapshot ${lastIncludedIndex}`,
-        detail: part ? `bytes ${part.offset + 1} to ${part.offset + part.bytes} of ${bytes} of ${whole}` : whole,
+        short: part ? t`part of snapshot ${lastIncludedIndex}` : t`snapshot ${lastIncludedIndex}`,
+        detail: part ? t`bytes ${part.offset + 1} to ${part.offset + part.bytes} of ${bytes} of ${whole}` : whole,
       };
     }
     case 'InstallSnapshotReply': {
       const { term, matchIndex, received } = message;
       if (received !== undefined)
-        return { short: 'next part', detail: `a request for the part of the snapshot after byte ${received}` };
-      if (matchIndex === 0) return { short: 'snapshot ✗', detail: outdated('a refusal', term) };
+        return { short: t`next part`, detail: t`a request for the part of the snapshot after byte ${received}` };
+      if (matchIndex === 0) return { short: t`snapshot ✗`, detail: outdated(t`a refusal [as message]`, term) };
       return {
-        short: 'snapshot ✓',
-        detail: `a confirmation of everything up to entry ${matchIndex} (term ${term})`,
+        short: t`snapshot ✓`,
+        detail: t`a confirmation of everything up to entry ${matchIndex} (term ${term})`,
       };
     }
     case 'ClerkRequest':
-      return { short: opText(message.op), detail: `request ${message.op.requestId} (${opPhrase(message.op)})` };
+      return { short: opText(message.op), detail: t`request ${message.op.requestId} (${opPhrase(message.op)})` };
     case 'ClerkReply':
       return clerkReply(message);
     case 'InstallShard':
       return {
-        short: `shard ${message.shard}`,
-        detail: `shard ${message.shard} with ${keysText(message.kv.data)} for group ${message.gid} (configuration ${message.num})`,
+        short: t`shard ${message.shard}`,
+        detail: t`shard ${message.shard} with ${keysText(message.kv.data)} for group ${message.gid} (configuration ${message.num})`,
       };
     case 'InstallShardReply':
       return {
-        short: `shard ${message.shard} ${message.verdict === 'installed' ? '✓' : '✗'}`,
-        detail: `a reply about shard ${message.shard} in configuration ${message.num} (${SHARD_VERDICTS[message.verdict]})`,
+        short: message.verdict === 'installed' ? t`shard ${message.shard} ✓` : t`shard ${message.shard} ✗`,
+        detail: t`a reply about shard ${message.shard} in configuration ${message.num} (${t(SHARD_VERDICTS[message.verdict])})`,
       };
     case 'ForeignMessage':
       return foreign(message);
@@ -118,91 +119,91 @@ export function messageText(message: Message): MessageText {
 
 /** Where a candidate's log ends. */
 function logText({ lastLogIndex, lastLogTerm }: RequestVote | PreVote): string {
-  return lastLogIndex === 0 ? 'empty log' : `log ends with entry ${lastLogIndex}, term ${lastLogTerm}`;
+  return lastLogIndex === 0 ? t`empty log` : t`log ends with entry ${lastLogIndex}, term ${lastLogTerm}`;
 }
 
 /** A recorded message, with what is known of it: `PreVote reply (no, term 3)`. */
 function foreign({ name, isHeartbeat, verdict, term, fields, op }: ForeignMessage): MessageText {
-  if (op) return { short: callWithin(op, 13), detail: `${name} (${opPhrase(op)})` };
-  const said = verdict === null ? [] : [verdict ? 'yes' : 'no'];
+  if (op) return { short: callWithin(op, 13), detail: t`${name} (${opPhrase(op)})` };
+  const said = verdict === null ? [] : [verdict ? t`yes [as verdict]` : t`no [as verdict]`];
   const known = Object.entries({ ...(term !== null && { term }), ...fields }).map((field) => field.join(' '));
   const words = [...said, ...known];
-  const call = isHeartbeat ? 'heartbeat' : clip(name.replace(/^Msg| reply$/g, ''), 13);
+  const call = isHeartbeat ? t`heartbeat` : clip(name.replace(/^Msg| reply$/g, ''), 13);
   const short = verdict === null ? call : `${call} ${verdict ? '✓' : '✗'}`;
-  return { short, detail: words.length === 0 ? name : `${name} (${clip(words.join(', '), 120)})` };
+  return { short, detail: words.length === 0 ? name : t`${name} (${clip(words.join(', '), 120)})` };
 }
 
 const SHARD_VERDICTS = {
-  installed: 'it has arrived, so the old copy can be deleted',
-  waiting: 'the group hasn’t reached that configuration yet',
-  'not-leader': 'this server isn’t the leader',
+  installed: later`it has arrived, so the old copy can be deleted`,
+  waiting: later`the group hasn’t reached that configuration yet`,
+  'not-leader': later`this server isn’t the leader`,
 } as const;
 
 /** An answer from a server that is already in a later term. */
 function outdated(answer: string, term: Term): string {
-  return `${answer} (term ${term} has started)`;
+  return t`${answer} (term ${term} has started)`;
 }
 
 function verdict({ term, electionTerm, voteGranted }: RequestVoteReply): string {
-  if (voteGranted) return `a vote for term ${electionTerm}`;
-  const refusal = `a refused vote for term ${electionTerm}`;
+  if (voteGranted) return t`a vote for term ${electionTerm}`;
+  const refusal = t`a refused vote for term ${electionTerm}`;
   return term > electionTerm ? outdated(refusal, term) : refusal;
 }
 
 function append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries): string {
-  if (entries.length === 0) return `a heartbeat (term ${term}, commit index ${leaderCommit})`;
+  if (entries.length === 0) return t`a heartbeat (term ${term}, commit index ${leaderCommit})`;
   const first = prevLogIndex + 1;
   const last = prevLogIndex + entries.length;
-  const several = entries.length === 2 ? `entries ${first} and ${last}` : `entries ${first} to ${last}`;
-  const what = plural(entries.length, `entry ${first}`, several);
+  const several = entries.length === 2 ? t`entries ${first} and ${last}` : t`entries ${first} to ${last}`;
+  const what = plural(entries.length, t`entry ${first}`, several);
   // The entries may be from earlier terms than the message.
   return prevLogIndex === 0
-    ? `${what} (sent in term ${term}, commit index ${leaderCommit})`
-    : `${what} (sent in term ${term}, after entry ${prevLogIndex} from term ${prevLogTerm}, commit index ${leaderCommit})`;
+    ? t`${what} (sent in term ${term}, commit index ${leaderCommit})`
+    : t`${what} (sent in term ${term}, after entry ${prevLogIndex} from term ${prevLogTerm}, commit index ${leaderCommit})`;
 }
 
 function appendReply(message: AppendEntriesReply): string {
   const { term, success, prevLogIndex, matchIndex, conflictIndex, conflictTerm } = message;
-  if (success && matchIndex === 0) return `a reply to a heartbeat (term ${term})`;
-  if (success) return `a confirmation of everything up to entry ${matchIndex} (term ${term})`;
-  if (conflictIndex === 0) return outdated('a refusal', term);
+  if (success && matchIndex === 0) return t`a reply to a heartbeat (term ${term})`;
+  if (success) return t`a confirmation of everything up to entry ${matchIndex} (term ${term})`;
+  if (conflictIndex === 0) return outdated(t`a refusal [as message]`, term);
   if (conflictTerm === 0) {
     return conflictIndex === 1
-      ? `a refusal (entry ${prevLogIndex} is missing, the log is empty)`
-      : `a refusal (entry ${prevLogIndex} is missing, the log ends at entry ${conflictIndex - 1})`;
+      ? t`a refusal (entry ${prevLogIndex} is missing, the log is empty)`
+      : t`a refusal (entry ${prevLogIndex} is missing, the log ends at entry ${conflictIndex - 1})`;
   }
-  return `a refusal (entry ${prevLogIndex} is from term ${conflictTerm}, which starts at entry ${conflictIndex})`;
+  return t`a refusal (entry ${prevLogIndex} is from term ${conflictTerm}, which starts at entry ${conflictIndex})`;
 }
 
 function clerkReply({ requestId, result, leaderId, isUnchanged }: ClerkReply): MessageText {
   if (result === null) {
     return {
-      short: leaderId === null ? 'not me' : `ask ${leaderId}`,
+      short: leaderId === null ? t`not me` : t`ask ${leaderId}`,
       detail: redirect(requestId, leaderId),
     };
   }
   const config = configInResult(result);
-  if (config) return { short: `config ${config.num}`, detail: `configuration ${configText(config)}` };
+  if (config) return { short: t`config ${config.num}`, detail: t`configuration ${configText(config)}` };
   if (result.shard) {
     const { id, kv } = result.shard;
     if (!result.ok)
-      return { short: 'too late', detail: `a refusal to freeze shard ${id} (another client has taken over)` };
+      return { short: t`too late`, detail: t`a refusal to freeze shard ${id} (another client has taken over)` };
     const keys = keysText(kv.data);
-    return { short: `shard ${id}, ${keys}`, detail: `the content of shard ${id}, now frozen (${keys})` };
+    return { short: t`shard ${id}, ${keys}`, detail: t`the content of shard ${id}, now frozen (${keys})` };
   }
   if (result.refusal)
     return {
-      short: 'wrong group',
-      detail: `a refusal of request ${requestId} (this group doesn’t serve the shard)`,
+      short: t`wrong group`,
+      detail: t`a refusal of request ${requestId} (this group doesn’t serve the shard)`,
     };
   const isMissing = (result.value === null && !isUnchanged) || result.value === 'nokey';
-  const outcome = result.ok ? 'ok' : isMissing ? 'no such key' : 'not done';
+  const outcome = result.ok ? t`ok [as reply]` : isMissing ? t`no such key` : t`not done`;
   const value = result.value === null || isMissing ? null : clip(wordText(result.value));
   return {
-    short: result.ok ? 'ok' : isMissing ? 'no key' : 'no',
+    short: result.ok ? t`ok [as reply]` : isMissing ? t`no key` : t`no [as result]`,
     detail:
       value === null
-        ? `the answer to request ${requestId} (${outcome})`
-        : `the answer to request ${requestId} (${outcome}, returned ${value})`,
+        ? t`the answer to request ${requestId} (${outcome})`
+        : t`the answer to request ${requestId} (${outcome}, returned ${value})`,
   };
 }

@@ -3,62 +3,65 @@
 import type { Event } from '../model/event.ts';
 import { taskName } from '../model/mapreduce.ts';
 import type { Milestone } from '../model/timeline.ts';
+import { scenarioText } from '../translations/scenarioText.ts';
+import { t } from '../translations/translate.ts';
 import { commandEvent } from './commandEvent.ts';
 import { findingTitle } from './findings.ts';
-import { invariantOf } from './invariants.ts';
+import { invariantName } from './invariants.ts';
 import { opText } from './op.ts';
 import { scriptProblemText } from './scriptProblem.ts';
 
 export function milestoneText({ kind, node, term, text, command, event }: Milestone): string {
   if (command) return commandEvent(command, node);
   if (event) return eventText(event);
+  const who = node ?? '';
   switch (kind) {
     case 'candidate':
-      return `${node} starts an election in term ${term}`;
+      return t`${who} starts an election in term ${term}`;
     case 'leader':
-      return `${node} leads term ${term}`;
+      return t`${who} leads term ${term}`;
     case 'stepdown':
-      return `${node} steps down`;
+      return t`${who} steps down`;
     case 'return':
-      return `${node} gets its answer`;
+      return t`${who} gets its answer`;
     case 'crash':
-      return `${node} crashes`;
+      return t`${who} crashes [as event]`;
     case 'restart':
-      return `${node} restarts`;
+      return t`${who} restarts [as event]`;
     case 'violation':
-      return `Broken: ${invariantOf(text)?.name ?? text}`;
+      return t`Broken: ${invariantName(text)}`;
     default:
-      return text;
+      return scenarioText(text);
   }
 }
 
 function eventText(event: Event): string {
   switch (event.type) {
     case 'CommitAdvanced':
-      return `${event.node} commits index ${event.to}`;
+      return t`${event.node} commits index ${event.to}`;
     case 'OperationCalled':
-      return `${event.operation.clerk} sends ${opText(event.operation.op)}`;
+      return t`${event.operation.clerk} sends ${opText(event.operation.op)}`;
     case 'SnapshotTaken':
     case 'SnapshotInstalled':
-      return `${event.node}: snapshot through index ${event.lastIncludedIndex}`;
+      return t`${event.node}: snapshot through index ${event.lastIncludedIndex}`;
     case 'ResultAccepted':
-      return `${taskName(event.task)} completed`;
+      return t`${taskName(event.task)} completed [as task]`;
     case 'TaskTimedOut':
-      return `${taskName(event.task)} is late`;
+      return t`${taskName(event.task)} is late`;
     case 'MapsEnded':
-      return 'maps are done';
+      return t`maps are done`;
     case 'JobEnded':
-      return 'the job is done';
+      return t`the job is done`;
     case 'MistakeFound': {
       const { kind, facts } = event.finding;
-      return kind === 'rule' ? `Broken: ${findingTitle(facts.code)}` : findingTitle(facts.code);
+      return kind === 'rule' ? t`Broken: ${findingTitle(facts.code)}` : findingTitle(facts.code);
     }
     case 'RuleFailed':
       return scriptProblemText({ code: 'own-rule', ownRule: event.ownRule, fault: event.fault });
     case 'ExpectationFailed':
-      return `expectation failed: ${scriptProblemText(event.problem)}`;
+      return t`expectation failed: ${scriptProblemText(event.problem)}`;
     case 'ScenarioEnded':
-      return event.isEarly ? 'the scenario ends early' : 'the scenario ends';
+      return event.isEarly ? t`the scenario ends early` : t`the scenario ends`;
     default:
       return '';
   }

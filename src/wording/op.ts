@@ -9,7 +9,8 @@ import { type Configuration, everyone } from '../model/members.ts';
 import type { LogEnd } from '../model/raft.ts';
 import { type ConfigChange, type ConfigQuery, configIn, gidsOf, isShardOp } from '../model/shard.ts';
 import type { ShardConfig } from '../model/shardConfig.ts';
-import { count } from './richText.ts';
+import { later, t, type Untranslated } from '../translations/translate.ts';
+import { count, withCommas } from './richText.ts';
 
 /** Words that are clear without quotes: visible characters only. */
 const BARE = /^[^\s"\p{Cc}\p{Cf}\p{Cs}]+$/u;
@@ -22,13 +23,13 @@ export function wordText(word: string): string {
 /** The value of a key: a text, or the configuration that clerks store as a text: `1`, `config 3: 100 has 5, 101 has 5`. */
 export function heldText(value: string): string {
   const config = configIn(value);
-  return config ? `config ${configText(config)}` : wordText(value);
+  return config ? t`config ${configText(config)}` : wordText(value);
 }
 
 /** The value within an op: `1`, `(config 3)`. */
 function writtenText(value: string): string {
   const config = configIn(value);
-  return config ? `(config ${config.num})` : wordText(value);
+  return config ? t`(config ${config.num})` : wordText(value);
 }
 
 /** An op of a log, or a call in a scenario, whose version may be a name. */
@@ -38,11 +39,11 @@ export type Asked = Op | ClientCall | ConfigChange | ConfigQuery;
 export function opText(op: Asked): string {
   switch (op.type) {
     case 'noop':
-      return 'no-op';
+      return t`no-op`;
     case 'untold':
       return '?';
     case 'config':
-      return `members ${membersText(op)}`;
+      return t`members ${membersText(op)}`;
     case 'value':
       return typeof op.means === 'object' ? opText(op.means) : (op.means ?? wordText(op.value));
     case 'join':
@@ -56,15 +57,15 @@ export function opText(op: Asked): string {
     case 'recover':
       return 'recover';
     case 'reconfigure':
-      return `config ${op.config.num}`;
+      return t`config ${op.config.num}`;
     case 'change':
-      return `change to config ${op.config.num}`;
+      return t`change to config ${op.config.num}`;
     case 'freezeShard':
-      return `freeze shard ${op.shard} (config ${op.num})`;
+      return t`freeze shard ${op.shard} (config ${op.num})`;
     case 'installShard':
-      return `install shard ${op.shard} (config ${op.num})`;
+      return t`install shard ${op.shard} (config ${op.num})`;
     case 'deleteShard':
-      return `delete shard ${op.shard} (config ${op.num})`;
+      return t`delete shard ${op.shard} (config ${op.num})`;
     case 'beginJob':
     case 'askTask':
     case 'endTask':
@@ -88,10 +89,15 @@ function joining({ groups }: Extract<Asked, { type: 'join' }>): string[] {
 
 /** A configuration in a few words: `3: 100 has 5, 101 has 5`. */
 export function configText(config: ShardConfig): string {
+  return t`${config.num}: ${ownersText(config)}`;
+}
+
+/** How many shards each group has: `100 has 5 shards, 101 has 5 shards`. */
+export function ownersText(config: ShardConfig): string {
   const owners = gidsOf(config).map(
-    (gid) => `${gid} has ${count(config.shards.filter((owner) => owner === gid).length, 'shard')}`,
+    (gid) => t`${gid} has ${count(config.shards.filter((owner) => owner === gid).length, 'shard')} [as group]`,
   );
-  return `${config.num}: ${owners.length === 0 ? 'no groups' : owners.join(', ')}`;
+  return owners.length === 0 ? t`no groups` : withCommas(owners);
 }
 
 /** Most characters of an op or value in a sentence. */
@@ -110,9 +116,13 @@ export function opPhrase(op: Op): string {
 
 /** The servers of a configuration: `n1 n2 n3, learner n4`. */
 export function membersText({ voters, outgoing, learners = [], witnesses = [] }: Configuration): string {
-  const parts = [voters.join(' '), ...learners.map((id) => `learner ${id}`), ...witnesses.map((id) => `witness ${id}`)];
-  if (outgoing) parts.push(`old ${outgoing.join(' ')}`);
-  return parts.join(', ');
+  const parts = [
+    voters.join(' '),
+    ...learners.map((id) => t`learner ${id}`),
+    ...witnesses.map((id) => t`witness ${id}`),
+  ];
+  if (outgoing) parts.push(t`old ${outgoing.join(' ')} [as voters]`);
+  return withCommas(parts);
 }
 
 /**
@@ -126,12 +136,12 @@ export function membersChangeTexts(before: Configuration, after: Configuration):
   const anew = added(voters, before.voters);
   const groups = [
     { ids: anew.filter((id) => !witnesses.includes(id)), sign: '+', part: '' },
-    { ids: anew.filter((id) => witnesses.includes(id)), sign: '', part: 'witness' },
-    { ids: added(learners, before.learners), sign: '', part: 'learner' },
+    { ids: anew.filter((id) => witnesses.includes(id)), sign: '', part: t`witness` },
+    { ids: added(learners, before.learners), sign: '', part: t`learner` },
     { ids: added(everyone(before), [...voters, ...learners]), sign: '−', part: '' },
   ].filter(({ ids }) => ids.length > 0);
   const whole = [voters.join(' '), count(voters.length, 'voter')];
-  if (before.outgoing && !after.outgoing) return [...whole, 'final'];
+  if (before.outgoing && !after.outgoing) return [...whole, t`final [as configuration]`];
   if (groups.length === 0) return whole;
   return [
     groups
@@ -209,19 +219,19 @@ export function opCell(op: Op): string {
       return config ? `${op.key} #${config.num}` : `${wordText(op.key)} = ${wordText(op.value)} if v${op.version}`;
     }
     case 'freezeShard':
-      return `*shard ${op.shard}`;
+      return t`*shard ${op.shard}`;
     case 'installShard':
-      return `+shard ${op.shard}`;
+      return t`+shard ${op.shard}`;
     case 'deleteShard':
-      return `−shard ${op.shard}`;
+      return t`−shard ${op.shard}`;
     case 'beginJob':
-      return 'start job';
+      return t`start job`;
     case 'askTask':
-      return `${op.worker} asks`;
+      return t`${op.worker} asks [as for a task]`;
     case 'endTask':
-      return `${op.task.kind === 'map' ? 'M' : 'R'}${op.task.number} done`;
+      return t`${(op.task.kind === 'map' ? 'M' : 'R') + op.task.number} done [as task]`;
     case 'giveUpTask':
-      return `#${op.attempt} late`;
+      return t`#${op.attempt} late`;
     default:
       return opText(op);
   }
@@ -233,13 +243,13 @@ export function opCell(op: Op): string {
  */
 export function opWithin(op: Op, most: number): string {
   if (op.type === 'value' && typeof op.means === 'object') return opWithin(op.means, most);
-  if (op.type === 'value' && op.means !== undefined) return clip(opText(op), most);
+  if (op.type === 'value' && op.means !== undefined) return shortened(opText(op), most, clip);
   const whole = opCell(op);
   const close = whole.replace(/ (\+?=) /, '$1');
   const isConditional = op.type === 'cas' || (op.type === 'vput' && configIn(op.value) === null);
   const bare = isConditional ? `${wordText(op.key)}=${wordText(op.value)}` : close;
-  const found = [whole, close, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find(
-    (text) => text.length <= most,
+  const found = [whole, close, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find((text) =>
+    fits(text, most),
   );
   return found ?? cutWithin(bare, most);
 }
@@ -247,17 +257,33 @@ export function opWithin(op: Op, most: number): string {
 /** What a client was called for, in at most so many letters: as a scenario writes it, or else as a cell of a log does. */
 export function callWithin(op: Op | ConfigChange | ConfigQuery, most: number): string {
   const whole = opText(op);
-  if (whole.length <= most) return whole;
+  if (fits(whole, most)) return whole;
   if (op.type === 'move') return cutWithin(`${op.shard} to ${op.gid}`, most);
   if (op.type === 'join') {
     const counted = `join ${count(joining(op).length, 'group')}`;
-    return counted.length <= most ? counted : 'join';
+    return fits(counted, most) ? counted : 'join';
   }
   return 'clientId' in op ? opWithin(op, most) : cutWithin(whole, most);
 }
 
+/** Characters that take the room of two letters. */
+const WIDE = /[\p{Script=Han}\u3000-\u303f\uff00-\uff65]/gu;
+
+const wideIn = (text: string): number => text.match(WIDE)?.length ?? 0;
+
+const fits = (text: string, most: number): boolean => text.length + wideIn(text) <= most;
+
+/** The text in the room of `most` letters. `cut` leaves so many characters of it, whatever their width. */
+function shortened(text: string, most: number, cut: (text: string, characters: number) => string): string {
+  let characters = most;
+  while (characters > 2 && characters + wideIn(cut(text, characters)) > most) characters--;
+  return fits(text, most) ? text : cut(text, characters);
+}
+
 /** A text in at most so many letters: of a long one the middle is left out. */
-function cutWithin(text: string, most: number): string {
+const cutWithin = (text: string, most: number): string => shortened(text, most, withoutMiddle);
+
+function withoutMiddle(text: string, most: number): string {
   const letters = [...text];
   if (letters.length <= most) return text;
   const end = Math.max(1, Math.floor((most - 1) / 2));
@@ -271,48 +297,51 @@ export function configInResult({ config, value }: OpResult): ShardConfig | null 
 
 /** An answer in one or two words: the value read, `none`, `ok`, what a cas found instead, or why a vput wasn't done. */
 export function resultText(op: Pick<Op, 'type'>, result: OpResult): string {
-  if (result.refusal) return 'wrong group';
+  if (result.refusal) return t`wrong group`;
   if (result.error !== undefined && op.type !== 'get') return wordText(result.error);
   if (isUnanswered(result)) {
-    const error = result.error ?? (result.lacks === 'answer' ? 'failed' : 'unknown');
+    const error = result.error ?? (result.lacks === 'answer' ? t`failed [as result]` : t`unknown [as result]`);
     // A bare code would look like a value.
-    return /^\d+$/.test(error) ? `error ${error}` : wordText(error);
+    return /^\d+$/.test(error) ? t`error ${error}` : wordText(error);
   }
-  if (result.lacks === 'value' && !result.ok) return 'no';
+  if (result.lacks === 'value' && !result.ok) return t`no [as result]`;
   if (result.job) return jobResultText(result.job);
   const config = configInResult(result);
-  if (config) return `config ${configText(config)}`;
-  const held = result.value === null ? 'none' : wordText(result.value);
+  if (config) return t`config ${configText(config)}`;
+  const held = result.value === null ? t`none [as value]` : wordText(result.value);
   if (op.type === 'get') return held;
-  if (isShardOp(op) || isChange(op)) return result.ok ? 'ok' : 'no change';
-  return result.ok ? 'ok' : op.type === 'vput' ? held : `no, ${held}`;
+  if (isShardOp(op) || isChange(op)) return result.ok ? 'ok' : t`no change`;
+  return result.ok ? 'ok' : op.type === 'vput' ? held : t`no, ${held}`;
 }
 
 function isChange({ type }: Pick<Op, 'type'>): boolean {
   return type === 'join' || type === 'leave' || type === 'move' || type === 'recover' || type === 'change';
 }
 
-const REFUSALS: { readonly [R in Refusal]: string } = {
-  version: 'changes nothing, because the key has a different version',
-  nokey: 'changes nothing, because there is no such key',
-  maybe: 'may have been executed: an earlier attempt got no answer',
+const REFUSALS: { readonly [R in Refusal]: Untranslated } = {
+  version: later`changes nothing, because the key has a different version`,
+  nokey: later`changes nothing, because there is no such key`,
+  maybe: later`may have been executed: an earlier attempt got no answer`,
 };
 
-/** A label for an op's answer, shown after the op: `returns 1`, `finds no such key`, `changes nothing, because the value is 3`. */
+/**
+ * A label for an op's answer: `returns 1`, `finds no such key`, `changes nothing, because the value is 3`. It must make sense alone
+ * in every language, so a translated sentence sets it off with punctuation.
+ */
 export function outcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
-  if (result.refusal) return 'isn’t executed, because the group doesn’t serve its shard';
-  if (result.lacks === 'outcome') return 'ends without a result, so it may have been executed';
-  if (result.lacks === 'answer') return 'fails, and changes nothing';
-  if (result.lacks === 'value' && !result.ok) return 'changes nothing, because the value is another';
-  if (result.job) return `returns: ${jobResultText(result.job)}`;
+  if (result.refusal) return t`isn’t executed, because the group doesn’t serve its shard`;
+  if (result.lacks === 'outcome') return t`ends without a result, so it may have been executed`;
+  if (result.lacks === 'answer') return t`fails, and changes nothing`;
+  if (result.lacks === 'value' && !result.ok) return t`changes nothing, because the value is another`;
+  if (result.job) return t`returns: ${jobResultText(result.job)}`;
   const config = configInResult(result);
-  if (config) return `returns configuration ${configText(config)}`;
+  if (config) return t`returns configuration ${configText(config)}`;
   const held = result.value === null ? null : clip(wordText(result.value));
-  if (op.type === 'get') return held === null ? 'finds no such key' : `returns ${held}`;
-  if (result.ok) return 'is done';
-  if (isShardOp(op) || isChange(op)) return 'changes nothing';
-  if (op.type === 'vput') return REFUSALS[result.value as Refusal];
-  return held === null ? REFUSALS.nokey : `changes nothing, because the value is ${held}`;
+  if (op.type === 'get') return held === null ? t`finds no such key` : t`returns ${held}`;
+  if (result.ok) return t`is done`;
+  if (isShardOp(op) || isChange(op)) return t`changes nothing`;
+  if (op.type === 'vput') return t(REFUSALS[result.value as Refusal]);
+  return held === null ? t(REFUSALS.nokey) : t`changes nothing, because the value is ${held}`;
 }
 
 /** An index with its term: `6(t3)`. */
@@ -322,20 +351,20 @@ export function placeText({ index, term }: LogEnd): string {
 
 /** The last entry of a log: `entry 7, term 2`, or `empty`. */
 export function endText({ index, term }: LogEnd): string {
-  return index === 0 ? 'empty' : `entry ${index}, term ${term}`;
+  return index === 0 ? t`empty [as log]` : t`entry ${index}, term ${term}`;
 }
 
 /** `w1 asks for a task`, `w2 has finished map 3`, `assignment 7 is late`, `start a job with 8 maps and 10 reduces`. */
 export function jobOpText(op: JobOp): string {
   switch (op.type) {
     case 'beginJob':
-      return `start a job with ${count(op.maps, 'map')} and ${count(op.reduces, 'reduce')}`;
+      return t`start a job with ${count(op.maps, 'map')} and ${count(op.reduces, 'reduce')}`;
     case 'askTask':
-      return `${op.worker} asks for a task`;
+      return t`${op.worker} asks for a task`;
     case 'endTask':
-      return `${op.worker} has finished ${taskName(op.task)}`;
+      return t`${op.worker} has finished ${taskName(op.task)}`;
     case 'giveUpTask':
-      return `assignment ${op.attempt} is late`;
+      return t`assignment ${op.attempt} is late`;
   }
 }
 
@@ -343,24 +372,24 @@ export function jobOpText(op: JobOp): string {
 export function jobResultText(result: JobResult): string {
   switch (result.type) {
     case 'task':
-      return `${taskName(result.given.task)}, assignment ${result.given.attempt.id}`;
+      return t`${taskName(result.given.task)}, assignment ${result.given.attempt.id}`;
     case 'wait':
-      return 'no task available yet';
+      return t`no task available yet`;
     case 'over':
-      return 'the job is done';
+      return t`the job is done`;
     case 'stale':
-      return 'an old request';
+      return t`an old request`;
     case 'result':
       return result.verdict === 'unknown'
-        ? 'unknown assignment'
+        ? t`unknown assignment`
         : result.verdict === 'completed'
-          ? 'already done'
-          : 'accepted';
+          ? t`already done`
+          : t`accepted`;
     case 'begun':
-      return 'the job has started';
+      return t`the job has started`;
     case 'given up':
-      return 'another worker can get the task';
+      return t`another worker can get the task`;
     case 'nothing':
-      return 'nothing';
+      return t`nothing [as result]`;
   }
 }

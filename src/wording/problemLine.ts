@@ -4,6 +4,7 @@ import type { Mismatch } from '../model/mismatch.ts';
 import type { RuleFault } from '../model/ownRule.ts';
 import type { CommandRefusal } from '../model/refusal.ts';
 import type { ScriptProblem } from '../model/scriptProblem.ts';
+import { inEnglish } from '../translations/translate.ts';
 import { byCode } from './coded.ts';
 import { mismatchText } from './mismatch.ts';
 import { missingInputText } from './missingInput.ts';
@@ -15,17 +16,20 @@ const FIRST_WORD = /^(A|Both|Clients|Code|Entry|Group|Its?|No|One|Only|Shard|The
 
 const clause = (sentence: string): string => sentence.slice(0, -1).replace(FIRST_WORD, (word) => word.toLowerCase());
 
-export const refusalLine = (refusal: CommandRefusal): string => clause(refusalText(refusal));
+/** Why a command isn't available, as a clause for the page. Unlike the lines below, it's in the reader's language. */
+export const refusalClause = (refusal: CommandRefusal): string => clause(refusalText(refusal));
 
-export const missingInputLine = (missing: MissingInput): string => clause(missingInputText(missing));
+export const refusalLine = (refusal: CommandRefusal): string => inEnglish(() => refusalClause(refusal));
 
-export const ruleFaultLine = (fault: RuleFault): string =>
-  fault.code === 'threw' && fault.error.fault.code === 'thrown'
-    ? ruleFaultText(fault).slice(0, -1)
-    : clause(ruleFaultText(fault));
+export const missingInputLine = (missing: MissingInput): string => clause(inEnglish(() => missingInputText(missing)));
+
+export function ruleFaultLine(fault: RuleFault): string {
+  const text = inEnglish(() => ruleFaultText(fault));
+  return fault.code === 'threw' && fault.error.fault.code === 'thrown' ? text.slice(0, -1) : clause(text);
+}
 
 export function mismatchLine(mismatch: Mismatch): string {
-  const text = mismatchText(mismatch);
+  const text = inEnglish(() => mismatchText(mismatch));
   if (mismatch.code === 'rule-broken') return text;
   // These begin with a key, which may be any word.
   const isOfKey = mismatch.code === 'appended-twice' || mismatch.code === 'appended-out-of-order';

@@ -3,10 +3,10 @@ import type { EventOf } from '../model/event.ts';
 import { at, last } from '../model/list.ts';
 import { CLUSTER } from '../model/setup.ts';
 import type { World } from '../model/world.ts';
+import { later, t } from '../translations/translate.ts';
 import { count, listed, nodes, paragraph, plural, type Sentence, type TextSpan, write } from './richText.ts';
 
-const WHY =
-  'Without a majority, Raft can’t even change its members, so an operator has to. Writes that only the lost servers had are gone, and those servers must never come back with their old disks.';
+const WHY = later`Without a majority, Raft can’t even change its members, so an operator has to. Writes that only the lost servers had are gone, and those servers must never come back with their old disks.`;
 
 export function recoverySentence(event: EventOf<'ClusterRecovered'>): Sentence {
   const { voters, term } = event;
@@ -15,7 +15,7 @@ export function recoverySentence(event: EventOf<'ClusterRecovered'>): Sentence {
     write`The cluster is **recovered by force**: ${nodes(voters)} is now the only member, in term ${term}.`,
     write`The cluster is **recovered by force**: ${nodes(voters)} are now the only members, in term ${term}.`,
   );
-  return { text: paragraph(members, keptText(event), doubtText(event)), why: WHY, rule: null };
+  return { text: paragraph(members, keptText(event), doubtText(event)), why: t(WHY), rule: null };
 }
 
 function keptText({ node, voters, kept }: EventOf<'ClusterRecovered'>): readonly TextSpan[] {
@@ -36,8 +36,8 @@ export function recoveredText({ ghost }: Pick<World, 'ghost'>): string {
   const { voters } = entry.op;
   return plural(
     voters.length,
-    `The cluster has been recovered by force, with ${listed(voters)} as its only member.`,
-    `The cluster has been recovered by force, with ${listed(voters)} as its only members.`,
+    t`The cluster has been recovered by force, with ${listed(voters)} as its only member.`,
+    t`The cluster has been recovered by force, with ${listed(voters)} as its only members.`,
   );
 }
 
@@ -46,10 +46,10 @@ function doubtText({ kept, lastIndex, commitIndex }: EventOf<'ClusterRecovered'>
   const doubtful = lastIndex - commitIndex;
   if (doubtful <= 0) return '';
   if (kept >= lastIndex)
-    return `That commits ${count(doubtful, 'entry', 'entries')} that it didn’t know to be committed.`;
+    return t`That commits ${count(doubtful, 'entry', 'entries')} that it didn’t know to be committed.`;
   return plural(
     doubtful,
-    'As in etcd, 1 entry that it didn’t know to be committed is dropped.',
-    `As in etcd, ${doubtful} entries that it didn’t know to be committed are dropped.`,
+    t`As in etcd, 1 entry that it didn’t know to be committed is dropped.`,
+    t`As in etcd, ${doubtful} entries that it didn’t know to be committed are dropped.`,
   );
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '../model/ids.ts';
 import type { KvOp } from '../model/kv.ts';
 import { hasMajority } from '../model/quorum.ts';
 import { CONFIG_KEY, configIn, isShardOp, NEXT_KEY } from '../model/shard.ts';
+import { later, t } from '../translations/translate.ts';
 import { configText, opPhrase, outcomeText } from './op.ts';
 import { count, entries, nodes, paragraph, plural, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { handOverPhrase, handOverSentence } from './shards.ts';
@@ -27,7 +28,7 @@ export function replicationSentence(event: ReplicationEvent): Sentence {
   switch (event.type) {
     case 'EntryProposed': {
       const { index, term, op } = event.entry;
-      const what = isShardOp(op) ? handOverPhrase(op) : op.type === 'noop' ? 'a no-op' : opPhrase(op);
+      const what = isShardOp(op) ? handOverPhrase(op) : op.type === 'noop' ? t`a no-op` : opPhrase(op);
       return report(write`${node} adds **${what}** to its log as ${entries(event.node, index, index)} (term ${term}).`);
     }
     case 'AppendAccepted':
@@ -61,7 +62,7 @@ export function replicationSentence(event: ReplicationEvent): Sentence {
       return decision(
         text,
         rule,
-        'A server without this entry could still be elected, if its own last entry is from a later term, and would overwrite it',
+        later`A server without this entry could still be elected, if its own last entry is from a later term, and would overwrite it`,
       );
     }
     case 'EntryApplied':
@@ -89,7 +90,7 @@ function accepted(event: EventOf<'AppendAccepted'>): readonly TextSpan[] {
   const { prevLogIndex, prevLogTerm, count: sent, added, matchIndex, differsAt } = event;
   const [node, leader] = [{ node: event.node }, { node: event.leader }];
   if (differsAt !== undefined) {
-    const what = sent === 0 ? 'the heartbeat' : count(sent, 'entry', 'entries');
+    const what = sent === 0 ? t`the heartbeat` : count(sent, 'entry', 'entries');
     return paragraph(
       write`${node} accepts ${what} from ${leader}, although their logs differ at entry ${differsAt}.`,
       differsAt <= prevLogIndex
@@ -100,13 +101,13 @@ function accepted(event: EventOf<'AppendAccepted'>): readonly TextSpan[] {
   if (sent === 0) {
     return paragraph(
       write`${node} accepts the heartbeat from ${leader}.`,
-      prevLogIndex > 0 && `Their logs match up to entry ${prevLogIndex} (term ${prevLogTerm}).`,
+      prevLogIndex > 0 && t`Their logs match up to entry ${prevLogIndex} (term ${prevLogTerm}).`,
     );
   }
   const last = { entry: { node: event.node, index: matchIndex } };
   if (added === 0) {
     return paragraph(
-      write`${node} already has ${plural(sent, 'the entry', `the ${sent} entries`)} from ${leader}.`,
+      write`${node} already has ${plural(sent, t`the entry`, t`the ${sent} entries`)} from ${leader}.`,
       prevLogIndex === 0
         ? write`Their logs match up to entry ${last}.`
         : write`Their logs match up to entry ${last}, because both have entry ${prevLogIndex} from term ${prevLogTerm}.`,
@@ -129,7 +130,7 @@ function refused(event: EventOf<'AppendRefused'>): Sentence {
   switch (reason) {
     case 'old-term': {
       const text = write`${node} **rejects** AppendEntries from ${leader}: the message is from **term ${leaderTerm}**, and ${node} is already in **term ${term}**.`;
-      return decision(text, rule, 'A leader that has been replaced must not change logs any more');
+      return decision(text, rule, later`A leader that has been replaced must not change logs any more`);
     }
     case 'missing': {
       const text =
@@ -163,7 +164,7 @@ function committed(event: EventOf<'CommitAdvanced'>): Sentence {
 /** What a leader knew of the last entry that it commits, and whether that was enough. */
 function commitGrounds(event: EventOf<'CommitAdvanced'>): readonly TextSpan[] {
   const { from, to, term, currentTerm, holders, voters, lists } = event;
-  const entry = plural(to - from, 'the entry', `entry ${to}`);
+  const entry = plural(to - from, t`the entry`, t`entry ${to}`);
   const has = (id: NodeId) => holders.includes(id);
   const [now, old] = lists ?? [];
   const where = now
@@ -208,10 +209,10 @@ function applied({ node, entry, result, repeated }: EventOf<'EntryApplied'>): Se
   if (isShardOp(op)) return handOverSentence(node, index, op, result?.ok === true);
   if (op.type === 'noop') return report(write`${{ node }} applies ${at}: a **no-op**, which changes nothing.`);
   const applies = write`${{ node }} applies ${at}: **${what}**.`;
-  if (op.type === 'config') return report(paragraph(applies, 'This took effect when the entry was added to the log.'));
+  if (op.type === 'config') return report(paragraph(applies, t`This took effect when the entry was added to the log.`));
   if (op.type === 'value' || !result) return report(applies);
   if (op.type === 'join' || op.type === 'leave' || op.type === 'move')
-    return report(paragraph(applies, result.ok ? 'This creates a new configuration.' : 'This changes nothing.'));
+    return report(paragraph(applies, result.ok ? t`This creates a new configuration.` : t`This changes nothing.`));
   if (op.type === 'vput' && result.ok) return report(paragraph(applies, announced(op)));
   if (op.type === 'get' || op.type === 'query' || !result.ok)
     return report(write`${{ node }} applies ${at}: **${what}** ${outcomeText(op, result)}.`);
@@ -222,8 +223,8 @@ function applied({ node, entry, result, repeated }: EventOf<'EntryApplied'>): Se
 function announced({ key, value }: KvOp): string {
   const config = configIn(value);
   if (config === null) return '';
-  if (key === NEXT_KEY) return `This announces configuration ${configText(config)}.`;
-  return key === CONFIG_KEY ? `This activates configuration ${configText(config)}.` : '';
+  if (key === NEXT_KEY) return t`This announces configuration ${configText(config)}.`;
+  return key === CONFIG_KEY ? t`This activates configuration ${configText(config)}.` : '';
 }
 
 /** The events of snapshots. */
@@ -236,7 +237,7 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
       const { before, after, rule } = event;
       const text = paragraph(
         write`${node} takes a snapshot up to ${lastIncluded(event)}.`,
-        before === after ? 'Its log stays as it is.' : `Its log shrinks from ${before} to ${after} bytes.`,
+        before === after ? t`Its log stays as it is.` : t`Its log shrinks from ${before} to ${after} bytes.`,
       );
       return decision(text, rule, WHY.takeSnapshot);
     }
@@ -245,8 +246,8 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
       const text = paragraph(
         write`${node} installs a snapshot from ${{ node: leader }} up to ${lastIncluded(event)}.`,
         kept === 0
-          ? 'It replaces the whole log.'
-          : plural(kept, 'The log keeps the entry after that.', `The log keeps the ${kept} entries after that.`),
+          ? t`It replaces the whole log.`
+          : plural(kept, t`The log keeps the entry after that.`, t`The log keeps the ${kept} entries after that.`),
       );
       return decision(text, rule, WHY.installSnapshot);
     }
@@ -254,10 +255,10 @@ export function snapshotSentence(event: SnapshotEvent): Sentence {
       const { leader, lastIncludedIndex, commitIndex, reason, rule } = event;
       if (reason === 'old-term') {
         const text = write`${node} ignores a snapshot from ${{ node: leader }} up to entry ${lastIncludedIndex}: that leader’s term is over.`;
-        return decision(text, rule, 'A leader that has been replaced must not change logs any more');
+        return decision(text, rule, later`A leader that has been replaced must not change logs any more`);
       }
       const text = write`${node} ignores a snapshot from ${{ node: leader }} up to entry ${lastIncludedIndex}: it has already committed up to **entry ${commitIndex}**.`;
-      return decision(text, rule, 'An old snapshot would take the server back to an earlier state');
+      return decision(text, rule, later`An old snapshot would take the server back to an earlier state`);
     }
   }
 }

@@ -3,7 +3,7 @@ import type { LogIndex, MessageId, NodeId } from '../model/ids.ts';
 import type { RuleId } from '../model/rule.ts';
 import { countText, listWords } from '../translations/formats.ts';
 import { gapBetween } from '../translations/spacing.ts';
-import { filled, type Template, translate } from '../translations/translate.ts';
+import { filled, type Template, t, translate } from '../translations/translate.ts';
 
 export { countText } from '../translations/formats.ts';
 
@@ -127,6 +127,11 @@ export function eitherOf(words: readonly string[]): string {
   return filled({ words: listWords(words, 'or'), values: words });
 }
 
+/** Short labels in a row, without "and": `unreliable, replies in order`. */
+export function withCommas(labels: readonly string[]): string {
+  return labels.length === 0 ? '' : labels.reduce((before, label) => t`${before}, ${label}`);
+}
+
 /** Mentions of processes as a list. */
 export function nodes(ids: readonly NodeId[]): readonly TextSpan[] {
   return spansOf({ words: listWords(ids, 'and'), values: ids.map((node) => ({ node })) });
@@ -146,15 +151,15 @@ export function count(n: number, one: string, many = `${one}s`): string {
   return said.words === words ? `${countText(n)} ${plural(n, one, many)}` : filled(said);
 }
 
-/** The text with a capital first letter, unless it begins with the name of a process. */
+/** The text with a capital first letter, unless it begins with the name of a process. A Chinese sentence gets none. */
 export function capital(text: string): string {
-  return /^[a-z]\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  return /^[a-z]\d|\p{Script=Han}/u.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The text with a full stop, unless it already ends with . ! ? or … */
+/** The text with a full stop, unless it already ends with . ! ? or …, or their full-width forms. */
 export function stopped(text: string): string {
   const end = text.trimEnd();
-  return /[.!?…][”"’')]*$/.test(end) ? end : `${end}.`;
+  return /[.!?…\u3002\uff01\uff1f][”"’')\uff09]*$/.test(end) ? end : t`${end}.`;
 }
 
 /** An instant in seconds with three decimals, cut off and not rounded: `2.164`. */

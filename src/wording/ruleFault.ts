@@ -1,27 +1,28 @@
 // Why a rule that the user has written couldn't decide.
 
 import type { RuleFault } from '../model/ownRule.ts';
+import { t } from '../translations/translate.ts';
 import { byCode } from './coded.ts';
 import { codeFaultText } from './codeFault.ts';
 
 export const ruleFaultText = byCode<RuleFault>({
   threw: ({ error: { fault, line } }) => codeFaultText(fault, line),
-  'leaves-gap': ({ index, end }) => `It accepted entry ${index}, but the log ends at ${end}, so there would be a gap.`,
+  'leaves-gap': ({ index, end }) => t`It accepted entry ${index}, but the log ends at ${end}, so there would be a gap.`,
   'wrong-value'({ value, wanted }) {
     const shown = value.length > 40 ? `${value.slice(0, 39)}…` : value;
     switch (wanted.code) {
       case 'yes-or-no':
-        return `It returned ${shown} instead of true or false.`;
+        return t`It returned ${shown} instead of true or false.`;
       case 'count':
-        return `It returned ${shown} instead of a whole number above 0.`;
+        return t`It returned ${shown} instead of a whole number above 0.`;
       case 'index':
-        return `It returned ${shown} instead of an index.`;
+        return t`It returned ${shown} instead of an index.`;
       case 'index-in-log':
-        return `It returned ${shown} instead of an index from 0 to ${wanted.end}, where the log ends.`;
+        return t`It returned ${shown} instead of an index from 0 to ${wanted.end}, where the log ends.`;
       case 'conflict':
-        return `It returned ${shown} instead of null, or an index from ${wanted.first} to ${wanted.end}, where the log ends.`;
+        return t`It returned ${shown} instead of null, or an index from ${wanted.first} to ${wanted.end}, where the log ends.`;
       case 'index-before-refusal':
-        return `It returned ${shown} instead of an index from 1 to ${wanted.refused}, where the follower refused.`;
+        return t`It returned ${shown} instead of an index from 1 to ${wanted.refused}, where the follower refused.`;
     }
   },
 });

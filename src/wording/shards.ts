@@ -3,6 +3,7 @@ import type { EventOf } from '../model/event.ts';
 import type { LogIndex, NodeId } from '../model/ids.ts';
 import { gidsOf, NOBODY, type ShardOp } from '../model/shard.ts';
 import type { ShardConfig } from '../model/shardConfig.ts';
+import { t } from '../translations/translate.ts';
 import { keysText, shardsText } from './groupWords.ts';
 import { entries, paragraph, report, type Sentence, type TextSpan, write } from './richText.ts';
 import { decision, WHY } from './why.ts';
@@ -52,13 +53,13 @@ function offered(event: EventOf<'ShardOffered'>): readonly TextSpan[] {
 export function handOverPhrase(op: ShardOp): string {
   switch (op.type) {
     case 'reconfigure':
-      return `configuration ${op.config.num}`;
+      return t`configuration ${op.config.num}`;
     case 'freezeShard':
-      return `the order to freeze shard ${op.shard}`;
+      return t`the order to freeze shard ${op.shard}`;
     case 'installShard':
-      return `shard ${op.shard} with ${keysText(op.kv.data)}`;
+      return t`shard ${op.shard} with ${keysText(op.kv.data)}`;
     case 'deleteShard':
-      return `the order to delete shard ${op.shard}`;
+      return t`the order to delete shard ${op.shard}`;
   }
 }
 
@@ -101,7 +102,7 @@ export function handOverSentence(node: NodeId, index: LogIndex, op: ShardOp, don
 /** What the server's group owns in a configuration: `Group 101 now owns shards 3 and 4.` */
 function owned(config: ShardConfig, node: NodeId): string {
   const gid = gidsOf(config).find((one) => config.groups[one]?.includes(node)) ?? NOBODY;
-  if (gid === NOBODY) return 'Its group now owns no shards.';
+  if (gid === NOBODY) return t`Its group now owns no shards.`;
   const shards = config.shards.flatMap((owner, shard) => (owner === gid ? [shard] : []));
-  return `Group ${gid} now owns ${shards.length === 0 ? 'no shards' : shardsText(shards)}.`;
+  return shards.length === 0 ? t`Group ${gid} now owns no shards.` : t`Group ${gid} now owns ${shardsText(shards)}.`;
 }

@@ -1,4 +1,5 @@
 // A failed run as a scenario that a person can read: one command for each step, with a caption that says what it leads to.
+// Its title and captions are in the reader's language.
 import { printCondition } from '../../language/printCondition.ts';
 import type { Command, NextMessage } from '../../model/command.ts';
 import type { Event, EventType } from '../../model/event.ts';
@@ -8,7 +9,7 @@ import { kindOf } from '../../model/messageTraits.ts';
 import type { OwnRuleId } from '../../model/ownRule.ts';
 import type { Action, Condition, Scenario, Statement, UserCommand } from '../../model/scenario.ts';
 import type { World } from '../../model/world.ts';
-import { FAULTS_END, foundTitle, STUCK } from '../../wording/foundRun.ts';
+import { faultsEndText, foundTitle, stuckText } from '../../wording/foundRun.ts';
 import { plain, sentence } from '../../wording/sentence.ts';
 import { violationText } from '../../wording/violation.ts';
 import { checkedPerform } from '../check/checkedStep.ts';
@@ -132,7 +133,7 @@ export function toScenario(finding: Finding, goal: Condition | null = null): Sce
     say({ do: 'command', command: { type: 'rule', rule: rule as OwnRuleId, code } }, false);
   stepsOf(finding, PACE).forEach(({ commands, caption }, i) => {
     const isRecovery = i === faults;
-    if (isRecovery) say({ do: 'note', text: FAULTS_END }, true);
+    if (isRecovery) say({ do: 'note', text: faultsEndText() }, true);
     for (const command of commands) say({ do: 'command', command }, !isRecovery && command === commands[0]);
     // It tells what the step has led to, so it comes after it.
     if (i < faults && caption !== null) say({ do: 'note', text: caption }, false);
@@ -140,7 +141,7 @@ export function toScenario(finding: Finding, goal: Condition | null = null): Sce
   if (failure === 'linearizable') say({ do: 'expect', condition: { kind: 'linearizable' } }, false);
   if (goal !== null) say({ do: 'expect', condition: goal }, false);
   if (failure === 'stuck') {
-    say({ do: 'note', text: STUCK }, false);
+    say({ do: 'note', text: stuckText() }, false);
     const end = run.reduce((world, one) => happen(world, one.kind, placeOf(world, one)), start);
     say({ do: 'expect', condition: recovered(end) }, false);
   }

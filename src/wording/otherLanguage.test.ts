@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { entriesOf } from '../translations/catalogue.ts';
+import { withTranslation } from '../translations/translate.ts';
+import { entryLine, eventLine } from './line.ts';
+import { opWithin } from './op.ts';
+import { refusalClause, refusalLine } from './problemLine.ts';
+import { capital, stopped, withCommas } from './richText.ts';
+import { entry, eventOf } from './sampleMessages.fixture.ts';
+
+const TEXTS = {
+  '{text}.': '{text}。',
+  '{before}, {label}': '{before}，{label}',
+  'no-op': '空条目',
+  'Repair the network': '修复网络',
+  'There are no servers.': '没有节点。',
+};
+
+const inChinese = <T>(say: () => T): T =>
+  withTranslation({ language: 'zh-Hans', texts: entriesOf([{ test: TEXTS }]), scenarios: new Map() }, say);
+
+it('gives a Chinese text one full stop of its own kind, and no capital', () => {
+  const texts = ['没有节点', '没有节点。', '他问：“谁？”'];
+  expect(inChinese(() => texts.map(stopped))).toEqual(['没有节点。', '没有节点。', '他问：“谁？”']);
+  expect(capital('get x 还在等待')).toBe('get x 还在等待');
+});
+
+it('separates labels with the comma of the language', () => {
+  expect([[], ['a'], ['a', 'b', 'c']].map(withCommas)).toEqual(['', 'a', 'a, b, c']);
+  expect(inChinese(() => withCommas(['可靠', '回复乱序']))).toBe('可靠，回复乱序');
+});
+
+it('keeps lines for programs English, and translates a refusal for the page', () => {
+  const refusal = { code: 'no-servers' } as const;
+  const ignored = eventOf({ type: 'CommandIgnored', command: { type: 'heal' }, refusal, line: 0 });
+  const lines = () => [eventLine(ignored), entryLine(entry(1, 1, { type: 'noop' })), refusalLine(refusal)];
+  expect(inChinese(lines)).toEqual(lines());
+  expect(inChinese(() => refusalClause(refusal))).toBe('没有节点');
+});
+
+it('gives a Chinese character the room of two letters in a cell', () => {
+  const op = { type: 'value', value: '一二三四五六' } as const;
+  expect([12, 11, 6].map((most) => opWithin(op, most))).toEqual(['一二三四五六', '一二…五六', '一…六']);
+});
