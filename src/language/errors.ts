@@ -29,6 +29,8 @@ export type Lookalike =
 type OfText =
   | { code: 'no-header'; found: string | null }
   | { code: Flaw | 'newer-format' | 'unknown-format'; found: string }
+  | { code: 'chinese-mark'; found: string; meant: string | null }
+  | { code: 'no-space'; word: string }
   | { code: 'late-header' | 'open-code' }
   | { code: 'second-scenario'; firstLine: number }
   | { code: 'long-scenario' | 'many-lines' | 'long-code' | 'long-job-text'; most: number; count: number }

@@ -2,6 +2,7 @@
 // is read (a keyword, a word, a mark). What is wrong is thrown as a Problem, caught where reading can go on.
 import { idsOfKind } from '../model/processes.ts';
 import { LIMITS, type Setup } from '../model/setup.ts';
+import { withCause } from './chineseTyping.ts';
 import type { Lookalike, Mistake, ScenarioError } from './errors.ts';
 import { plainCharacters, wordIn } from './spelling.ts';
 import { wordsMeant } from './synonyms.ts';
@@ -307,7 +308,13 @@ function lookalike({ lastValue, lineStart }: Reader, token: Token): Lookalike | 
 
 /** An error at a token. */
 export function problemAt(reader: Reader, token: Token, mistake: Mistake): Problem {
-  return new Problem({ ...placeOf(reader, token.offset), length: Math.max(1, token.length), ...mistake });
+  const told = token.kind === 'word' ? withCause(mistake, wordAround(reader, token), reader.firstWords) : mistake;
+  return new Problem({ ...placeOf(reader, token.offset), length: Math.max(1, token.length), ...told });
+}
+
+/** The field that is missing after a dot has no characters, so the dot stands for it. */
+function wordAround(reader: Reader, token: Token): string {
+  return asWritten(reader, token) || reader.source.charAt(token.offset - 1);
 }
 
 /** Keeps an error; reading can go on. */

@@ -119,6 +119,24 @@ describe('what the writer has chosen stays as it is', () => {
     ]);
   });
 
+  it('a Chinese lesson, also when it’s printed', () => {
+    const lines = [
+      'title 第一课：选举',
+      'stop “你好”，世界；好｛的｝',
+      'question 会丢吗？ {',
+      '  choice 会',
+      '    correct',
+    ];
+    const text = ['raft 1', ...lines, '    because 对。', '  choice 不会', '    because 错！', '}', 'reveal'].join(
+      '\n',
+    );
+    const typed = text
+      .replace(' {', '｛')
+      .replace('\n}', '\n｝')
+      .replace(/^( *\w+) /gm, '$1\u3000');
+    expect(print({ ...meaning(typed), source: '' }).replaceAll('\n\n', '\n')).toBe(`${text}\n`);
+  });
+
   it('values that would now be read otherwise without quotes, when they are printed', () => {
     const scenario = meaning('raft 1\ncall c1 put "“a”" "1；heal"');
     const printed = meaning(print({ ...scenario, source: '' }));
@@ -143,6 +161,19 @@ describe('an error', () => {
     expect(errors('raft 1\nheal\n```')[0]).toMatch(/^3:1 .*Markdown fence/);
     expect(errors('raft 1\nexpect value x＝1 on all')[0]).toMatch(/^2:.*The ＝ in x＝1 .* Write = instead/);
     expect(errors('raft 1\ncall c1 put x ‘a b’')[0]).toMatch(/^2:18 .*The ‘ in ‘a .* quotes/);
+  });
+
+  it.each([
+    ['title：我的课', 'The Chinese mark ： has no meaning'],
+    ['heal。', 'The Chinese mark 。 has no meaning'],
+    ['await leader。', 'The Chinese mark 。 has no meaning'],
+    ['crash（n1）', 'The Chinese mark （ has no meaning'],
+    ['cut n1 》 n2', 'Write > instead'],
+    ['wait 100～200', 'Write .. instead'],
+    ['stop这是讲解。', 'Put a space after "stop"'],
+    ['await n1。x = 1', 'Expected a field'],
+  ])('names what a Chinese keyboard has made of %s', (line, message) => {
+    expect(errors(`raft 1\n${line}`)).toEqual([expect.stringContaining(message)]);
   });
 
   it('is all that a mangled file can cause, and it is safe to print', () => {

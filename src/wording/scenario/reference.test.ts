@@ -1,15 +1,20 @@
 import { expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
-import { REFERENCE } from './reference.ts';
+import { loadAll } from '../../translations/loadAll.ts';
+import { withTranslation } from '../../translations/translate.ts';
+import { reference } from './reference.ts';
 
-const [commands, script, conditions, selectors, setup] = REFERENCE.map(({ lines }) => lines);
-
-it('every line of the reference can be written as it stands', () => {
-  const texts = [
-    setup?.join('\n'),
-    ...[...(script ?? []), ...(commands ?? [])].map((line) => `raft 1\nspares 2\n${line}`),
-    ...(conditions ?? []).map((line) => `raft 1\nshards 10\nawait ${line}`),
-    ...(selectors ?? []).map((line) => `raft 1\npause ${line}`),
-  ];
-  for (const text of texts) expect([text, parse(text ?? '')]).toEqual([text, expect.objectContaining({ ok: true })]);
-});
+it.each(['en', 'zh-Hans'] as const)(
+  'every line of the reference can be written as it stands, in %s',
+  async (language) => {
+    const parts = withTranslation(await loadAll(language), reference);
+    const [commands, script, conditions, selectors, setup] = parts.map(({ lines }) => lines);
+    const texts = [
+      setup?.join('\n'),
+      ...[...(script ?? []), ...(commands ?? [])].map((line) => `raft 1\nspares 2\n${line}`),
+      ...(conditions ?? []).map((line) => `raft 1\nshards 10\nawait ${line}`),
+      ...(selectors ?? []).map((line) => `raft 1\npause ${line}`),
+    ];
+    for (const text of texts) expect([text, parse(text ?? '')]).toEqual([text, expect.objectContaining({ ok: true })]);
+  },
+);

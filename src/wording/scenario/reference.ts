@@ -6,61 +6,61 @@ import { printSetupWords } from '../../language/setupLines.ts';
 import type { DIRECTIONS } from '../../language/statements.ts';
 import type { CommandType } from '../../model/command.ts';
 import { DEFAULT_SETUP } from '../../model/setup.ts';
+import { perLanguage, t, verbatim } from '../../translations/translate.ts';
 
 /** These stand in the examples of others. */
 type Together = 'about' | 'reveal';
 
-/** One example each. The compiler asks for those of new words, and a test reads them all. */
-const OF_DIRECTION: { readonly [W in Exclude<(typeof DIRECTIONS)[number], Together>]: string } = {
-  await: 'await leader within 500',
-  expect: 'expect no violation',
+/** One example each. The compiler asks for those of new words, and a test reads them all. Only captions and comments are translated. */
+const ofDirections = (): { readonly [W in Exclude<(typeof DIRECTIONS)[number], Together>]: string } => ({
+  await: verbatim`await leader within 500`,
+  expect: verbatim`expect no violation`,
   always: 'always n1.currentTerm < 100',
-  note: 'note A caption',
-  stop: 'about leader; stop It sends heartbeats.',
-  question:
-    'question How many of three may crash? { choice One; correct; because Two remain; choice Two; because One is too few }; reveal',
-  goal: 'goal Crash the leader. { reach no leader; hint Press X.; solve crash leader }',
+  note: t`note A caption`,
+  stop: t`about leader; stop It sends heartbeats.`,
+  question: t`question How many of three may crash? { choice One; correct; because Two remain; choice Two; because One is too few }; reveal`,
+  goal: t`goal Crash the leader. { reach no leader; hint Press X.; solve crash leader }`,
   wait: 'wait 100..300',
-  repeat: 'repeat 3 { crash any up; wait 500 }',
-  if: 'if no leader { restart down }',
+  repeat: verbatim`repeat 3 { crash any up; wait 500 }`,
+  if: verbatim`if no leader { restart down }`,
   choose: 'choose { 50% { heal } }',
-  let: 'let old = leader  # then: crash $old',
+  let: t`let old = leader  # then: crash $old`,
   agree: 'agree 101 on 3',
   end: 'end',
-};
+});
 
-const OF_COMMAND: { readonly [W in CommandType]: string } = {
+const ofCommands = (): { readonly [W in CommandType]: string } => ({
   call: 'call c1 put x 1',
   start: 'start leader 101',
-  workload: 'workload  # clients keep sending',
-  nemesis: 'nemesis  # random faults',
+  workload: t`workload  # clients keep sending`,
+  nemesis: t`nemesis  # random faults`,
   crash: 'crash leader',
   restart: 'restart down',
   pause: 'pause n1',
   resume: 'resume n1',
-  timeout: 'timeout any follower',
-  heartbeat: 'heartbeat leader  # sends one now',
-  sync: 'sync n2  # its disk write is done now',
-  transfer: 'transfer n3  # n3 becomes the leader',
-  add: 'add n6  # or: add n6 as learner',
+  timeout: verbatim`timeout any follower`,
+  heartbeat: t`heartbeat leader  # sends one now`,
+  sync: t`sync n2  # its disk write is done now`,
+  transfer: t`transfer n3  # n3 becomes the leader`,
+  add: t`add n6  # or: add n6 as learner`,
   remove: 'remove n2',
-  promote: 'promote n6  # a learner gets a vote',
-  demote: 'demote n3  # a voter becomes a learner',
+  promote: t`promote n6  # a learner gets a vote`,
+  demote: t`demote n3  # a voter becomes a learner`,
   replace: 'replace n2, n3 by n6, n7',
-  recover: 'recover n1  # by force: n1 becomes the only member',
-  switch: 'switch prevote on',
+  recover: t`recover n1  # by force: n1 becomes the only member`,
+  switch: verbatim`switch prevote on`,
   change: 'change window 8',
   snapshot: 'snapshot n2',
-  wipe: 'wipe n1  # loses its disk',
-  backup: 'backup n1  # copies its disk',
-  restore: 'restore n1  # its disk is as it was then',
+  wipe: t`wipe n1  # loses its disk`,
+  backup: t`backup n1  # copies its disk`,
+  restore: t`restore n1  # its disk is as it was then`,
   disk: 'disk followers 5..10',
   clock: 'clock n3 50%',
   cut: 'cut leader <> n2',
   mend: 'mend leader <> n2',
   link: 'link n1 <> n2 loss 10%',
   partition: 'partition n1, n2 | rest',
-  heal: 'heal  # ends all cuts',
+  heal: t`heal  # ends all cuts`,
   disconnect: 'disconnect leader',
   connect: 'connect disconnected',
   network: 'network unreliable',
@@ -68,9 +68,9 @@ const OF_COMMAND: { readonly [W in CommandType]: string } = {
   duplicate: 'duplicate n1>n3@1000',
   deliver: 'deliver n1>n3@1000',
   delay: 'delay n1>n3@1000 50',
-  bug: 'bug on vote-twice on n3',
+  bug: verbatim`bug on vote-twice on n3`,
   rule: 'rule electionQuorum {\n  return Math.floor(servers / 2) + 1;\n}',
-};
+});
 
 /** Conditions as they are written: of any cluster, of a sharded store, and of a job. */
 export const CONDITION_EXAMPLES = [
@@ -107,20 +107,25 @@ export const SHARD_EXAMPLES = [
 ];
 export const JOB_EXAMPLES = ['job done', 'output matches'];
 
-/** The parts of the language, each with its lines. */
-export const REFERENCE = [
-  { title: 'Commands', lines: COMMAND_WORDS.map((word) => OF_COMMAND[word]) },
+/** A part of the language. */
+interface Part {
+  readonly title: string;
+  readonly lines: readonly string[];
+}
+
+export const reference = perLanguage((): readonly Part[] => [
+  { title: t`Commands [as part of the scenario language]`, lines: COMMAND_WORDS.map((word) => ofCommands()[word]) },
   {
-    title: 'Waiting, checking and repeating',
-    lines: [...Object.values(OF_DIRECTION), '@900 heal  # at 900 ms', '+200 heal  # 200 ms later'],
+    title: t`Waiting, checking and repeating`,
+    lines: [...Object.values(ofDirections()), t`@900 heal  # at 900 ms`, t`+200 heal  # 200 ms later`],
   },
   {
-    title: 'Conditions, after await, expect, always or if',
+    title: t`Conditions, after await, expect, always or if`,
     lines: [...CONDITION_EXAMPLES, ...SHARD_EXAMPLES, ...JOB_EXAMPLES],
   },
-  { title: 'Who a command is for', lines: ['n3', 'c1', 'any follower', 'any 2 followers', ...GROUPS] },
+  { title: t`Who a command is for`, lines: ['n3', 'c1', 'any follower', 'any 2 followers', ...GROUPS] },
   {
-    title: 'Setup, with default values',
-    lines: ['raft 1', 'title My scenario', ...printSetupWords(DEFAULT_SETUP), 'bug no-dedup on n3', 'job wordcount'],
+    title: t`Setup, with default values`,
+    lines: ['raft 1', t`title My scenario`, ...printSetupWords(DEFAULT_SETUP), 'bug no-dedup on n3', 'job wordcount'],
   },
-] as const;
+]);

@@ -8,6 +8,7 @@ import { plainCharacters } from '../../language/spelling.ts';
 import { SCRIPT_WORDS } from '../../language/statements.ts';
 import type { Wanted, WantedName } from '../../language/wanted.ts';
 import { CHECKED_INVARIANTS } from '../../model/invariants.ts';
+import { t } from '../../translations/translate.ts';
 import { eitherOf, listed, sentences } from '../richText.ts';
 import { didYouMean, quoted, shortened } from './lists.ts';
 import { CONDITION_EXAMPLES, JOB_EXAMPLES, SHARD_EXAMPLES } from './reference.ts';
@@ -17,178 +18,190 @@ type Sentences = readonly [wrong: string, missing: string];
 
 const NAMED: Readonly<Record<WantedName, (found: string, words: string) => Sentences>> = {
   version: (found) => [
-    `Expected the version of the format: raft 1, but found "${found}".`,
-    'Next comes the version of the format: raft 1.',
+    t`Expected the version of the format: raft 1, but found "${found}".`,
+    t`Next comes the version of the format: raft 1.`,
   ],
-  title: (found) => [`Expected a title, but found "${found}".`, 'Next comes a title.'],
-  caption: (found) => [`Expected a caption, but found "${found}".`, 'Next comes a caption.'],
-  key: (found) => [`Expected a key, but found "${found}".`, 'Next comes a key.'],
-  value: (found) => [`Expected a value, but found "${found}".`, 'Next comes a value.'],
-  'new-value': (found) => [`Expected the new value, but found "${found}".`, 'Next comes the new value.'],
+  title: (found) => [t`Expected a title, but found "${found}".`, t`Next comes a title.`],
+  caption: (found) => [t`Expected a caption, but found "${found}".`, t`Next comes a caption.`],
+  key: (found) => [t`Expected a key, but found "${found}".`, t`Next comes a key.`],
+  value: (found) => [t`Expected a value, but found "${found}".`, t`Next comes a value.`],
+  'new-value': (found) => [t`Expected the new value, but found "${found}".`, t`Next comes the new value.`],
   'old-value': (found) => [
-    `Expected the value that must be there now, or none, but found "${found}".`,
-    'Next comes the value that must be there now, or none.',
+    t`Expected the value that must be there now, or none, but found "${found}".`,
+    t`Next comes the value that must be there now, or none.`,
   ],
-  'value-or-none': (found) => [`Expected a value, or none, but found "${found}".`, 'Next comes a value, or none.'],
+  'value-or-none': (found) => [t`Expected a value, or none, but found "${found}".`, t`Next comes a value, or none.`],
   'answer-or-none': (found) => [
-    `Expected the answer, or none, but found "${found}".`,
-    'Next comes the answer, or none.',
+    t`Expected the answer, or none, but found "${found}".`,
+    t`Next comes the answer, or none.`,
   ],
   committed: (found) => [
-    `Expected a key and its value (x=1), or an opaque value, but found "${found}".`,
-    'Next comes a key and its value (x=1), or an opaque value.',
+    t`Expected a key and its value (x=1), or an opaque value, but found "${found}".`,
+    t`Next comes a key and its value (x=1), or an opaque value.`,
   ],
-  'stop-text': (found) => [`Expected the text of the stop, but found "${found}".`, 'Next comes the text of the stop.'],
-  'question-text': (found) => [`Expected a question, but found "${found}".`, 'Next comes a question.'],
-  'choice-text': (found) => [`Expected an answer, but found "${found}".`, 'Next comes an answer.'],
+  'stop-text': (found) => [
+    t`Expected the text of the stop, but found "${found}".`,
+    t`Next comes the text of the stop.`,
+  ],
+  'question-text': (found) => [t`Expected a question, but found "${found}".`, t`Next comes a question.`],
+  'choice-text': (found) => [t`Expected an answer, but found "${found}".`, t`Next comes an answer.`],
   'because-text': (found) => [
-    `Expected why this answer is right or wrong, but found "${found}".`,
-    'Next comes why this answer is right or wrong.',
+    t`Expected why this answer is right or wrong, but found "${found}".`,
+    t`Next comes why this answer is right or wrong.`,
   ],
   'goal-text': (found) => [
-    `Expected what the reader has to do, but found "${found}".`,
-    'Next comes what the reader has to do.',
+    t`Expected what the reader has to do, but found "${found}".`,
+    t`Next comes what the reader has to do.`,
   ],
-  'hint-text': (found) => [`Expected a hint, but found "${found}".`, 'Next comes a hint.'],
+  'hint-text': (found) => [t`Expected a hint, but found "${found}".`, t`Next comes a hint.`],
   'if-block': (found) => [
-    `Expected "{" and the lines to run, but found "${found}".`,
-    'Next comes "{" and the lines to run.',
+    t`Expected "{" and the lines to run, but found "${found}".`,
+    t`Next comes "{" and the lines to run.`,
   ],
   'repeat-block': (found) => [
-    `Expected "{" and the lines to repeat, but found "${found}".`,
-    'Next comes "{" and the lines to repeat.',
+    t`Expected "{" and the lines to repeat, but found "${found}".`,
+    t`Next comes "{" and the lines to repeat.`,
   ],
   'choice-block': (found) => [
-    `Expected "{" and the lines to choose, but found "${found}".`,
-    'Next comes "{" and the lines to choose.',
+    t`Expected "{" and the lines to choose, but found "${found}".`,
+    t`Next comes "{" and the lines to choose.`,
   ],
   'question-block': (found) => [
-    `Expected "{" and the lines with the choices, but found "${found}".`,
-    'Next comes "{" and the lines with the choices.',
+    t`Expected "{" and the lines with the choices, but found "${found}".`,
+    t`Next comes "{" and the lines with the choices.`,
   ],
   'goal-block': (found) => [
-    `Expected "{" and the lines with what has to be reached, but found "${found}".`,
-    'Next comes "{" and the lines with what has to be reached.',
+    t`Expected "{" and the lines with what has to be reached, but found "${found}".`,
+    t`Next comes "{" and the lines with what has to be reached.`,
   ],
-  'one-of': (found, words) => [`Expected ${words}, but found "${found}".`, `Next comes ${words}.`],
+  'one-of': (found, words) => [t`Expected ${words}, but found "${found}".`, t`Next comes ${words}.`],
   'off-or-one-of': (found, words) => [
-    `Expected "off" or one of ${words}, but found "${found}".`,
-    `Next comes "off" or one of ${words}.`,
+    t`Expected "off" or one of ${words}, but found "${found}".`,
+    t`Next comes "off" or one of ${words}.`,
   ],
   'disk-state': (found, words) => [
-    `Expected the time of a disk write, ${words}, but found "${found}".`,
-    `Next comes the time of a disk write, ${words}.`,
+    t`Expected the time of a disk write, ${words}, but found "${found}".`,
+    t`Next comes the time of a disk write, ${words}.`,
   ],
   comparison: (found, words) => [
-    `Expected a comparison: ${words}, but found "${found}".`,
-    `Next comes a comparison: ${words}.`,
+    t`Expected a comparison: ${words}, but found "${found}".`,
+    t`Next comes a comparison: ${words}.`,
   ],
-  role: (found, words) => [`Expected a role: ${words}, but found "${found}".`, `Next comes a role: ${words}.`],
-  'end-of-line': (found) => [`Expected the end of the line, but found "${found}".`, 'Next comes the end of the line.'],
-  'end-of-text': (found) => [`Expected nothing more, but found "${found}".`, 'Next comes nothing more.'],
-  'setup-word': (found) => [`Expected a setup word, but found "${found}".`, 'Next comes a setup word.'],
+  role: (found, words) => [t`Expected a role: ${words}, but found "${found}".`, t`Next comes a role: ${words}.`],
+  'end-of-line': (found) => [
+    t`Expected the end of the line, but found "${found}".`,
+    t`Next comes the end of the line.`,
+  ],
+  'end-of-text': (found) => [t`Expected nothing more, but found "${found}".`, t`Next comes nothing more.`],
+  'setup-word': (found) => [t`Expected a setup word, but found "${found}".`, t`Next comes a setup word.`],
   'setup-or-command': (found) => [
-    `Expected a setup word or a command, but found "${found}".`,
-    'Next comes a setup word or a command.',
+    t`Expected a setup word or a command, but found "${found}".`,
+    t`Next comes a setup word or a command.`,
   ],
-  command: (found) => [`Expected a command, but found "${found}".`, 'Next comes a command.'],
+  command: (found) => [t`Expected a command, but found "${found}".`, t`Next comes a command.`],
   'user-command': (found) => [
-    `Expected a command (only commands can follow "by hand"), but found "${found}".`,
-    'Next comes a command (only commands can follow "by hand").',
+    t`Expected a command (only commands can follow "by hand"), but found "${found}".`,
+    t`Next comes a command (only commands can follow "by hand").`,
   ],
   'user-command-time': (found) => [
-    `Expected a time such as @400 or @400.2, but found "${found}".`,
-    'Next comes a time such as @400 or @400.2.',
+    t`Expected a time such as @400 or @400.2, but found "${found}".`,
+    t`Next comes a time such as @400 or @400.2.`,
   ],
   'timed-action': (found) => [
-    `Expected what happens at that time, but found "${found}".`,
-    'Next comes what happens at that time.',
+    t`Expected what happens at that time, but found "${found}".`,
+    t`Next comes what happens at that time.`,
   ],
   'new-name': (found) => [
-    `Expected a name (a lowercase letter, then letters and digits), but found "${found}".`,
-    'Next comes a name (a lowercase letter, then letters and digits).',
+    t`Expected a name (a lowercase letter, then letters and digits), but found "${found}".`,
+    t`Next comes a name (a lowercase letter, then letters and digits).`,
   ],
   choices: (found) => [
-    `Expected "{" and the choices, such as 20% { crash leader }, but found "${found}".`,
-    'Next comes "{" and the choices, such as 20% { crash leader }.',
+    t`Expected "{" and the choices, such as 20% { crash leader }, but found "${found}".`,
+    t`Next comes "{" and the choices, such as 20% { crash leader }.`,
   ],
   request: (found) => [
-    `Expected a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query), but found "${found}".`,
-    'Next comes a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query).',
+    t`Expected a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query), but found "${found}".`,
+    t`Next comes a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query).`,
   ],
   direction: (found) => [
-    `Expected ">" (one direction) or "<>" (both), but found "${found}".`,
-    'Next comes ">" (one direction) or "<>" (both).',
+    t`Expected ">" (one direction) or "<>" (both), but found "${found}".`,
+    t`Next comes ">" (one direction) or "<>" (both).`,
   ],
   'bug-switch': (found) => [
-    `Expected "on" or "off", then the name of the bug, but found "${found}".`,
-    'Next comes "on" or "off", then the name of the bug.',
+    t`Expected "on" or "off", then the name of the bug, but found "${found}".`,
+    t`Next comes "on" or "off", then the name of the bug.`,
   ],
-  bug: (found) => [`Expected the name of a bug, but found "${found}".`, 'Next comes the name of a bug.'],
-  rule: (found) => [`Expected the name of a rule, but found "${found}".`, 'Next comes the name of a rule.'],
+  bug: (found) => [t`Expected the name of a bug, but found "${found}".`, t`Next comes the name of a bug.`],
+  rule: (found) => [t`Expected the name of a rule, but found "${found}".`, t`Next comes the name of a rule.`],
   'code-or-paper': (found) => [
-    `Expected "{" and the code on the next lines, or "paper" for the paper’s rule, but found "${found}".`,
-    'Next comes "{" and the code on the next lines, or "paper" for the paper’s rule.',
+    t`Expected "{" and the code on the next lines, or "paper" for the paper’s rule, but found "${found}".`,
+    t`Next comes "{" and the code on the next lines, or "paper" for the paper’s rule.`,
   ],
   code: (found) => [
-    `Expected the code on the lines below the "{", but found "${found}".`,
-    'Next comes the code on the lines below the "{".',
+    t`Expected the code on the lines below the "{", but found "${found}".`,
+    t`Next comes the code on the lines below the "{".`,
   ],
-  amount: (found) => [`Expected an amount, but found "${found}".`, 'Next comes an amount.'],
-  field: (found) => [`Expected a field of a server, but found "${found}".`, 'Next comes a field of a server.'],
-  condition: (found) => [`Expected a condition, but found "${found}".`, 'Next comes a condition.'],
+  amount: (found) => [t`Expected an amount, but found "${found}".`, t`Next comes an amount.`],
+  field: (found) => [t`Expected a field of a server, but found "${found}".`, t`Next comes a field of a server.`],
+  condition: (found) => [t`Expected a condition, but found "${found}".`, t`Next comes a condition.`],
   linearizable: (found) => [
-    `Expected "linearizable" (for other conditions, use "no" or "!="), but found "${found}".`,
-    'Next comes "linearizable" (for other conditions, use "no" or "!=").',
+    t`Expected "linearizable" (for other conditions, use "no" or "!="), but found "${found}".`,
+    t`Next comes "linearizable" (for other conditions, use "no" or "!=").`,
   ],
-  invariant: (found) => [`Expected the id of a rule, but found "${found}".`, 'Next comes the id of a rule.'],
-  'server-or-none': (found) => [`Expected a server, or none, but found "${found}".`, 'Next comes a server, or none.'],
+  invariant: (found) => [t`Expected the id of a rule, but found "${found}".`, t`Next comes the id of a rule.`],
+  'server-or-none': (found) => [t`Expected a server, or none, but found "${found}".`, t`Next comes a server, or none.`],
   selector: (found) => [
-    `Expected a server, a client or a group of them, but found "${found}".`,
-    'Next comes a server, a client or a group of them.',
+    t`Expected a server, a client or a group of them, but found "${found}".`,
+    t`Next comes a server, a client or a group of them.`,
   ],
-  server: (found) => [`Expected a server such as n3, but found "${found}".`, 'Next comes a server such as n3.'],
+  server: (found) => [t`Expected a server such as n3, but found "${found}".`, t`Next comes a server such as n3.`],
   priorities: (found) => [
-    `Expected "on", "off" or servers such as n3, n1, but found "${found}".`,
-    'Next comes "on", "off" or servers such as n3, n1.',
+    t`Expected "on", "off" or servers such as n3, n1, but found "${found}".`,
+    t`Next comes "on", "off" or servers such as n3, n1.`,
   ],
   'server-name': (found) => [
-    `Expected the name of a server, such as n1 or x, but found "${found}".`,
-    'Next comes the name of a server, such as n1 or x.',
+    t`Expected the name of a server, such as n1 or x, but found "${found}".`,
+    t`Next comes the name of a server, such as n1 or x.`,
   ],
-  group: (found) => [`Expected the number of a group, but found "${found}".`, 'Next comes the number of a group.'],
-  job: (found) => [`Expected the name of a job, but found "${found}".`, 'Next comes the name of a job.'],
+  group: (found) => [t`Expected the number of a group, but found "${found}".`, t`Next comes the number of a group.`],
+  job: (found) => [t`Expected the name of a job, but found "${found}".`, t`Next comes the name of a job.`],
   'job-pattern': (found) => [
-    `Expected the text to look for, but found "${found}".`,
-    'Next comes the text to look for.',
+    t`Expected the text to look for, but found "${found}".`,
+    t`Next comes the text to look for.`,
   ],
   'job-code': (found) => [
-    `Expected the code with map and reduce, in quotes, but found "${found}".`,
-    'Next comes the code with map and reduce, in quotes.',
+    t`Expected the code with map and reduce, in quotes, but found "${found}".`,
+    t`Next comes the code with map and reduce, in quotes.`,
   ],
-  'job-text': (found) => [`Expected the text of the input, but found "${found}".`, 'Next comes the text of the input.'],
+  'job-text': (found) => [
+    t`Expected the text of the input, but found "${found}".`,
+    t`Next comes the text of the input.`,
+  ],
   'job-input': (found) => [
-    `Expected the name of a text, "text" or "numbers", but found "${found}".`,
-    'Next comes the name of a text, "text" or "numbers".',
+    t`Expected the name of a text, "text" or "numbers", but found "${found}".`,
+    t`Next comes the name of a text, "text" or "numbers".`,
   ],
   message: (found) => [
-    `Expected a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending), but found "${found}".`,
-    'Next comes a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending).',
+    t`Expected a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending), but found "${found}".`,
+    t`Next comes a message such as "next AppendEntries n1 > n3", or n1>n3@1000 (sender, receiver, time of sending).`,
   ],
   receiver: (found) => [
-    `Expected ">" and the receiver, as in n1>n3@1000, but found "${found}".`,
-    'Next comes ">" and the receiver, as in n1>n3@1000.',
+    t`Expected ">" and the receiver, as in n1>n3@1000, but found "${found}".`,
+    t`Next comes ">" and the receiver, as in n1>n3@1000.`,
   ],
   'receiver-and-time': (found) => [
-    `Expected the receiver and the time of sending, as in n1>n3@1000, but found "${found}". Without a time, write "next message n1 > n3".`,
-    'Next comes the receiver and the time of sending, as in n1>n3@1000. Without a time, write "next message n1 > n3".',
+    t`Expected the receiver and the time of sending, as in n1>n3@1000, but found "${found}". Without a time, write "next message n1 > n3".`,
+    t`Next comes the receiver and the time of sending, as in n1>n3@1000. Without a time, write "next message n1 > n3".`,
   ],
-  'message-kind': (found) => [`Expected the kind of message, but found "${found}".`, 'Next comes the kind of message.'],
+  'message-kind': (found) => [
+    t`Expected the kind of message, but found "${found}".`,
+    t`Next comes the kind of message.`,
+  ],
   'next-receiver': (found) => [
-    `Expected ">" and the receiver, as in next AppendEntries n1 > n3, but found "${found}".`,
-    'Next comes ">" and the receiver, as in next AppendEntries n1 > n3.',
+    t`Expected ">" and the receiver, as in next AppendEntries n1 > n3, but found "${found}".`,
+    t`Next comes ">" and the receiver, as in next AppendEntries n1 > n3.`,
   ],
-  focus: (found) => [`Expected what the text is about, but found "${found}".`, 'Next comes what the text is about.'],
+  focus: (found) => [t`Expected what the text is about, but found "${found}".`, t`Next comes what the text is about.`],
 };
 
 function sentencesFor(wanted: Wanted, found: string, words: readonly string[]): Sentences {
@@ -198,25 +211,25 @@ function sentencesFor(wanted: Wanted, found: string, words: readonly string[]): 
   switch (wanted.kind) {
     case 'whole':
       return [
-        `Expected a whole number from ${low} to ${high}, but found "${found}".`,
-        `Next comes a whole number from ${low} to ${high}.`,
+        t`Expected a whole number from ${low} to ${high}, but found "${found}".`,
+        t`Next comes a whole number from ${low} to ${high}.`,
       ];
     case 'percent': {
       const [from, to] = [printPercent(low), printPercent(high)];
       return [
-        `Expected a percentage from ${from} to ${to}, with at most one decimal, but found "${found}".`,
-        `Next comes a percentage from ${from} to ${to}, with at most one decimal.`,
+        t`Expected a percentage from ${from} to ${to}, with at most one decimal, but found "${found}".`,
+        t`Next comes a percentage from ${from} to ${to}, with at most one decimal.`,
       ];
     }
     case 'range':
       return low === 0
         ? [
-            `Expected a time in ms such as 20 or 10..30, but found "${found}".`,
-            'Next comes a time in ms such as 20 or 10..30.',
+            t`Expected a time in ms such as 20 or 10..30, but found "${found}".`,
+            t`Next comes a time in ms such as 20 or 10..30.`,
           ]
         : [
-            `Expected a time in ms such as 20 or 10..30, at least ${low}, but found "${found}".`,
-            `Next comes a time in ms such as 20 or 10..30, at least ${low}.`,
+            t`Expected a time in ms such as 20 or 10..30, at least ${low}, but found "${found}".`,
+            t`Next comes a time in ms such as 20 or 10..30, at least ${low}.`,
           ];
   }
 }
@@ -225,17 +238,17 @@ export function unexpectedText({ wanted, found, words, meant, cause }: Unexpecte
   const [wrong, missing] = sentencesFor(wanted, shortened(found ?? ''), words);
   const why = cause && lookalikeText(cause);
   return found === null
-    ? sentences('This line isn’t finished.', missing, why)
+    ? sentences(t`This line isn’t finished.`, missing, why)
     : sentences(wrong, didYouMean(meant), why);
 }
 
 function lookalikeText(cause: Lookalike): string {
-  if (cause.kind === 'fence') return 'A Markdown fence needs a partner on the line above "raft 1".';
+  if (cause.kind === 'fence') return t`A Markdown fence needs a partner on the line above "raft 1".`;
   const { character } = cause;
   const word = shortened(cause.word);
   return cause.kind === 'mark'
-    ? `The ${character} in ${word} was read as a part of that word. Write ${plainCharacters(character)} instead.`
-    : `The ${character} in ${word} was read as a part of that word. Put a text between two " quotes.`;
+    ? t`The ${character} in ${word} was read as a part of that word. Write ${plainCharacters(character)} instead.`
+    : t`The ${character} in ${word} was read as a part of that word. Put a text between two " quotes.`;
 }
 
 /** What can be written at the place. Null: the message says it. */
@@ -251,15 +264,15 @@ export function examplesFor(wanted: Wanted, words: readonly string[] = []): stri
     case 'message-kind':
       return eitherOf(words);
     case 'setup-or-command':
-      return `in the setup ${SETUP_WORDS.join(', ')}; in the script ${SCRIPT_WORDS.join(', ')}`;
+      return t`in the setup ${SETUP_WORDS.join(', ')}; in the script ${SCRIPT_WORDS.join(', ')}`;
     case 'invariant':
       return eitherOf(CHECKED_INVARIANTS);
     case 'selector':
-      return `a name such as n3 or c1, any follower, or ${eitherOf(GROUPS)}`;
+      return t`a name such as n3 or c1, any follower, or ${eitherOf(GROUPS)}`;
     case 'amount':
-      return `a number, a field such as n3.commitIndex, a name such as $old, or ${eitherOf(words)}`;
+      return t`a number, a field such as n3.commitIndex, a name such as $old, or ${eitherOf(words)}`;
     case 'condition':
-      return `${CONDITION_EXAMPLES.join(', ')}, or of a sharded store ${listed(SHARD_EXAMPLES)}, or of a job ${listed(JOB_EXAMPLES)}`;
+      return t`${CONDITION_EXAMPLES.join(', ')}, or of a sharded store ${listed(SHARD_EXAMPLES)}, or of a job ${listed(JOB_EXAMPLES)}`;
     case 'focus':
       return 'leader, n1 | n2, n3, entry 3 of n1, log of n1, link n1 <> n2, messages of n1, messages to n1';
     default:
