@@ -1,5 +1,5 @@
 // A lecturer writes a lesson and gives it to students.
-import { LESSON_TEMPLATE } from '../src/content/lessons/template.ts';
+import { lessonTemplate } from '../src/content/lessons/template.ts';
 import { expect, rewrite, test } from './fixtures.ts';
 
 test('a lesson is written beside its preview, outlasts a reload, and opens for students', async ({ playground }) => {
@@ -10,11 +10,11 @@ test('a lesson is written beside its preview, outlasts a reload, and opens for s
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await expect(lesson).toContainText('This server leads.');
 
-  await rewrite(editor, LESSON_TEMPLATE.replace('await value x=1', 'await value x=2'));
+  await rewrite(editor, lessonTemplate().replace('await value x=1', 'await value x=2'));
   await expect(page.getByRole('button', { name: /^Line 8.*wait for something else/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Copy link for students' })).toBeDisabled();
 
-  await rewrite(editor, LESSON_TEMPLATE.replace('This server leads', 'Homework'));
+  await rewrite(editor, lessonTemplate().replace('This server leads', 'Homework'));
   await expect(lesson).toContainText('It follows the new');
   await page.reload();
   await expect(lesson).toContainText('Homework');
@@ -32,7 +32,7 @@ test('a lesson is written beside its preview, outlasts a reload, and opens for s
 
 test('a lesson that is shared from Play opens as a lesson', async ({ playground }) => {
   const { page } = playground;
-  await playground.open(`#v=1&tab=scenario&t=${encodeURIComponent(LESSON_TEMPLATE)}`);
+  await playground.open(`#v=1&tab=scenario&t=${encodeURIComponent(lessonTemplate())}`);
   await expect(page.getByText('has it, too')).toBeVisible();
   const { link } = await playground.shared();
   await page.goto('about:blank');

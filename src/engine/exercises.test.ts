@@ -1,7 +1,8 @@
 // The exercises: each solution is the paper's rule, and typical mistakes are found with a message that helps.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { EXERCISES, firstMistake, paperRule } from '../content/exercises/exercises.ts';
+import { EXERCISES, paperRule } from '../content/exercises/exercises.ts';
+import { firstMistake } from '../content/exercises/mistake.ts';
 import { withOwnRules } from '../content/exercises/ownRules.ts';
 import { showOf } from '../content/exercises/shows.ts';
 import { labOf } from '../content/labs/labs.ts';
@@ -130,7 +131,7 @@ it('are twelve, and the other rules have code, too', () => {
 describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
   it('has a solution that passes its cases', () => {
     expect(tried(rule, solution)).toBeNull();
-    expect(text.split(' ').length).toBeLessThan(40);
+    expect(String(text).split(' ').length).toBeLessThan(40);
     expect(hints.length).toBeGreaterThan(0);
   });
 

@@ -1,5 +1,6 @@
 // For each bug, the shortest run that shows it. With the bug, a check fails. Without it, nothing does.
 import type { BugId } from '../../model/setup.ts';
+import type { Untranslated } from '../../translations/translate.ts';
 import { CLIENT_SCRIPTS } from './clients.ts';
 import { ELECTION_SCRIPTS } from './elections.ts';
 import { FLOW_SCRIPTS } from './flow.ts';
@@ -25,8 +26,16 @@ const SCRIPTS: Readonly<Record<BugId, string>> = {
   ...JOB_SCRIPTS,
 };
 
-/** The scenario that shows a bug. `title`: what the bug does; `right`: the rule that it breaks, for the caption. */
-export function bugScenario(bug: BugId, { title, right }: { readonly title: string; readonly right: string }): string {
+/** In English, like every text of a scenario. */
+interface BugWords {
+  /** What the bug does. */
+  readonly title: string | Untranslated;
+  /** The rule that it breaks, for the caption. */
+  readonly right: string | Untranslated;
+}
+
+/** The text of the scenario that shows a bug. */
+export function bugScenario(bug: BugId, { title, right }: BugWords): string {
   const script = SCRIPTS[bug].replace(
     '\n\n',
     `\nbug ${bug}\n\nnote One rule isn’t followed here. The rule: ${right}\n`,

@@ -59,14 +59,14 @@ it('a lab test claims to find only what it has been seen to find', () => {
   const measured = new Set(BUG_IDS.flatMap((bug) => foundBy(bug) ?? []).map(({ test }) => test));
   const wrong: string[] = [];
   for (const { id, catches } of LABS.filter((lab) => measured.has(lab.id))) {
-    for (const claim of catches.split(/, |\. /)) {
+    for (const claim of String(catches).split(/, |\. /)) {
       for (const [words, ...bugs] of MISTAKES) {
         const isFound = bugs.some((bug) => foundBy(bug)?.some(({ test }) => test === id));
         if (words.test(claim) && !isFound) wrong.push(`${id}: ${claim}`);
       }
     }
     // The page measures how often, and says so.
-    if (/\b(rarely|always finds|often found)\b/.test(catches)) wrong.push(`${id}: ${catches}`);
+    if (/\b(rarely|always finds|often found)\b/.test(String(catches))) wrong.push(`${id}: ${catches}`);
   }
   expect(wrong).toEqual([]);
 });

@@ -1,26 +1,28 @@
 // What the lesson editor starts with, and the parts that it can add. Each part works wherever a cluster can elect a leader.
+import { t } from '../../translations/translate.ts';
 
-export const LESSON_TEMPLATE = `raft 1
-title My first lesson
+/** It becomes the writer's own text, so its captions and comments are in their language. */
+export const lessonTemplate = (): string => `raft 1
+title ${t`My first lesson`}
 nodes 5
 
-# Commands make things happen.
+# ${t`Commands make things happen.`}
 await leader
 call c1 put x 1
 await value x=1 on servers
 
-# A stop waits for the student.
+# ${t`A stop waits for the student.`}
 about leader
-stop This server leads. All five have x = 1.
+stop ${t`This server leads. All five have x = 1.`}
 
-# Mark a choice "correct", or use "if".
-question The leader crashes. Is x lost? {
-  choice Yes
+# ${t`Mark a choice "correct", or use "if".`}
+question ${t`The leader crashes. Is x lost?`} {
+  choice ${t`Yes [as prediction]`}
     if no leader
-    because Four servers still have it.
-  choice No
+    because ${t`Four servers still have it.`}
+  choice ${t`No [as prediction]`}
     if leader
-    because The next leader has it, too.
+    because ${t`The next leader has it, too.`}
 }
 let old = leader
 crash $old
@@ -28,36 +30,36 @@ await leader
 wait 100
 reveal
 
-# A goal is a task for the student.
+# ${t`A goal is a task for the student.`}
 about $old
-goal Restart the crashed server. {
+goal ${t`Restart the crashed server.`} {
   reach count of up = 5
-  hint Select it, and choose Restart.
+  hint ${t`Select it, and choose Restart.`}
   solve restart $old
 }
 
 wait 200
-stop It follows the new leader now.
+stop ${t`It follows the new leader now.`}
 end
 `;
 
-export const LESSON_PARTS = {
+export const lessonParts = (): Readonly<Record<'stop' | 'question' | 'goal', string>> => ({
   stop: `wait 100
-stop Say what the picture shows.`,
-  question: `question Will there be a leader in a second? {
-  choice Yes
+stop ${t`Say what the picture shows.`}`,
+  question: `question ${t`Will there be a leader in a second?`} {
+  choice ${t`Yes [as prediction]`}
     if leader
-    because Say why this is right or wrong.
-  choice No
+    because ${t`Say why this is right or wrong.`}
+  choice ${t`No [as prediction]`}
     if no leader
-    because Say why this is right or wrong.
+    because ${t`Say why this is right or wrong.`}
 }
 wait 1000
 reveal`,
   goal: `await leader
-goal Crash the leader. {
+goal ${t`Crash the leader.`} {
   reach no leader
-  hint Select it, and choose Crash.
+  hint ${t`Select it, and choose Crash.`}
   solve crash leader
 }`,
-} as const;
+});

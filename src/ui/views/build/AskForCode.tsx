@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { OWN_RULES } from '../../../model/ownRule.ts';
 import { ownRulesIn } from '../../../model/scriptParts.ts';
+import { t } from '../../../translations/translate.ts';
 import { openLink, scenarioIn } from '../../app/permalink.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { session } from '../../session/pageSession.ts';
@@ -24,24 +25,17 @@ export default function AskForCode() {
   };
   return (
     <Dialog
-      title="This link contains code"
+      title={t`This link contains code`}
       className="edit-rule"
       onClose={close}
       foot={
         <>
-          <button type="button" className="button" onClick={close}>
-            Go on without it
-          </button>
-          <button type="button" className="button solid" onClick={run}>
-            Run this code
-          </button>
+          <button type="button" className="button" onClick={close}>{t`Go on without it`}</button>
+          <button type="button" className="button solid" onClick={run}>{t`Run this code`}</button>
         </>
       }
     >
-      <p>
-        The code decides what the servers do. It runs in a sandbox that can’t reach this page, your files or the
-        network. Without it, the servers follow the paper.
-      </p>
+      <p>{t`The code decides what the servers do. It runs in a sandbox that can’t reach this page, your files or the network. Without it, the servers follow the paper.`}</p>
       {scenario &&
         ownRulesIn(scenario).map(({ rule, code }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the same code may come twice

@@ -4,6 +4,7 @@ import { Check } from 'lucide-react';
 import { useMemo } from 'react';
 import { EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
 import { ownRaft } from '../../../content/exercises/ownRules.ts';
+import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { fullAddress } from '../../app/permalink.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
@@ -45,12 +46,12 @@ function Exercises() {
   const hasCode = useWork((work) => Object.keys(work.code).length > 0);
   const ticks = useWork((work) => EXERCISES.map(({ rule }) => (isFinished(work, rule) ? rule : '')).join());
   return (
-    <nav className="exercises" aria-label="Exercises">
-      <h2>Write your own Raft</h2>
+    <nav className="exercises" aria-label={t`Exercises`}>
+      <h2>{t`Write your own Raft`}</h2>
       <p className="faint">
         {finished === 0
-          ? 'Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.'
-          : `${finished} of ${EXERCISES.length} finished`}
+          ? t`Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.`
+          : t`${finished} of ${EXERCISES.length} finished`}
       </p>
       <ol>
         {EXERCISES.map(({ rule }) => (
@@ -65,8 +66,8 @@ function Exercises() {
                 requestAnimationFrame(() => document.querySelector('.task')?.scrollIntoView());
               }}
             >
-              <span>{OWN_RULE_TITLES[rule]}</span>
-              {ticks.includes(rule) && <Check aria-label="Finished" />}
+              <span>{t(OWN_RULE_TITLES[rule])}</span>
+              {ticks.includes(rule) && <Check aria-label={t`Finished`} />}
             </button>
           </li>
         ))}
@@ -74,9 +75,11 @@ function Exercises() {
       {finished === EXERCISES.length && <Finished />}
       {hasCode && (
         <p>
-          <button type="button" className="text-button" onClick={() => openDialog('work')}>
-            Save or load your work…
-          </button>
+          <button
+            type="button"
+            className="text-button"
+            onClick={() => openDialog('work')}
+          >{t`Save or load your work…`}</button>
         </p>
       )}
     </nav>
@@ -88,18 +91,16 @@ function Finished() {
   const passed = useWork((work) => work.passed);
   return (
     <div className="exercises-done">
-      <p>You’ve written your own Raft.</p>
-      <button type="button" className="button" onClick={() => void testAll()}>
-        Run all Raft tests
-      </button>
-      <CopyButton label="Copy a link to it" text={() => fullAddress(linkToStart(ownRaft(passed)))} />
+      <p>{t`You’ve written your own Raft.`}</p>
+      <button type="button" className="button" onClick={() => void testAll()}>{t`Run all Raft tests`}</button>
+      <CopyButton label={t`Copy a link to it`} text={() => fullAddress(linkToStart(ownRaft(passed)))} />
     </div>
   );
 }
 
 function Task({ exercise }: { readonly exercise: Exercise }) {
   const { rule, text, gets } = exercise;
-  const title = OWN_RULE_TITLES[rule];
+  const title = t(OWN_RULE_TITLES[rule]);
   const code = useWork((work) => work.code)[rule] ?? '';
   const verdict = useWork((work) => work.verdict);
   const isRunning = verdict?.kind === 'running';
@@ -109,14 +110,14 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
     [verdict],
   );
   return (
-    <section className="task" aria-label="Exercise">
+    <section className="task" aria-label={t`Exercise`}>
       <h2>{title}</h2>
-      <p className="task-text">{text}</p>
+      <p className="task-text">{t(text)}</p>
       <dl className="task-gets">
         {gets.map(([name, meaning]) => (
           <div key={name}>
             <dt className="code">{name}</dt>
-            <dd>{meaning}</dd>
+            <dd>{t(meaning)}</dd>
           </div>
         ))}
       </dl>
@@ -133,15 +134,13 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
           className="button solid"
           onClick={() => (isRunning ? stopTests() : void testExercise(exercise))}
         >
-          {isRunning ? 'Stop' : 'Run the tests'}
+          {isRunning ? t`Stop [as ending tests]` : t`Run the tests`}
         </button>
         <HintButton exercise={exercise} />
       </div>
       <Outcome verdict={verdict}>
         {next && (
-          <button type="button" className="button" onClick={() => openExercise(next.rule)}>
-            Next exercise
-          </button>
+          <button type="button" className="button" onClick={() => openExercise(next.rule)}>{t`Next exercise`}</button>
         )}
       </Outcome>
       <Hints exercise={exercise} />
@@ -154,7 +153,7 @@ function HintButton({ exercise: { rule, hints } }: { readonly exercise: Exercise
   if (shown > hints.length) return null;
   return (
     <button type="button" className="button" onClick={() => showHint(rule)}>
-      {shown < hints.length ? 'Hint' : 'Show a solution'}
+      {shown < hints.length ? t`Hint` : t`Show a solution`}
     </button>
   );
 }
@@ -165,7 +164,7 @@ function Hints({ exercise: { rule, hints, solution } }: { readonly exercise: Exe
   return (
     <ul ref={list} className="task-hints" aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
-        <li key={hint}>{hint}</li>
+        <li key={t(hint)}>{t(hint)}</li>
       ))}
       {shown > hints.length && (
         <li>

@@ -3,18 +3,17 @@ import { Suspense, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Exercise } from '../../../content/exercises/exercises.ts';
 import { isAboutLogs } from '../../../content/exercises/shows.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { Runs } from '../../LazyScreens.tsx';
 import { Boundary } from '../../widgets/Boundary.tsx';
 import { comparison, stopWatching, type Watched, watched, watchPaper } from './watch.ts';
 
-const PAPER = 'With the paper’s rule';
-const OWN = 'With your code';
+const PAPER = later`With the paper’s rule`;
+const OWN = later`With your code`;
 
-const NOTES: Readonly<Record<Watched['code'], string>> = {
-  paper: 'Run the tests, and these servers use your code.',
-  right: '',
-  wrong: '',
-  unseen: 'The mistake makes no difference in this run. It would in a rarer one.',
+const NOTES: Readonly<Partial<Record<Watched['code'], Untranslated>>> = {
+  paper: later`Run the tests, and these servers use your code.`,
+  unseen: later`The mistake makes no difference in this run. It would in a rarer one.`,
 };
 
 export function Cluster({ exercise }: { readonly exercise: Exercise }) {
@@ -26,20 +25,21 @@ export function Cluster({ exercise }: { readonly exercise: Exercise }) {
   }, [exercise]);
   // Two runs have room for one picture each.
   const shown = !isAboutLogs(exercise.rule) ? 'servers' : runs.length > 1 ? 'logs' : 'both';
-  const waiting = code === 'wrong' ? 'Looking for a run in which your code makes a difference…' : '';
+  const note = NOTES[code];
+  const waiting = code === 'wrong' ? t`Looking for a run in which your code makes a difference…` : '';
   return (
-    <section className="build-cluster" aria-label="A cluster that uses this rule" data-runs={runs.length}>
-      <Boundary name="The cluster">
+    <section className="build-cluster" aria-label={t`A cluster that uses this rule`} data-runs={runs.length}>
+      <Boundary name={t`The cluster`}>
         <Suspense fallback={null}>
           <Runs
             comparison={comparison}
             shown={shown}
-            titles={code === 'paper' ? [PAPER] : [OWN, PAPER]}
+            titles={code === 'paper' ? [t(PAPER)] : [t(OWN), t(PAPER)]}
             brokenAt={brokenAt}
           />
         </Suspense>
       </Boundary>
-      <p className="build-note">{runs.length > 0 ? NOTES[code] : problem || waiting}</p>
+      <p className="build-note">{runs.length > 0 ? note && t(note) : problem || waiting}</p>
     </section>
   );
 }

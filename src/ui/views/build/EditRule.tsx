@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
 import { OWN_RULE_IDS, type OwnRuleId } from '../../../model/ownRule.ts';
 import { serversOf } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/ruleTitles.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { session } from '../../session/pageSession.ts';
@@ -37,15 +38,13 @@ export default function EditRule() {
   };
   return (
     <Dialog
-      title="Change a rule"
+      title={t`Change a rule`}
       className="edit-rule"
       onClose={close}
       foot={
         <>
           {inUse[rule] !== undefined && (
-            <button type="button" className="button" onClick={() => apply(null)}>
-              Back to the paper’s rule
-            </button>
+            <button type="button" className="button" onClick={() => apply(null)}>{t`Back to the paper’s rule`}</button>
           )}
           {exercise && (
             <button
@@ -53,21 +52,17 @@ export default function EditRule() {
               className="button"
               onClick={() => (verdict?.kind === 'running' ? stopTests() : void testRule(exercise, inUse, code))}
             >
-              {verdict?.kind === 'running' ? 'Stop' : 'Run lab tests with it'}
+              {verdict?.kind === 'running' ? t`Stop [as ending tests]` : t`Run lab tests with it`}
             </button>
           )}
-          <button type="button" className="button solid" onClick={() => apply(code)}>
-            Use this code
-          </button>
+          <button type="button" className="button solid" onClick={() => apply(code)}>{t`Use this code`}</button>
         </>
       }
     >
-      <p>
-        This is how Raft decides. Change it, and all servers use your code from now on. Undo brings the old rule back.
-      </p>
+      <p>{t`This is how Raft decides. Change it, and all servers use your code from now on. Undo brings the old rule back.`}</p>
       <select
         className="field"
-        aria-label="Rule"
+        aria-label={t`Rule`}
         value={rule}
         onChange={({ target }) => {
           setRule(target.value as OwnRuleId);
@@ -76,7 +71,7 @@ export default function EditRule() {
       >
         {OWN_RULE_IDS.map((id) => (
           <option key={id} value={id}>
-            {OWN_RULE_TITLES[id]}
+            {t(OWN_RULE_TITLES[id])}
           </option>
         ))}
       </select>
@@ -86,7 +81,7 @@ export default function EditRule() {
         {exercise?.gets.map(([name, meaning]) => (
           <div key={name}>
             <dt className="code">{name}</dt>
-            <dd>{meaning}</dd>
+            <dd>{t(meaning)}</dd>
           </div>
         ))}
       </dl>

@@ -1,5 +1,6 @@
 // What the tests say about the code.
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { useNewInSight } from '../../widgets/useNewInSight.ts';
 import type { ExerciseResult } from './work.ts';
 
@@ -22,9 +23,7 @@ export function Outcome({
       )}
       {verdict?.kind === 'failed' && verdict.run !== null && (
         // biome-ignore lint/security/noBlankTarget: it's this page, and only with its opener does it know that the user has written this code
-        <a href={verdict.run} target="_blank" rel="opener">
-          Show me the run
-        </a>
+        <a href={verdict.run} target="_blank" rel="opener">{t`Show me the run`}</a>
       )}
       {verdict?.kind === 'passed' && children}
     </div>

@@ -2,6 +2,7 @@
 import { lazy, Suspense, useMemo } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
 import { OWN_RULES, type OwnRuleId } from '../../../model/ownRule.ts';
+import { t } from '../../../translations/translate.ts';
 
 const CodeEditor = lazy(() => import('../../widgets/editor/CodeEditor.tsx'));
 
@@ -16,15 +17,13 @@ interface Props {
 
 export function RuleEditor({ rule, code, onChange, onRun, problem = null }: Props) {
   const problems = useMemo(() => (problem === null ? [] : [{ ...problem, column: 1, length: 200 }]), [problem]);
-  const names = paperRule(rule)?.gets ?? [];
+  const names = paperRule(rule)?.gets.map(([name, meaning]) => [name, t(meaning)] as const) ?? [];
   return (
     <div className="rule-editor">
-      <p className="code">
-        function {rule}({OWN_RULES[rule].params.join(', ')}) {'{'}
-      </p>
+      <p className="code">{`function ${rule}(${OWN_RULES[rule].params.join(', ')}) {`}</p>
       <Suspense fallback={<div className="rule-loading" />}>
         <CodeEditor
-          label={`The code of ${rule}`}
+          label={t`The code of ${rule}`}
           language="javascript"
           value={code}
           names={names}

@@ -2,7 +2,8 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { EXERCISES, type Exercise, firstMistake } from '../../../content/exercises/exercises.ts';
+import { EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
+import { firstMistake } from '../../../content/exercises/mistake.ts';
 import { withOwnRules } from '../../../content/exercises/ownRules.ts';
 import type { Lab } from '../../../content/labs/lab.ts';
 import { labScenario } from '../../../content/labs/labScenario.ts';
@@ -10,13 +11,16 @@ import { LABS, labOf } from '../../../content/labs/labs.ts';
 import { isSyntaxError } from '../../../model/codeFault.ts';
 import { OWN_RULE_IDS, type OwnRuleId, type OwnRules } from '../../../model/ownRule.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { cannotRunText, failedCallText } from '../../../wording/codeFault.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { background } from '../../session/pageSession.ts';
 import { failureOf, failureText, type LabFailure } from '../../sideRuns/labResults.ts';
 import { readExercises, saveExercises } from '../../store/exercises.ts';
 import { SLOTS, watchSlot } from '../../store/storage.ts';
+import { pageStore } from '../../store/store.ts';
 import { watchRight, watchWrong } from './watch.ts';
 
 /** Each lab test runs on these seeds. */
@@ -65,6 +69,11 @@ watchSlot(SLOTS.exercises, () => {
   workStore.setState({ code, passed });
 });
 
+// A verdict is in the language of its tests. Those that still run say their next words in the new one.
+pageStore.subscribe(({ language }, before) => {
+  if (language !== before.language && workStore.getState().verdict?.kind !== 'running') stopTests();
+});
+
 export function openExercise(open: OwnRuleId): void {
   round++;
   workStore.setState({ open, verdict: null });
@@ -106,7 +115,7 @@ export async function testExercise(exercise: Exercise): Promise<void> {
   const { rule, cases } = exercise;
   const code = (workStore.getState().code[rule] ?? '').trimEnd();
   const tests = beginTests();
-  tests.say({ kind: 'running', text: 'Running your code…' });
+  tests.say({ kind: 'running', text: t`Running your code…` });
   const called = await background.callRule(
     rule,
     code,
@@ -131,7 +140,7 @@ export async function testExercise(exercise: Exercise): Promise<void> {
   saveExercises({ passed: { [rule]: code } });
   tests.say({
     kind: 'passed',
-    text: `Your code passes ${count(cases.length, 'case')} and ${count(labs.length, 'lab test')}.`,
+    text: t`Your code passes ${count(cases.length, 'case')} and ${count(labs.length, 'lab test')}.`,
   });
 }
 
@@ -140,7 +149,7 @@ export async function testAll(): Promise<void> {
   const tests = beginTests();
   const labs = LABS.filter(({ suite }) => suite.startsWith('Raft'));
   const failure = await runLabs(labs, finishedRules(workStore.getState()), tests);
-  tests.say(failure ?? { kind: 'passed', text: `Your Raft passes all ${labs.length} Raft tests of the labs.` });
+  tests.say(failure ?? { kind: 'passed', text: t`Your Raft passes all ${labs.length} Raft tests of the labs.` });
 }
 
 /** The lab tests of a rule, on more seeds, with the code that a cluster is about to use. */
@@ -152,7 +161,7 @@ export async function testRule(
   const tests = beginTests();
   const needed = labs.flatMap((id) => labOf(id) ?? []);
   const failure = await runLabs(needed, { ...own, [rule]: code }, tests, MORE_SEEDS);
-  tests.say(failure ?? { kind: 'passed', text: `${needed.map(({ name }) => name).join(', ')}: all runs passed.` });
+  tests.say(failure ?? { kind: 'passed', text: t`${needed.map(({ name }) => name).join(', ')}: all runs passed.` });
 }
 
 /** The shortest run that fails of the first test that does; null: all pass. */
@@ -166,7 +175,7 @@ async function runLabs(
   for (const lab of labs) {
     let shortest: { readonly failure: LabFailure; readonly steps: number; readonly scenario: Scenario } | null = null;
     for (const seed of seeds) {
-      say({ kind: 'running', text: `Running the lab test ${lab.name} on seed ${seed} of ${seeds.length}…` });
+      say({ kind: 'running', text: t`Running the lab test ${lab.name} on seed ${seed} of ${seeds.length}…` });
       const scenario = withOwnRules(labScenario(lab, seed), own);
       const reply = await background.trial(scenario);
       if (!isCurrent()) return null;
@@ -176,7 +185,7 @@ async function runLabs(
     }
     if (shortest) {
       const { seed, link } = shortest.failure;
-      const text = `The lab test ${lab.name} failed on seed ${seed}. ${failureText(shortest.failure)}`;
+      const text = sentences(t`The lab test ${lab.name} failed on seed ${seed}.`, failureText(shortest.failure));
       return { ...FAILED, text, run: link, scenario: shortest.scenario };
     }
   }

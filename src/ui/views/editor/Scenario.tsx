@@ -15,9 +15,10 @@ import { BOUNDS } from '../../../language/bounds.ts';
 import { parse } from '../../../language/parse.ts';
 import { textOf } from '../../../language/text.ts';
 import { countStops, waitingLine } from '../../../model/director.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { errorHint, errorText } from '../../../wording/scenario/errors.ts';
-import { REFERENCE } from '../../../wording/scenario/reference.ts';
+import { reference } from '../../../wording/scenario/reference.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
@@ -63,33 +64,33 @@ function Reading({ draft }: { readonly draft: string | null }) {
       <div className="scenario-bar">
         <p>
           {userCommands.length === 0
-            ? 'This run’s scenario'
-            : `This run’s scenario, with what you did (${userCommands.length})`}
+            ? t`This run’s scenario`
+            : t`This run’s scenario, with what you did (${userCommands.length})`}
         </p>
         <CopyButton list={list} />
         {isLesson && (
-          <button type="button" className="button small" onClick={() => void openLessonEditor(text)}>
-            Edit as a lesson
-          </button>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => void openLessonEditor(text)}
+          >{t`Edit as a lesson`}</button>
         )}
         {draft === null ? (
-          <button type="button" className="button small" onClick={() => write(text)}>
-            Edit or open another…
-          </button>
+          <button type="button" className="button small" onClick={() => write(text)}>{t`Edit or open another…`}</button>
         ) : (
           <>
-            <button type="button" className="button small" onClick={() => write(null)}>
-              Discard draft
-            </button>
-            <button type="button" className="button small solid" onClick={() => write(draft)}>
-              Continue draft
-            </button>
+            <button type="button" className="button small" onClick={() => write(null)}>{t`Discard draft`}</button>
+            <button
+              type="button"
+              className="button small solid"
+              onClick={() => write(draft)}
+            >{t`Continue draft`}</button>
           </>
         )}
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the same */}
-      <ol ref={list} className="scenario-text" aria-label="The scenario of this run" tabIndex={0}>
+      <ol ref={list} className="scenario-text" aria-label={t`The scenario of this run`} tabIndex={0}>
         {text
           .trimEnd()
           .split('\n')
@@ -98,7 +99,7 @@ function Reading({ draft }: { readonly draft: string | null }) {
               // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place
               key={i}
               aria-current={i + 1 === current ? 'step' : undefined}
-              data-note={i + 1 === current && waits ? 'waiting here' : undefined}
+              data-note={i + 1 === current && waits ? t`waiting here` : undefined}
             >
               <span className={byHand >= 0 && i >= byHand ? 'by-hand' : undefined}>{styled(line)}</span>
             </li>
@@ -137,12 +138,12 @@ function CopyButton({ list }: { readonly list: RefObject<HTMLElement | null> }) 
   const copy = async () => {
     const copied = await copyText(textOf(withUserCommands(pageStore.getState())));
     if (!copied && list.current) getSelection()?.selectAllChildren(list.current);
-    setTold(copied ? 'Copied' : `Press ${keyText('$mod+c')}`);
+    setTold(copied ? t`Copied` : t`Press ${keyText('$mod+c')}`);
     setTimeout(() => setTold(null), 2500);
   };
   return (
     <button type="button" className="button small" onClick={() => void copy()}>
-      {told ?? 'Copy'}
+      {told ?? t`Copy`}
     </button>
   );
 }
@@ -184,11 +185,7 @@ function Writing({ draft }: { readonly draft: string }) {
   return (
     <div className="scenario">
       <div className="scenario-bar">
-        <p>
-          {parsed.ok
-            ? 'No errors. The current run continues until you run this one.'
-            : `${count(parsed.errors.length, 'error')}${parsed.errors.length < BOUNDS.errors ? '' : ' or more'}. The current run continues.`}
-        </p>
+        <p>{errorsText(parsed.ok ? 0 : parsed.errors.length)}</p>
         <input
           ref={file}
           type="file"
@@ -199,27 +196,21 @@ function Writing({ draft }: { readonly draft: string }) {
             choice.target.value = ''; // so that the same file can be opened again
           }}
         />
-        <button type="button" className="button small" onClick={() => file.current?.click()}>
-          Open a file…
-        </button>
-        <button type="button" className="button small" onClick={() => write(null)}>
-          Discard
-        </button>
+        <button type="button" className="button small" onClick={() => file.current?.click()}>{t`Open a file…`}</button>
+        <button type="button" className="button small" onClick={() => write(null)}>{t`Discard`}</button>
         <button
           type="button"
           className="button small solid"
           aria-disabled={!parsed.ok}
           title={keyText('$mod+Enter')}
           onClick={() => void start()}
-        >
-          Run scenario
-        </button>
+        >{t`Run scenario`}</button>
       </div>
       <div className="scenario-write">
         <CodeEditor
           ref={field}
           language="scenario"
-          label="Scenario text"
+          label={t`Scenario text`}
           value={draft}
           onChange={change}
           problems={parsed.ok ? NO_ERRORS : parsed.errors}
@@ -237,9 +228,7 @@ function Writing({ draft }: { readonly draft: string }) {
               parsed.errors.map((error) => (
                 <li key={`${error.line}.${error.column}.${error.message}`}>
                   <button type="button" className="line-button" onClick={() => field.current?.select(error)}>
-                    <span className="code">
-                      line {error.line}, column {error.column}
-                    </span>
+                    <span className="code">{t`line ${error.line}, column ${error.column}`}</span>
                     <br />
                     {error.message}
                     {error.hint === null ? null : <span className="scenario-expected">{error.hint}</span>}
@@ -257,6 +246,13 @@ function Writing({ draft }: { readonly draft: string }) {
 
 const NO_ERRORS: readonly never[] = [];
 
+function errorsText(errors: number): string {
+  if (errors === 0) return t`No errors. The current run continues until you run this one.`;
+  return errors < BOUNDS.errors
+    ? t`${count(errors, 'error')}. The current run continues.`
+    : t`${count(errors, 'error')} or more. The current run continues.`;
+}
+
 function useParsed(draft: string) {
   return useMemo(() => {
     const read = parse(draft);
@@ -265,9 +261,11 @@ function useParsed(draft: string) {
       return { ok: false as const, errors };
     }
     const { setup, script } = read.scenario;
+    const [servers, clients] = [count(setup.servers, 'server'), count(setup.clerks, 'client')];
+    const lines = count(script.length, 'line');
     return {
       ok: true as const,
-      summary: `${count(setup.servers, 'server')}, ${count(setup.clerks, 'client')}, seed ${setup.seed}, ${count(script.length, 'line')}.`,
+      summary: t`${servers}, ${clients}, seed ${setup.seed}, ${lines}.`,
     };
   }, [draft]);
 }
@@ -277,10 +275,10 @@ function useParsed(draft: string) {
 function Reference() {
   const isShort = useMedia(ONE_PANEL);
   return (
-    <section className="scenario-reference" aria-label="Scenario language">
+    <section className="scenario-reference" aria-label={t`Scenario language`}>
       <details open={!isShort}>
-        <summary>What you can write</summary>
-        {REFERENCE.map(({ title, lines }) => (
+        <summary>{t`What you can write`}</summary>
+        {reference().map(({ title, lines }) => (
           <div key={title}>
             <h3 className="heading">{title}</h3>
             <pre>{lines.join('\n')}</pre>

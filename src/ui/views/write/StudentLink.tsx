@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { parse } from '../../../language/parse.ts';
 import { encodeLink } from '../../../links/link.ts';
 import { studentLink } from '../../../links/studentLink.ts';
+import { t } from '../../../translations/translate.ts';
 import { fullAddress } from '../../app/permalink.ts';
 import { openDialog } from '../../store/view.ts';
 import { copyText } from '../../widgets/copy.ts';
@@ -21,7 +22,7 @@ export function StudentLink({ text, isReady }: { readonly text: string; readonly
   return (
     <button type="button" className="button solid write-link" disabled={!isReady} onClick={() => void copy()}>
       {copied === text ? <Check aria-hidden /> : <Link2 aria-hidden />}
-      <span aria-live="polite">{copied === text ? 'Link copied' : 'Copy link for students'}</span>
+      <span aria-live="polite">{copied === text ? t`Link copied` : t`Copy link for students`}</span>
     </button>
   );
 }

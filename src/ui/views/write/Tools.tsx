@@ -2,20 +2,28 @@
 import { Download, FilePlus2, FolderOpen, Plus } from 'lucide-react';
 import { type ReactNode, type RefObject, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { LESSON_PARTS, LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
+import { lessonParts, lessonTemplate } from '../../../content/lessons/template.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { saveLessonDraft, takeLessonDraft } from '../../store/lessonDraft.ts';
 import { saveFile } from '../../widgets/copy.ts';
 import type { CodeField } from '../../widgets/editor/CodeEditor.tsx';
 import { withPart } from './lessonText.ts';
 
-const KEPT = 'Your earlier text is in the menu, under “Save or load your work”.';
+const KEPT = later`Your earlier text is in the menu, under “Save or load your work”.`;
+
+/** The buttons that add a part, by the word that it begins with. */
+const PART_BUTTONS = [
+  { word: 'stop', label: later`stop [as part of a lesson]`, name: later`Add a stop` },
+  { word: 'question', label: later`question [as part of a lesson]`, name: later`Add a question` },
+  { word: 'goal', label: later`goal [as part of a lesson]`, name: later`Add a goal` },
+] as const;
 
 export function Tools({ text, field }: { readonly text: string; readonly field: RefObject<CodeField | null> }) {
   const file = useRef<HTMLInputElement>(null);
   /** It's shown until the text changes. */
   const [note, setNote] = useState<{ readonly of: string; readonly says: string } | null>(null);
-  const take = (other: string) => setNote(takeLessonDraft(other) ? { of: other, says: KEPT } : null);
+  const take = (other: string) => setNote(takeLessonDraft(other) ? { of: other, says: t(KEPT) } : null);
   const open = async (chosen: File) => {
     const read = await readScenarioFile(chosen);
     if ('text' in read) take(read.text);
@@ -32,15 +40,15 @@ export function Tools({ text, field }: { readonly text: string; readonly field: 
   };
   return (
     <div className="write-tools">
-      {Object.entries(LESSON_PARTS).map(([word, part]) => (
+      {PART_BUTTONS.map(({ word, label, name }) => (
         <button
           key={word}
           type="button"
           className="button small"
-          aria-label={`Add a ${word}`}
-          onClick={() => add(word, part)}
+          aria-label={t(name)}
+          onClick={() => add(word, lessonParts()[word])}
         >
-          <Plus aria-hidden /> {word}
+          <Plus aria-hidden /> {t(label)}
         </button>
       ))}
       <input
@@ -53,13 +61,13 @@ export function Tools({ text, field }: { readonly text: string; readonly field: 
           target.value = ''; // so that the same file can be opened again
         }}
       />
-      <Tool label="Start again from the template" onClick={() => take(LESSON_TEMPLATE)}>
+      <Tool label={t`Start again from the template`} onClick={() => take(lessonTemplate())}>
         <FilePlus2 aria-hidden />
       </Tool>
-      <Tool label="Open a file" onClick={() => file.current?.click()}>
+      <Tool label={t`Open a file`} onClick={() => file.current?.click()}>
         <FolderOpen aria-hidden />
       </Tool>
-      <Tool label="Save as a file" onClick={() => saveFile('lesson.raft', text)}>
+      <Tool label={t`Save as a file`} onClick={() => saveFile('lesson.raft', text)}>
         <Download aria-hidden />
       </Tool>
       <p role="status">{note?.of === text && note.says}</p>

@@ -1,8 +1,9 @@
 // What stands below the text of a lesson: its problems or that it has none, and the language at a glance.
 import { Check } from 'lucide-react';
 import { countStops } from '../../../model/director.ts';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
-import { REFERENCE } from '../../../wording/scenario/reference.ts';
+import { reference } from '../../../wording/scenario/reference.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import type { Tried } from './preview.ts';
 import type { Problem } from './problems.ts';
@@ -20,8 +21,8 @@ export function Verdict(props: Props) {
         <Result {...props} />
       </div>
       <details>
-        <summary>What you can write</summary>
-        {REFERENCE.map(({ title, lines }) => (
+        <summary>{t`What you can write`}</summary>
+        {reference().map(({ title, lines }) => (
           <div key={title}>
             <h3 className="heading">{title}</h3>
             <pre className="code">{lines.join('\n')}</pre>
@@ -33,7 +34,7 @@ export function Verdict(props: Props) {
 }
 
 function Result({ tried, onAllowed, onSelect }: Props) {
-  if (tried === null) return <p>Running your lesson…</p>;
+  if (tried === null) return <p>{t`Running your lesson…`}</p>;
   const { scenario, run, problems } = tried;
   if (problems.length > 0 || scenario === null) {
     return problems.map((problem) => (
@@ -43,7 +44,7 @@ function Result({ tried, onAllowed, onSelect }: Props) {
         className="write-problem"
         onClick={() => onSelect(problem)}
       >
-        <b>Line {problem.line}</b>
+        <b>{t`Line ${problem.line}`}</b>
         <span>
           {problem.message} <span className="muted">{problem.advice}</span>
         </span>
@@ -57,16 +58,14 @@ function Result({ tried, onAllowed, onSelect }: Props) {
     };
     return (
       <p>
-        This lesson has rules in JavaScript.
-        <button type="button" className="text-button" onClick={allow}>
-          Run this code
-        </button>
+        {t`This lesson has rules in JavaScript.`}
+        <button type="button" className="text-button" onClick={allow}>{t`Run this code`}</button>
       </p>
     );
   }
   return (
     <p>
-      <Check aria-hidden /> It runs to its end, in {count(countStops(scenario.script), 'step')}.
+      <Check aria-hidden /> {t`It runs to its end, in ${count(countStops(scenario.script), 'step')}.`}
     </p>
   );
 }

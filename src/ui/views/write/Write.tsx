@@ -1,7 +1,8 @@
 // The lesson editor: the text, and beside it the stop at the cursor as students will see it.
 import { X } from 'lucide-react';
 import { useRef, useState, useSyncExternalStore } from 'react';
-import { LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
+import { lessonTemplate } from '../../../content/lessons/template.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { Learn } from '../../LazyScreens.tsx';
 import { Slot } from '../../LazyViews.tsx';
 import { resumeLesson } from '../../lessons/openLesson.ts';
@@ -21,12 +22,15 @@ const selectHasScript = ({ scenario }: PageState) => scenario.script.length > 0;
 const NO_PROBLEMS = [] as const;
 
 /** A narrow screen has room for one of them. */
-const SIDES = ['Text', 'Preview'] as const;
+const SIDES = [
+  { id: 'text', label: later`Text` },
+  { id: 'preview', label: later`Preview` },
+] as const;
 
 export default function Write() {
-  const text = useSyncExternalStore(watchDraft, readLessonDraft) ?? LESSON_TEMPLATE;
+  const text = useSyncExternalStore(watchDraft, readLessonDraft) ?? lessonTemplate();
   const [line, setLine] = useState(1);
-  const [side, setSide] = useState<(typeof SIDES)[number]>('Text');
+  const [side, setSide] = useState<(typeof SIDES)[number]['id']>('text');
   const [tried, tryAgain] = useTried(text);
   usePreview(tried, text, line);
   const field = useRef<CodeField>(null);
@@ -36,35 +40,35 @@ export default function Write() {
   const isReady = tried?.run && tried.problems.length === 0;
   return (
     <div className="write" data-side={side}>
-      <section className="write-head" aria-label="Lesson editor">
+      <section className="write-head" aria-label={t`Lesson editor`}>
         <button
           type="button"
           className="button bare icon"
-          aria-label="Close the editor"
-          title="Close the editor. Your draft stays."
+          aria-label={t`Close the editor`}
+          title={t`Close the editor. Your draft stays.`}
           onClick={() => void resumeLesson()}
         >
           <X aria-hidden />
         </button>
-        <h2>Write a lesson</h2>
+        <h2>{t`Write a lesson`}</h2>
         <div className="write-sides">
-          {SIDES.map((one) => (
-            <button key={one} type="button" aria-pressed={one === side} onClick={() => setSide(one)}>
-              {one}
+          {SIDES.map(({ id, label }) => (
+            <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>
+              {t(label)}
             </button>
           ))}
         </div>
         <p className="write-seen">
-          {isStale && hasScript ? 'The last version that ran' : 'What students see at your cursor. Try it.'}
+          {isStale && hasScript ? t`The last version that ran` : t`What students see at your cursor. Try it.`}
         </p>
         <StudentLink text={text} isReady={Boolean(isReady)} />
       </section>
-      <section className="write-text" aria-label="Text of the lesson">
+      <section className="write-text" aria-label={t`Text of the lesson`}>
         <Tools text={text} field={field} />
         <CodeEditor
           ref={field}
           language="scenario"
-          label="Lesson text"
+          label={t`Lesson text`}
           value={text}
           onChange={saveLessonDraft}
           onCursor={setLine}
@@ -75,9 +79,9 @@ export default function Write() {
       </section>
       <div className="write-preview">
         {hasScript ? (
-          <Slot name="The preview" view={Learn} />
+          <Slot name={t`The preview`} view={Learn} />
         ) : (
-          <main className="write-empty">{tried && 'Your lesson appears here as soon as it runs.'}</main>
+          <main className="write-empty">{tried && t`Your lesson appears here as soon as it runs.`}</main>
         )}
       </div>
     </div>

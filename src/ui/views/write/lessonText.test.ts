@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../../content/lessons/lessons.ts';
-import { LESSON_PARTS, LESSON_TEMPLATE } from '../../../content/lessons/template.ts';
+import { lessonParts, lessonTemplate } from '../../../content/lessons/template.ts';
 import { reportTrial } from '../../../engine/trial.ts';
 import { parse } from '../../../language/parse.ts';
 import { decodeLink, encodeLink, scenarioOfLink } from '../../../links/link.ts';
 import { studentLink } from '../../../links/studentLink.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { loadAll } from '../../../translations/loadAll.ts';
+import { withTranslation } from '../../../translations/translate.ts';
 import { placeAt, stopsIn, withPart } from './lessonText.ts';
 import { type Problem, problemsOfRun } from './problems.ts';
 
@@ -21,12 +23,16 @@ function problemsOf(text: string): Problem[] {
   return problemsOfRun(text, scenario.script, reportTrial(scenario));
 }
 
+const LESSON_TEMPLATE = lessonTemplate();
+
 const lineOf = (text: string, words: string) => text.split('\n').findIndex((line) => line.includes(words)) + 1;
 
 describe('a lesson that is being written', () => {
-  it('runs as the template, and with every part added', () => {
-    let text: string = LESSON_TEMPLATE;
-    for (const part of [...Object.values(LESSON_PARTS), LESSON_PARTS.goal]) {
+  it.each(['en', 'zh-Hans'] as const)('runs as the template, and with every part added, in %s', async (language) => {
+    const translation = await loadAll(language);
+    let text = withTranslation(translation, lessonTemplate);
+    const parts = withTranslation(translation, lessonParts);
+    for (const part of [...Object.values(parts), parts.goal]) {
       expect(problemsOf(text)).toEqual([]);
       const added = withPart(text, part);
       expect(added.text.split('\n')[added.line - 1]).toBe(part.split('\n')[0]);
@@ -79,6 +85,21 @@ describe('a lesson that is being written', () => {
   ])('is told where it fails if "%s" becomes "%s"', (right, wrong, where, advice) => {
     const text = LESSON_TEMPLATE.replace(right, wrong);
     expect(problemsOf(text)[0]).toMatchObject({ line: lineOf(text, where), advice: expect.stringContaining(advice) });
+  });
+
+  it('is told of a Chinese text that is too long, although it has no spaces', () => {
+    const withReason = (reason: string) => LESSON_TEMPLATE.replace('Four servers still have it.', reason);
+    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(24)}`))).toEqual([]);
+    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(25)}`))).toMatchObject([
+      { line: lineOf(LESSON_TEMPLATE, 'because Four'), message: expect.stringContaining('has 26 words') },
+    ]);
+  });
+
+  it('knows where a block with full-width braces ends', () => {
+    const text = LESSON_TEMPLATE.replaceAll('{', '｛').replaceAll('}', '｝');
+    const { script } = read(text);
+    expect(placeAt(text, script, lineOf(text, 'choice No'))).toMatchObject({ stop: 2, shows: 'text' });
+    expect(placeAt(text, script, lineOf(text, 'hint'))).toMatchObject({ stop: 3, shows: 'hints' });
   });
 
   it('goes to students at its first stop, without what its writer did', () => {

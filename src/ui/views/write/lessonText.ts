@@ -37,12 +37,12 @@ function lastLineOf(stop: Statement, script: readonly Statement[], lines: readon
 }
 
 const closingLine = ({ line }: Statement, lines: readonly string[]): number =>
-  Math.max(line, lines.findIndex((text, i) => i + 1 >= line && text.includes('}')) + 1);
+  Math.max(line, lines.findIndex((text, i) => i + 1 >= line && /[}｝]/.test(text)) + 1);
 
 /** The text with a part after all others, and the part's first line. An `end` stays last. */
 export function withPart(text: string, part: string): { readonly text: string; readonly line: number } {
   const lines = text.trimEnd().split('\n');
-  const last = lines.findLastIndex((line) => !/^\s*(#|$)/.test(line));
-  const at = /^\s*end\s*(#|$)/.test(lines[last] ?? '') ? last : lines.length;
+  const last = lines.findLastIndex((line) => !/^\s*([#＃]|$)/.test(line));
+  const at = /^\s*end\s*([#＃]|$)/.test(lines[last] ?? '') ? last : lines.length;
   return { text: [...lines.slice(0, at), '', part, ...lines.slice(at), ''].join('\n'), line: at + 2 };
 }

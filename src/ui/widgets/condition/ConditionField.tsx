@@ -4,6 +4,7 @@ import type { ReactNode, RefObject } from 'react';
 import type { ScenarioError } from '../../../language/parse.ts';
 import { errorText } from '../../../wording/scenario/errors.ts';
 import './condition.css';
+import { t } from '../../../translations/translate.ts';
 import type { Example } from './examples.ts';
 
 interface FieldProps {
@@ -25,7 +26,7 @@ export function ConditionField({ field, text, error, about, examples, onChange, 
       <input
         ref={field}
         className="field code"
-        aria-label="Condition"
+        aria-label={t`Condition`}
         aria-describedby="condition-told"
         aria-invalid={error !== null}
         placeholder={examples[0]?.condition}
@@ -37,7 +38,7 @@ export function ConditionField({ field, text, error, about, examples, onChange, 
       />
       {children}
       <p id="condition-told" className={error ? 'condition-told wrong' : 'condition-told'} aria-live="polite">
-        {error ? `Column ${error.column}: ${errorText(error)}` : about}
+        {error ? t`Column ${error.column}: ${errorText(error)}` : about}
       </p>
     </div>
   );
@@ -56,7 +57,7 @@ interface ExamplesProps {
 
 export function ConditionExamples({ examples, onPick }: ExamplesProps) {
   return (
-    <ul className="condition-examples" aria-label="Examples">
+    <ul className="condition-examples" aria-label={t`Examples`}>
       {examples.map(({ says, condition }) => (
         <li key={condition}>
           <button type="button" className="menu-item" onClick={() => onPick(condition)}>

@@ -2,6 +2,7 @@
 import { serverIds } from '../../../model/processes.ts';
 import { majority } from '../../../model/quorum.ts';
 import type { Setup } from '../../../model/setup.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
 
 /** What a condition means in words, and how a scenario writes it. */
 export interface Example {
@@ -12,28 +13,28 @@ export interface Example {
 /** Those for a cluster, the likeliest first. All of them can be read for this setup. */
 export function examplesFor(setup: Setup): readonly Example[] {
   return [
-    ...(setup.job === null ? [] : ofJob),
+    ...(setup.job === null ? [] : ofJob()),
     ...(setup.servers > 0 ? ofServers(setup) : []),
-    ...(setup.clerks > 0 ? [{ says: 'All requests are answered', condition: 'answered' }] : []),
+    ...(setup.clerks > 0 ? [{ says: t`All requests are answered`, condition: 'answered' }] : []),
   ];
 }
 
-const ofJob: readonly Example[] = [
-  { says: 'The first reduce task starts', condition: 'running of reduce >= 1' },
-  { says: 'A map task has been repeated', condition: 'attempts of map > completed of map + running of map' },
-  { says: 'The job is done', condition: 'job done' },
+const ofJob = (): readonly Example[] => [
+  { says: t`The first reduce task starts`, condition: verbatim`running of reduce >= 1` },
+  { says: t`A map task has been repeated`, condition: verbatim`attempts of map > completed of map + running of map` },
+  { says: t`The job is done`, condition: 'job done' },
 ];
 
 function ofServers(setup: Setup): readonly Example[] {
-  const last = serverIds(setup).at(-1);
+  const last = serverIds(setup).at(-1) ?? '';
   const enough = majority(setup.servers);
   return [
     setup.shards > 0
-      ? { says: 'No shard is moving any more', condition: 'settled' }
-      : { says: 'There are two leaders', condition: 'count of leaders >= 2' },
-    { says: `${last} has committed five entries`, condition: `${last}.commitIndex >= 5` },
-    { says: 'A rule is broken', condition: 'violation' },
-    { says: 'There’s no leader', condition: 'no leader' },
-    { says: `${enough} servers have applied entry 3`, condition: `applied 3 on ${enough}` },
+      ? { says: t`No shard is moving any more`, condition: 'settled' }
+      : { says: t`There are two leaders`, condition: verbatim`count of leaders >= 2` },
+    { says: t`${last} has committed five entries`, condition: `${last}.commitIndex >= 5` },
+    { says: t`A rule is broken`, condition: 'violation' },
+    { says: t`There’s no leader`, condition: 'no leader' },
+    { says: t`${enough} servers have applied entry 3`, condition: `applied 3 on ${enough}` },
   ];
 }

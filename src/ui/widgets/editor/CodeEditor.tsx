@@ -6,6 +6,7 @@ import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
 import { Annotation, Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type CSSProperties, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { editorTheme } from './editorTheme.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import './codeEditor.css';
@@ -79,6 +80,7 @@ export default function CodeEditor(props: Props) {
         autocompletion({ icons: false }),
         EditorView.lineWrapping,
         typingOver,
+        phrases(),
         editorTheme,
         changing.current.of([]),
         later.of(language === 'scenario' ? scenarioLanguage : []),
@@ -161,6 +163,10 @@ export default function CodeEditor(props: Props) {
     />
   );
 }
+
+/** What CodeMirror says to screen readers. Its other phrases belong to parts that we don't use. */
+const phrases = (): Extension =>
+  EditorState.phrases.of({ Completions: t`Completions`, 'Selection deleted': t`Selection deleted` });
 
 /** Replaces selected text. The browser would keep its look by an inline style, which the page's policy forbids. */
 const typingOver = EditorView.domEventHandlers({

@@ -24,8 +24,8 @@ export function marksOf(line: string): readonly Mark[] {
     const { kind, text, offset, length } = tokenAt(line, at);
     const end = offset + length;
     if (kind === 'end') {
-      const comment = line.indexOf('#', at);
-      return comment < 0 ? marks : [...marks, { from: comment, to: line.length, kind: 'comment' }];
+      const comment = line.slice(at).search(/[#＃]/);
+      return comment < 0 ? marks : [...marks, { from: at + comment, to: line.length, kind: 'comment' }];
     }
     const add = (kind: Mark['kind'], to = end) => marks.push({ from: offset, to, kind });
     at = end;

@@ -3,9 +3,11 @@ import { COMMAND_WORDS } from '../../../language/commands.ts';
 import { wordsAfter } from '../../../language/parse.ts';
 import { synonymsOf } from '../../../language/synonyms.ts';
 import { type BugId, SETUP_FIELDS, SETUP_OPTIONS } from '../../../model/setup.ts';
+import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
 import { GLOSSARY, type GlossaryTerm } from '../../../wording/glossary.ts';
-import { REFERENCE } from '../../../wording/scenario/reference.ts';
+import { sentences, stopped } from '../../../wording/richText.ts';
+import { reference } from '../../../wording/scenario/reference.ts';
 import { OPTION_TEXTS } from '../../../wording/setupOptions.ts';
 
 /** Words that can replace the one that ends at the cursor, which begins at `from`. */
@@ -26,22 +28,21 @@ export function suggestionsFor(before: string): Suggestions {
 
 /** What a word means, or null if the page has no text about it. */
 export function meaningOf(word: string): string | null {
-  if (Object.hasOwn(BUG_TEXTS, word)) return `${BUG_TEXTS[word as BugId].title}.`;
+  if (Object.hasOwn(BUG_TEXTS, word)) return stopped(t(BUG_TEXTS[word as BugId].title));
   const option = SETUP_FIELDS.find((field) => SETUP_OPTIONS[field].keyword === word);
   // A command of the same name does something else.
   if (option && !COMMAND_WORDS.some((command) => command === word)) {
     const { label, hint } = OPTION_TEXTS[option];
-    return [label, hint].filter(Boolean).join('. ').replace(/\.?$/, '.');
+    return sentences(stopped(t(label)), hint && stopped(t(hint)));
   }
-  return Object.hasOwn(GLOSSARY, word) ? GLOSSARY[word as GlossaryTerm].meaning : null;
+  return Object.hasOwn(GLOSSARY, word) ? t(GLOSSARY[word as GlossaryTerm].meaning) : null;
 }
-
-const EXAMPLES: readonly string[] = REFERENCE.flatMap(({ lines }) => lines);
 
 /** Lines that begin with a word (the setup and the script may both have one), or else a line with the word in it. */
 export function examplesOf(word: string): readonly string[] {
-  const own = EXAMPLES.filter((line) => line.startsWith(`${word} `));
+  const examples = reference().flatMap(({ lines }) => lines);
+  const own = examples.filter((line) => line.startsWith(`${word} `));
   return own.length > 0
     ? own
-    : EXAMPLES.filter((line) => line !== word && line.split(/[\s,]+/).includes(word)).slice(0, 1);
+    : examples.filter((line) => line !== word && line.split(/[\s,]+/).includes(word)).slice(0, 1);
 }
