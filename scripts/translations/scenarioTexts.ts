@@ -1,10 +1,17 @@
 // The titles, captions and questions of the scenarios that come with the page.
+
+import { ownRaft } from '../../src/content/exercises/ownRules.ts';
+import { showOf } from '../../src/content/exercises/shows.ts';
 import { LABS } from '../../src/content/labs/labs.ts';
-import { LESSONS } from '../../src/content/lessons/lessons.ts';
+import { CHAPTERS, LESSONS, quizTitle } from '../../src/content/lessons/lessons.ts';
 import { PRESETS } from '../../src/content/presets/presets.ts';
 import { parse } from '../../src/language/parse.ts';
-import type { Action } from '../../src/model/scenario.ts';
+import { OWN_RULE_IDS } from '../../src/model/ownRule.ts';
+import type { Action, Scenario } from '../../src/model/scenario.ts';
 import { actionsOf } from '../../src/model/scriptParts.ts';
+import { BUG_IDS } from '../../src/model/setup.ts';
+import { asAnswer } from '../../src/translations/scenarioText.ts';
+import { bugRun } from '../../src/ui/session/bugRun.ts';
 import { SCENARIOS, type Text } from './texts.ts';
 
 function saidBy(action: Action): readonly string[] {
@@ -13,21 +20,47 @@ function saidBy(action: Action): readonly string[] {
   return action.do === 'stop' || action.do === 'note' ? [action.text] : [];
 }
 
-/** All that a scenario says to its reader. */
-export function sayingsOf(text: string): string[] {
+function read(text: string): Scenario {
   const parsed = parse(text);
   if (!parsed.ok) throw new Error(`A scenario of the page can’t be read:\n${text}`);
-  const { title, script } = parsed.scenario;
-  return [title, ...actionsOf(script).flatMap(saidBy)].filter((said) => /\p{L}{2}/u.test(said));
+  return parsed.scenario;
 }
 
+const hasWords = (said: string): boolean => /\p{L}{2}/u.test(said);
+
+const saidIn = ({ title, script }: Scenario): string[] =>
+  [title, ...actionsOf(script).flatMap(saidBy)].filter(hasWords);
+
+/** All that a scenario says to its reader. */
+export const sayingsOf = (text: string): string[] => saidIn(read(text));
+
+const choicesIn = ({ script }: Scenario) =>
+  actionsOf(script).flatMap((action) =>
+    action.do === 'question' ? action.choices.map(({ text }) => ({ choice: text, question: action.text })) : [],
+  );
+
+/** A choice that several questions have gets a translation for each of them. */
+function lessonSayings(): [source: string, sayings: string[]][] {
+  const lessons = LESSONS.map(({ id, text }) => ({ id, scenario: read(text) }));
+  const all = lessons.flatMap(({ scenario }) => choicesIn(scenario));
+  const isShared = (choice: string) => hasWords(choice) && all.filter((one) => one.choice === choice).length > 1;
+  return lessons.map(({ id, scenario }) => {
+    const shared = choicesIn(scenario).filter(({ choice }) => isShared(choice));
+    return [`lesson ${id}`, [...saidIn(scenario), ...shared.map(({ choice, question }) => asAnswer(choice, question))]];
+  });
+}
+
+/** Of the chapters' tests, only the titles are here. Their other texts are marked with `varying`. */
 export function scenarioTexts(): Text[] {
-  const scenarios = [
-    ...LESSONS.map(({ id, text }) => ({ source: `lesson ${id}`, text })),
-    ...PRESETS.map(({ id, text }) => ({ source: `preset ${id}`, text })),
-    ...LABS.map(({ id, text }) => ({ source: `lab ${id}`, text })),
+  const sayings = [
+    ...lessonSayings(),
+    ['tests of the chapters', CHAPTERS.map(quizTitle)] as const,
+    ...PRESETS.map(({ id, text }) => [`preset ${id}`, sayingsOf(text)] as const),
+    ...LABS.map(({ id, text }) => [`lab ${id}`, sayingsOf(text)] as const),
+    ...BUG_IDS.map((id) => [`bug ${id}`, saidIn(bugRun(id))] as const),
+    ['exercises', [...OWN_RULE_IDS.map(showOf), ownRaft({})].flatMap(saidIn)] as const,
   ];
-  return scenarios.flatMap(({ source, text }) =>
-    sayingsOf(text).map((said) => ({ part: SCENARIOS, source, words: [said], values: [] })),
+  return sayings.flatMap(([source, all]) =>
+    all.map((said) => ({ part: SCENARIOS, source, words: [said], values: [] })),
   );
 }

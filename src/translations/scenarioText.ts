@@ -1,16 +1,15 @@
 // What our own scenarios say, in the reader's language. A scenario's text stays English, so that a link means one run in every
 // language. Its titles, captions and questions are translated where they're shown.
 import { GAP } from './catalogue.ts';
+import { literal } from './patterns.ts';
 import { applyEntry, currentTranslation, filled, perLanguage } from './translate.ts';
 
-/** Marks a scenario's sentence that has values, which differ from run to run: varying`Will ${id} win?`. It stays English here. */
+/** Marks a text of a scenario that differs from run to run, as a test does: varying`Will ${id} win?`. It stays English here. */
 export const varying = (words: TemplateStringsArray, ...values: readonly (string | number)[]): string =>
   filled({ words, values });
 
-/** A value in such a sentence: a number, or a name such as `n3`. A user's own words never match. */
-const VALUE = '([a-z]*\\d+)';
-
-const literal = (words: string): string => words.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+/** A value in such a sentence: a number, a name such as `n3`, or one letter. A user's own words never match. */
+const VALUE = '([a-z]*\\d+|[a-z])';
 
 const patterns = perLanguage(() =>
   [...currentTranslation().scenarios]
@@ -27,4 +26,14 @@ export function scenarioText(english: string): string {
     if (values) return filled(applyEntry(entry, values, String));
   }
   return english;
+}
+
+/** What the catalogues call a choice that several questions have. Chinese answers with the question's verb, so it has no one "Yes". */
+export const asAnswer = (choice: string, question: string): string => `${choice} [as answer to: ${question}]`;
+
+/** A choice, in the words that fit its question. The choices of a user's own question stay, like the question. */
+export function choiceText(choice: string, question: string): string {
+  if (scenarioText(question) === question) return choice;
+  const fitting = asAnswer(choice, question);
+  return scenarioText(currentTranslation().scenarios.has(fitting) ? fitting : choice);
 }

@@ -1,11 +1,13 @@
 // Servers with bugs. The reader breaks a rule that the lesson before has explained. The stop before each goal also begins its replay.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter, Lesson } from './lesson.ts';
 
 /** It needs nothing but terms and votes, so it stands among the lessons about elections. */
 export const TWO_WINNERS: Lesson = {
   id: 'two-winners',
   title: 'Break it yourself: two leaders',
-  summary: 'One server has a bug: it votes for everybody. Use it to break Raft, and share the replay.',
+  summary: later`One server has a bug: it votes for everybody. Use it to break Raft, and share the replay.`,
   text: `raft 1
 title Break it yourself: two leaders
 nodes 3  clerks 2  latency 20  election 20000..30000  retry 5000  noop off
@@ -60,12 +62,12 @@ end
 
 export const BUGS: Chapter = {
   id: 'bugs',
-  title: 'Break it again',
+  title: later`Break it again`,
   lessons: [
     {
       id: 'lose-a-change',
       title: 'Lose a confirmed change',
-      summary: 'These servers don’t compare logs when they vote. Make them forget what they promised to keep.',
+      summary: later`These servers don’t compare logs when they vote. Make them forget what they promised to keep.`,
       text: `raft 1
 title Lose a confirmed change
 latency 15  election 20000..30000  retry 100  noop off

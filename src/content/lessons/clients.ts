@@ -1,4 +1,6 @@
 // What a service needs besides agreement: disks, clients that ask again, reads that are up to date, short logs.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 /** Lines by which a client sets x to each of these numbers, one after the other. */
@@ -7,12 +9,12 @@ const writes = (first: number, last: number): string =>
 
 export const CLIENTS: Chapter = {
   id: 'clients',
-  title: 'A service to rely on',
+  title: later`A service to rely on`,
   lessons: [
     {
       id: 'on-disk',
       title: 'What must be on disk',
-      summary: 'Switch the power off in the middle of a write. See what a server has to remember.',
+      summary: later`Switch the power off in the middle of a write. See what a server has to remember.`,
       text: `raft 1
 title What must be on disk
 nodes 3  latency 10  election 900..1200  retry 200
@@ -110,7 +112,7 @@ end
     {
       id: 'ask-again',
       title: 'Asking twice',
-      summary: 'An answer gets lost, so the client asks again. See why nothing happens twice.',
+      summary: later`An answer gets lost, so the client asks again. See why nothing happens twice.`,
       text: `raft 1
 title Asking twice
 nodes 3  latency 15  election 900..1200  retry 120
@@ -182,7 +184,7 @@ end
     {
       id: 'safe-reads',
       title: 'Reading the latest value',
-      summary: 'A leader that was cut off still remembers old values. See why it doesn’t simply tell them.',
+      summary: later`A leader that was cut off still remembers old values. See why it doesn’t simply tell them.`,
       text: `raft 1
 title Reading the latest value
 clerks 2  latency 10  election 100..200  heartbeat 30  retry 5000
@@ -266,7 +268,7 @@ end
     {
       id: 'snapshots',
       title: 'Logs can’t grow for ever',
-      summary: 'Servers replace old entries by a snapshot. See how one that was away for long catches up.',
+      summary: later`Servers replace old entries by a snapshot. See how one that was away for long catches up.`,
       text: `raft 1
 title Logs can’t grow for ever
 nodes 3  latency 5  election 900..1200  snapshot-every 6  retry 100

@@ -1,15 +1,17 @@
 // More data than one group of servers can handle: shards.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const CLUSTERS: Chapter = {
   id: 'clusters',
-  title: 'More than one group',
+  title: later`More than one group`,
   lessons: [
     {
       id: 'shards',
       tab: 'shards',
       title: 'Sharing the data',
-      summary: 'One leader can’t handle everything. Split the data between several groups.',
+      summary: later`One leader can’t handle everything. Split the data between several groups.`,
       text: `raft 1
 title Sharing the data
 nodes 3  shards 4  clerks 2  latency 5  retry 100
@@ -93,7 +95,7 @@ end
       id: 'moving-a-shard',
       tab: 'shards',
       title: 'Moving data while it’s in use',
-      summary: 'A shard moves to another group while a client writes to it. See why nothing gets lost.',
+      summary: later`A shard moves to another group while a client writes to it. See why nothing gets lost.`,
       text: `raft 1
 title Moving data while it’s in use
 nodes 3  shards 2  groups 2  clerks 2  latency 8  retry 100

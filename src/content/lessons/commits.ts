@@ -1,14 +1,16 @@
 // What a leader does with a request, and why nothing that was confirmed gets lost.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const COMMITS: Chapter = {
   id: 'commits',
-  title: 'Never losing a change',
+  title: later`Never losing a change`,
   lessons: [
     {
       id: 'log-and-commit',
       title: 'The log',
-      summary: 'Follow a client’s request until every server has carried it out.',
+      summary: later`Follow a client’s request until every server has carried it out.`,
       text: `raft 1
 title The log
 latency 40  election 900..1200  heartbeat 250  noop off
@@ -79,7 +81,7 @@ end
     {
       id: 'after-a-crash',
       title: 'How many crashes are too many?',
-      summary: 'Crash the leader, then more servers, and find out how many crashes are too many.',
+      summary: later`Crash the leader, then more servers, and find out how many crashes are too many.`,
       text: `raft 1
 title How many crashes are too many?
 latency 10  election 100..200  heartbeat 30  noop off
@@ -184,7 +186,7 @@ end
     {
       id: 'two-sides',
       title: 'The network splits',
-      summary: 'See two leaders at once, and why only one of them can change anything.',
+      summary: later`See two leaders at once, and why only one of them can change anything.`,
       text: `raft 1
 title The network splits
 clerks 2  seed 7  latency 10  election 100..200  heartbeat 30  retry 5000  noop off
@@ -273,7 +275,7 @@ end
     {
       id: 'majorities-overlap',
       title: 'Why majorities are safe',
-      summary: 'Any two majorities have a server in common. See how that one server protects your data.',
+      summary: later`Any two majorities have a server in common. See how that one server protects your data.`,
       text: `raft 1
 title Why majorities are safe
 latency 20  election 20000..30000  retry 100  noop off

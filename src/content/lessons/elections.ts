@@ -1,15 +1,17 @@
 // Why there are several servers, and how they choose one that leads.
+
+import { later } from '../../translations/translate.ts';
 import { TWO_WINNERS } from './bugs.ts';
 import type { Chapter } from './lesson.ts';
 
 export const ELECTIONS: Chapter = {
   id: 'elections',
-  title: 'Choosing a leader',
+  title: later`Choosing a leader`,
   lessons: [
     {
       id: 'crash-the-leader',
       title: 'Crash the leader',
-      summary: 'Five servers keep one value. Crash the one that leads, and see what happens.',
+      summary: later`Five servers keep one value. Crash the one that leads, and see what happens.`,
       text: `raft 1
 title Crash the leader
 latency 10  election 60..190  heartbeat 30  noop off
@@ -53,7 +55,7 @@ end
     {
       id: 'one-server',
       title: 'One server isn’t enough',
-      summary: 'Crash the only server and see what its client gets.',
+      summary: later`Crash the only server and see what its client gets.`,
       text: `raft 1
 title One server isn’t enough
 nodes 1  election 60..90  retry 80  noop off
@@ -110,7 +112,7 @@ end
     {
       id: 'choose-a-leader',
       title: 'How a leader is elected',
-      summary: 'Watch five servers choose a leader. Then start an election yourself.',
+      summary: later`Watch five servers choose a leader. Then start an election yourself.`,
       text: `raft 1
 title How a leader is elected
 seed 3  noop off
@@ -188,7 +190,7 @@ end
     {
       id: 'terms',
       title: 'One vote in each term',
-      summary: 'Find out why there can’t be two leaders in the same term.',
+      summary: later`Find out why there can’t be two leaders in the same term.`,
       text: `raft 1
 title One vote in each term
 latency 20  election 600..900  noop off
@@ -254,7 +256,7 @@ end
     {
       id: 'split-votes',
       title: 'When nobody wins',
-      summary: 'Two candidates get half of the votes each. See how random timeouts break the tie.',
+      summary: later`Two candidates get half of the votes each. See how random timeouts break the tie.`,
       text: `raft 1
 title When nobody wins
 nodes 4  latency 24  noop off

@@ -1,13 +1,22 @@
 // The tests of the further paths.
 import { majority } from '../../model/quorum.ts';
+import { varying } from '../../translations/scenarioText.ts';
 import { type Answer, list, type Quiz, question, repaired, YES_NO } from './quizParts.ts';
 
 /** Whether a client gets its answer from a leader that needs a majority of `all` servers. */
 function answerOf(running: number, all: number): Answer {
-  const rule = `It needs a majority, itself included: ${majority(all)} of ${all}.`;
-  return running >= majority(all)
-    ? ['Yes', 'answered', `${rule} ${running} are running.`]
-    : ['No', 'open = 1', `${rule} Only ${running} ${running === 1 ? 'is' : 'are'} running.`];
+  const needed = majority(all);
+  if (running >= needed)
+    return [
+      'Yes',
+      'answered',
+      varying`It needs a majority, itself included: ${needed} of ${all}. ${running} are running.`,
+    ];
+  const because =
+    running === 1
+      ? varying`It needs a majority, itself included: ${needed} of ${all}. Only 1 is running.`
+      : varying`It needs a majority, itself included: ${needed} of ${all}. Only ${running} are running.`;
+  return ['No', 'open = 1', because];
 }
 
 export const reads: Quiz = (lot) => {
@@ -16,14 +25,13 @@ export const reads: Quiz = (lot) => {
   const [a, ...others] = lot.servers(count) as [string, ...string[]];
   const crashed = others.slice(0, count - left);
   const passed = lot.one('passed', [100, 1000]);
-  const lease = 'A lease is a little shorter than the shortest election timeout.';
   return {
     setup: `nodes ${count}  clerks 2  latency 10  election 900..1200  retry 5000  read-index on`,
     script: [
       `timeout ${a}\nawait leader ${a}\ncall c1 put x 1 via ${a}\nawait answered\nwait 60\ncrash ${list(crashed)}`,
       question(
         a,
-        `${crashed.length} of ${count} servers have crashed. ${a} still leads, and uses ReadIndex. Will it answer a read?`,
+        varying`${crashed.length} of ${count} servers have crashed. ${a} still leads, and uses ReadIndex. Will it answer a read?`,
         YES_NO,
         answerOf(left, count),
       ),
@@ -31,11 +39,19 @@ export const reads: Quiz = (lot) => {
       `partition ${a}, c2 | rest`,
       question(
         `${a}, c2 | rest`,
-        `Election timeouts are at least 900 ms. ${a} has a lease. ${passed} ms after it’s cut off, c2 reads x. Will ${a} answer?`,
+        varying`Election timeouts are at least 900 ms. ${a} has a lease. ${passed} ms after it’s cut off, c2 reads x. Will ${a} answer?`,
         YES_NO,
         passed < 900
-          ? ['Yes', 'answered c2', `${lease} After ${passed} ms, it still runs.`]
-          : ['No', 'open of c2 = 1', `${lease} After ${passed} ms, it has run out.`],
+          ? [
+              'Yes',
+              'answered c2',
+              varying`A lease is a little shorter than the shortest election timeout. After ${passed} ms, it still runs.`,
+            ]
+          : [
+              'No',
+              'open of c2 = 1',
+              varying`A lease is a little shorter than the shortest election timeout. After ${passed} ms, it has run out.`,
+            ],
       ),
       `wait ${passed}\ncall c2 get x via ${a}\nwait 60\nreveal`,
     ],
@@ -56,7 +72,7 @@ export const members: Quiz = (lot) => {
       `await voters = ${list([a, gone, ...others, added])}\nwait 60\ncrash ${list([gone, ...others, added].slice(0, first))}`,
       question(
         a,
-        `A cluster of ${count} servers got another member, ${added}. Then ${first} of them crashed. Can ${a} still commit an entry?`,
+        varying`A cluster of ${count} servers got another member, ${added}. Then ${first} of them crashed. Can ${a} still commit an entry?`,
         YES_NO,
         answerOf(count + 1 - first, count + 1),
       ),
@@ -64,7 +80,7 @@ export const members: Quiz = (lot) => {
       `await voters = ${list([a, ...others, added])}\nwait 60\ncrash ${list([gone, ...[added, ...others].slice(0, second)])}`,
       question(
         a,
-        `${gone} was removed from the ${count + 1} servers, and ${second} of the others crashed. Can ${a} still commit an entry?`,
+        varying`${gone} was removed from the ${count + 1} servers, and ${second} of the others crashed. Can ${a} still commit an entry?`,
         YES_NO,
         answerOf(count - second, count),
       ),
@@ -78,6 +94,7 @@ export const shards: Quiz = (lot) => {
   const groups = lot.one('groups', [1, 2]);
   const share = count / (groups + 1);
   const names = Array.from({ length: groups + 1 }, (_, i) => 100 + i);
+  const joining = 100 + groups;
   const down = lot.one('down', [1, 2]);
   return {
     setup: `nodes 3  shards ${count}  groups ${groups + 1}  controllers 1  latency 5  election 100..200  retry 100`,
@@ -85,30 +102,34 @@ export const shards: Quiz = (lot) => {
       `timeout s1, n1, n4${groups === 2 ? ', n7' : ''}\nawait leader\ncall c1 join ${names.slice(0, -1).join(', ')}`,
       'await answered\nawait settled',
       question(
-        `group ${names.at(-1)}`,
-        `${groups === 1 ? 'One group has' : 'Two groups share'} ${count} shards. Now group ${names.at(-1)} joins. How many shards will move?`,
+        `group ${joining}`,
+        groups === 1
+          ? varying`One group has ${count} shards. Now group ${joining} joins. How many shards will move?`
+          : varying`Two groups share ${count} shards. Now group ${joining} joins. How many shards will move?`,
         [count / 3, count / 2, count].map(String),
         [
           `${share}`,
           `moved = ${share}`,
-          `Each of the ${groups + 1} groups gets ${share}. Only the new group’s shards have to move.`,
+          varying`Each of the ${groups + 1} groups gets ${share}. Only the new group’s shards have to move.`,
         ],
       ),
-      `call c1 join ${names.at(-1)}\nawait answered\nawait settled\nreveal`,
+      `call c1 join ${joining}\nawait answered\nawait settled\nreveal`,
       question(
         'group 100',
-        `${down === 1 ? 'One' : 'Two'} of the three servers of group 100 will crash. Can the group go on serving its shards?`,
+        down === 1
+          ? varying`One of the three servers of group 100 will crash. Can the group go on serving its shards?`
+          : varying`Two of the three servers of group 100 will crash. Can the group go on serving its shards?`,
         YES_NO,
         down === 1
           ? [
               'Yes',
               'count of leader of 100 = 1',
-              'Two of its three servers are left. That’s a majority, so it can have a leader.',
+              varying`Two of its three servers are left. That’s a majority, so it can have a leader.`,
             ]
           : [
               'No',
               'count of leader of 100 = 0',
-              'One of three is no majority, and the servers of other groups can’t help.',
+              varying`One of three is no majority, and the servers of other groups can’t help.`,
             ],
       ),
       `crash leader of 100${down === 2 ? ', any follower of 100' : ''}`,
@@ -128,24 +149,34 @@ export const jobs: Quiz = (lot) => {
       'await running of map = 3\nwait 5',
       question(
         'workers',
-        `There are ${lines} map tasks. Is a reduce task given out when ${done} of them are done?`,
+        varying`There are ${lines} map tasks. Is a reduce task given out when ${done} of them are done?`,
         YES_NO,
         done === lines
-          ? ['Yes', 'running of reduce > 0', 'Then all map tasks are done, so every word is in its file.']
-          : ['No', 'attempts of reduce = 0', 'The last map task may still find any word. All must be done first.'],
+          ? ['Yes', 'running of reduce > 0', varying`Then all map tasks are done, so every word is in its file.`]
+          : [
+              'No',
+              'attempts of reduce = 0',
+              varying`The last map task may still find any word. All must be done first.`,
+            ],
       ),
       done === lines ? 'await running of reduce > 0' : `await completed of map = ${done}`,
       'wait 5\nreveal\nawait running of reduce = 2\nwait 5\nlet before = attempts of reduce',
       question(
         'coordinator',
-        `Two reduce tasks are running. ${crashes === 0 ? 'No worker crashes' : 'Now all workers crash and restart'}. How many more will the coordinator give out?`,
-        ['None', 'One', 'Two'],
         crashes === 0
-          ? ['None', 'attempts of reduce = $before', 'Both results arrive in time, so nothing has to be done again.']
+          ? varying`Two reduce tasks are running. No worker crashes. How many more will the coordinator give out?`
+          : varying`Two reduce tasks are running. Now all workers crash and restart. How many more will the coordinator give out?`,
+        [varying`None`, varying`One`, varying`Two`],
+        crashes === 0
+          ? [
+              'None',
+              'attempts of reduce = $before',
+              varying`Both results arrive in time, so nothing has to be done again.`,
+            ]
           : [
               'Two',
               'attempts of reduce - $before = 2',
-              'Neither result arrives. After a while, the coordinator gives out both tasks again.',
+              varying`Neither result arrives. After a while, the coordinator gives out both tasks again.`,
             ],
       ),
       `${crashes === 0 ? '' : 'restart workers\n'}await completed of reduce = 2\nwait 5\nreveal`,

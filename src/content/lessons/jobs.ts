@@ -1,14 +1,16 @@
 // More work than one computer can do: MapReduce.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const JOBS: Chapter = {
   id: 'jobs',
-  title: 'Sharing the work',
+  title: later`Sharing the work`,
   lessons: [
     {
       id: 'map-and-reduce',
       title: 'Many workers, one result',
-      summary: 'Two workers count the words of a text together, with MapReduce.',
+      summary: later`Two workers count the words of a text together, with MapReduce.`,
       text: `raft 1
 title Many workers, one result
 job wordcount  input text "the cat sat on the mat\\nthe dog sat on the cat\\nthe mat was on the dog\\nthe cat and the dog sat"  splits 4  reduces 2  workers 2  map-sleep 500..700  reduce-sleep 500..700
@@ -55,7 +57,7 @@ end
     {
       id: 'lost-worker',
       title: 'A worker disappears',
-      summary: 'A worker crashes in the middle of its task. See how the job still gets done.',
+      summary: later`A worker crashes in the middle of its task. See how the job still gets done.`,
       text: `raft 1
 title A worker disappears
 job wordcount  input text "the cat sat on the mat\\nthe dog sat on the cat\\nthe mat was on the dog\\nthe cat and the dog sat"  splits 4  reduces 4  task-timeout 800  map-sleep 300..400  reduce-sleep 300..400

@@ -1,4 +1,6 @@
 // The paths: every lesson, in the order in which they lead to each other.
+
+import { inEnglish, later, t } from '../../translations/translate.ts';
 import { BUGS } from './bugs.ts';
 import { CLIENTS } from './clients.ts';
 import { CLUSTERS } from './clusters.ts';
@@ -12,9 +14,9 @@ import { READS } from './reads.ts';
 
 /** Raft alone, from zero on. Its first lesson is what a newcomer sees. */
 export const MAIN_PATH: Path = {
-  title: 'Raft',
-  summary: 'How servers elect a leader and never lose a confirmed change.',
-  ending: 'You’ve seen how servers elect a leader, agree on a log and survive crashes. That’s Raft.',
+  title: later`Raft`,
+  summary: later`How servers elect a leader and never lose a confirmed change.`,
+  ending: later`You’ve seen how servers elect a leader, agree on a log and survive crashes. That’s Raft.`,
   chapters: [ELECTIONS, COMMITS, BUGS, LOGS, CLIENTS],
 };
 
@@ -22,21 +24,21 @@ export const MAIN_PATH: Path = {
 export const PATHS: readonly Path[] = [
   MAIN_PATH,
   {
-    title: 'Raft in production',
-    summary: 'Fast reads, and adding and removing servers.',
-    ending: 'You’ve seen how a cluster answers reads quickly, and changes its servers without stopping.',
+    title: later`Raft in production`,
+    summary: later`Fast reads, and adding and removing servers.`,
+    ending: later`You’ve seen how a cluster answers reads quickly, and changes its servers without stopping.`,
     chapters: [READS, MEMBERS],
   },
   {
-    title: 'Shards',
-    summary: 'More data than one group of servers can hold.',
-    ending: 'You’ve seen how several Raft groups share the data, and move it while it’s in use.',
+    title: later`Shards`,
+    summary: later`More data than one group of servers can hold.`,
+    ending: later`You’ve seen how several Raft groups share the data, and move it while it’s in use.`,
     chapters: [CLUSTERS],
   },
   {
-    title: 'MapReduce',
-    summary: 'More work than one computer can do.',
-    ending: 'You’ve seen how workers share a job, and finish it although some of them fail.',
+    title: later`MapReduce`,
+    summary: later`More work than one computer can do.`,
+    ending: later`You’ve seen how workers share a job, and finish it although some of them fail.`,
     chapters: [JOBS],
   },
 ];
@@ -46,5 +48,5 @@ export const CHAPTERS: readonly Chapter[] = PATHS.flatMap(({ chapters }) => chap
 /** All lessons in one row. */
 export const LESSONS: readonly Lesson[] = CHAPTERS.flatMap(({ lessons }) => lessons);
 
-/** The title of the test at the end of a chapter. */
-export const quizTitle = ({ title }: Chapter): string => `Test: ${title}`;
+/** The title line of the test at the end of a chapter. Like every scenario's, it's English, and `scenarioText` shows it. */
+export const quizTitle = ({ title }: Chapter): string => `Test: ${inEnglish(() => t(title))}`;

@@ -1,14 +1,16 @@
 // Logs that differ, how they become the same again, and who may lead meanwhile.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const LOGS: Chapter = {
   id: 'logs',
-  title: 'When logs differ',
+  title: later`When logs differ`,
   lessons: [
     {
       id: 'log-repair',
       title: 'How a log is repaired',
-      summary: 'Two logs have different entries in the same place. Watch the leader make them equal again.',
+      summary: later`Two logs have different entries in the same place. Watch the leader make them equal again.`,
       text: `raft 1
 title How a log is repaired
 nodes 3  latency 20  election 900..1200  noop off
@@ -97,7 +99,7 @@ end
     {
       id: 'newest-log',
       title: 'Who can be elected?',
-      summary: 'After several crashes, the logs of five servers differ. Find out who can win.',
+      summary: later`After several crashes, the logs of five servers differ. Find out who can win.`,
       text: `raft 1
 title Who can be elected?
 latency 15  election 20000..30000  noop off
@@ -188,7 +190,7 @@ end
     {
       id: 'old-entries',
       title: 'The puzzle of Figure 8',
-      summary: 'A majority has an entry, and still it can get lost. See which rule prevents that.',
+      summary: later`A majority has an entry, and still it can get lost. See which rule prevents that.`,
       text: `raft 1
 title The puzzle of Figure 8
 latency 15  election 3000..4000  retry 100  noop off

@@ -1,8 +1,13 @@
 // The tests of the main path.
 import { majority } from '../../model/quorum.ts';
+import { varying } from '../../translations/scenarioText.ts';
 import { elected, list, type Quiz, question, repaired, YES_NO } from './quizParts.ts';
 
 type Five = [string, string, string, string, string];
+
+const by = (terms: number): string => varying`By ${terms}`;
+
+const sideOf = (id: string): string => varying`The side of ${id}`;
 
 export const elections: Quiz = (lot) => {
   const count = lot.one('servers', [4, 5, 6, 7]);
@@ -14,10 +19,13 @@ export const elections: Quiz = (lot) => {
     [c, d],
     [d, c],
   ] as const);
-  const [winners, wins] = lot.one<[string[], string]>('winners', [
-    [[c], `${c} will win an election`],
-    [[c, d], `${c} will win an election. Then ${d} will win another one`],
-    [[c, d, a], `${c}, ${d} and ${a} will each win an election, one after another`],
+  const [winners, howMuch] = lot.one<[string[], string]>('winners', [
+    [[c], varying`${c} will win an election. By how much will the term go up?`],
+    [[c, d], varying`${c} will win an election. Then ${d} will win another one. By how much will the term go up?`],
+    [
+      [c, d, a],
+      varying`${c}, ${d} and ${a} will each win an election, one after another. By how much will the term go up?`,
+    ],
   ]);
   return {
     setup: `nodes ${count}  latency 15  election 900..1200  noop off`,
@@ -25,35 +33,34 @@ export const elections: Quiz = (lot) => {
       `timeout ${a}\nawait leader ${a}\nwait 35\ncrash ${list(crashed)}`,
       question(
         b,
-        `${left} of ${count} servers are still running. ${b} is going to start an election. Will it win?`,
+        varying`${left} of ${count} servers are still running. ${b} is going to start an election. Will it win?`,
         YES_NO,
         left === needed
-          ? ['Yes', `leader ${b}`, `It needs ${needed} votes. Its own counts, so the running servers are just enough.`]
+          ? [
+              'Yes',
+              `leader ${b}`,
+              varying`It needs ${needed} votes. Its own counts, so the running servers are just enough.`,
+            ]
           : [
               'No',
               'no leader',
-              `It needs ${needed} votes, because crashed servers count, too. It can get only ${left}.`,
+              varying`It needs ${needed} votes, because crashed servers count, too. It can get only ${left}.`,
             ],
       ),
       `timeout ${b}\nwait 40\nreveal\n${repaired(b)}`,
       question(
         `${c} | ${d} | ${b}`,
-        `Next, ${c} and ${d} start an election together. ${b} hears from ${first} first. Who gets the vote of ${b}?`,
-        [c, d, 'Both'],
-        [first, `${b}.votedFor = ${first}`, `${b} has only one vote in this term, and ${first} asks first.`],
+        varying`Next, ${c} and ${d} start an election together. ${b} hears from ${first} first. Who gets the vote of ${b}?`,
+        [c, d, varying`Both`],
+        [first, `${b}.votedFor = ${first}`, varying`${b} has only one vote in this term, and ${first} asks first.`],
       ),
       `link ${first} > ${b} latency 10\nlink ${second} > ${b} latency 25\ntimeout ${c}, ${d}\nwait 34\nreveal`,
       `link all latency 15\n${repaired(b)}\nlet before = leader.currentTerm`,
-      question(
-        list(winners),
-        `${wins}. By how much will the term go up?`,
-        ['By 1', 'By 2', 'By 3'],
-        [
-          `By ${winners.length}`,
-          `leader.currentTerm - $before = ${winners.length}`,
-          'Each election starts one new term.',
-        ],
-      ),
+      question(list(winners), howMuch, [1, 2, 3].map(by), [
+        by(winners.length),
+        `leader.currentTerm - $before = ${winners.length}`,
+        varying`Each election starts one new term.`,
+      ]),
       `${winners.map((id) => `timeout ${id}\nawait leader ${id}\nwait 35`).join('\n')}\nreveal`,
     ],
   };
@@ -62,7 +69,6 @@ export const elections: Quiz = (lot) => {
 export const commits: Quiz = (lot) => {
   const count = lot.one('servers', [5, 6, 7]);
   const needed = majority(count);
-  const rule = `A majority is ${needed} of ${count}.`;
   const [a, ...others] = lot.servers(count) as [string, string, ...string[]];
   const copies = lot.one('copies', [needed, needed - 1]);
   const far = others.slice(copies - 1);
@@ -82,23 +88,39 @@ export const commits: Quiz = (lot) => {
       `timeout ${a}\nawait leader ${a}\nwait 30\ncut ${a} <> ${list(far)}`,
       question(
         `${a} | ${list(far)}`,
-        `${a} leads ${count} servers, but it can’t reach ${far.length} of them. Can it commit a new entry?`,
+        varying`${a} leads ${count} servers, but it can’t reach ${far.length} of them. Can it commit a new entry?`,
         YES_NO,
         copies === needed
-          ? ['Yes', 'answered', `${rule} With ${a} itself, ${copies} servers store the entry.`]
-          : ['No', 'open = 1', `${rule} With ${a} itself, only ${copies} servers store the entry.`],
+          ? [
+              'Yes',
+              'answered',
+              varying`A majority is ${needed} of ${count}. With ${a} itself, ${copies} servers store the entry.`,
+            ]
+          : [
+              'No',
+              'open = 1',
+              varying`A majority is ${needed} of ${count}. With ${a} itself, only ${copies} servers store the entry.`,
+            ],
       ),
       `call c1 put x 1 via ${a}\nwait 65\nreveal\nheal\nawait value x=1 on servers\nawait answered`,
       `partition ${list(left)}, c1 | ${list(right)}, c2\ntimeout ${b}\nwait 45`,
       question(
         `${list(left)} | ${list(right)}`,
-        `The network has split into ${left.length} and ${right.length} servers. Which side can commit a new entry?`,
-        [`The side of ${a}`, `The side of ${b}`, 'Neither'],
+        varying`The network has split into ${left.length} and ${right.length} servers. Which side can commit a new entry?`,
+        [sideOf(a), sideOf(b), varying`Neither`],
         left.length >= needed
-          ? [`The side of ${a}`, 'answered c1', `${rule} The side of ${a} has ${left.length}.`]
+          ? [
+              sideOf(a),
+              'answered c1',
+              varying`A majority is ${needed} of ${count}. The side of ${a} has ${left.length}.`,
+            ]
           : right.length >= needed
-            ? [`The side of ${b}`, 'answered c2', `${rule} The side of ${b} has ${right.length}.`]
-            : ['Neither', 'open = 2', `${rule} Each side has only ${left.length}.`],
+            ? [
+                sideOf(b),
+                'answered c2',
+                varying`A majority is ${needed} of ${count}. The side of ${b} has ${right.length}.`,
+              ]
+            : ['Neither', 'open = 2', varying`A majority is ${needed} of ${count}. Each side has only ${left.length}.`],
       ),
       `call c1 put x 7 via ${a}\ncall c2 put x 8 via ${b}\nwait 60\nreveal\n${repaired(old)}`,
       `call c3 put x 9 via ${old}\nawait value x=9 on servers`,
@@ -106,12 +128,12 @@ export const commits: Quiz = (lot) => {
       `call c3 put x ${lost} via ${old}\ncall c4 put x ${kept} via ${next}\nwait 65`,
       question(
         `log of ${old}, ${next}`,
-        `Two leaders: ${old} has the entry x = ${lost}, and ${next} has x = ${kept}. Which will all servers apply after the repair?`,
-        ['x = 2', 'x = 3', 'Both'],
+        varying`Two leaders: ${old} has the entry x = ${lost}, and ${next} has x = ${kept}. Which will all servers apply after the repair?`,
+        ['x = 2', 'x = 3', varying`Both`],
         [
           `x = ${kept}`,
           `value x=${kept} on servers`,
-          `${next} has a majority, and has committed x = ${kept}. ${old} has none, so its entry is replaced.`,
+          varying`${next} has a majority, and has committed x = ${kept}. ${old} has none, so its entry is replaced.`,
         ],
       ),
       'heal\nwait 150\nreveal',
@@ -129,25 +151,37 @@ export const bugs: Quiz = (lot) => {
       `${forgets ? `bug on vote-twice on ${c}, ${d}, ${e}\n` : ''}wait 10`,
       question(
         `${a} | ${b}`,
-        `${forgets ? 'Three servers forget their votes' : 'No server has a bug'}. ${a} and ${b} start an election together. How many leaders will there be?`,
-        ['At most one', 'Two'],
         forgets
-          ? ['Two', 'count of leaders = 2', 'The three servers vote for both, so both get a majority.']
-          : ['At most one', 'count of leaders <= 1', 'Each server has one vote, so only one can get a majority.'],
+          ? varying`Three servers forget their votes. ${a} and ${b} start an election together. How many leaders will there be?`
+          : varying`No server has a bug. ${a} and ${b} start an election together. How many leaders will there be?`,
+        [varying`At most one`, varying`Two`],
+        forgets
+          ? ['Two', 'count of leaders = 2', varying`The three servers vote for both, so both get a majority.`]
+          : [
+              'At most one',
+              'count of leaders <= 1',
+              varying`Each server has one vote, so only one can get a majority.`,
+            ],
       ),
       `timeout ${a}, ${b}\nwait 40\nreveal${forgets ? '\nexpect violation\nbug off vote-twice' : ''}`,
       `restart servers\n${elected(a)}\ncut ${a} <> ${d}, ${e}\ncall c1 put x 1 via ${a}\nawait answered\ncrash ${a}`,
       `wait 20\nheal${compares ? '' : '\nbug on no-log-check'}`,
       question(
         `log of ${b}, ${c}, ${d}, ${e}`,
-        `${compares ? 'No server has a bug now' : 'Now the servers vote without comparing logs'}. ${d} doesn’t have the committed x = 1. Can it win an election?`,
+        compares
+          ? varying`No server has a bug now. ${d} doesn’t have the committed x = 1. Can it win an election?`
+          : varying`Now the servers vote without comparing logs. ${d} doesn’t have the committed x = 1. Can it win an election?`,
         YES_NO,
         compares
-          ? ['No', 'no leader', `${b} and ${c} have newer logs, so they refuse. ${d} gets two votes, and needs three.`]
+          ? [
+              'No',
+              'no leader',
+              varying`${b} and ${c} have newer logs, so they refuse. ${d} gets two votes, and needs three.`,
+            ]
           : [
               'Yes',
               `leader ${d}`,
-              `${b} and ${c} should refuse, because their logs are newer. But they don’t compare, so ${d} wins.`,
+              varying`${b} and ${c} should refuse, because their logs are newer. But they don’t compare, so ${d} wins.`,
             ],
       ),
       `timeout ${d}\nwait 40\nreveal${compares ? '' : '\nexpect violation'}`,
@@ -169,44 +203,50 @@ export const logs: Quiz = (lot) => {
       'restart servers\nwait 20\nheal',
       question(
         'log of servers',
-        `${candidate} is going to start an election. Compare the logs: will it win?`,
+        varying`${candidate} is going to start an election. Compare the logs: will it win?`,
         YES_NO,
         candidate === c || candidate === d
           ? [
               'Yes',
               `leader ${candidate}`,
-              'Its last entry, d, is from the highest term. No log is newer, so nobody refuses.',
+              varying`Its last entry, d, is from the highest term. No log is newer, so nobody refuses.`,
             ]
-          : ['No', 'no leader', `Its log is longer, but ${c}, ${d} and ${e} have d, from a higher term. They refuse.`],
+          : [
+              'No',
+              'no leader',
+              varying`Its log is longer, but ${c}, ${d} and ${e} have d, from a higher term. They refuse.`,
+            ],
       ),
       `timeout ${candidate}\nwait 35\nreveal\n${repaired(c)}\nstart ${c} e\nawait committed e on 5`,
       `cut ${c} <> all\nstart ${c} f\n${elected(d)}\ncut ${d} <> all\nstart ${d} g\nrestart servers\nwait 20\nheal`,
       question(
         `entry 4 of ${c}, ${d}`,
-        `${c} has the entry f, and ${d} has g in the same place. ${next} will be elected. Which entry will stay?`,
-        ['f', 'g', 'Both'],
+        varying`${c} has the entry f, and ${d} has g in the same place. ${next} will be elected. Which entry will stay?`,
+        ['f', 'g', varying`Both`],
         [
           kept,
           `committed ${kept} on 5`,
-          `Neither was committed, so either can be replaced. Everybody takes the log of the leader, ${next}.`,
+          varying`Neither was committed, so either can be replaced. Everybody takes the log of the leader, ${next}.`,
         ],
       ),
       `${elected(next)}\nstart ${next} h\nwait 120\nreveal`,
       `cut ${next} <> all\nstart ${next} i\nwait 12\n${isNewTerm ? `restart ${next}\nheal\n${elected(next)}\ncut ${next} <> all\nwait 12` : ''}`,
       question(
         `entry 6 of ${next}`,
-        `${next} wrote the entry i. ${isNewTerm ? 'Then it crashed, and was elected again' : 'It has led ever since'}. Next, it copies i to everybody. Does that commit i?`,
+        isNewTerm
+          ? varying`${next} wrote the entry i. Then it crashed, and was elected again. Next, it copies i to everybody. Does that commit i?`
+          : varying`${next} wrote the entry i. It has led ever since. Next, it copies i to everybody. Does that commit i?`,
         YES_NO,
         isNewTerm
           ? [
               'No',
               `${next}.commitIndex < 6`,
-              'i is from an earlier term. A leader counts copies only for entries of its own term.',
+              varying`i is from an earlier term. A leader counts copies only for entries of its own term.`,
             ]
           : [
               'Yes',
               `${next}.commitIndex = 6`,
-              'i is from the leader’s own term. For such an entry, copies on a majority are enough.',
+              varying`i is from the leader’s own term. For such an entry, copies on a majority are enough.`,
             ],
       ),
       'heal\nawait count of servers with entry 6 = 5\nwait 25\nreveal',
@@ -231,40 +271,44 @@ export const clients: Quiz = (lot) => {
       `disk ${b} 60\nstart ${a} z\nawait ${b}.lastIndex = 3`,
       question(
         `entry 3 of ${b}`,
-        `The disk of ${b} needs 60 ms for the new entry. ${b} crashes after ${passed} ms. Will it still have the entry?`,
+        varying`The disk of ${b} needs 60 ms for the new entry. ${b} crashes after ${passed} ms. Will it still have the entry?`,
         YES_NO,
         passed > 60
-          ? ['Yes', `${b}.lastIndex = 3`, 'By then the entry is on its disk, and a crash doesn’t harm what is there.']
-          : ['No', `${b}.lastIndex = 2`, 'By then the entry is only in its memory, and a crash empties that.'],
+          ? [
+              'Yes',
+              `${b}.lastIndex = 3`,
+              varying`By then the entry is on its disk, and a crash doesn’t harm what is there.`,
+            ]
+          : ['No', `${b}.lastIndex = 2`, varying`By then the entry is only in its memory, and a crash empties that.`],
       ),
       `cut ${a} <> ${b}\nwait ${passed}\nrestart ${b}\nreveal\ndisk ${b} 0\nheal\nwait 120\ncut ${a} > c1`,
       `call c1 append x ${added} via ${a}\nwait 4`,
       question(
         `c1, ${a}`,
-        `The servers have x = ${old}. c1 appends ${added}, but the answer gets lost, so it asks again. What will x be?`,
+        varying`The servers have x = ${old}. c1 appends ${added}, but the answer gets lost, so it asks again. What will x be?`,
         [old, both, `${both}${added}`],
         [
           both,
           `value x=${both} on ${a}`,
-          'The request arrives twice, with the same number. So the servers carry it out once.',
+          varying`The request arrives twice, with the same number. So the servers carry it out once.`,
         ],
       ),
       'wait 206\nreveal\nheal\nawait answered\nwait 30',
       `partition ${a}${asked === a ? ', c1' : ''} | rest\n${elected(b)}\ncall c2 put x 5 via ${b}\nawait answered`,
       question(
         `${a} | ${b}, ${c}`,
-        `${a} is cut off, and ${b} has committed x = 5. c1 asks ${asked} for x. What does it get?`,
-        [both, '5', 'No answer'],
+        varying`${a} is cut off, and ${b} has committed x = 5. c1 asks ${asked} for x. What does it get?`,
+        [both, '5', varying`No answer`],
         asked === a
           ? [
               'No answer',
               'open of c1 = 1',
-              `No majority confirms that ${a} still leads. So it doesn’t answer with its old value.`,
+              varying`No majority confirms that ${a} still leads. So it doesn’t answer with its old value.`,
             ]
           : [
               '5',
               'answer c1 = 5',
-              `${b} and ${c} are a majority. So ${b} can make sure that it still leads, and answers.`,
+              varying`${b} and ${c} are a majority. So ${b} can make sure that it still leads, and answers.`,
             ],
       ),
       `call c1 get x via ${asked}\nwait 100\nreveal`,

@@ -1,14 +1,16 @@
 // Changing the servers of a cluster while it runs: one at a time, or several by joint consensus.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const MEMBERS: Chapter = {
   id: 'members',
-  title: 'Changing the servers',
+  title: later`Changing the servers`,
   lessons: [
     {
       id: 'add-a-server',
       title: 'Adding a server',
-      summary: 'A cluster gets another server while it’s working. See why that server shouldn’t count at once.',
+      summary: later`A cluster gets another server while it’s working. See why that server shouldn’t count at once.`,
       text: `raft 1
 title Adding a server
 nodes 3  spares 2  latency 10  election 900..1200  retry 5000
@@ -84,7 +86,7 @@ end
     {
       id: 'replace-servers',
       title: 'Replacing two servers at once',
-      summary: 'Old computers make way for new ones. See how both decide together for a moment.',
+      summary: later`Old computers make way for new ones. See how both decide together for a moment.`,
       text: `raft 1
 title Replacing two servers at once
 nodes 3  spares 2  latency 5  election 120..200  retry 5000  check-quorum on

@@ -1,4 +1,6 @@
 // What the tests are written with: numbers drawn from a seed, questions, and lines that many scripts need.
+// Each text of a test is written in full, and marked with `varying`, so that it can be translated.
+import { varying } from '../../translations/scenarioText.ts';
 
 /** Draws from the seed. `what` tells the draws of a test apart. */
 export interface Lot {
@@ -40,7 +42,7 @@ export function question(about: string, text: string, choices: readonly string[]
   return `about ${about}\nquestion ${text} {\n${lines.join('')}}`;
 }
 
-export const YES_NO: readonly string[] = ['Yes', 'No'];
+export const YES_NO: readonly string[] = [varying`Yes`, varying`No`];
 
 /** This server wins. The others may have voted for somebody else in its first term. */
 export const elected = (id: string): string =>

@@ -1,14 +1,16 @@
 // Reads that skip the log: how a leader can be sure that its answer isn't out of date, without writing anything.
+
+import { later } from '../../translations/translate.ts';
 import type { Chapter } from './lesson.ts';
 
 export const READS: Chapter = {
   id: 'reads',
-  title: 'Fast reads',
+  title: later`Fast reads`,
   lessons: [
     {
       id: 'read-index',
       title: 'Reading without writing',
-      summary: 'Most requests only read. See how a leader answers them without filling the log.',
+      summary: later`Most requests only read. See how a leader answers them without filling the log.`,
       text: `raft 1
 title Reading without writing
 clerks 3  latency 15  election 900..1200  retry 5000
@@ -75,7 +77,7 @@ end
     {
       id: 'new-leader-waits',
       title: 'What a new leader doesn’t know',
-      summary: 'It has every committed entry, but doesn’t know which ones are committed.',
+      summary: later`It has every committed entry, but doesn’t know which ones are committed.`,
       text: `raft 1
 title What a new leader doesn’t know
 clerks 2  latency 20  election 900..1200  retry 5000  read-index on
@@ -140,7 +142,7 @@ end
     {
       id: 'leases',
       title: 'A promise that expires',
-      summary: 'With a lease, a leader answers at once. But it has to trust its clock.',
+      summary: later`With a lease, a leader answers at once. But it has to trust its clock.`,
       text: `raft 1
 title A promise that expires
 clerks 2  latency 10  election 250..450  prevote on  lease-reads on

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Figure 2: persistent state; what happens to those who answer first and write later. */
@@ -5,7 +6,7 @@ export const answerBeforeDisk: Preset = {
   id: 'answer-before-disk',
   chapter: 'Disks',
   title: 'Confirmed before it’s on disk',
-  summary: 'After a power cut, a write that a client was told about is gone.',
+  summary: later`After a power cut, a write that a client was told about is gone.`,
   text: `raft 1
 title Confirmed before it’s on disk
 nodes 3  election 800..1200

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Output that is appended where others look for it: the mistake of many a first version. */
@@ -5,7 +6,7 @@ export const appendedOutput: Preset = {
   id: 'appended-output',
   chapter: 'Common bugs',
   title: 'A task that runs twice counts twice',
-  summary: 'Workers append to files that others have read. The counts are wrong.',
+  summary: later`Workers append to files that others have read. The counts are wrong.`,
   text: `raft 1
 title A task that runs twice counts twice
 job wordcount  input text "the whale\\nthe sea\\nthe ship\\nthe whale\\nthe boat\\nthe crew\\n"  splits 2  reduces 6  workers 2  map-sleep 500  reduce-sleep 500

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** What somebody sees first who knows the paper and looks at etcd (docs/etcd.md). */
@@ -5,7 +6,7 @@ export const asInEtcd: Preset = {
   id: 'as-in-etcd',
   chapter: 'Elections',
   title: 'Raft as in etcd',
-  summary: 'What it does differently from the paper.',
+  summary: later`What it does differently from the paper.`,
   text: `raft 1
 title Raft as in etcd
 nodes 3  profile etcd

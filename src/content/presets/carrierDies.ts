@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** 6.5840 of 2025, lab 5B: a clerk that hands shards over dies half-way, and another ends what it has begun. */
@@ -6,7 +7,7 @@ export const carrierDies: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'A client crashes while moving shards',
-  summary: 'Another client finishes the work.',
+  summary: later`Another client finishes the work.`,
   text: `raft 1
 title A client crashes while moving shards
 nodes 3  shards 4  groups 2  controllers 1  handover clerk  clerks 3

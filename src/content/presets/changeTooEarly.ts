@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** The bug of 2015 in the dissertation’s first version of single-server changes, what it costs, and the same events without it. */
@@ -5,8 +6,7 @@ export const changeTooEarly: Preset = {
   id: 'change-too-early',
   chapter: 'Common bugs',
   title: 'The members change too early',
-  summary:
-    'Two new leaders change the members at once, and a committed write is lost. Raft’s own design had this bug until 2015.',
+  summary: later`Two new leaders change the members at once, and a committed write is lost. Raft’s own design had this bug until 2015.`,
   text: `raft 1
 title The members change too early
 nodes 4  latency 10  election 5000..6000

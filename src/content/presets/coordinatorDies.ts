@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** The coordinator's table replicated by Raft: the job outlives it. */
@@ -5,7 +6,7 @@ export const coordinatorDies: Preset = {
   id: 'coordinator-dies',
   chapter: 'MapReduce',
   title: 'The coordinator crashes, the job continues',
-  summary: 'Three Raft servers replicate the list of tasks. Their leader is the coordinator.',
+  summary: later`Three Raft servers replicate the list of tasks. Their leader is the coordinator.`,
   text: `raft 1
 title The coordinator crashes, the job continues
 job wordcount  coordinator replicated

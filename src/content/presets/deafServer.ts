@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** A cut in one direction; the dissertation's §4.2.3 and §9.6 are about such servers. */
@@ -5,7 +6,7 @@ export const deafServer: Preset = {
   id: 'deaf-server',
   chapter: 'Elections',
   title: 'A server that can’t receive',
-  summary: 'It can send but not receive, and starts one election after another.',
+  summary: later`It can send but not receive, and starts one election after another.`,
   text: `raft 1
 title A server that can’t receive
 nodes 3

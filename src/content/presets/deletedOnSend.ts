@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4, challenge 1, too early: nothing is left to send again. */
@@ -6,7 +7,7 @@ export const deletedOnSend: Preset = {
   chapter: 'Common bugs',
   tab: 'shards',
   title: 'A shard deleted too early',
-  summary: 'Groups delete shards once they’ve sent them. One lost message is enough.',
+  summary: later`Groups delete shards once they’ve sent them. One lost message is enough.`,
   text: `raft 1
 title A shard deleted too early
 nodes 3  shards 4  groups 2  clerks 2

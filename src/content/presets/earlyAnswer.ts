@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §10.2.1: a leader counts its own copy when it is durable. etcd once forgot this for clusters of one server (etcd #14370). */
@@ -5,7 +6,7 @@ export const earlyAnswer: Preset = {
   id: 'early-answer',
   chapter: 'Disks',
   title: 'The answer came too early',
-  summary: 'A leader counts its own copy before it’s on disk, and the client’s value is lost.',
+  summary: later`A leader counts its own copy before it’s on disk, and the client’s value is lost.`,
   text: `raft 1
 title The answer came too early
 nodes 1  election 500..800  disk 200  retry 1000

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §4.2.1: a new server counts at once, so it should be a learner first. */
@@ -5,7 +6,7 @@ export const emptyServer: Preset = {
   id: 'empty-server',
   chapter: 'Adding and removing servers',
   title: 'A new server holds up the others',
-  summary: 'It counts before it has the log. As a learner, it catches up first.',
+  summary: later`It counts before it has the log. As a learner, it catches up first.`,
   text: `raft 1
 title A new server holds up the others
 nodes 3  spares 1  latency 10  election 400..600

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §8, dissertation §6.3: an answer is lost, the request is not. */
@@ -5,7 +6,7 @@ export const exactlyOnce: Preset = {
   id: 'exactly-once',
   chapter: 'Clients',
   title: 'Sent twice, executed once',
-  summary: 'An answer is lost, so the client asks again. The servers recognise it.',
+  summary: later`An answer is lost, so the client asks again. The servers recognise it.`,
   text: `raft 1
 title Sent twice, executed once
 nodes 3

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Figure 2: "updated on stable storage before responding to RPCs". After a failed fsync nobody knows what is on the disk. */
@@ -5,7 +6,7 @@ export const failedWrite: Preset = {
   id: 'failed-write',
   chapter: 'Disks',
   title: 'A disk write fails',
-  summary: 'A server that ignores the error confirms what it doesn’t have. It should stop.',
+  summary: later`A server that ignores the error confirms what it doesn’t have. It should stop.`,
   text: `raft 1
 title A disk write fails
 nodes 3  election 800..1200  retry 500

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Priorities, as several production systems have them, and what happens without. */
@@ -5,7 +6,7 @@ export const farLeader: Preset = {
   id: 'far-leader',
   chapter: 'Elections',
   title: 'A leader far from its clients',
-  summary: 'Every request takes long. With priorities, a closer server leads.',
+  summary: later`Every request takes long. With priorities, a closer server leads.`,
   text: `raft 1
 title A leader far from its clients
 nodes 3  latency 5  election 600..900

@@ -1,4 +1,6 @@
 // Figure 8 twice, without and with the bug. The two share their first part.
+
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 const TOLD = `
@@ -60,7 +62,7 @@ export const figure8: Preset = {
   id: 'figure-8',
   chapter: 'The log',
   title: 'Figure 8 of the paper',
-  summary: 'A majority has an entry from an earlier term, but the leader doesn’t commit it. See why.',
+  summary: later`A majority has an entry from an earlier term, but the leader doesn’t commit it. See why.`,
   text: `raft 1
 title Figure 8 of the paper
 latency 10  election 3000..4000  noop off
@@ -88,7 +90,7 @@ export const figure8Broken: Preset = {
   id: 'figure-8-broken',
   chapter: 'Common bugs',
   title: 'Figure 8 with the bug',
-  summary: 'The leader commits an old entry too early, and the entry is lost.',
+  summary: later`The leader commits an old entry too early, and the entry is lost.`,
   text: `raft 1
 title Figure 8 with the bug
 latency 10  election 3000..4000  noop off

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.2 with nothing going wrong: what a stranger sees first. */
@@ -5,7 +6,7 @@ export const firstElection: Preset = {
   id: 'first-election',
   chapter: 'Elections',
   title: 'The first election',
-  summary: 'Five servers elect a leader, and a client writes its first value.',
+  summary: later`Five servers elect a leader, and a client writes its first value.`,
   text: `raft 1
 title The first election
 seed 106

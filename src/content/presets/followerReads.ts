@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §6.4, end: followers answer reads. */
@@ -5,7 +6,7 @@ export const followerReads: Preset = {
   id: 'follower-reads',
   chapter: 'Reads',
   title: 'A follower answers a read',
-  summary: 'It asks the leader how new the answer must be, and waits until it has applied that much.',
+  summary: later`It asks the leader how new the answer must be, and waits until it has applied that much.`,
   text: `raft 1
 title A follower answers a read
 clerks 2  latency 10  election 300..600  heartbeat 100  follower-reads on

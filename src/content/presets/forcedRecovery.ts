@@ -1,4 +1,6 @@
 // Recovery by force after a majority is lost for good: once it goes well, and once it loses a committed write.
+
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** What etcd's --force-new-cluster and hashicorp/raft's RecoverCluster are for. */
@@ -6,7 +8,7 @@ export const forcedRecovery: Preset = {
   id: 'forced-recovery',
   chapter: 'Adding and removing servers',
   title: 'Recovery by force',
-  summary: 'Two of three servers are lost for good. An operator builds a new cluster from the last one.',
+  summary: later`Two of three servers are lost for good. An operator builds a new cluster from the last one.`,
   text: `raft 1
 title Recovery by force
 nodes 3  spares 2
@@ -58,7 +60,7 @@ export const recoveryLosesWrite: Preset = {
   id: 'recovery-loses-write',
   chapter: 'Adding and removing servers',
   title: 'Recovery by force loses a write',
-  summary: 'The last server had missed a committed write. After the recovery, it’s gone.',
+  summary: later`The last server had missed a committed write. After the recovery, it’s gone.`,
   text: `raft 1
 title Recovery by force loses a write
 nodes 3  election 600..900

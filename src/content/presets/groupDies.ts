@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4B: what is to be handed over is in the machine, so that any later leader goes on with it. */
@@ -6,7 +7,7 @@ export const groupDies: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'A group crashes before it hands over its shards',
-  summary: 'All its servers are down. The other groups keep working.',
+  summary: later`All its servers are down. The other groups keep working.`,
   text: `raft 1
 title A group crashes before it hands over its shards
 nodes 3  shards 6  clerks 2

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §9.6: PreVote, and what happens without it. */
@@ -5,7 +6,7 @@ export const highTerm: Preset = {
   id: 'high-term',
   chapter: 'Elections',
   title: 'A server returns with a high term',
-  summary: 'It deposes a healthy leader. With PreVote, it can’t.',
+  summary: later`It deposes a healthy leader. With PreVote, it can’t.`,
   text: `raft 1
 title A server returns with a high term
 nodes 3

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4B: groups come and go under load; shards that stay are served (challenge 2). */
@@ -6,7 +7,7 @@ export const joinAndLeave: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'Groups join and leave',
-  summary: 'Three groups share the data. One of them leaves while a client works.',
+  summary: later`Three groups share the data. One of them leaves while a client works.`,
   text: `raft 1
 title Groups join and leave
 nodes 3  shards 8  clerks 2

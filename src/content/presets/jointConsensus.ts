@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Paper §6: joint consensus, with a leader that crashes in the middle. */
@@ -5,7 +6,7 @@ export const jointConsensus: Preset = {
   id: 'joint-consensus',
   chapter: 'Adding and removing servers',
   title: 'Two servers are replaced at once',
-  summary: 'Old and new servers decide together, even if the leader crashes in the middle.',
+  summary: later`Old and new servers decide together, even if the leader crashes in the middle.`,
   text: `raft 1
 title Two servers are replaced at once
 nodes 3  spares 2  check-quorum on

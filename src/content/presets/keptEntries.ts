@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Production systems keep some of the entries that their snapshot covers (etcd: SnapshotCatchUpEntries). */
@@ -5,7 +6,7 @@ export const keptEntries: Preset = {
   id: 'kept-entries',
   chapter: 'The log',
   title: 'A snapshot for two missing entries',
-  summary: 'If some old entries stay in the log, a short absence costs little.',
+  summary: later`If some old entries stay in the log, a short absence costs little.`,
   text: `raft 1
 title A snapshot for two missing entries
 nodes 3  bandwidth 10

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Figure 13 of the paper: snapshots in parts, and what happens when one blocks a slow link. */
@@ -5,7 +6,7 @@ export const largeSnapshot: Preset = {
   id: 'large-snapshot',
   chapter: 'The log',
   title: 'A snapshot that blocks heartbeats',
-  summary: 'It makes a healthy leader step down. In parts, it doesn’t.',
+  summary: later`It makes a healthy leader step down. In parts, it doesn’t.`,
   text: `raft 1
 title A snapshot that blocks heartbeats
 nodes 3  latency 10  bandwidth 20  window 4

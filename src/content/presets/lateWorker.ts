@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** A worker that was taken for dead comes back with its result. */
@@ -5,7 +6,7 @@ export const lateWorker: Preset = {
   id: 'late-worker',
   chapter: 'MapReduce',
   title: 'Two results for one task',
-  summary: 'A worker pauses, another does its task, and then the first one returns.',
+  summary: later`A worker pauses, another does its task, and then the first one returns.`,
   text: `raft 1
 title Two results for one task
 job wordcount

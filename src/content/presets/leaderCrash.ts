@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.2, §5.4: the crash that Raft is made for. */
@@ -5,7 +6,7 @@ export const leaderCrash: Preset = {
   id: 'leader-crash',
   chapter: 'Faults',
   title: 'The leader crashes',
-  summary: 'The other servers notice the silence and elect a new leader. No committed entry is lost.',
+  summary: later`The other servers notice the silence and elect a new leader. No committed entry is lost.`,
   text: `raft 1
 title The leader crashes
 seed 106

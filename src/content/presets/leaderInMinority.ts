@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.3, §5.4: two leaders in two terms, of which one can do nothing. */
@@ -5,7 +6,7 @@ export const leaderInMinority: Preset = {
   id: 'leader-in-minority',
   chapter: 'Faults',
   title: 'The leader in the minority',
-  summary: 'The leader keeps one follower. It accepts writes but can’t commit them.',
+  summary: later`The leader keeps one follower. It accepts writes but can’t commit them.`,
   text: `raft 1
 title The leader in the minority
 clerks 2  seed 132

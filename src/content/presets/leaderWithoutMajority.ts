@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §6.2: CheckQuorum, and what happens without it. */
@@ -5,7 +6,7 @@ export const leaderWithoutMajority: Preset = {
   id: 'leader-without-majority',
   chapter: 'Faults',
   title: 'A leader that keeps its clients waiting',
-  summary: 'It has lost its majority and doesn’t know. With CheckQuorum, it steps down.',
+  summary: later`It has lost its majority and doesn’t know. With CheckQuorum, it steps down.`,
   text: `raft 1
 title A leader that keeps its clients waiting
 retry 5000

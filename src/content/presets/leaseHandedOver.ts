@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §3.10 and §6.4.1 together: a transfer ends a lease. */
@@ -5,7 +6,7 @@ export const leaseHandedOver: Preset = {
   id: 'lease-handed-over',
   chapter: 'Reads',
   title: 'A lease that should have ended',
-  summary: 'A leader hands over to another server but keeps its lease. Then both answer reads.',
+  summary: later`A leader hands over to another server but keeps its lease. Then both answer reads.`,
   text: `raft 1
 title A lease that should have ended
 clerks 2  latency 10  election 400..600  prevote on  lease-reads on

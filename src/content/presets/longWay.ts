@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §10.2: a window of unanswered batches, and one batch at a time. */
@@ -5,7 +6,7 @@ export const longWay: Preset = {
   id: 'long-way',
   chapter: 'The log',
   title: 'A long way between servers',
-  summary: 'Waiting for each answer makes it slow. With a window, the leader doesn’t wait.',
+  summary: later`Waiting for each answer makes it slow. With a window, the leader doesn’t wait.`,
   text: `raft 1
 title A long way between servers
 nodes 3  latency 100  election 1500..2500  heartbeat 200  batch 1

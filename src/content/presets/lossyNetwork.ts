@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.5: messages are lost, doubled and late, and Raft is only slower for it. */
@@ -5,7 +6,7 @@ export const lossyNetwork: Preset = {
   id: 'lossy-network',
   chapter: 'Faults',
   title: 'An unreliable network',
-  summary: 'Messages are lost, late or doubled. The answers are still correct.',
+  summary: later`Messages are lost, late or doubled. The answers are still correct.`,
   text: `raft 1
 title An unreliable network
 clerks 3  latency 5..60  loss 10%  duplicate 5%

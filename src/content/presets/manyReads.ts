@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §6.4: what ReadIndex saves. */
@@ -5,7 +6,7 @@ export const manyReads: Preset = {
   id: 'many-reads',
   chapter: 'Reads',
   title: 'Many reads, few heartbeats',
-  summary: 'With ReadIndex, reads skip the log, and many of them share a round of heartbeats.',
+  summary: later`With ReadIndex, reads skip the log, and many of them share a round of heartbeats.`,
   text: `raft 1
 title Many reads, few heartbeats
 clerks 5

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §6.4: a new leader doesn't know yet what is committed. */
@@ -5,7 +6,7 @@ export const newLeaderReads: Preset = {
   id: 'new-leader-reads',
   chapter: 'Reads',
   title: 'A new leader reads too early',
-  summary: 'It doesn’t know yet what is committed. First, it has to commit an entry of its own.',
+  summary: later`It doesn’t know yet what is committed. First, it has to commit an entry of its own.`,
   text: `raft 1
 title A new leader reads too early
 clerks 2  latency 10  read-index on

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.1, Figure 2: persistent state must survive. A disk that is wiped or older than it was breaks that promise. */
@@ -5,7 +6,7 @@ export const oldBackup: Preset = {
   id: 'old-backup',
   chapter: 'Disks',
   title: 'A server comes back from an old backup',
-  summary: 'It has forgotten what it had confirmed, and a committed value is gone.',
+  summary: later`It has forgotten what it had confirmed, and a committed value is gone.`,
   text: `raft 1
 title A server comes back from an old backup
 nodes 3  spares 1  election 800..1200  retry 500

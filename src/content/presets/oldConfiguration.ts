@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4B: a group that does not serve a shard says so, and the clerk asks the controller anew. */
@@ -6,7 +7,7 @@ export const oldConfiguration: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'A client with an old configuration',
-  summary: 'It asks a group that no longer owns the key, and finds the new owner.',
+  summary: later`It asks a group that no longer owns the key, and finds the new owner.`,
   text: `raft 1
 title A client with an old configuration
 nodes 3  shards 4  groups 2  clerks 2

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §3.10: the transfer of leadership, and what happens without it. */
@@ -5,7 +6,7 @@ export const plannedMaintenance: Preset = {
   id: 'planned-maintenance',
   chapter: 'Faults',
   title: 'Planned maintenance',
-  summary: 'A leader hands over before it’s shut down, so its clients hardly notice.',
+  summary: later`A leader hands over before it’s shut down, so its clients hardly notice.`,
   text: `raft 1
 title Planned maintenance
 

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.1: the system is available as long as a majority is up. */
@@ -5,7 +6,7 @@ export const quorumLost: Preset = {
   id: 'quorum-lost',
   chapter: 'Faults',
   title: 'Too many crashes',
-  summary: 'Two of five servers may be down. With three, nothing can be committed.',
+  summary: later`Two of five servers may be down. With three, nothing can be committed.`,
   text: `raft 1
 title Too many crashes
 

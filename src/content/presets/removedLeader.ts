@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §4.2.2: a leader removes itself. */
@@ -5,7 +6,7 @@ export const removedLeader: Preset = {
   id: 'removed-leader',
   chapter: 'Adding and removing servers',
   title: 'The leader removes itself',
-  summary: 'It leads until the others can do without it. If it hands over first, nobody waits.',
+  summary: later`It leads until the others can do without it. If it hands over first, nobody waits.`,
   text: `raft 1
 title The leader removes itself
 

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §4.2.3: a removed server disturbs the others, unless they stay with their leader. */
@@ -5,7 +6,7 @@ export const removedServer: Preset = {
   id: 'removed-server',
   chapter: 'Adding and removing servers',
   title: 'A removed server disturbs the others',
-  summary: 'Nobody tells it that it’s gone. With CheckQuorum, the others ignore it.',
+  summary: later`Nobody tells it that it’s gone. With CheckQuorum, the others ignore it.`,
   text: `raft 1
 title A removed server disturbs the others
 nodes 4

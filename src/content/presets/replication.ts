@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.3: entries travel, a majority commits, a server that was away catches up. */
@@ -5,7 +6,7 @@ export const replication: Preset = {
   id: 'replication',
   chapter: 'The log',
   title: 'How an entry gets committed',
-  summary: 'Follow a client’s request into every server’s log.',
+  summary: later`Follow a client’s request into every server’s log.`,
   text: `raft 1
 title How an entry gets committed
 

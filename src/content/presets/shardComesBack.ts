@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4, challenge 1: deletion; sessions travel with their shard. */
@@ -6,7 +7,7 @@ export const shardComesBack: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'A shard moves away and back',
-  summary: 'A request whose answer was lost on the way still runs only once.',
+  summary: later`A request whose answer was lost on the way still runs only once.`,
   text: `raft 1
 title A shard moves away and back
 nodes 3  shards 4  groups 2  clerks 2

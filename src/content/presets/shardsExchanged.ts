@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Lab 4B: one configuration after the other. */
@@ -6,7 +7,7 @@ export const shardsExchanged: Preset = {
   chapter: 'A sharded store',
   tab: 'shards',
   title: 'Two groups swap shards',
-  summary: 'They move in opposite directions, and the groups never wait for each other.',
+  summary: later`They move in opposite directions, and the groups never wait for each other.`,
   text: `raft 1
 title Two groups swap shards
 nodes 3  shards 4  groups 2  clerks 2

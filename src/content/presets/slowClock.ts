@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.6: broadcast time well below the election timeout, which takes clocks that run alike. */
@@ -5,7 +6,7 @@ export const slowClock: Preset = {
   id: 'slow-clock',
   chapter: 'Faults',
   title: 'A leader with a slow clock',
-  summary: 'Its heartbeats come too late, so the others elect a new leader.',
+  summary: later`Its heartbeats come too late, so the others elect a new leader.`,
   text: `raft 1
 title A leader with a slow clock
 

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** The leader "can write to its disk in parallel with replicating to the followers" (dissertation §10.2.1). Some send nothing meanwhile. */
@@ -5,7 +6,7 @@ export const slowDisk: Preset = {
   id: 'slow-disk',
   chapter: 'Disks',
   title: 'A slow disk causes elections',
-  summary: 'Nobody has crashed, but the leader is silent while it writes to disk.',
+  summary: later`Nobody has crashed, but the leader is silent while it writes to disk.`,
   text: `raft 1
 title A slow disk causes elections
 nodes 3  election 300..500

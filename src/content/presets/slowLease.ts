@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Dissertation §6.4.1: leases, and what they ask of clocks. */
@@ -5,7 +6,7 @@ export const slowLease: Preset = {
   id: 'slow-lease',
   chapter: 'Reads',
   title: 'A lease and a slow clock',
-  summary: 'A leader with a lease answers reads at once. Its clock must not be slow.',
+  summary: later`A leader with a lease answers reads at once. Its clock must not be slow.`,
   text: `raft 1
 title A lease and a slow clock
 clerks 2  election 300..400  prevote on  lease-reads on

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §7: a follower so far behind that the entries it needs are gone. */
@@ -5,7 +6,7 @@ export const snapshotCatchUp: Preset = {
   id: 'snapshot-catch-up',
   chapter: 'The log',
   title: 'Catching up with a snapshot',
-  summary: 'Logs are compacted, so a server that was down for long gets a snapshot.',
+  summary: later`Logs are compacted, so a server that was down for long gets a snapshot.`,
   text: `raft 1
 title Catching up with a snapshot
 nodes 3  snapshot 500

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.2: "split votes"; four servers make it easy. */
@@ -5,7 +6,7 @@ export const splitVote: Preset = {
   id: 'split-vote',
   chapter: 'Elections',
   title: 'A split vote',
-  summary: 'Two candidates get half the votes each. Random timeouts break the tie.',
+  summary: later`Two candidates get half the votes each. Random timeouts break the tie.`,
   text: `raft 1
 title A split vote
 nodes 4  latency 40  election 400..800

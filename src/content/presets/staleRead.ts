@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §8: "a leader must have the latest information"; here it only believes so. */
@@ -5,7 +6,7 @@ export const staleRead: Preset = {
   id: 'stale-read',
   chapter: 'Common bugs',
   title: 'A stale read',
-  summary: 'A leader that was cut off answers a read from its own memory. The value is out of date.',
+  summary: later`A leader that was cut off answers a read from its own memory. The value is out of date.`,
   text: `raft 1
 title A stale read
 clerks 2

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Generated load and generated faults, as in the labs' hardest tests. */
@@ -5,7 +6,7 @@ export const storm: Preset = {
   id: 'storm',
   chapter: 'Faults',
   title: 'Random faults',
-  summary: 'Crashes, pauses and partitions at random. Are all answers still correct?',
+  summary: later`Crashes, pauses and partitions at random. Are all answers still correct?`,
   text: `raft 1
 title Random faults
 clerks 3  seed 7  latency 5..40  loss 2%  disk 2..8  snapshot 2000

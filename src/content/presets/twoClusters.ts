@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** Servers that disagree about who the members are: two were started with a list that is out of date. */
@@ -5,7 +6,7 @@ export const twoClusters: Preset = {
   id: 'two-clusters',
   chapter: 'Adding and removing servers',
   title: 'Two clusters by mistake',
-  summary: 'Two old servers start again with an old list of the members, and elect a leader of their own.',
+  summary: later`Two old servers start again with an old list of the members, and elect a leader of their own.`,
   text: `raft 1
 title Two clusters by mistake
 nodes 3  spares 3  clerks 2  latency 10  election 5000..6000  check-quorum on

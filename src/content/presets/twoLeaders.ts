@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.2: "at most one leader can be elected in a given term", unless a voter forgets. */
@@ -5,7 +6,7 @@ export const twoLeaders: Preset = {
   id: 'two-leaders',
   chapter: 'Common bugs',
   title: 'Two leaders in one term',
-  summary: 'A server forgets that it has already voted, so two candidates win the same election.',
+  summary: later`A server forgets that it has already voted, so two candidates win the same election.`,
   text: `raft 1
 title Two leaders in one term
 nodes 3  latency 60  election 500..900

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** §5.1, Figure 2: "updated on stable storage before responding to RPCs". */
@@ -5,7 +6,7 @@ export const unsyncedWrites: Preset = {
   id: 'unsynced-writes',
   chapter: 'Disks',
   title: 'A power cut during a write',
-  summary: 'A write that isn’t on disk yet is lost. Why is that safe?',
+  summary: later`A write that isn’t on disk yet is lost. Why is that safe?`,
   text: `raft 1
 title A power cut during a write
 nodes 3  election 800..1200  disk 150  retry 500

@@ -1,3 +1,4 @@
+import { later } from '../../translations/translate.ts';
 import type { Preset } from './preset.ts';
 
 /** A job on a real book, and a worker that dies in the middle of a task. */
@@ -5,7 +6,7 @@ export const wordCount: Preset = {
   id: 'word-count',
   chapter: 'MapReduce',
   title: 'Counting the words of a book',
-  summary: 'Three workers count the words of Moby-Dick. One crashes in the middle of a task.',
+  summary: later`Three workers count the words of Moby-Dick. One crashes in the middle of a task.`,
   text: `raft 1
 title Counting the words of a book
 job wordcount

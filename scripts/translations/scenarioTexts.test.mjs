@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
+import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
+import { entriesOf } from '../../src/translations/catalogue.ts';
+import { asAnswer, choiceText, scenarioText } from '../../src/translations/scenarioText.ts';
+import { withTranslation } from '../../src/translations/translate.ts';
+import { readSource } from '../tidy/source.ts';
+import { sayingsOf, scenarioTexts } from './scenarioTexts.ts';
+import { englishOf, markedTexts } from './texts.ts';
+
+const translated = (texts, say) =>
+  withTranslation({ language: 'zh-Hans', texts: new Map(), scenarios: entriesOf([{ texts }]) }, say);
+
+describe('the texts of our scenarios', () => {
+  it('include all that the tests of the chapters say, whatever the seed', () => {
+    const paths = ['quizParts', 'mainQuizzes', 'furtherQuizzes'].map((name) => `src/content/lessons/${name}.ts`);
+    const marked = markedTexts(paths.map((path) => readSource(path, readFileSync(path, 'utf8'))));
+    const titles = scenarioTexts().filter(({ source }) => source === 'tests of the chapters');
+    const texts = Object.fromEntries([...marked, ...titles].map((text) => [englishOf(text), 'known']));
+    const quizzes = CHAPTERS.flatMap(({ id }) => Array.from({ length: 40 }, (_, seed) => chapterQuiz(id, seed)));
+    // A choice such as `abb` is a value of x.
+    const sayings = [...new Set(quizzes.flatMap(sayingsOf))].filter((said) => !/^[a-z]+$/.test(said));
+    expect(translated(texts, () => sayings.filter((said) => scenarioText(said) !== 'known'))).toEqual([]);
+  });
+
+  it('have a choice in the words that fit its question, if there are any', () => {
+    const texts = {
+      'Can it win?': '能当选吗？',
+      'Is it so?': '是这样吗？',
+      Yes: '是',
+      [asAnswer('Yes', 'Can it win?')]: '能',
+    };
+    const answers = () => ['Can it win?', 'Is it so?', 'Is it mine?'].map((question) => choiceText('Yes', question));
+    expect(translated(texts, answers)).toEqual(['能', '是', 'Yes']);
+    expect(answers()).toEqual(['Yes', 'Yes', 'Yes']);
+  });
+});
