@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { explain, GLOSSARY, meaningOf } from './glossary.ts';
+import { entriesOf } from '../translations/catalogue.ts';
+import { withTranslation } from '../translations/translate.ts';
+import { explain, GLOSSARY, type GlossaryTerm, meaningOf } from './glossary.ts';
 
 describe('the glossary', () => {
-  it.each(Object.entries(GLOSSARY))('explains %s in one or two short sentences', (_, { meaning }) => {
+  it.each(Object.keys(GLOSSARY) as GlossaryTerm[])('explains %s in one or two short sentences', (term) => {
+    const meaning = meaningOf(term);
     expect(meaning).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
     expect(meaning.split(' ').length).toBeLessThanOrEqual(30);
   });
@@ -18,6 +21,19 @@ describe('the glossary', () => {
       'quorum',
     ]);
     expect(parts).toContainEqual({ word: 'quorum', meaning: meaningOf('majority') });
+  });
+
+  it('finds translated terms where there are no spaces, and the English ones, too', () => {
+    const texts = entriesOf([{ a: { 'election|elections': '选举', 'election timeout|timeout': '选举超时|超时' } }]);
+    const parts = withTranslation({ language: 'zh-Hans', texts, scenarios: new Map() }, () =>
+      explain('选举超时后选举Leader'),
+    );
+    expect(parts.map((part) => (typeof part === 'string' ? part : [part.word]))).toEqual([
+      ['选举超时'],
+      '后',
+      ['选举'],
+      ['Leader'],
+    ]);
   });
 
   it('finds only whole words', () => {

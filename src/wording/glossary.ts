@@ -1,154 +1,209 @@
 // The technical terms of the page, each in one or two plain sentences. Tooltips and lessons take their explanations from here.
+import { literal, WORD_EDGE } from '../translations/patterns.ts';
+import { inEnglish, later, perLanguage, t, type Untranslated } from '../translations/translate.ts';
 
 /** What a term means. */
 interface Meaning {
-  readonly meaning: string;
-  /** Other forms of the word, and other words for the same thing. */
-  readonly also?: readonly string[];
+  /** How a text may say it, with `|` in between. A translation lists as many as its language needs. A name has none. */
+  readonly forms?: Untranslated;
+  readonly meaning: Untranslated;
 }
 
-/** In lower case, unless it's a name. A plural with -s needn't be listed. */
+/** In lower case, unless it's a name. The term itself and its plural with -s are always found. */
 export const GLOSSARY = {
   // who
-  leader: { meaning: 'The server that takes requests from clients, puts them in order and sends them to the others.' },
-  follower: {
-    meaning: 'A server that stores what the leader sends. If it hears nothing for a while, it starts an election.',
+  leader: {
+    forms: later`leader|leaders`,
+    meaning: later`The server that takes requests from clients, puts them in order and sends them to the others.`,
   },
-  candidate: { meaning: 'A server that wants to lead, and has asked the others for their votes.' },
-  client: { meaning: 'A program that reads and changes data. It repeats a request until it gets an answer.' },
+  follower: {
+    forms: later`follower|followers`,
+    meaning: later`A server that stores what the leader sends. If it hears nothing for a while, it starts an election.`,
+  },
+  candidate: {
+    forms: later`candidate|candidates`,
+    meaning: later`A server that wants to lead, and has asked the others for their votes.`,
+  },
+  client: {
+    forms: later`client|clients`,
+    meaning: later`A program that reads and changes data. It repeats a request until it gets an answer.`,
+  },
   // elections
-  election: { meaning: 'A server asks all others for their votes. If a majority says yes, it becomes the leader.' },
+  election: {
+    forms: later`election|elections`,
+    meaning: later`A server asks all others for their votes. If a majority says yes, it becomes the leader.`,
+  },
   term: {
-    meaning: 'A numbered period that begins with an election. It has at most one leader, and a higher number is newer.',
+    forms: later`term|terms`,
+    meaning: later`A numbered period that begins with an election. It has at most one leader, and a higher number is newer.`,
   },
   vote: {
-    meaning:
-      'Each server has one vote in each term. It gives it to the first candidate that asks and whose log is new enough.',
+    forms: later`vote|votes`,
+    meaning: later`Each server has one vote in each term. It gives it to the first candidate that asks and whose log is new enough.`,
   },
-  'split vote': { meaning: 'Several candidates share the votes, so nobody gets a majority. A new election follows.' },
+  'split vote': {
+    forms: later`split vote|split votes`,
+    meaning: later`Several candidates share the votes, so nobody gets a majority. A new election follows.`,
+  },
   majority: {
-    meaning:
-      'More than half of all servers, running or not: three of five. Any two majorities have a server in common.',
-    also: ['majorities', 'quorum'],
+    forms: later`majority|majorities|quorum`,
+    meaning: later`More than half of all servers, running or not: three of five. Any two majorities have a server in common.`,
   },
   heartbeat: {
-    meaning: 'A short message by which the leader says that it’s still there. It restarts the timer of each follower.',
+    forms: later`heartbeat|heartbeats`,
+    meaning: later`A short message by which the leader says that it’s still there. It restarts the timer of each follower.`,
   },
   'election timeout': {
-    meaning:
-      'How long a server waits for a heartbeat before it starts an election. It’s random, so two rarely start together.',
-    also: ['timeout'],
+    forms: later`election timeout|timeout`,
+    meaning: later`How long a server waits for a heartbeat before it starts an election. It’s random, so two rarely start together.`,
   },
   PreVote: {
-    meaning: 'Before an election, a server asks whether it would win. If not, it leaves the others alone.',
-    also: ['pre-vote'],
+    forms: later`PreVote|pre-vote`,
+    meaning: later`Before an election, a server asks whether it would win. If not, it leaves the others alone.`,
   },
   CheckQuorum: {
-    meaning: 'A leader that hears from no majority steps down, and servers that hear from a leader ignore candidates.',
-    also: ['check-quorum'],
+    forms: later`CheckQuorum|check-quorum`,
+    meaning: later`A leader that hears from no majority steps down, and servers that hear from a leader ignore candidates.`,
   },
   'leadership transfer': {
-    meaning: 'The leader chooses who leads next, sends it all entries and then asks it to take over.',
-    also: ['hands over', 'hand over'],
+    forms: later`leadership transfer|hands over|hand over`,
+    meaning: later`The leader chooses who leads next, sends it all entries and then asks it to take over.`,
   },
   learner: {
-    meaning:
-      'A server that gets the log but has no vote yet. So a new server can catch up without holding up the others.',
-    also: ['learners'],
+    forms: later`learner|learners`,
+    meaning: later`A server that gets the log but has no vote yet. So a new server can catch up without holding up the others.`,
   },
   witness: {
-    meaning: 'A server that votes and stores the log, but never leads.',
-    also: ['witnesses'],
+    forms: later`witness|witnesses`,
+    meaning: later`A server that votes and stores the log, but never leads.`,
   },
   'joint consensus': {
-    meaning: 'The step in which several servers are replaced. The old and the new servers each need a majority.',
+    forms: later`joint consensus`,
+    meaning: later`The step in which several servers are replaced. The old and the new servers each need a majority.`,
   },
   ReadIndex: {
-    meaning:
-      'A read that skips the log. The leader first makes sure that a majority still follows it, and then answers.',
+    meaning: later`A read that skips the log. The leader first makes sure that a majority still follows it, and then answers.`,
   },
   lease: {
-    meaning:
-      'A time during which no other server can be elected. Until it runs out, the leader can answer reads by itself.',
-    also: ['leases'],
+    forms: later`lease|leases`,
+    meaning: later`A time during which no other server can be elected. Until it runs out, the leader can answer reads by itself.`,
   },
   // the log
-  log: { meaning: 'A server’s list of all changes, in order. Servers with the same log have the same data.' },
-  entry: {
-    meaning: 'One change in the log, with its place (the index) and the term in which it was made.',
-    also: ['entries'],
+  log: {
+    forms: later`log|logs`,
+    meaning: later`A server’s list of all changes, in order. Servers with the same log have the same data.`,
   },
-  index: { meaning: 'The place of an entry in the log, counted from 1.', also: ['indexes'] },
+  entry: {
+    forms: later`entry|entries`,
+    meaning: later`One change in the log, with its place (the index) and the term in which it was made.`,
+  },
+  index: { forms: later`index|indexes`, meaning: later`The place of an entry in the log, counted from 1.` },
   committed: {
-    meaning:
-      'Safe for ever: every later leader will have the entry. A leader commits an entry of its own term, and all before it, once a majority has it.',
-    also: ['commit', 'commits'],
+    forms: later`committed|commit|commits`,
+    meaning: later`Safe for ever: every later leader will have the entry. A leader commits an entry of its own term, and all before it, once a majority has it.`,
   },
   applied: {
-    meaning: 'Carried out: the server has changed its data as the entry says. Only committed entries are applied.',
-    also: ['apply', 'applies'],
+    forms: later`applied|apply|applies`,
+    meaning: later`Carried out: the server has changed its data as the entry says. Only committed entries are applied.`,
   },
-  snapshot: { meaning: 'A copy of all data at one place in the log. It replaces the entries up to there.' },
-  'state machine': { meaning: 'The data of a server, with the operations that change it. It gets them from the log.' },
+  snapshot: {
+    forms: later`snapshot|snapshots`,
+    meaning: later`A copy of all data at one place in the log. It replaces the entries up to there.`,
+  },
+  'state machine': {
+    forms: later`state machine|state machines`,
+    meaning: later`The data of a server, with the operations that change it. It gets them from the log.`,
+  },
   linearizable: {
-    meaning: 'All answers are as if there was a single server that handled one request at a time.',
-    also: ['linearizability'],
+    forms: later`linearizable|linearizability`,
+    meaning: later`All answers are as if there was a single server that handled one request at a time.`,
   },
-  partition: { meaning: 'The network is split. Messages only reach processes on the same side.' },
+  partition: {
+    forms: later`partition|partitions`,
+    meaning: later`The network is split. Messages only reach processes on the same side.`,
+  },
   // the fields of Figure 2
-  currentTerm: { meaning: 'The latest term that this server has seen.' },
-  votedFor: { meaning: 'The candidate that got this server’s vote in the current term.' },
-  commitIndex: { meaning: 'The last entry that this server knows to be committed.' },
-  lastApplied: { meaning: 'The last entry that this server has applied to its data.' },
-  nextIndex: { meaning: 'For each follower: the entry that the leader sends next.' },
-  matchIndex: { meaning: 'For each follower: up to where its log is known to match the leader’s.' },
+  currentTerm: { meaning: later`The latest term that this server has seen.` },
+  votedFor: { meaning: later`The candidate that got this server’s vote in the current term.` },
+  commitIndex: { meaning: later`The last entry that this server knows to be committed.` },
+  lastApplied: { meaning: later`The last entry that this server has applied to its data.` },
+  nextIndex: { meaning: later`For each follower: the entry that the leader sends next.` },
+  matchIndex: { meaning: later`For each follower: up to where its log is known to match the leader’s.` },
   // messages
-  RequestVote: { meaning: 'The message by which a candidate asks for a vote.' },
-  AppendEntries: { meaning: 'The message by which a leader sends entries. Without entries, it’s a heartbeat.' },
-  InstallSnapshot: { meaning: 'The message by which a leader sends its snapshot to a follower that is far behind.' },
-  // shards
-  shard: { meaning: 'A part of the data. Each shard belongs to one group of servers.' },
-  'shard controller': {
-    meaning: 'The group of servers that decides which group has which shard.',
-    also: ['controller'],
+  RequestVote: { meaning: later`The message by which a candidate asks for a vote.` },
+  AppendEntries: { meaning: later`The message by which a leader sends entries. Without entries, it’s a heartbeat.` },
+  InstallSnapshot: {
+    meaning: later`The message by which a leader sends its snapshot to a follower that is far behind.`,
   },
-  configuration: { meaning: 'The numbered list that says which group has which shard.' },
+  // shards
+  shard: {
+    forms: later`shard|shards`,
+    meaning: later`A part of the data. Each shard belongs to one group of servers.`,
+  },
+  'shard controller': {
+    forms: later`shard controller|controller`,
+    meaning: later`The group of servers that decides which group has which shard.`,
+  },
+  configuration: {
+    forms: later`configuration|configurations`,
+    meaning: later`The numbered list that says which group has which shard.`,
+  },
   // MapReduce
   MapReduce: {
-    meaning: 'A way to share work: many workers look at pieces of the input, then others put the results together.',
+    meaning: later`A way to share work: many workers look at pieces of the input, then others put the results together.`,
   },
-  'map task': { meaning: 'Looks at one piece of the input and writes down what it finds, such as each word.' },
-  'reduce task': { meaning: 'Collects what all map tasks have found for some of the keys, and puts it together.' },
-  worker: { meaning: 'A process that does one task after the other.' },
-  coordinator: { meaning: 'The process that gives tasks to workers, and gives them out again if there’s no result.' },
+  'map task': {
+    forms: later`map task|map tasks`,
+    meaning: later`Looks at one piece of the input and writes down what it finds, such as each word.`,
+  },
+  'reduce task': {
+    forms: later`reduce task|reduce tasks`,
+    meaning: later`Collects what all map tasks have found for some of the keys, and puts it together.`,
+  },
+  worker: {
+    forms: later`worker|workers`,
+    meaning: later`A process that does one task after the other.`,
+  },
+  coordinator: {
+    forms: later`coordinator|coordinators`,
+    meaning: later`The process that gives tasks to workers, and gives them out again if there’s no result.`,
+  },
 } as const satisfies Readonly<Record<string, Meaning>>;
 
 /** One of the terms. */
 export type GlossaryTerm = keyof typeof GLOSSARY;
 
 /** What a term means, in one or two sentences. */
-export const meaningOf = (term: GlossaryTerm): string => GLOSSARY[term].meaning;
+export const meaningOf = (term: GlossaryTerm): string => t(GLOSSARY[term].meaning);
 
 /** A piece of a text: plain words, or a word with its meaning. */
 export type ExplainedPart = string | { readonly word: string; readonly meaning: string };
 
-/** Every form of every word, in lower case, with its term. */
-const FORMS = new Map(
-  Object.entries<Meaning>(GLOSSARY).flatMap(([term, { also = [] }]) =>
-    [term, `${term}s`, ...also].map((form) => [form.toLowerCase(), term as GlossaryTerm]),
-  ),
+/** Every form of every word, in lower case, with its term. The English ones always count, because a user's lesson isn't translated. */
+const termsByForm = perLanguage(
+  () =>
+    new Map(
+      Object.entries<Meaning>(GLOSSARY).flatMap(([term, { forms }]) =>
+        [term, `${term}s`, ...(forms ? [inEnglish(() => t(forms)), t(forms)] : [])]
+          .flatMap((list) => list.split('|'))
+          .map((form) => [form.toLowerCase(), term as GlossaryTerm]),
+      ),
+    ),
 );
 
 /** The longest first: an election timeout is not an election. */
-const ANY_FORM = new RegExp(`\\b(${[...FORMS.keys()].sort((a, b) => b.length - a.length).join('|')})\\b`, 'gi');
+const anyForm = perLanguage(() => {
+  const forms = [...termsByForm().keys()].sort((a, b) => b.length - a.length);
+  return new RegExp(`${WORD_EDGE}(?:${forms.map(literal).join('|')})${WORD_EDGE}`, 'giu');
+});
 
 /** The text in pieces. The first mention of each term comes with its meaning. */
 export function explain(text: string): readonly ExplainedPart[] {
   const known = new Set<GlossaryTerm>();
   const parts: ExplainedPart[] = [];
   let from = 0;
-  for (const { 0: word, index } of text.matchAll(ANY_FORM)) {
-    const term = FORMS.get(word.toLowerCase());
+  for (const { 0: word, index } of text.matchAll(anyForm())) {
+    const term = termsByForm().get(word.toLowerCase());
     if (term === undefined || known.has(term)) continue;
     known.add(term);
     if (index > from) parts.push(text.slice(from, index));

@@ -4,6 +4,7 @@ import type { StepIndex } from '../../model/ids.ts';
 import type { Statement } from '../../model/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
 import { KEY_EVENTS } from '../session/halts.ts';
 
 /** The places of a run at which its lesson says something. */
@@ -66,15 +67,15 @@ export function isBetweenStops({ phase, stop, isOver }: LessonState, { now }: Pi
 
 /** What the button for going on says. `hints`: how many hints the reader has seen. */
 export function forwardLabel({ phase, stop, isOver }: LessonState, hints: number, playing: boolean): string {
-  if (phase === 'left') return 'Back to the lesson';
-  if (phase === 'free' && isOver) return 'Start again';
+  if (phase === 'left') return t`Back to the lesson`;
+  if (phase === 'free' && isOver) return t`Start again`;
   if (stop?.action.do === 'goal' && phase === 'act') {
     const { length } = stop.action.hints;
-    return hints < length ? 'Hint' : hints > length && playing ? 'Skip' : 'Show me';
+    return hints < length ? t`Hint` : hints > length && playing ? t`Skip [as in a lesson]` : t`Show me`;
   }
-  if (playing) return 'Skip';
-  if (phase === 'ask') return 'Show the answer';
-  return isOver ? 'Next' : 'Continue';
+  if (playing) return t`Skip [as in a lesson]`;
+  if (phase === 'ask') return t`Show the answer`;
+  return isOver ? t`Next [as in a lesson]` : t`Continue [as in a lesson]`;
 }
 
 /** The step that "Back" leads to: the latest of these places before `step`, or the start. */

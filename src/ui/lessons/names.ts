@@ -6,6 +6,8 @@ import { at, slice } from '../../model/list.ts';
 import type { Entry } from '../../model/raft.ts';
 import type { Statement } from '../../model/scenario.ts';
 import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { literal, WORD_EDGE } from '../../translations/patterns.ts';
+import { perLanguage, t } from '../../translations/translate.ts';
 import type { Selection } from '../store/store.ts';
 
 /** What a name stands for. `index`: the entry there, of one server or of all. `entry`: one that `start` has made, by its value. */
@@ -51,12 +53,13 @@ export function vocabularyOf(script: readonly Statement[]): Vocabulary {
   return { keys, values, entries };
 }
 
-/** What follows `a` where it's an entry, not the article. */
-const AFTER_A = /^(?:[.,:;?!”]|$| (?:and|or|is|was|has|to|in|on|from|with)\b)/;
+/** What follows `a` where it's an entry, not the article: also a full-width mark, or a word of another script. */
+const AFTER_A =
+  /^(?:[.,:;?!”\u3000-\u303f\uff00-\uff65]|$| (?:and|or|is|was|has|to|in|on|from|with)\b| ?(?!\p{Script=Latin})\p{L})/u;
 
 type Reader = (found: RegExpExecArray, words: Vocabulary) => Named | null;
 
-/** Where two of them match, the first counts. */
+/** Where two of them match, the first counts. They apply in every language, because a user's lesson isn't translated. */
 const READERS: readonly (readonly [RegExp, Reader])[] = [
   [/\bterm (\d+)\b/gi, ([, term]) => ({ kind: 'term', term: Number(term) })],
   [
@@ -80,6 +83,25 @@ const READERS: readonly (readonly [RegExp, Reader])[] = [
   ],
 ];
 
+/** For terms and entries, as the lessons name them in the reader's language. Each pattern is made from an example. */
+const translatedReaders = perLanguage((language): typeof READERS => {
+  if (language === 'en') return [];
+  const [number, server] = [7, 'n0'];
+  const like = (example: string) =>
+    literal(example).replace(`${number}`, '(?<number>\\d+)').replace(server, '(?<of>[ns]\\d+)');
+  const entry = t`entry ${number} [as name in a lesson]`;
+  const [before = '', after = ''] = t`${entry} of ${server} [as name in a lesson]`.split(entry).map(like);
+  // The server isn't a part of the name: it's a name of its own.
+  const search = (example: string) =>
+    new RegExp(`(?<=(?:${before})?)${WORD_EDGE}${like(example)}${WORD_EDGE}(?=(?:${after})?)`, 'giu');
+  const readIndex: Reader = ({ groups }) => ({ kind: 'index', index: Number(groups?.number), of: groups?.of ?? null });
+  return [
+    [search(t`term ${number} [as name in a lesson]`), ({ groups }) => ({ kind: 'term', term: Number(groups?.number) })],
+    [search(entry), readIndex],
+    [search(t`index ${number} [as name in a lesson]`), readIndex],
+  ];
+});
+
 /** Appends make a value of several others. */
 function isMadeOf(value: string, parts: ReadonlySet<string>): boolean {
   const ends = new Set([0]);
@@ -90,7 +112,7 @@ function isMadeOf(value: string, parts: ReadonlySet<string>): boolean {
 /** The names in a text, in order. */
 export function namesIn(text: string, words: Vocabulary): readonly Name[] {
   const names: Name[] = [];
-  for (const [pattern, read] of READERS) {
+  for (const [pattern, read] of [...translatedReaders(), ...READERS]) {
     const search = new RegExp(pattern);
     for (let found = search.exec(text); found; found = search.exec(text)) {
       const [from, to] = [found.index, search.lastIndex];

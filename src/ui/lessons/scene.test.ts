@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from '../../language/parse.ts';
 import { listOf } from '../../model/list.ts';
 import type { Statement } from '../../model/scenario.ts';
+import { entriesOf } from '../../translations/catalogue.ts';
+import { withTranslation } from '../../translations/translate.ts';
 import { entry, logOf, put, server, worldOf } from '../sampleWorld.fixture.ts';
 import { piecesOf } from '../widgets/textPieces.ts';
 import { namesIn, referentOf, vocabularyOf } from './names.ts';
@@ -27,6 +29,26 @@ describe('the names in a text', () => {
     ['A leader has a log with a and b. What comes after a?', ['a', 'b', 'a']],
     ['No server can number n1’s bits.', ['n1']],
   ])('%s', (text, names) => expect(found(text)).toEqual(names));
+
+  it('are found in a translated text, and keep its marks on their line', () => {
+    const forms = {
+      'term {n} [as name in a lesson]': '任期 {n}',
+      'entry {n} [as name in a lesson]': '条目 {n}',
+      '{entry} of {id} [as name in a lesson]': '{id} 的{entry}',
+    };
+    const text = '但 n1 的条目 3 来自任期 12。条目 4 是 a，在 a 之后。';
+    const chinese = { language: 'zh-Hans', texts: entriesOf([{ forms }]), scenarios: new Map() } as const;
+    const names = withTranslation(chinese, () => namesIn(text, words));
+    expect(names.map(({ named }) => named)).toEqual([
+      { kind: 'node', id: 'n1' },
+      { kind: 'index', index: 3, of: 'n1' },
+      { kind: 'term', term: 12 },
+      { kind: 'index', index: 4, of: null },
+      { kind: 'entry', value: 'a' },
+      { kind: 'entry', value: 'a' },
+    ]);
+    expect(piecesOf(text, names)).toContainEqual(expect.objectContaining({ text: '任期 12', after: '。' }));
+  });
 
   it('leave the text as it is, and share a word with the glossary', () => {
     const text = '“n1’s log” (term 2) has b, an entry.';
@@ -67,6 +89,10 @@ describe('the scenes of a lesson', () => {
     expect(shown('about log of n1\ngoal Crash it. {\nreach no leader\nhint Click.\nsolve crash n1\n}')).toEqual([
       'both',
     ]);
+  });
+
+  it('leave nothing out of a lesson whose words they can’t read', () => {
+    expect(scenesOf(scriptOf('stop 每个节点都有任期。')).map(({ hides }) => hides)).toEqual([[]]);
   });
 
   it('leave out terms, timers and clients until a stop speaks of them, and messages where none does', () => {

@@ -1,8 +1,10 @@
 // What the picture of a lesson shows at each stop. It follows from the script alone, so it works for anybody's lesson.
+// It reads the script's own texts, not their translations, so the picture is the same in every language.
 import type { Selector } from '../../model/command.ts';
 import type { Hidden } from '../../model/hidden.ts';
 import type { Statement, StopAction } from '../../model/scenario.ts';
 import { serversOf, type World } from '../../model/world.ts';
+import { inEnglish } from '../../translations/translate.ts';
 import { lessonState } from './lesson.ts';
 import { type Named, namesIn, type Vocabulary, vocabularyOf } from './names.ts';
 
@@ -30,6 +32,9 @@ const INTRODUCED_BY: Readonly<Record<Exclude<Hidden, 'messages'>, RegExp>> = {
 /** Words by which a text needs the messages that are on their way. */
 const MESSAGE_WORDS = /\b(messages?|heartbeats?|sends?|sent|asks?|requests?|answers?|votes?|reach(es)?|arrives?)\b/i;
 
+/** The words above can't tell what a text in another script introduces, so nothing is hidden from then on. */
+const OTHER_SCRIPT = /(?:(?!\p{Script=Latin})\p{L}){2}/u;
+
 /** The scene of each stop of a script, in order. */
 export function scenesOf(script: readonly Statement[]): readonly Scene[] {
   const words = vocabularyOf(script);
@@ -44,6 +49,7 @@ export function scenesOf(script: readonly Statement[]): readonly Scene[] {
     const own = needs[i] as Needs;
     // The logs don't leave for a single stop.
     shown = shownAfter(shown, { ...own, logs: own.logs || (shown !== 'servers' && needs[i + 1]?.logs === true) });
+    if (OTHER_SCRIPT.test(said)) return { shown, named: own.named, hides: [] };
     const hides = (['terms', 'timers', 'clients'] as const).filter((what) => !INTRODUCED_BY[what].test(said));
     const isStill = stop.do === 'stop' && !isOfWays(stop) && !MESSAGE_WORDS.test(stop.text);
     return { shown, named: own.named, hides: isStill ? [...hides, 'messages'] : hides };
@@ -81,7 +87,7 @@ const hasNoLog = (who: Selector) =>
 function needsOf(stop: StopAction, words: Vocabulary): Needs {
   const { about } = stop;
   const text = stop.do === 'question' ? [stop.text, ...stop.choices.map((one) => one.text)].join('. ') : stop.text;
-  const named = namesIn(text, words).map((name) => name.named);
+  const named = inEnglish(() => namesIn(text, words)).map((name) => name.named);
   // The reader acts on the stage.
   const mustStay =
     stop.do === 'goal' || named.some((one) => one.kind === 'node' && hasNoLog({ kind: 'id', id: one.id }));

@@ -14,7 +14,7 @@ import './explained.css';
 
 const Meaning = lazy(() => import('./Meaning.tsx'));
 
-/** `text` is plain text. The terms are those of the glossary, and the names those of the run that is shown. */
+/** `text` is plain text, already translated. The terms are those of the glossary, and the names those of the run that is shown. */
 export function Explained({ text }: { readonly text: string }) {
   const world = usePage(selectWorld);
   return world ? <Pieces key={text} text={text} world={world} /> : text;

@@ -8,8 +8,9 @@ export type Name = Exclude<TextSpan, string | { readonly strong: string }>;
 /** Words, plain or strong, or a name with the marks that must not be parted from it (`''`: none). */
 export type Bound = Exclude<TextSpan, Name> | { readonly before: string; readonly name: Name; readonly after: string };
 
-const OPENING = /[(“‘]+$/;
-const CLOSING = /^[.,:;!?)’”]+/;
+/** With the full-width marks of Chinese. */
+export const OPENING = /[(“‘\uff08\u300a]+$/;
+export const CLOSING = /^[.,:;!?)’”\u3001\u3002\u300b\uff01\uff09\uff0c\uff1a\uff1b\uff1f]+/;
 
 /** The pieces of a sentence in their order, with the marks taken from the words to the names beside them. */
 export function marksAtNames(text: readonly TextSpan[]): readonly Bound[] {

@@ -1,6 +1,7 @@
 // A lesson's text in pieces: plain words, names, and technical terms with their meaning.
 import { explain } from '../../wording/glossary.ts';
 import type { Name, Named } from '../lessons/names.ts';
+import { CLOSING, OPENING } from './marksAtNames.ts';
 
 /** A name, a term, or both: `term 2`. The marks `before` and `after` it stay on its line. */
 export interface Word {
@@ -11,8 +12,11 @@ export interface Word {
   readonly after: string;
 }
 
-const OPENING = /[(“‘]+$/;
-const CLOSING = /^(?:’s\b)?[.,:;!?’”)]*/;
+/** The ’s and the marks at the beginning of a text. */
+function closingOf(text: string): string {
+  const ending = /^’s\b/.test(text) ? '’s' : '';
+  return ending + (CLOSING.exec(text.slice(ending.length))?.[0] ?? '');
+}
 
 export function piecesOf(text: string, names: readonly Name[]): readonly (string | Word)[] {
   let offset = 0;
@@ -30,7 +34,7 @@ export function piecesOf(text: string, names: readonly Name[]): readonly (string
   const pieces = words.flatMap(({ from, to, named, meaning }) => {
     const between = text.slice(done, from);
     const before = OPENING.exec(between)?.[0] ?? '';
-    const after = CLOSING.exec(text.slice(to))?.[0] ?? '';
+    const after = closingOf(text.slice(to));
     done = to + after.length;
     return [
       between.slice(0, between.length - before.length),

@@ -4,6 +4,8 @@ import { Check, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Chapter, Path } from '../../../content/lessons/lesson.ts';
 import { MAIN_PATH, PATHS } from '../../../content/lessons/lessons.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { t } from '../../../translations/translate.ts';
 import { runAction } from '../../actions/action.ts';
 import { WRITE_LESSON } from '../../actions/pageActions.ts';
 import { openLesson } from '../../lessons/openLesson.ts';
@@ -13,7 +15,15 @@ import { readProgress } from '../../store/progress.ts';
 import { usePage } from '../../store/store.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
-const QUIZ = { title: 'Test yourself', summary: 'Other numbers each time. Get all answers right to earn the tick.' };
+/** A chapter's lessons, and then its test. */
+const itemsOf = (chapter: Chapter) => [
+  ...chapter.lessons.map(({ id, title, summary }) => ({ id, title: scenarioText(title), summary: t(summary) })),
+  {
+    id: quizId(chapter),
+    title: t`Test yourself`,
+    summary: t`Other numbers each time. Get all answers right to earn the tick.`,
+  },
+];
 
 /** The button and its menu, open at once: it's loaded when it's first asked for. `children` is the button's look. */
 export default function Chapters(props: { readonly className: string; readonly children: ReactNode }) {
@@ -22,15 +32,15 @@ export default function Chapters(props: { readonly className: string; readonly c
   return (
     <MenuProvider defaultOpen values={{ lesson }} defaultActiveId={lesson}>
       <MenuButton {...props} />
-      <ButtonMenu className="lesson-menu more-below" aria-label="Lessons">
+      <ButtonMenu className="lesson-menu more-below" aria-label={t`Lessons`}>
         {PATHS.flatMap((path) =>
           path.chapters.map((chapter) => <Group key={chapter.id} path={path} chapter={chapter} finished={finished} />),
         )}
         {!isEmbedded && (
           <MenuItem className="menu-item" onClick={() => void runAction(WRITE_LESSON)}>
             <span>
-              <h3>{WRITE_LESSON.label}</h3>
-              <p>Your own stops, questions and goals, as a link for students.</p>
+              <h3>{t(WRITE_LESSON.label)}</h3>
+              <p>{t`Your own stops, questions and goals, as a link for students.`}</p>
             </span>
             <PenLine aria-hidden />
           </MenuItem>
@@ -51,11 +61,11 @@ function Group({ path, chapter, finished }: GroupProps) {
     <MenuGroup>
       {chapter === path.chapters[0] && (
         <p className="lesson-path" role="presentation">
-          {path === MAIN_PATH ? 'The main path' : 'A further path'}: {path.title}
+          {path === MAIN_PATH ? t`The main path: ${t(path.title)}` : t`A further path: ${t(path.title)}`}
         </p>
       )}
-      <MenuGroupLabel className="heading menu-heading">{chapter.title}</MenuGroupLabel>
-      {[...chapter.lessons, { id: quizId(chapter), ...QUIZ }].map(({ id, title, summary }) => (
+      <MenuGroupLabel className="heading menu-heading">{t(chapter.title)}</MenuGroupLabel>
+      {itemsOf(chapter).map(({ id, title, summary }) => (
         <MenuItemRadio
           key={id}
           id={id}
@@ -69,7 +79,7 @@ function Group({ path, chapter, finished }: GroupProps) {
             <h3>{title}</h3>
             <p>{summary}</p>
           </span>
-          {finished.includes(id) && <Check aria-label="Finished" />}
+          {finished.includes(id) && <Check aria-label={t`Finished [as a lesson]`} />}
         </MenuItemRadio>
       ))}
     </MenuGroup>

@@ -3,18 +3,26 @@
 import { Check, X } from 'lucide-react';
 import type { Stop } from '../../../model/director.ts';
 import type { Choice } from '../../../model/scenario.ts';
+import { choiceText, scenarioText } from '../../../translations/scenarioText.ts';
+import { t } from '../../../translations/translate.ts';
 import { answer, selectHelp } from '../../lessons/lessonControl.ts';
 import { usePage } from '../../store/store.ts';
 import { Explained } from '../../widgets/Explained.tsx';
 import { useNewInSight } from '../../widgets/useNewInSight.ts';
 
+interface ChoicesProps {
+  readonly stop: Stop;
+  readonly question: string;
+  readonly choices: readonly Choice[];
+}
+
 /** The choices of a question. Once the run has shown the answer, the right one and the reader's own say why. */
-export function Choices({ stop, choices }: { readonly stop: Stop; readonly choices: readonly Choice[] }) {
+export function Choices({ stop, question, choices }: ChoicesProps) {
   const { choice: picked } = usePage(selectHelp);
   const { right } = stop;
   const reason = useNewInSight<HTMLLIElement>(right);
   return (
-    <ul className="lesson-choices" aria-label="Answers">
+    <ul className="lesson-choices" aria-label={t`Answers [as choices]`}>
       {choices.map(({ text, because }, i) => {
         const isRight = i === right;
         const isPicked = i === picked;
@@ -28,13 +36,13 @@ export function Choices({ stop, choices }: { readonly stop: Stop; readonly choic
               disabled={right !== null}
               onClick={() => answer(i)}
             >
-              {verdict === 'right' && <Check aria-label="Right" />}
-              {verdict === 'wrong' && <X aria-label="Not quite" />}
-              <span>{text}</span>
+              {verdict === 'right' && <Check aria-label={t`Right [as correct]`} />}
+              {verdict === 'wrong' && <X aria-label={t`Not quite`} />}
+              <span>{choiceText(text, question)}</span>
             </button>
             {(verdict === 'right' || (verdict === 'wrong' && because !== choices[right ?? i]?.because)) && (
               <p className="lesson-because">
-                <Explained text={because} />
+                <Explained text={scenarioText(because)} />
               </p>
             )}
           </li>

@@ -3,6 +3,7 @@ import { ArrowLeft, ArrowRight, Pause } from 'lucide-react';
 import type { Command } from '../../../model/command.ts';
 import { isGoalOpen } from '../../../model/director.ts';
 import { hasCuts, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { forwardLabel, type LessonState } from '../../lessons/lesson.ts';
 import {
   goBack,
@@ -30,7 +31,7 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
   );
   return (
     <footer className="lesson-controls">
-      <ol className="lesson-dots" aria-label="Steps of this lesson">
+      <ol className="lesson-dots" aria-label={t`Steps of this lesson`}>
         {Array.from({ length: total }, (_, i) => {
           const number = i + 1;
           const isHere = number === (stop?.number ?? 0);
@@ -38,7 +39,7 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
             <li key={number}>
               <button
                 type="button"
-                aria-label={`Step ${number} of ${total}`}
+                aria-label={t`Step ${number} of ${total}`}
                 aria-current={isHere ? 'step' : undefined}
                 className={number <= (stop?.number ?? 0) ? 'seen' : ''}
                 onClick={() => void showStop(number)}
@@ -55,15 +56,15 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
         <button
           type="button"
           className="button bare lesson-back"
-          aria-label="Back"
+          aria-label={t`Back [as in a lesson]`}
           disabled={isFirst}
           onClick={() => void goBack()}
         >
-          <ArrowLeft aria-hidden /> <span>Back</span>
+          <ArrowLeft aria-hidden /> <span>{t`Back [as in a lesson]`}</span>
         </button>
         {phase === 'free' && playing && (
           <button type="button" className="button lesson-pause" onClick={() => void goForwardOrPause()}>
-            <Pause aria-hidden /> Pause
+            <Pause aria-hidden /> {t`Pause`}
           </button>
         )}
         <button
@@ -71,7 +72,11 @@ export function Controls({ state, world }: { readonly state: LessonState; readon
           className={`button lesson-forward ${(phase === 'act' && !isReplaying) || playing ? '' : 'solid'}`}
           onClick={() => void goForward()}
         >
-          {isReplaying ? (playing ? 'Skip' : 'Watch the replay') : forwardLabel(state, hints, playing)}{' '}
+          {isReplaying
+            ? playing
+              ? t`Skip [as in a lesson]`
+              : t`Watch the replay`
+            : forwardLabel(state, hints, playing)}{' '}
           <ArrowRight aria-hidden />
         </button>
       </div>
@@ -92,9 +97,11 @@ function Repair({ world }: { readonly world: World }) {
   const mayAct = handStep !== null || (isGoalOpen(world.director) && isAboutNetwork);
   if (!mayAct || !hasCuts(world)) return null;
   return (
-    <button type="button" className="button small lesson-repair" onClick={() => void session.perform({ type: 'heal' })}>
-      Repair the network
-    </button>
+    <button
+      type="button"
+      className="button small lesson-repair"
+      onClick={() => void session.perform({ type: 'heal' })}
+    >{t`Repair the network`}</button>
   );
 }
 
@@ -103,8 +110,10 @@ function BackToScenario({ world: { director, script } }: { readonly world: World
   const canUndo = usePage((page) => page.canUndo);
   if (director.handStep === null || !canUndo || !script.some(({ action }) => action.do === 'note')) return null;
   return (
-    <button type="button" className="button small lesson-repair" onClick={() => void returnToScenario()}>
-      Back to the scenario
-    </button>
+    <button
+      type="button"
+      className="button small lesson-repair"
+      onClick={() => void returnToScenario()}
+    >{t`Back to the scenario`}</button>
   );
 }

@@ -4,16 +4,20 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import type { Path } from '../../../content/lessons/lesson.ts';
 import { MAIN_PATH, PATHS } from '../../../content/lessons/lessons.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { openArea } from '../../app/areas.ts';
 import { goBack, goForward, startOver } from '../../lessons/lessonControl.ts';
 import { openLesson } from '../../lessons/openLesson.ts';
 import { isPassed, type Ending as Kind, marksOf } from '../../lessons/reading.ts';
 import { chapterOfQuiz, idsOf, openId, pathOf } from '../../lessons/route.ts';
-import { AREAS, type AreaId } from '../../store/areas.ts';
+import type { AreaId } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { readProgress } from '../../store/progress.ts';
 import { selectScenario } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { richWith } from '../../widgets/Rich.tsx';
 import './ending.css';
 
 export default function Ending({ kind }: { readonly kind: Kind }) {
@@ -28,26 +32,31 @@ function Score({ id, scenario }: { readonly id: string; readonly scenario: Scena
   const hasPassed = isPassed(marksOf(scenario.script));
   const buttons = (
     <>
-      <button type="button" className={`button ${hasPassed ? '' : 'solid'}`} onClick={() => void openLesson(id)}>
-        Try again
-      </button>
+      <button
+        type="button"
+        className={`button ${hasPassed ? '' : 'solid'}`}
+        onClick={() => void openLesson(id)}
+      >{t`Try again [as a test]`}</button>
       <button type="button" className={`button ${hasPassed ? 'solid' : ''}`} onClick={() => void goForward()}>
-        Next <ArrowRight aria-hidden />
+        {t`Next [as in a lesson]`} <ArrowRight aria-hidden />
       </button>
     </>
   );
   return (
-    <Frame kind={hasPassed ? 'Passed' : 'Not passed yet'} headline={scoreText(scenario)} buttons={buttons}>
+    <Frame kind={hasPassed ? t`Passed` : t`Not passed yet`} headline={scoreText(scenario)} buttons={buttons}>
       <p className="lesson-note">
-        {hasPassed ? 'You’ve earned the tick.' : 'The tick needs all answers right.'} Each try has other numbers.
+        {sentences(
+          hasPassed ? t`You’ve earned the tick.` : t`The tick needs all answers right.`,
+          t`Each try has other numbers.`,
+        )}
       </p>
       {!hasPassed && (
-        <ul className="lesson-note ending-again" aria-label="Lessons to read again">
-          <li aria-hidden>Read again:</li>
+        <ul className="lesson-note ending-again" aria-label={t`Lessons to read again`}>
+          <li aria-hidden>{t`Read again:`}</li>
           {chapterOfQuiz(id)?.lessons.map((lesson) => (
             <li key={lesson.id}>
               <button type="button" className="text-button" onClick={() => void openLesson(lesson.id)}>
-                {lesson.title}
+                {scenarioText(lesson.title)}
               </button>
             </li>
           ))}
@@ -60,7 +69,8 @@ function Score({ id, scenario }: { readonly id: string; readonly scenario: Scena
 
 function scoreText({ script }: Scenario): string {
   const marks = marksOf(script);
-  return `${marks.filter(({ isRight }) => isRight).length} of ${marks.length} right`;
+  const right = marks.filter(({ isRight }) => isRight).length;
+  return t`${right} of ${marks.length} right`;
 }
 
 function Marks({ scenario }: { readonly scenario: Scenario }) {
@@ -68,7 +78,8 @@ function Marks({ scenario }: { readonly scenario: Scenario }) {
     <ol className="marks">
       {marksOf(scenario.script).map(({ stop, text, isRight }) => (
         <li key={stop} className={isRight ? 'right' : ''}>
-          {isRight ? <Check aria-label="Right" /> : <X aria-label="Not right" />} <span>{text}</span>
+          {isRight ? <Check aria-label={t`Right [as correct]`} /> : <X aria-label={t`Not right`} />}{' '}
+          <span>{scenarioText(text)}</span>
         </li>
       ))}
     </ol>
@@ -83,63 +94,64 @@ function PathEnd({ path }: { readonly path: Path }) {
   const left = leftOf(path).length;
   const play = !isEmbedded && (
     <button type="button" className="button solid" onClick={() => void openArea('play')}>
-      Go and play <ArrowRight aria-hidden />
+      {t`Go and play`} <ArrowRight aria-hidden />
     </button>
   );
   return (
-    <Frame kind="The end of this path" headline={path.ending} buttons={play}>
+    <Frame kind={t`The end of this path`} headline={t(path.ending)} buttons={play}>
       <p className="lesson-note">
-        {left === 0 ? `You have all ${all} ticks.` : `You have ${all - left} of ${all} ticks. `}
+        {left === 0 ? t`You have all ${all} ticks.` : t`You have ${all - left} of ${all} ticks.`}
         {left > 0 && (
-          <button type="button" className="text-button" onClick={() => open(path)}>
-            Get the next one
-          </button>
+          <>
+            {' '}
+            <button type="button" className="text-button" onClick={() => open(path)}>{t`Get the next one`}</button>
+          </>
         )}
       </p>
       {!isEmbedded && (
         <p className="lesson-note">
-          Write Raft yourself in <AreaLink id="build" />, or look into a run of your own code in <AreaLink id="debug" />
-          .
+          {richWith({
+            build: areaLink('build'),
+            debug: areaLink('debug'),
+          })`Write Raft yourself in <build>Build</build>, or look into a run of your own code in <debug>Debug my Raft</debug>.`}
         </p>
       )}
-      <ul className="ending-offers" aria-label="Other paths">
+      <ul className="ending-offers" aria-label={t`Other paths`}>
         {PATHS.filter((one) => one !== path).map((one) => (
-          <Offer key={one.title} {...one} isFinished={leftOf(one).length === 0} onClick={() => open(one)} />
+          <Offer key={t(one.title)} {...one} isFinished={leftOf(one).length === 0} onClick={() => open(one)} />
         ))}
       </ul>
     </Frame>
   );
 }
 
-function AreaLink({ id }: { readonly id: AreaId }) {
-  return (
-    <button type="button" className="text-button" onClick={() => void openArea(id)}>
-      {AREAS.find((area) => area.id === id)?.label}
-    </button>
-  );
-}
+const areaLink = (id: AreaId) => (label: ReactNode) => (
+  <button type="button" className="text-button" onClick={() => void openArea(id)}>
+    {label}
+  </button>
+);
 
 /** Somebody's own lesson. */
 function LessonEnd({ scenario }: { readonly scenario: Scenario }) {
   const hasQuestions = marksOf(scenario.script).length > 0;
-  const again = (
-    <button type="button" className="button" onClick={() => void startOver()}>
-      Start again
-    </button>
-  );
+  const again = <button type="button" className="button" onClick={() => void startOver()}>{t`Start again`}</button>;
   return (
-    <Frame kind="The end" headline={hasQuestions ? scoreText(scenario) : scenario.title} buttons={again}>
+    <Frame
+      kind={t`The end`}
+      headline={hasQuestions ? scoreText(scenario) : scenarioText(scenario.title)}
+      buttons={again}
+    >
       {hasQuestions && <Marks scenario={scenario} />}
-      <ul className="ending-offers" aria-label="Lessons to go on with">
-        <Offer {...MAIN_PATH} title="Learn Raft" onClick={() => void openLesson(idsOf(MAIN_PATH)[0] ?? '')} />
+      <ul className="ending-offers" aria-label={t`Lessons to go on with`}>
+        <Offer {...MAIN_PATH} title={later`Learn Raft`} onClick={() => void openLesson(idsOf(MAIN_PATH)[0] ?? '')} />
       </ul>
     </Frame>
   );
 }
 
 interface OfferProps {
-  readonly title: string;
-  readonly summary: string;
+  readonly title: Untranslated;
+  readonly summary: Untranslated;
   readonly isFinished?: boolean;
   readonly onClick: () => void;
 }
@@ -149,9 +161,9 @@ function Offer({ title, summary, isFinished = false, onClick }: OfferProps) {
     <li>
       <button type="button" className="lesson-choice" onClick={onClick}>
         <span>
-          {title} <small>{summary}</small>
+          {t(title)} <small>{t(summary)}</small>
         </span>
-        {isFinished ? <Check aria-label="Finished" /> : <ArrowRight aria-hidden />}
+        {isFinished ? <Check aria-label={t`Finished [as a lesson]`} /> : <ArrowRight aria-hidden />}
       </button>
     </li>
   );
@@ -179,8 +191,13 @@ function Frame({ kind, headline, buttons, children }: FrameProps) {
       </div>
       <footer className="lesson-controls">
         <div className="lesson-buttons ending-buttons">
-          <button type="button" className="button bare lesson-back" aria-label="Back" onClick={() => void goBack()}>
-            <ArrowLeft aria-hidden /> <span>Back</span>
+          <button
+            type="button"
+            className="button bare lesson-back"
+            aria-label={t`Back [as in a lesson]`}
+            onClick={() => void goBack()}
+          >
+            <ArrowLeft aria-hidden /> <span>{t`Back [as in a lesson]`}</span>
           </button>
           {buttons}
         </div>

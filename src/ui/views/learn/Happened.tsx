@@ -1,4 +1,6 @@
 // What has just happened, above the headline of a presented run that no caption describes. The headline may stay the same for many stops.
+
+import { t } from '../../../translations/translate.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
 import { capital } from '../../../wording/richText.ts';
 import { selectMilestones, selectStep } from '../../store/selectors.ts';
@@ -10,5 +12,5 @@ export default function Happened() {
   const here = usePage(selectMilestones).findLast((one) => one.step === step && one.kind !== 'violation');
   if (!here) return null;
   const text = milestoneText(here);
-  return here.by === 'script' && here.kind !== 'end' ? `Scenario: ${text}` : capital(text);
+  return here.by === 'script' && here.kind !== 'end' ? t`Scenario: ${text}` : capital(text);
 }

@@ -2,6 +2,8 @@
 import { ChevronDown, X } from 'lucide-react';
 import { lazy } from 'react';
 import { countStops } from '../../../model/director.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
+import { t } from '../../../translations/translate.ts';
 import { loadScenarioMenu, ScenarioMenu } from '../../LazyViews.tsx';
 import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -18,20 +20,20 @@ export function Header() {
   const isScenario = isPresenting && countStops(script) === 0;
   const look = (
     <>
-      <span>{isScenario ? 'Scenarios' : 'Lessons'}</span> <ChevronDown aria-hidden />
+      <span>{isScenario ? t`Scenarios` : t`Lessons`}</span> <ChevronDown aria-hidden />
     </>
   );
   const [menu, load] = isScenario ? [ScenarioMenu, loadScenarioMenu] : [Chapters, loadChapters];
   return (
     <header className="lesson-header">
-      <h2 className="lesson-title">{title}</h2>
+      <h2 className="lesson-title">{scenarioText(title)}</h2>
       <LazyMenu key={`${isScenario}`} menu={menu} load={load} className="button bare lesson-list" look={look} />
       {isPresenting && (
         <button
           type="button"
           className="button bare icon"
-          aria-label="Leave the presentation"
-          title="Leave the presentation  Esc"
+          aria-label={t`Leave the presentation`}
+          title={t`Leave the presentation  Esc`}
           onClick={() => present(false)}
         >
           <X aria-hidden />

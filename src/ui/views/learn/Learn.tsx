@@ -1,4 +1,6 @@
 // The Learn area: one sentence at a time beside the cluster, at the reader's pace.
+
+import { t } from '../../../translations/translate.ts';
 import { Inspector, Slot } from '../../LazyViews.tsx';
 import { selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -13,12 +15,12 @@ export default function Learn() {
   return (
     <main className="page-main learn">
       <div className="learn-grid">
-        <section className="lesson" aria-label="Lesson">
+        <section className="lesson" aria-label={t`Lesson`}>
           <Header />
           {world && <Lesson world={world} />}
           {selection && (
             <div className="lesson-selected">
-              <Slot name="What is selected" view={Inspector} />
+              <Slot name={t`What is selected`} view={Inspector} />
             </div>
           )}
         </section>

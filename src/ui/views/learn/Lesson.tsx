@@ -3,9 +3,12 @@ import { lazy, Suspense, useEffect, useLayoutEffect } from 'react';
 import { countStops } from '../../../model/director.ts';
 import type { Solving } from '../../../model/scenario.ts';
 import { serversOf, type World } from '../../../model/world.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
 import { sentencesOf } from '../../../translations/spacing.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { scriptCaption, situation } from '../../../wording/caption.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
 import { isBetweenStops, type LessonState, lessonState, type Phase } from '../../lessons/lesson.ts';
 import { selectHelp } from '../../lessons/lessonControl.ts';
@@ -88,17 +91,19 @@ export function Lesson({ world }: { readonly world: World }) {
           {phase === 'free' && seen && !state.isOver ? (
             <Suspense fallback={null}>{playing ? '\u00a0' : <Happened />}</Suspense>
           ) : isWatching ? (
-            'A replay of somebody’s moves'
+            t`A replay of somebody’s moves`
           ) : (
             kindOf(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
           )}
         </p>
         <Sentence text={seen ? seen.title : forDevice(textAt(world, state, title))} isPast={isPast} isLive={isLive} />
         {stop?.action.do === 'question' && phase !== 'left' && !isPast && (
-          <Choices stop={stop} choices={stop.action.choices} />
+          <Choices stop={stop} question={stop.action.text} choices={stop.action.choices} />
         )}
-        {task && <p className="lesson-note">Somebody got the task “{task}” The replay shows how they did it.</p>}
-        {goal && phase === 'act' && <Hints hints={goal.hints.map(forDevice)} />}
+        {task && (
+          <p className="lesson-note">{t`Somebody got the task “${scenarioText(task)}” The replay shows how they did it.`}</p>
+        )}
+        {goal && phase === 'act' && <Hints hints={goal.hints.map((hint) => forDevice(scenarioText(hint)))} />}
         {goal && hasBroken && (
           <Suspense fallback={null}>
             <Reward isOwn={hints <= goal.hints.length} />
@@ -106,23 +111,23 @@ export function Lesson({ world }: { readonly world: World }) {
         )}
         {phase === 'act' && lastTry && stop && world.step > stop.step && (
           <p className="lesson-note">
-            {situation(world, world.now).title}{' '}
+            {sentences(
+              situation(world, world.now).title,
+              isAstray && t`The task isn’t done yet. You can go on, or take back what you’ve tried:`,
+            )}{' '}
             {isAstray && (
-              <>
-                The task isn’t done yet. You can go on, or take back what you’ve tried:{' '}
-                <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
-                  Start again
-                </button>
-              </>
+              <button type="button" className="text-button" onClick={() => void session.seek({ step: stop.step })}>
+                {t`Start again`}
+              </button>
             )}
           </p>
         )}
         {isOwnWay && (
-          <p className="lesson-note">When you continue, the lesson uses its own solution, so the picture may change.</p>
+          <p className="lesson-note">{t`When you continue, the lesson uses its own solution, so the picture may change.`}</p>
         )}
         {seen && <Detail text={vain || (playing ? (sentencesOf(seen.detail)[0] ?? '') : seen.detail)} />}
         {phase === 'left' && (
-          <p className="lesson-note lesson-left">This is your own run now. The lesson waits where you left it.</p>
+          <p className="lesson-note lesson-left">{t`This is your own run now. The lesson waits where you left it.`}</p>
         )}
       </div>
       <Controls state={state} world={world} />
@@ -138,21 +143,20 @@ function triesOf(solution: readonly Solving[], world: World): number {
 }
 
 function kindOf({ phase, isOver, stop }: LessonState, playing: boolean, picked: number | null): string {
-  if (phase === 'free') return isOver ? 'The end of the scenario' : '';
+  if (phase === 'free') return isOver ? t`The end of the scenario` : '';
   // On a small screen, the reader's own choice may be out of sight.
-  if (phase === 'answered' && !playing && picked !== null) return picked === stop?.right ? 'Right!' : 'Not quite';
-  return playing && phase !== 'left' && phase !== 'act' ? 'Watch the picture' : KINDS[phase];
+  if (phase === 'answered' && !playing && picked !== null) return picked === stop?.right ? t`Right!` : t`Not quite`;
+  if (playing && phase !== 'left' && phase !== 'act') return t`Watch the picture`;
+  return phase === 'intro' || phase === 'read' ? '' : t(KINDS[phase]);
 }
 
 /** What is asked of the reader. */
-const KINDS: Readonly<Record<Exclude<Phase, 'free'>, string>> = {
-  intro: '',
-  read: '',
-  ask: 'What do you think?',
-  answered: 'The answer',
-  act: 'Your turn',
-  reached: 'Done!',
-  left: 'What you see',
+const KINDS: Readonly<Record<Exclude<Phase, 'free' | 'intro' | 'read'>, Untranslated>> = {
+  ask: later`What do you think?`,
+  answered: later`The answer [as to a question]`,
+  act: later`Your turn`,
+  reached: later`Done!`,
+  left: later`What you see`,
 };
 
 /** What else the page says of a situation, as far as there is room. */
@@ -171,7 +175,7 @@ function Detail({ text }: { readonly text: string }) {
 
 /** The sentence of the lesson: a question stays until it's answered, everything else gives way to the newest caption. */
 function textAt(world: World, { phase, stop }: LessonState, title: string): string {
-  if (phase === 'free') return scriptCaption(world) ?? title;
-  if (stop?.action.do === 'question') return stop.action.text;
-  return world.director.caption ?? title;
+  if (phase === 'free') return scriptCaption(world) ?? scenarioText(title);
+  if (stop?.action.do === 'question') return scenarioText(stop.action.text);
+  return scenarioText(world.director.caption ?? title);
 }

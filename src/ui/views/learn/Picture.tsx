@@ -2,6 +2,7 @@
 import { X } from 'lucide-react';
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { Figure2, LogBoard, Slot, Stage } from '../../LazyViews.tsx';
 import { useScene } from '../../lessons/useScene.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
@@ -19,13 +20,13 @@ export function Picture({ world }: { readonly world: World }) {
   return (
     <>
       {!isAlone && (
-        <Part name="The cluster">
+        <Part name={t`The cluster`}>
           <Stage hides={scene.hides} />
         </Part>
       )}
       {(isAlone || (scene.shown === 'both' && !hasRules)) && (
         <div className={isAlone ? 'learn-logs alone' : 'learn-logs'} style={{ '--servers': rows } as CSSProperties}>
-          <Part name="The logs">
+          <Part name={t`The logs`}>
             <LogBoard world={world} scene={scene} />
           </Part>
         </div>
@@ -48,12 +49,12 @@ function Rules() {
   return (
     <div className="learn-rules">
       <h3>
-        The rules: Figure 2 of the Raft paper
-        <button type="button" className="button bare small icon" aria-label="Close" onClick={() => openTab('logs')}>
+        {t`The rules: Figure 2 of the Raft paper`}
+        <button type="button" className="button bare small icon" aria-label={t`Close`} onClick={() => openTab('logs')}>
           <X aria-hidden />
         </button>
       </h3>
-      <Slot name="Figure 2" view={Figure2} />
+      <Slot name={t`Figure 2`} view={Figure2} />
     </div>
   );
 }

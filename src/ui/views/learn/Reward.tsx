@@ -1,5 +1,6 @@
 // What the reader gets for breaking a rule of Raft: what they did, what broke, and a link to the replay.
 import { useMemo } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/richText.ts';
 import { fullAddress } from '../../app/permalink.ts';
 import { startOver } from '../../lessons/lessonControl.ts';
@@ -7,6 +8,7 @@ import { isReplay } from '../../lessons/replay.ts';
 import { rewardOf } from '../../lessons/reward.ts';
 import { usePage } from '../../store/store.ts';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
+import { rich } from '../../widgets/Rich.tsx';
 import { useNewInSight } from '../../widgets/useNewInSight.ts';
 import './ending.css';
 
@@ -21,34 +23,38 @@ export default function Reward({ isOwn }: { readonly isOwn: boolean }) {
   if (reward === null) return null;
   const { moves, broken, link } = reward;
   const isShared = isReplay(state);
+  const amount = count(moves.length, 'move');
   return (
-    <section className="reward" ref={card} aria-label="Replay">
+    <section className="reward" ref={card} aria-label={t`Replay`}>
       <h3>
-        {isShared ? 'This replay' : isOwn ? 'You' : 'The solution'} broke Raft in {count(moves.length, 'move')}
+        {isShared
+          ? t`This replay broke Raft in ${amount}`
+          : isOwn
+            ? t`You broke Raft in ${amount}`
+            : t`The solution broke Raft in ${amount}`}
       </h3>
       <ol>
         {moves.slice(0, MOST_MOVES).map((move, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the moves never change their order
-          <li key={i}>{i === MOST_MOVES - 1 && moves.length > MOST_MOVES ? `${move}, and more` : move}</li>
+          <li key={i}>{i === MOST_MOVES - 1 && moves.length > MOST_MOVES ? t`${move}, and more` : move}</li>
         ))}
       </ol>
-      <p>
-        Broken: <strong>{broken.name}</strong>. “{broken.statement}”
-      </p>
+      <p>{rich`Broken: <strong>${t(broken.name)}</strong>. “${t(broken.statement)}”`}</p>
       <div className="reward-buttons">
-        <CopyButton label="Copy a link to the replay" text={() => fullAddress(link)} />
+        <CopyButton label={t`Copy a link to the replay`} text={() => fullAddress(link)} />
         {isShared ? (
           <button
             type="button"
             className="text-button"
             onClick={() => void startOver(state.world?.director.stop?.number)}
-          >
-            Try it yourself
-          </button>
+          >{t`Try it yourself`}</button>
         ) : (
-          <a className="text-button" href={fullAddress(link)} target="_blank" rel="noreferrer">
-            Watch it
-          </a>
+          <a
+            className="text-button"
+            href={fullAddress(link)}
+            target="_blank"
+            rel="noreferrer"
+          >{t`Watch it [as a replay]`}</a>
         )}
       </div>
     </section>
