@@ -1,6 +1,7 @@
 // An entry of a log as a box, for the logs and the legends. The further it has come, the more ink it has.
 import type { CSSProperties } from 'react';
 import type { Term } from '../../model/ids.ts';
+import { t } from '../../translations/translate.ts';
 import { termColor, termInk, termSoft } from '../theme/termColor.ts';
 import './entry.css';
 
@@ -31,9 +32,8 @@ export function EntryFigure({ term, state, isInMemory, hasTerm, op, whole, isOfM
   return (
     <span className={`entry-box ${state}${isInMemory ? ' in-memory' : ''}`} style={colours}>
       {hasTerm && (
-        <span className="entry-term">
-          t<span>erm </span>
-          {term}
+        <span className="entry-term" data-short={`t${term}`}>
+          <span>{t`term ${term}`}</span>
         </span>
       )}
       {op !== '' && (

@@ -1,8 +1,10 @@
 // What stands for a server's role: its shape, the bars of a pause, the votes of a candidate. And the badge with its term.
+
 import type { Part } from '../../model/members.ts';
 import type { ServerNode } from '../../model/world.ts';
 import { clamp, round } from './geometry.ts';
 import { CORNER } from './serverShape.ts';
+import { textWidth } from './textWidth.ts';
 import './server.css';
 
 /** How a server is drawn: its role, or that it does not run. */
@@ -84,12 +86,9 @@ export function PauseBars({ radius }: { radius: number }) {
   );
 }
 
-/** The width of a badge's letters, in font sizes. */
-const BADGE_LETTER = 0.54;
-
 /** A term in words, about the origin. */
 export function TermBadge({ text, fontSize, height }: { text: string; fontSize: number; height: number }) {
-  const width = round(text.length * fontSize * BADGE_LETTER + height * 0.55);
+  const width = round(textWidth(text, fontSize, { weight: 600 }) + height * 0.6);
   return (
     <>
       <rect className="badge" x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />

@@ -4,6 +4,7 @@ import type { GroupId, ShardId, Term } from '../../model/ids.ts';
 import type { JobMessage, TaskKind } from '../../model/mapreduce.ts';
 import type { Envelope, Message } from '../../model/message.ts';
 import { isHeartbeat } from '../../model/messageTraits.ts';
+import { t } from '../../translations/translate.ts';
 import { messageText } from '../../wording/message.ts';
 import { secondsText } from '../../wording/timeText.ts';
 
@@ -111,8 +112,10 @@ export function messageLabel({ message }: Pick<Envelope, 'message'>): string {
  * `isCut`: it ends where its link is cut.
  */
 export function messageName({ from, to, deliverAt, message }: Envelope, isCut: boolean): string {
-  const end = isCut ? 'will be lost at the cut link' : 'arrives';
-  return `From ${from} to ${to}, ${end} at ${secondsText(deliverAt)} s: ${messageText(message).detail}`;
+  const [at, { detail }] = [secondsText(deliverAt), messageText(message)];
+  return isCut
+    ? t`From ${from} to ${to}, will be lost at the cut link at ${at} s: ${detail}`
+    : t`From ${from} to ${to}, arrives at ${at} s: ${detail}`;
 }
 
 // How the messages of a MapReduce job are drawn: a task travels as its tile, files as a sheet, and all else is a dot.

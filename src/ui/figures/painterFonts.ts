@@ -1,9 +1,12 @@
 // The page's typefaces in a thread that paints: a thread knows none of what the style sheets name (see theme/fonts.css).
+// Chinese comes from the system's fonts, which `FONTS` names (textWidth.ts).
+
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import jetbrainsMono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
+import { verbatim } from '../../translations/translate.ts';
 
 const FACES = [
-  { family: 'Inter Variable', file: inter, weight: '100 900' },
+  { family: verbatim`Inter Variable`, file: inter, weight: '100 900' },
   { family: 'JetBrains Mono Variable', file: jetbrainsMono, weight: '100 800' },
 ];
 

@@ -1,7 +1,9 @@
 // The page's colours as a canvas takes them.
+
 import { FIRST_GROUP } from '../../model/shard.ts';
 import { GROUP_COLOURS, groupColor, groupLine } from '../theme/groupColor.ts';
 import { TERM_HUES, termColor, termInk } from '../theme/termColor.ts';
+import { FONTS } from './textWidth.ts';
 
 /** Colours (`rgb(...)`) by what CSS calls them (`var(--text)`), and the font of the number within a message. */
 export interface PainterColors {
@@ -23,5 +25,5 @@ export function resolveColors(element: HTMLElement, more: readonly string[] = []
     colors[css] = style.color;
   }
   element.style.color = '';
-  return { colors, font: `700 12px ${style.fontFamily}` };
+  return { colors, font: `700 12px ${FONTS.text}` };
 }

@@ -1,4 +1,5 @@
 // The outlines about a server, as SVG paths about its centre. Arithmetic alone.
+
 import { onEllipse, round } from './geometry.ts';
 
 /** A timer's arc takes three quarters of a circle. The gap at the bottom is for the badge with the term. */

@@ -1,4 +1,6 @@
 // What the marks of the logs mean.
+
+import { later, t, type Untranslated, verbatim } from '../../../translations/translate.ts';
 import { type EntryLook, EntrySample } from '../../figures/EntryFigure.tsx';
 import './legend.css';
 
@@ -14,32 +16,38 @@ interface Props {
   readonly isImplied?: boolean;
 }
 
-const WORDS: Partial<Record<EntryLook, string>> = { memory: 'in memory', skipped: 'repeat, skipped' };
+const WORDS: Readonly<Record<EntryLook, Untranslated>> = {
+  memory: later`in memory`,
+  stored: later`stored [as state of an entry]`,
+  committed: later`committed`,
+  applied: later`applied`,
+  skipped: later`repeat, skipped`,
+};
 
 /** One line below a table. The cells say all this in words to a screen reader, so it is for the eye alone. */
 export function Legend({ looks, led, torn, snapshots, isImplied }: Props) {
   return (
     <div className="log-legend" aria-hidden="true">
-      {isImplied && <b>Implied by the messages</b>}
+      {isImplied && <b>{t`Implied by the messages`}</b>}
       {snapshots && <b className="log-snapshots">← {snapshots}</b>}
       {looks.map((look) => (
         <span key={look}>
-          <EntrySample look={look} term={0} /> {WORDS[look] ?? look}
+          <EntrySample look={look} term={0} /> {t(WORDS[look])}
         </span>
       ))}
       {led && (
         <>
           <span>
-            <i className="match-index" /> matchIndex
+            <i className="match-index" /> {verbatim`matchIndex`}
           </span>
           <span>
-            <i className="next-index" /> nextIndex
+            <i className="next-index" /> {verbatim`nextIndex`}
           </span>
         </>
       )}
       {torn && (
         <span>
-          <b>≠</b> servers have different entries
+          <b>≠</b> {t`servers have different entries`}
         </span>
       )}
     </div>

@@ -1,11 +1,14 @@
 // The logs in a lesson: as large as they fit, with nothing to scroll and no marks that the lesson doesn't speak of.
+
 import type { CSSProperties, KeyboardEvent } from 'react';
 import type { LogIndex } from '../../../model/ids.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { EntryFigure, type EntryLook } from '../../figures/EntryFigure.tsx';
 import type { Size } from '../../figures/geometry.ts';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
+import { letterCount } from '../../figures/textWidth.ts';
 import type { Scene } from '../../lessons/scene.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
@@ -68,11 +71,11 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
       splits: splits.length,
       indexes: indexesByImportance(servers, scene.named, pointed?.index ?? null).map((index) => ({
         index,
-        letters: Math.max(...cellsAt(index).map(({ text }) => text.length)),
+        letters: Math.max(...cellsAt(index).map(({ text }) => letterCount(text, 'code'))),
       })),
       newest: newestIndex(servers),
       snapshotEnds: servers.map(({ raft }) => raft.log.base).filter((base) => base > 0),
-      dataLetters: Math.max(0, ...data.map(({ length }) => length && Math.max(length, 'x = 1'.length))),
+      dataLetters: Math.max(0, ...data.map((text) => (text ? Math.max(letterCount(text, 'code'), 'x = 1'.length) : 0))),
       hasTerms,
       isAlone,
     },
@@ -109,22 +112,18 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
   };
   return (
     <div className={`board-whole${isAlone ? ' alone' : ''}${isTall ? ' tall' : ''}${isNarrow ? ' narrow' : ''}`}>
-      <table style={style} aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`} onKeyDown={onKeyDown}>
+      <table style={style} aria-label={name === null ? t`Logs of the servers` : t`Logs, ${name}`} onKeyDown={onKeyDown}>
         <thead>
           <tr>
             <th scope="col">
-              {name === null ? 'log' : group.group === CONTROLLER_GROUP ? 'controller' : `group ${group.group}`}
+              {name === null ? t`log` : group.group === CONTROLLER_GROUP ? t`controller` : t`group ${group.group}`}
             </th>
             {columns.map(({ first, last }) => (
               <th key={first} scope="col" className="board-index">
                 {first === last ? first : `${first}–${last}`}
               </th>
             ))}
-            {layout.data > 0 && (
-              <th scope="col" className="board-data">
-                data
-              </th>
-            )}
+            {layout.data > 0 && <th scope="col" className="board-data">{t`data`}</th>}
           </tr>
         </thead>
         <tbody>
@@ -216,7 +215,7 @@ function ServerHead(props: { readonly server: ServerNode; readonly role: string 
         <RoleGlyph server={server} />
         <b>{id}</b>
         {role !== null && <span className="board-role">{role}</span>}
-        {role !== null && hasTerm && <span className="board-term">term {raft.currentTerm}</span>}
+        {role !== null && hasTerm && <span className="board-term">{t`term ${raft.currentTerm}`}</span>}
       </button>
     </th>
   );
@@ -227,9 +226,9 @@ function Snapshot({ server, columns }: { readonly server: ServerNode; readonly c
   const span = columns.filter(({ first }) => first <= base).length;
   if (span === 0) return null;
   return (
-    <td colSpan={span} aria-label={`snapshot through ${base}`} style={{ gridColumn: `span ${span}` }}>
+    <td colSpan={span} aria-label={t`snapshot through ${base}`} style={{ gridColumn: `span ${span}` }}>
       <div className="board-snapshot">
-        <span>snapshot</span>
+        <span>{t`snapshot`}</span>
       </div>
     </td>
   );
@@ -248,7 +247,7 @@ interface EntryCellProps {
 function EntryCell({ cell, node, hasTerm, frame, isHome }: EntryCellProps) {
   const thing = { kind: 'entry', node, index: cell?.index ?? 0 } as const;
   const pointing = usePointing(thing);
-  if (!cell) return <td className={frame} aria-label="no entry" />;
+  if (!cell) return <td className={frame} aria-label={t`no entry`} />;
   const { entry, state, unsafe, text } = cell;
   return (
     <td className={frame}>

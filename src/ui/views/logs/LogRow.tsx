@@ -1,12 +1,16 @@
 // One server's row of the log table.
+
 import { memo, useMemo } from 'react';
 import type { LogIndex } from '../../../model/ids.ts';
 import { snapshotEnd } from '../../../model/raft.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { opCell, opText, opWithin } from '../../../wording/op.ts';
 import { EntryFigure } from '../../figures/EntryFigure.tsx';
+import { roleName } from '../../figures/names.ts';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
+import { textWidth } from '../../figures/textWidth.ts';
 import { usePage } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { pageUnit } from '../../widgets/useSize.ts';
@@ -44,8 +48,14 @@ interface Props {
   readonly focused: LogIndex | null;
 }
 
-/** The room that `snapshot through 120` needs, in units of the page. */
-const SNAPSHOT_WORDS = 145;
+/** The size of a snapshot's words, and the room that they need around them, in units of the page. */
+const SNAPSHOT_WORDS = { size: 12, around: 24 };
+
+/** `snapshot through 120`, or less in a narrower `room`. */
+function snapshotText(end: LogIndex, room: number): string {
+  const whole = t`snapshot through ${end}`;
+  return textWidth(whole, SNAPSHOT_WORDS.size) + SNAPSHOT_WORDS.around <= room ? whole : t`snapshot`;
+}
 
 /** A row: painted anew only when the server, what is believed of it, or the seen columns have changed. */
 export const LogRow = memo(function LogRow(props: Props) {
@@ -84,10 +94,7 @@ export const LogRow = memo(function LogRow(props: Props) {
           >
             {compacted.last === raft.log.base && compacted.last >= firstSeen && (
               <span>
-                snapshot
-                {(compacted.last - firstSeen + 1) * columnWidth >= SNAPSHOT_WORDS * pageUnit() && (
-                  <span className="of"> through {snapshotEnd(raft)}</span>
-                )}
+                {snapshotText(snapshotEnd(raft), ((compacted.last - firstSeen + 1) * columnWidth) / pageUnit())}
               </span>
             )}
           </div>
@@ -107,7 +114,7 @@ export const LogRow = memo(function LogRow(props: Props) {
         ))}
         {lastIndexOf(server) < firstSeen && lastIndexOf(server) > 0 && (
           <span className="log-end" aria-hidden="true">
-            ← ends at {lastIndexOf(server)}
+            {t`← ends at ${lastIndexOf(server)}`}
           </span>
         )}
         {beliefs.map((belief, i) => (
@@ -141,8 +148,9 @@ function isSameBeliefs(a: readonly Belief[], b: readonly Belief[]): boolean {
 
 function rowName(server: ServerNode): string {
   const { health, raft } = server;
-  const how = health === 'up' ? raft.role.kind : health === 'down' ? 'crashed' : `paused ${raft.role.kind}`;
-  return `${server.id}, ${how}, term ${raft.currentTerm}, log to index ${lastIndexOf(server)}, commit ${raft.commitIndex}`;
+  const how =
+    health === 'up' ? roleName(server) : health === 'down' ? t`crashed` : t`paused ${roleName(server)} [as role]`;
+  return t`${server.id}, ${how}, term ${raft.currentTerm}, log to index ${lastIndexOf(server)}, commit ${raft.commitIndex}`;
 }
 
 interface EntryCellProps {
@@ -175,7 +183,7 @@ function EntryCell({ cell, change, node, left, width, look, selected, tabIndex }
       aria-label={cellName(cell)}
       tabIndex={tabIndex}
       data-entry={`${node}@${index}`}
-      title={cell.covered ? `${opText(entry.op)}, also in the snapshot` : opText(entry.op)}
+      title={cell.covered ? t`${opText(entry.op)}, also in the snapshot` : opText(entry.op)}
     >
       <EntryFigure
         term={entry.term}
@@ -210,14 +218,14 @@ function BeliefMarks({ belief, columnWidth, columns, offset }: BeliefMarksProps)
         <span
           className="match-index"
           style={{ left: Math.max(4, matchIndex * columnWidth) - aside, color }}
-          title={`${leader}'s matchIndex: ${matchIndex}`}
+          title={t`${leader}'s matchIndex: ${matchIndex}`}
         />
       )}
       {seen(nextIndex) && (
         <span
           className="next-index"
           style={{ left: (nextIndex - 0.5) * columnWidth + aside, color }}
-          title={`${leader}'s nextIndex: ${nextIndex}`}
+          title={t`${leader}'s nextIndex: ${nextIndex}`}
         />
       )}
     </>

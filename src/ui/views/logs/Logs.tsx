@@ -14,6 +14,7 @@ import type { LogIndex } from '../../../model/ids.ts';
 import { mayLoseWrites } from '../../../model/onDisk.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import type { EntryLook } from '../../figures/EntryFigure.tsx';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
 import { selectHasImpliedLogs, selectSelectedNode, selectSelection, selectWorld } from '../../store/selectors.ts';
@@ -188,7 +189,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
       className={look.column === null ? 'log-scroller narrow' : 'log-scroller'}
       ref={scroller}
       role="grid"
-      aria-label={name === null ? 'Logs of the servers' : `Logs, ${name}`}
+      aria-label={name === null ? t`Logs of the servers` : t`Logs, ${name}`}
       aria-rowcount={servers.length + 1}
       aria-colcount={count + 1}
       tabIndex={home ? -1 : 0}
@@ -210,7 +211,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
         {/* biome-ignore lint/a11y/useSemanticElements: as above */}
         {/* biome-ignore lint/a11y/useFocusableInteractive: as above */}
         <div role="columnheader" className="log-server corner">
-          <span className="unseen">server</span>
+          <span className="unseen">{t`server`}</span>
         </div>
         <div className="log-cells" role="presentation" style={{ width: contentWidth }}>
           {indexes.map((index) => (
@@ -221,7 +222,7 @@ function Table({ name, remark, servers, setup, room }: LogGroup & { readonly set
               role="columnheader"
               className={`log-index${torn.includes(index) ? ' torn' : ''}${index > newest ? ' ahead' : ''}`}
               aria-colindex={index + 1}
-              aria-label={torn.includes(index) ? `index ${index}, the logs differ here` : `index ${index}`}
+              aria-label={torn.includes(index) ? t`index ${index}, the logs differ here` : t`index ${index}`}
               style={{ left: columnLeft(index, columnWidth), width: columnWidth }}
             >
               {index}

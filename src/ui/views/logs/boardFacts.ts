@@ -1,4 +1,5 @@
 // What the logs of a lesson say: the ops, what each server is and holds, and how many have an entry.
+
 import { actingLeaders, partsOf } from '../../../model/group.ts';
 import type { LogIndex, NodeId } from '../../../model/ids.ts';
 import { dataOf, isKvOp } from '../../../model/kv.ts';
@@ -7,8 +8,12 @@ import type { Entry } from '../../../model/raft.ts';
 import { sameEntry } from '../../../model/sameEntry.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { isCut, type ServerNode, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { clip, opWithin, wordText } from '../../../wording/op.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
+import { plural } from '../../../wording/richText.ts';
+import { roleName } from '../../figures/names.ts';
+import { letterCount } from '../../figures/textWidth.ts';
 import type { Named } from '../../lessons/names.ts';
 import { type Cell, lastIndexOf, membersChange, rowOf } from './cells.ts';
 
@@ -23,7 +28,7 @@ const entryAt = ({ raft: { log } }: ServerNode, index: LogIndex): Entry | undefi
 export function cellAt(server: ServerNode, index: LogIndex, setup: Setup): (Cell & { readonly text: string }) | null {
   const [cell] = rowOf(server, { first: index, last: index }).cells;
   if (!cell) return null;
-  const change = membersChange(server, cell, setup)?.find(({ length }) => length <= LETTERS);
+  const change = membersChange(server, cell, setup)?.find((text) => letterCount(text, 'code') <= LETTERS);
   return { ...cell, text: change ?? opWithin(cell.entry.op, LETTERS) };
 }
 
@@ -59,7 +64,9 @@ export function dataTexts(servers: readonly ServerNode[], named: readonly Named[
     named.find((name) => name.kind === 'value')?.key ?? newest.find(isKvOp)?.key ?? data.flatMap(Object.keys)[0];
   return data.map((held, i) => {
     if (key === undefined || servers[i]?.health === 'down') return '';
-    const text = Object.hasOwn(held, key) ? `${wordText(key)} = ${wordText(held[key] ?? '')}` : `no ${wordText(key)}`;
+    const text = Object.hasOwn(held, key)
+      ? `${wordText(key)} = ${wordText(held[key] ?? '')}`
+      : t`no ${wordText(key)} [as missing key]`;
     return clip(text, LETTERS);
   });
 }
@@ -67,12 +74,13 @@ export function dataTexts(servers: readonly ServerNode[], named: readonly Named[
 /** `leader`, `old leader`, `crashed`; during an election, `for n4`. */
 export function roleText(world: World, server: ServerNode, servers: readonly ServerNode[]): string {
   const { health, raft, id, group } = server;
-  if (health !== 'up') return health === 'down' ? 'crashed' : 'paused';
-  if (raft.role.kind === 'leader') return actingLeaders(world, group).includes(server) ? 'leader' : 'old leader';
+  if (health !== 'up') return health === 'down' ? t`crashed` : t`paused`;
+  if (raft.role.kind === 'leader') return actingLeaders(world, group).includes(server) ? t`leader` : t`old leader`;
   const chosen = servers.find((other) => other.id === raft.votedFor && other.id !== id);
   if (chosen?.raft.role.kind === 'candidate' && chosen.raft.currentTerm === raft.currentTerm)
-    return `votes ${chosen.id}`;
-  return PART_WORDS[partsOf(world, group).get(id) ?? 'voter'] || raft.role.kind;
+    return t`votes ${chosen.id} [as whom it votes for]`;
+  const part = PART_WORDS[partsOf(world, group).get(id) ?? 'voter'];
+  return part ? t(part) : roleName(server);
 }
 
 /** The servers in order, but those of one side of a split network together. */
@@ -108,5 +116,6 @@ export function copiesText(
   if (!servers.every(counts)) return null;
   const copies = servers.flatMap((one) => entryAt(one, index) ?? []).filter((other) => sameEntry(other, first.entry));
   if (copies.length > framed.length) return null;
-  return `${copies.length} of ${servers.length} ${copies.length === 1 ? 'has' : 'have'} ${first.text}`;
+  const [n, all] = [copies.length, servers.length];
+  return plural(n, t`${n} of ${all} has ${first.text} [as copies]`, t`${n} of ${all} have ${first.text} [as copies]`);
 }

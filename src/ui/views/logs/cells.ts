@@ -11,10 +11,13 @@ import { sameEntry } from '../../../model/sameEntry.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { CONTROLLER_GROUP } from '../../../model/shard.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { membersChangeTexts, opCell, opText } from '../../../wording/op.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, plural } from '../../../wording/richText.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
 import { clamp } from '../../figures/geometry.ts';
+import { letterCount, textWidth } from '../../figures/textWidth.ts';
 
 /** One entry of one server's log. */
 export interface Cell {
@@ -101,16 +104,23 @@ export function newestIndex(servers: readonly ServerNode[]): LogIndex {
   return servers.reduce((last, server) => Math.max(last, lastIndexOf(server)), 0);
 }
 
-const STATE_WORDS: Readonly<Record<EntryState, string>> = {
-  stored: 'not committed',
-  committed: 'committed',
-  applied: 'committed and applied',
-  skipped: 'committed, and skipped as a repeat',
+const STATE_WORDS: Readonly<Record<EntryState, Untranslated>> = {
+  stored: later`not committed`,
+  committed: later`committed`,
+  applied: later`committed and applied`,
+  skipped: later`committed, and skipped as a repeat`,
 };
 
 /** What a screen reader says of a cell: `index 4, term 2, put x 1, committed and applied`. */
 export function cellName({ index, entry, state, unsafe, covered }: Cell): string {
-  return `index ${index}, term ${entry.term}, ${opText(entry.op)}, ${STATE_WORDS[state]}${unsafe ? ', only in memory' : ''}${covered ? ', also in the snapshot' : ''}`;
+  return withCommas(
+    t`index ${index}`,
+    t`term ${entry.term}`,
+    opText(entry.op),
+    t(STATE_WORDS[state]),
+    unsafe && t`only in memory`,
+    covered && t`also in the snapshot`,
+  );
 }
 
 // Which columns of the log table there are and which of them can be seen. Arithmetic alone; lengths in CSS px.
@@ -164,8 +174,9 @@ export function leastColumn({ column, beside }: TableLook, servers: readonly Ser
   );
   const digits = Math.max(1, ...recent.map(({ term }) => `${term}`.length));
   // Without entries, it's as wide as the first no-op will need.
-  const ops = recent.length === 0 ? ['no-op'] : recent.map(({ op }) => opCell(op).replace(/ (\+?=) /, '$1'));
-  return Math.ceil(beside + (digits + clamp(Math.max(...ops.map(({ length }) => length)), ...LETTERS)) * LETTER);
+  const ops = recent.length === 0 ? [t`no-op`] : recent.map(({ op }) => opCell(op).replace(/ (\+?=) /, '$1'));
+  const letters = Math.ceil(Math.max(...ops.map((op) => letterCount(op, 'code'))));
+  return Math.ceil(beside + (digits + clamp(letters, ...LETTERS)) * LETTER);
 }
 
 /** Who has a snapshot that is left of the columns in view: `n1 and n2 have a snapshot through 15`; '': nobody. */
@@ -173,8 +184,12 @@ export function snapshotsBefore(servers: readonly ServerNode[], firstSeen: LogIn
   const hidden = servers.filter(({ raft: { log } }) => log.base > 0 && log.base < firstSeen);
   const [end, ...others] = new Set(hidden.map(({ raft }) => snapshotEnd(raft)));
   if (end === undefined) return '';
-  const who = hidden.length === servers.length && hidden.length > 2 ? 'all' : listed(hidden.map(({ id }) => id));
-  return `${who} ${hidden.length === 1 ? 'has' : 'have'} ${others.length === 0 ? `a snapshot through ${end}` : 'snapshots'}`;
+  const isAlike = others.length === 0;
+  if (hidden.length === servers.length && hidden.length > 2)
+    return isAlike ? t`all have a snapshot through ${end}` : t`all have snapshots`;
+  const who = listed(hidden.map(({ id }) => id));
+  if (!isAlike) return t`${who} have snapshots`;
+  return plural(hidden.length, t`${who} has a snapshot through ${end}`, t`${who} have a snapshot through ${end}`);
 }
 
 /** The wished width or a little more, so that the view holds a whole number of columns. */
@@ -189,9 +204,9 @@ export function columnCount(lastIndex: LogIndex, viewWidth: number, columnWidth:
   return Math.max(lastIndex + ahead, inView);
 }
 
-/** A letter of a cell, and of one with a configuration entry. */
+/** The width of a letter of a cell, and the font size of a configuration entry (entry.css). */
 const LETTER = 7.8;
-const SMALL_LETTER = 6;
+const CHANGE_SIZE = 12;
 
 /** How many letters of an op a cell of this width, in units of the page, has room for. */
 export function lettersIn(width: number, term: Term, { beside }: TableLook = WIDE): number {
@@ -200,8 +215,8 @@ export function lettersIn(width: number, term: Term, { beside }: TableLook = WID
 
 /** What a cell shows of a configuration entry: the first of these texts that it has room for, or the last. */
 export function changeWithin(texts: readonly string[], width: number, term: Term, look: TableLook = WIDE): string {
-  const room = Math.floor((width - look.beside - `${term}`.length * LETTER) / SMALL_LETTER);
-  return texts.find(({ length }) => length <= room) ?? texts.at(-1) ?? '';
+  const room = width - look.beside - `${term}`.length * LETTER;
+  return texts.find((text) => textWidth(text, CHANGE_SIZE, { weight: 550 }) <= room) ?? texts.at(-1) ?? '';
 }
 
 /** The columns to paint when the view begins `scrolled` px into the table. */
@@ -240,7 +255,7 @@ export function logGroups(world: Pick<World, 'nodes' | 'ghost' | 'setup'>): LogG
   const groups = services ? services.groups.filter((group) => !services.withoutRaft.includes(group)) : all;
   return groups.map((group) => ({
     group,
-    name: world.setup.shards === 0 ? null : group === CONTROLLER_GROUP ? 'Shard controller' : `Group ${group}`,
+    name: world.setup.shards === 0 ? null : group === CONTROLLER_GROUP ? t`Shard controller` : t`Group ${group}`,
     remark: remarkOf(world, group),
     servers: groupMembers(world, group),
   }));
@@ -248,9 +263,9 @@ export function logGroups(world: Pick<World, 'nodes' | 'ghost' | 'setup'>): LogG
 
 function remarkOf(world: Pick<World, 'nodes' | 'ghost'>, group: GroupId): string {
   const [leader] = actingLeaders(world, group);
-  const leads = leader ? `${leader.id} leads` : 'no leader';
+  const leads = leader ? t`${leader.id} leads` : t`no leader`;
   const num = configOf(groupMachine(world, group));
-  return num === null ? leads : `configuration ${num}, ${leads}`;
+  return num === null ? leads : withCommas(t`configuration ${num}`, leads);
 }
 
 function configOf(machine: MachineState | undefined): number | null {

@@ -3,9 +3,13 @@
 import { memo, type PointerEvent, useMemo, useState } from 'react';
 import { isEqual } from '../../../model/isEqual.ts';
 import type { FileCell, FileState, JobFiles } from '../../../model/jobFileCounts.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count, sizeText } from '../../../wording/amounts.ts';
 import { taskTile } from '../../../wording/taskTile.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { clamp, type Size } from '../../figures/geometry.ts';
+import { taskLabel } from '../../figures/names.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { select } from '../../store/view.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import type { TaskFacts } from './tasks.ts';
@@ -41,12 +45,12 @@ export function Flow({ maps, reduces, files }: Props) {
     if (worker) select({ kind: 'node', id: worker });
   };
   return (
-    <section className="job-part job-flow" aria-label="Splits, map tasks, files and reduce tasks">
+    <section className="job-part job-flow" aria-label={t`Splits, map tasks, files and reduce tasks`}>
       <h3 className="heading">
         {looked ? (
           <span className="job-looked">{placeText(looked, maps, reduces, files)}</span>
         ) : (
-          'Split → map → files → reduce → output'
+          t`Split → map → files → reduce → output`
         )}
       </h3>
       <div className="job-flow-ground" ref={ground}>
@@ -108,15 +112,15 @@ function placeText(
   }
 }
 
-const STATE_TEXT: Readonly<Record<FileState, string>> = {
-  missing: 'not written yet',
-  temporary: 'being written',
-  there: 'there',
+const STATE_TEXT: Readonly<Record<FileState, Untranslated>> = {
+  missing: later`not written yet`,
+  temporary: later`being written`,
+  there: later`there [as state of a file]`,
 };
 
 function fileText(name: string, cell: FileCell | undefined): string {
   const { state, bytes: size } = cell ?? { state: 'missing' as const, bytes: 0 };
-  return `${name}: ${STATE_TEXT[state]}${state === 'missing' ? '' : `, ${bytes(size)}`}`;
+  return t`${name}: ${withCommas(t(STATE_TEXT[state]), state !== 'missing' && bytes(size))}`;
 }
 
 interface HeadProps {
@@ -221,12 +225,8 @@ function FootNames({ layout, unit }: { readonly layout: FlowLayout; readonly uni
   const { left, reduces, outputs, foot } = layout;
   return (
     <>
-      <text className="foot-name" x={left - 8 * unit} y={reduces + foot / 2}>
-        reduce
-      </text>
-      <text className="foot-name" x={left - 8 * unit} y={outputs + foot / 2}>
-        output
-      </text>
+      <text className="foot-name" x={left - 8 * unit} y={reduces + foot / 2}>{t`reduce`}</text>
+      <text className="foot-name" x={left - 8 * unit} y={outputs + foot / 2}>{t`output`}</text>
     </>
   );
 }
@@ -243,10 +243,10 @@ interface FlowTableProps {
 function FlowTable({ maps, reduces, files }: FlowTableProps) {
   return (
     <div className="unseen">
-      <TaskTable kind="map" yields="Its files" tasks={maps} yielded={(map) => partsText(files.parts[map] ?? [])} />
+      <TaskTable kind="map" yields={t`Its files`} tasks={maps} yielded={(map) => partsText(files.parts[map] ?? [])} />
       <TaskTable
         kind="reduce"
-        yields="Its output"
+        yields={t`Its output`}
         tasks={reduces}
         yielded={(reduce) => outputText(files.outputs[reduce])}
       />
@@ -265,20 +265,18 @@ interface TableProps {
 function TaskTable({ kind, yields, yielded, tasks }: TableProps) {
   return (
     <table>
-      <caption>{kind === 'map' ? 'Map tasks' : 'Reduce tasks'}</caption>
+      <caption>{kind === 'map' ? t`Map tasks` : t`Reduce tasks`}</caption>
       <thead>
         <tr>
-          <th scope="col">Task</th>
-          <th scope="col">Status</th>
+          <th scope="col">{t`Task`}</th>
+          <th scope="col">{t`Status`}</th>
           <th scope="col">{yields}</th>
         </tr>
       </thead>
       <tbody>
         {tasks.map(({ number, title }) => (
           <tr key={number}>
-            <th scope="row">
-              {kind} {number}
-            </th>
+            <th scope="row">{taskLabel({ kind, number })}</th>
             <td>{title}</td>
             <td>{yielded(number)}</td>
           </tr>
@@ -289,11 +287,12 @@ function TaskTable({ kind, yields, yielded, tasks }: TableProps) {
 }
 
 function partsText(parts: readonly FileCell[]): string {
-  return `${parts.filter(({ state }) => state === 'there').length} of ${count(parts.length, 'file')} written`;
+  const written = parts.filter(({ state }) => state === 'there').length;
+  return t`${written} of ${count(parts.length, 'file')} written`;
 }
 
 function outputText(output: FileCell | undefined): string {
-  return output?.state === 'there' ? sizeText(output.bytes) : 'not written yet';
+  return output?.state === 'there' ? sizeText(output.bytes) : t`not written yet`;
 }
 
 // The picture of the data's way: a row for each map, a column for each reduce, and a cell for the file that goes from one to
@@ -322,7 +321,6 @@ const HEAD = { wide: 132, narrow: 56 };
 const [SMALLEST, WIDEST, HIGHEST] = [5, 40, 22];
 /** What is written, at 12 px and not smaller, needs so much of a cell. */
 const [ROW_WRITTEN, COLUMN_WRITTEN] = [15, 18];
-const CHARACTER = 7.25;
 
 /** The picture of so many maps and reduces; it fits the room if its cells need not be smaller than can be seen. */
 export function layoutFlow(maps: number, reduces: number, room: Size, unit = 1): FlowLayout {
@@ -352,7 +350,7 @@ export function layoutFlow(maps: number, reduces: number, room: Size, unit = 1):
 
 /** The words of a cell if they fit in it, else the fewer ones. */
 function fitted(words: string, fewer: string, width: number, unit: number): string {
-  return words.length * CHARACTER * unit <= width ? words : fewer;
+  return textWidth(words, 12 * unit, { font: 'code' }) < width ? words : fewer;
 }
 
 function gapOf(step: number, unit: number): number {

@@ -2,6 +2,7 @@
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useId, useRef, useState } from 'react';
 import { JOB_LIMITS, JOB_NAMES, type JobName } from '../../../model/mapreduce.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, sizeText } from '../../../wording/amounts.ts';
 import { JOB_TITLES } from '../../../wording/jobTitle.ts';
 import { addText } from '../../session/jobData.ts';
@@ -48,24 +49,25 @@ export default function JobForm() {
   const isHanded = draft.source === 'own' && draft.own !== null && !fitsIntoScenario(draft.own);
   return (
     <Dialog
-      title="Start a MapReduce job"
+      title={t`Start a MapReduce job`}
       className="job-form"
       onClose={close}
       foot={
         <>
           <p className="job-form-told" role="status">
             {!read.ok && tried
-              ? 'Fix the errors above first.'
+              ? t`Fix the errors above first.`
               : isHanded
-                ? 'Links to this run don’t include your text. People who open one need the same file.'
+                ? t`Links to this run don’t include your text. People who open one need the same file.`
                 : ''}
           </p>
-          <button type="button" className="button" onClick={close}>
-            Cancel
-          </button>
-          <button type="button" className="button solid" aria-disabled={!read.ok && tried} onClick={() => void start()}>
-            Start job
-          </button>
+          <button type="button" className="button" onClick={close}>{t`Cancel`}</button>
+          <button
+            type="button"
+            className="button solid"
+            aria-disabled={!read.ok && tried}
+            onClick={() => void start()}
+          >{t`Start job`}</button>
         </>
       }
     >
@@ -82,21 +84,21 @@ type Figure = 'splits' | 'reduces' | 'workers' | 'patience' | 'seed';
 
 const FIGURES: readonly {
   readonly field: Figure;
-  readonly label: string;
-  readonly about: string;
+  readonly label: Untranslated;
+  readonly about: Untranslated;
   readonly unit?: string;
 }[] = [
-  { field: 'splits', label: 'Splits', about: 'One map task for each.' },
-  { field: 'reduces', label: 'Reduce tasks', about: 'Each handles a part of the keys.' },
-  { field: 'workers', label: 'Workers', about: 'Each does one task at a time.' },
-  { field: 'patience', label: 'Task timeout', about: 'Then another worker gets the task.', unit: 'ms' },
-  { field: 'seed', label: 'Seed', about: 'The same seed gives the same run.' },
+  { field: 'splits', label: later`Splits [as their number]`, about: later`One map task for each.` },
+  { field: 'reduces', label: later`Reduce tasks [as their number]`, about: later`Each handles a part of the keys.` },
+  { field: 'workers', label: later`Workers [as their number]`, about: later`Each does one task at a time.` },
+  { field: 'patience', label: later`Task timeout`, about: later`Then another worker gets the task.`, unit: 'ms' },
+  { field: 'seed', label: later`Seed`, about: later`The same seed gives the same run.` },
 ];
 
 const MODES = [
-  { value: 'pull', label: 'Workers ask for tasks' },
-  { value: 'push', label: 'The coordinator sends tasks' },
-  { value: 'replicated', label: 'Workers ask a coordinator replicated by Raft' },
+  { value: 'pull', label: later`Workers ask for tasks` },
+  { value: 'push', label: later`The coordinator sends tasks` },
+  { value: 'replicated', label: later`Workers ask a coordinator replicated by Raft` },
 ] as const;
 
 /** The figures and the mode. */
@@ -104,11 +106,11 @@ function ClusterFields({ draft, errors, set }: FieldsProps) {
   const id = useId();
   return (
     <section className="job-form-part">
-      <h3 className="heading">Workers</h3>
+      <h3 className="heading">{t`Workers`}</h3>
       <div className="job-figures">
         {FIGURES.map(({ field, label, about, unit }) => (
           <div key={field} className="job-figure">
-            <label htmlFor={`${id}-${field}`}>{label}</label>
+            <label htmlFor={`${id}-${field}`}>{t(label)}</label>
             <span className="job-figure-field">
               <input
                 id={`${id}-${field}`}
@@ -124,7 +126,7 @@ function ClusterFields({ draft, errors, set }: FieldsProps) {
               {field === 'seed' && <SeedButton draw={(seed) => set({ seed })} />}
             </span>
             <span id={`${id}-${field}-told`} className="job-told">
-              {errors[field] ?? about}
+              {errors[field] ?? t(about)}
             </span>
           </div>
         ))}
@@ -132,13 +134,13 @@ function ClusterFields({ draft, errors, set }: FieldsProps) {
       <div className="job-modes">
         <select
           className="field"
-          aria-label="How tasks are assigned"
+          aria-label={t`How tasks are assigned`}
           value={draft.coordinator}
           onChange={(change) => set({ coordinator: change.target.value as typeof draft.coordinator })}
         >
           {MODES.map(({ value, label }) => (
             <option key={value} value={value}>
-              {label}
+              {t(label)}
             </option>
           ))}
         </select>
@@ -148,7 +150,7 @@ function ClusterFields({ draft, errors, set }: FieldsProps) {
             checked={draft.backups}
             onChange={(change) => set({ backups: change.target.checked })}
           />
-          Backups: also give the last running tasks to a second worker
+          {t`Backups: also give the last running tasks to a second worker`}
         </label>
       </div>
     </section>
@@ -190,7 +192,7 @@ function InputFields({ draft, errors, set }: FieldsProps) {
   return (
     <section
       className={`job-form-part${isOver ? ' over' : ''}`}
-      aria-label="Input"
+      aria-label={t`Input`}
       onDragOver={(event) => {
         event.preventDefault();
         setOver(true);
@@ -198,15 +200,15 @@ function InputFields({ draft, errors, set }: FieldsProps) {
       onDragLeave={() => setOver(false)}
       onDrop={drop}
     >
-      <h3 className="heading">Input</h3>
-      <div className="job-choices" role="radiogroup" aria-label="Input">
-        {source('book', BOOK.title, `By ${BOOK.author}, ${sizeText(BOOK.bytes)}.`)}
-        {source('own', 'Your own text', `UTF-8, at most ${sizeText(JOB_LIMITS.handed)}. It stays in your browser.`)}
-        {source('numbers', 'Numbers', 'The whole numbers from 0, one per line.')}
+      <h3 className="heading">{t`Input`}</h3>
+      <div className="job-choices" role="radiogroup" aria-label={t`Input`}>
+        {source('book', t`Moby-Dick`, t`By Herman Melville, ${sizeText(BOOK.bytes)}.`)}
+        {source('own', t`Your own text`, t`UTF-8, at most ${sizeText(JOB_LIMITS.handed)}. It stays in your browser.`)}
+        {source('numbers', t`Numbers`, t`The whole numbers from 0, one per line.`)}
       </div>
       {draft.source === 'numbers' && (
         <label className="job-field">
-          <span>How many</span>
+          <span>{t`How many`}</span>
           <input
             className="field number"
             inputMode="numeric"
@@ -251,32 +253,34 @@ function OwnFields({ draft: { own }, errors, set, refusal, onFiles }: OwnProps) 
           }}
         />
         <button type="button" className="button small" onClick={() => file.current?.click()}>
-          <FileUp aria-hidden="true" /> Open files…
+          <FileUp aria-hidden="true" /> {t`Open files…`}
         </button>
         <p className="muted">
-          {own === null ? 'Or drop files here, or paste text below.' : `${own.name}, ${bytes(own.bytes)}`}
+          {own === null ? t`Or drop files here, or paste text below.` : t`${own.name}, ${bytes(own.bytes)}`}
         </p>
         {own !== null && (
-          <button type="button" className="button small bare" onClick={() => set({ own: null })}>
-            Remove
-          </button>
+          <button
+            type="button"
+            className="button small bare"
+            onClick={() => set({ own: null })}
+          >{t`Remove [as a chosen file]`}</button>
         )}
       </div>
       {isLong ? null : (
         <textarea
           className="field"
           rows={4}
-          aria-label="Your text"
+          aria-label={t`Your text`}
           aria-describedby={told}
           aria-invalid={errors.own !== undefined}
-          placeholder="Paste text here."
+          placeholder={t`Paste text here.`}
           value={own?.text ?? ''}
           spellCheck={false}
           onChange={(change) => set({ own: change.target.value === '' ? null : pastedText(change.target.value) })}
         />
       )}
       <p id={told} className="job-told" role="status">
-        {refusal ?? errors.own ?? (isLong ? `Starts with: ${own.text.slice(0, 120).trim()}…` : '')}
+        {refusal ?? errors.own ?? (isLong ? t`Starts with: ${own.text.slice(0, 120).trim()}…` : '')}
       </p>
     </div>
   );
@@ -291,13 +295,13 @@ interface FieldsProps {
   readonly set: (change: Partial<JobDraft>) => void;
 }
 
-const ABOUT: Readonly<Record<JobName, string>> = {
-  wordcount: 'Counts how often each word occurs.',
-  index: 'Lists the documents that contain each word.',
-  grep: 'Finds the lines that contain a text.',
-  sort: 'Sorts the lines.',
-  urls: 'Counts how often each web address occurs.',
-  custom: 'Runs functions that you write in JavaScript.',
+const ABOUT: Readonly<Record<JobName, Untranslated>> = {
+  wordcount: later`Counts how often each word occurs.`,
+  index: later`Lists the documents that contain each word.`,
+  grep: later`Finds the lines that contain a text.`,
+  sort: later`Sorts the lines.`,
+  urls: later`Counts how often each web address occurs.`,
+  custom: later`Runs functions that you write in JavaScript.`,
 };
 
 /** The jobs, and what two of them need to be told. */
@@ -305,19 +309,19 @@ function JobFields({ draft, errors, set }: FieldsProps) {
   const id = useId();
   return (
     <section className="job-form-part">
-      <h3 className="heading">Job</h3>
-      <div className="job-choices" role="radiogroup" aria-label="Job">
+      <h3 className="heading">{t`Job`}</h3>
+      <div className="job-choices" role="radiogroup" aria-label={t`Job`}>
         {JOB_NAMES.map((name) => (
           <label key={name} className="job-choice">
             <input type="radio" name={`${id}-job`} checked={draft.name === name} onChange={() => set({ name })} />
-            <b>{JOB_TITLES[name]}</b>
-            <span>{ABOUT[name]}</span>
+            <b>{t(JOB_TITLES[name])}</b>
+            <span>{t(ABOUT[name])}</span>
           </label>
         ))}
       </div>
       {draft.name === 'grep' && (
         <label className="job-field">
-          <span>Lines that contain</span>
+          <span>{t`Lines that contain`}</span>
           <input
             className="field code"
             value={draft.pattern}
@@ -328,14 +332,14 @@ function JobFields({ draft, errors, set }: FieldsProps) {
             onChange={(change) => set({ pattern: change.target.value })}
           />
           <span id={`${id}-pattern`} className="job-told">
-            {errors.pattern ?? 'Upper and lower case matter.'}
+            {errors.pattern ?? t`Upper and lower case matter.`}
           </span>
         </label>
       )}
       {draft.name === 'custom' && (
         <>
           <label className="job-code">
-            <span className="unseen">JavaScript with functions map and reduce</span>
+            <span className="unseen">{t`JavaScript with functions map and reduce`}</span>
             <textarea
               className="field"
               rows={11}
@@ -350,11 +354,13 @@ function JobFields({ draft, errors, set }: FieldsProps) {
           </label>
           <p id={`${id}-code`} className="job-told">
             {errors.code ??
-              'Write map(document, text, emit) and reduce(key, values) in JavaScript. They run in a sandbox with a time limit and no access to the page, the network or storage.'}{' '}
+              t`Write map(document, text, emit) and reduce(key, values) in JavaScript. They run in a sandbox with a time limit and no access to the page, the network or storage.`}{' '}
             {draft.code === FIRST_CODE ? null : (
-              <button type="button" className="button small bare" onClick={() => set({ code: FIRST_CODE })}>
-                Reset to the example
-              </button>
+              <button
+                type="button"
+                className="button small bare"
+                onClick={() => set({ code: FIRST_CODE })}
+              >{t`Reset to the example`}</button>
             )}
           </p>
         </>

@@ -1,18 +1,21 @@
 // Who works on what, and who did when: a lane for each worker with its attempts over virtual time.
+
 import { Gauge, Pause, Play, Power, RotateCw } from 'lucide-react';
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useState } from 'react';
 import type { NodeId, StepIndex, Tick } from '../../../model/ids.ts';
 import type { AttemptRecord } from '../../../model/jobEvent.ts';
 import type { WorkerNode } from '../../../model/jobNodes.ts';
-import { taskName } from '../../../model/mapreduce.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import type { World } from '../../../model/world.ts';
 import { workersOf } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { span } from '../../../wording/amounts.ts';
 import { briefWord, workerFacts } from '../../../wording/jobNodeText.ts';
 import { taskTile } from '../../../wording/taskTile.ts';
 import { secondsText } from '../../../wording/timeText.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { findAction, menuFor } from '../../actions/targets.ts';
+import { taskLabel } from '../../figures/names.ts';
 import { rulerMarks, type TimeWindow, wholeWindow, xOf } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectHeadTick, selectMilestones, selectSelection, selectStep } from '../../store/selectors.ts';
@@ -48,7 +51,7 @@ export function Lanes({ world, attempts, at }: Props) {
   const waste = wasteText(attempts);
   const downs = downTimes(milestones, ids, window, width, step, at);
   return (
-    <section className="job-part job-lanes" aria-label="Workers and their attempts">
+    <section className="job-part job-lanes" aria-label={t`Workers and their attempts`}>
       <div className="job-lanes-scroll" ref={ground}>
         {size.width > 0 && (
           <div
@@ -127,7 +130,7 @@ function LaneHead({ worker, world, isShort }: LaneHeadProps) {
         type="button"
         className="job-worker line-button"
         aria-pressed={selection?.kind === 'node' && selection.id === id}
-        title={[word, remark].filter(Boolean).join(', ')}
+        title={withCommas(word, remark)}
         onClick={() => select({ kind: 'node', id })}
       >
         <b>{id}</b>
@@ -172,7 +175,7 @@ function WorkerButton({
       aria-label={label}
       aria-disabled={unavailable !== null}
       aria-pressed={does === 'clock-true' || undefined}
-      title={unavailable === null ? `${label}. ${about}` : `Not available: ${unavailable}.`}
+      title={unavailable === null ? t`${label}. ${about}` : t`Not available: ${unavailable}.`}
       onClick={() => unavailable === null && void session.perform(command)}
     >
       <Sign aria-hidden="true" />
@@ -196,7 +199,7 @@ function Bars({ bars }: { readonly bars: readonly AttemptBar[] }) {
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: bars on a chart, not a field set
-    <div role="group" aria-label="Attempts" onKeyDown={onKeyDown}>
+    <div role="group" aria-label={t`Attempts`} onKeyDown={onKeyDown}>
       {bars.map((bar) => (
         <Bar key={bar.offset} bar={bar} isTabbed={bar.offset === tabbed} onFocus={() => setActive(bar.offset)} />
       ))}
@@ -367,20 +370,33 @@ export function downTimes(
 
 /** What has become of an attempt, in words. */
 export function attemptText(record: AttemptRecord): string {
-  const { task, worker, why, givenAt, endedAt, outcome, lateAt } = record;
-  const grounds = why === 'late' ? ', again' : why === 'backup' ? ', as a backup' : '';
-  const took = endedAt === null ? '' : ` after ${span(endedAt - givenAt)}`;
-  const end = {
-    running: 'still running',
-    won: `completed${took}`,
-    ignored: `result ignored${took}`,
-    died: `${worker} crashed${took}`,
-    declined: `${worker} was busy`,
-    lost: `${worker} never got it`,
-  }[outcome];
-  const late =
-    lateAt === null || outcome === 'won' ? '' : `. The coordinator gave up on it at ${secondsText(lateAt)} s`;
-  return `${taskName(task)} on ${worker}${grounds}, assigned at ${secondsText(givenAt)} s: ${end}${late}`;
+  const { task, worker, why, givenAt, outcome, lateAt } = record;
+  const attempt = withCommas(
+    t`${taskLabel(task)} on ${worker} [as attempt]`,
+    why === 'late' && t`again [as attempt]`,
+    why === 'backup' && t`as a backup`,
+  );
+  const text = t`${attempt}, assigned at ${secondsText(givenAt)} s: ${outcomeText(record)}`;
+  if (lateAt === null || outcome === 'won') return text;
+  return t`${text}. The coordinator gave up on it at ${secondsText(lateAt)} s`;
+}
+
+function outcomeText({ worker, givenAt, endedAt, outcome }: AttemptRecord): string {
+  const took = endedAt === null ? null : span(endedAt - givenAt);
+  switch (outcome) {
+    case 'running':
+      return t`still running`;
+    case 'won':
+      return took === null ? t`completed` : t`completed after ${took}`;
+    case 'ignored':
+      return took === null ? t`result ignored` : t`result ignored after ${took}`;
+    case 'died':
+      return took === null ? t`${worker} crashed` : t`${worker} crashed after ${took}`;
+    case 'declined':
+      return t`${worker} was busy`;
+    case 'lost':
+      return t`${worker} never got it`;
+  }
 }
 
 /** The step that shows what an attempt is about: where it failed, or else where it was given out. */
@@ -392,7 +408,7 @@ export function momentOf({ outcome, givenStep, endedStep }: AttemptRecord): Step
 export function wasteText(attempts: readonly AttemptRecord[]): string | null {
   const many = (outcome: AttemptRecord['outcome']) => attempts.filter((one) => one.outcome === outcome).length;
   const [died, ignored] = [many('died'), many('ignored')];
-  const words = [died > 0 ? `${died} failed` : null, ignored > 0 ? `${ignored} ignored` : null];
-  const said = words.filter((word) => word !== null);
-  return said.length === 0 ? null : said.join(', ');
+  return (
+    withCommas(died > 0 && t`${died} failed [as attempts]`, ignored > 0 && t`${ignored} ignored [as attempts]`) || null
+  );
 }

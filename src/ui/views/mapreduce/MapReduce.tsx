@@ -7,10 +7,12 @@ import { jobTable } from '../../../model/jobTable.ts';
 import { toArray } from '../../../model/list.ts';
 import { JOB_LIMITS, type JobSetup } from '../../../model/mapreduce.ts';
 import type { World } from '../../../model/world.ts';
+import { later, t } from '../../../translations/translate.ts';
 import type { SandboxError } from '../../../userCode/quickjs/protocol.ts';
 import { sizeText } from '../../../wording/amounts.ts';
 import { jobCodeText } from '../../../wording/codeFault.ts';
 import { missingInputText } from '../../../wording/missingInput.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { addText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld, withUserCommands } from '../../store/selectors.ts';
@@ -36,9 +38,9 @@ export default function MapReduce() {
 }
 
 const PARTS = [
-  { id: 'flow', label: 'Files' },
-  { id: 'lanes', label: 'Workers' },
-  { id: 'output', label: 'Output' },
+  { id: 'flow', label: later`Files` },
+  { id: 'lanes', label: later`Workers` },
+  { id: 'output', label: later`Output` },
 ] as const;
 type PartId = (typeof PARTS)[number]['id'];
 
@@ -64,11 +66,11 @@ function Job({ world }: { readonly world: World }) {
   const maps = table ? taskFacts(world, table, files, 'map', at) : [];
   const reduces = table ? taskFacts(world, table, files, 'reduce', at) : [];
   return (
-    <section className="job" aria-label="MapReduce job" ref={ground}>
+    <section className="job" aria-label={t`MapReduce job`} ref={ground}>
       <Summary world={world} maps={maps} reduces={reduces} files={files} at={at}>
         {loose.length > 1 && missing === null && (
           // biome-ignore lint/a11y/useSemanticElements: buttons of which one is pressed, not a field set
-          <div className="job-parts" role="group" aria-label="View">
+          <div className="job-parts" role="group" aria-label={t`View`}>
             {loose.map(({ id, label }) => (
               <button
                 key={id}
@@ -77,7 +79,7 @@ function Job({ world }: { readonly world: World }) {
                 aria-pressed={id === open?.id}
                 onClick={() => setChosen(id)}
               >
-                {label}
+                {t(label)}
               </button>
             ))}
           </div>
@@ -120,18 +122,19 @@ function OwnCode({ job, missing }: { readonly job: JobSetup; readonly missing: s
     return <MissingText name={job.input.name} missing={missing} />;
   }
   return (
-    <section className="invitation own-code" aria-label="Own code">
+    <section className="invitation own-code" aria-label={t`Own code`}>
       <div>
-        <h3>This job has its own map and reduce functions.</h3>
-        <p>
-          This code hasn’t run yet, because links never start code. The sandbox gives it no access to the page, the
-          network, storage or the clock, and limits its time and memory.
-        </p>
+        <h3>{t`This job has its own map and reduce functions.`}</h3>
+        <p>{t`This code hasn’t run yet, because links never start code. The sandbox gives it no access to the page, the network, storage or the clock, and limits its time and memory.`}</p>
         <button type="button" className="button solid" aria-disabled={running} onClick={() => !running && void run()}>
-          <Play aria-hidden="true" /> {running ? 'Running…' : 'Run this code in the sandbox'}
+          <Play aria-hidden="true" /> {running ? t`Running…` : t`Run this code in the sandbox`}
         </button>
         <p className="muted" role="status">
-          {wrong === null ? '' : wrong.line === null ? jobCodeText(wrong) : `Line ${wrong.line}: ${jobCodeText(wrong)}`}
+          {wrong === null
+            ? ''
+            : wrong.line === null
+              ? jobCodeText(wrong)
+              : t`Line ${wrong.line}: ${jobCodeText(wrong)}`}
         </p>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long code is scrolled by keyboard, too */}
@@ -166,7 +169,7 @@ function MissingText({ name, missing }: { readonly name: string; readonly missin
   return (
     <section
       className={`invitation${isOver ? ' over' : ''}`}
-      aria-label="Missing text"
+      aria-label={t`Missing text`}
       onDragOver={(event) => {
         event.preventDefault();
         setOver(true);
@@ -174,10 +177,13 @@ function MissingText({ name, missing }: { readonly name: string; readonly missin
       onDragLeave={() => setOver(false)}
       onDrop={drop}
     >
-      <h3>This job reads “{name}”, which is missing.</h3>
+      <h3>{t`This job reads “${name}”, which is missing.`}</h3>
       <p>
-        The job can’t start. {missing} Drop the file here (UTF-8, at most {sizeText(JOB_LIMITS.handed)}). It stays in
-        your browser.
+        {sentences(
+          t`The job can’t start.`,
+          missing,
+          t`Drop the file here (UTF-8, at most ${sizeText(JOB_LIMITS.handed)}). It stays in your browser.`,
+        )}
       </p>
       <input
         ref={file}
@@ -187,7 +193,7 @@ function MissingText({ name, missing }: { readonly name: string; readonly missin
         onChange={(change) => void take([...(change.target.files ?? [])])}
       />
       <button type="button" className="button solid" onClick={() => file.current?.click()}>
-        <FileUp aria-hidden="true" /> Open file…
+        <FileUp aria-hidden="true" /> {t`Open file…`}
       </button>
       <p className="muted" role="status">
         {refusal ?? ''}

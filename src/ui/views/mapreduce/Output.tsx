@@ -1,19 +1,22 @@
 // What comes out of the job: every key with its value, searched and sorted. Only the rows in sight are in the page.
+
 import { Search } from 'lucide-react';
 import { type CSSProperties, useMemo, useState } from 'react';
 import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import type { StoredFile } from '../../../model/jobFiles.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { countText } from '../../../wording/timeText.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 
 /** The height of a row, in the page's units. */
 const ROW = 24;
 
-const COLUMNS: readonly { readonly by: Order['by']; readonly label: string }[] = [
-  { by: 'key', label: 'Key' },
-  { by: 'value', label: 'Value' },
-  { by: 'reduce', label: 'Reduce' },
+const COLUMNS: readonly { readonly by: Order['by']; readonly label: Untranslated }[] = [
+  { by: 'key', label: later`Key` },
+  { by: 'value', label: later`Value` },
+  { by: 'reduce', label: later`Reduce` },
 ];
 
 /** The table of the output as far as it has been written. */
@@ -32,17 +35,21 @@ export function Output({ files }: { readonly files: JobFiles }) {
   const { from, to } = rowsInSight(found.length, scrolled, size.height, row);
   // What is not in sight is room above and below the table; the head of the table stays in sight by itself.
   const room = { '--row': `${row}px`, marginTop: from * row, marginBottom: (found.length - to) * row } as CSSProperties;
-  const whole = files.outputsThere === reduces ? '' : `, ${files.outputsThere} of ${count(reduces, 'file')} written`;
+  const lines = count(found.length, 'line');
+  const status = withCommas(
+    text === '' ? lines : t`${lines} of ${countText(rows.length)} [as lines found]`,
+    files.outputsThere !== reduces && t`${files.outputsThere} of ${count(reduces, 'file')} written`,
+  );
   return (
-    <section className="job-part job-output" aria-label="Output">
+    <section className="job-part job-output" aria-label={t`Output`}>
       <div className="job-search">
         <label>
           <Search aria-hidden="true" />
           <input
             type="search"
             className="field"
-            aria-label="Search the output"
-            placeholder="Search"
+            aria-label={t`Search the output`}
+            placeholder={t`Search`}
             value={text}
             spellCheck={false}
             autoCapitalize="off"
@@ -50,8 +57,7 @@ export function Output({ files }: { readonly files: JobFiles }) {
           />
         </label>
         <p className="muted number" role="status">
-          {text === '' ? count(rows.length, 'line') : `${count(found.length, 'line')} of ${countText(rows.length)}`}
-          {whole}
+          {status}
         </p>
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
@@ -72,7 +78,7 @@ export function Output({ files }: { readonly files: JobFiles }) {
                   aria-sort={column.by === by ? (down ? 'descending' : 'ascending') : undefined}
                 >
                   <button type="button" className="job-sort" onClick={() => setChosen(turned(order, column.by))}>
-                    {column.label}
+                    {t(column.label)}
                     <span aria-hidden="true">{column.by === by ? (down ? ' ↓' : ' ↑') : ''}</span>
                   </button>
                 </th>
@@ -100,8 +106,8 @@ export function Output({ files }: { readonly files: JobFiles }) {
         {found.length === 0 && (
           <p className="empty">
             {rows.length === 0
-              ? 'No output yet. It appears when the first reduce task is done.'
-              : 'No line matches your search.'}
+              ? t`No output yet. It appears when the first reduce task is done.`
+              : t`No line matches your search.`}
           </p>
         )}
       </div>

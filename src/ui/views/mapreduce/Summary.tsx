@@ -1,10 +1,13 @@
 // How far the job is, in a line: what it does, its two kinds of task, what came to nothing, and whether the output is right.
+
 import { Check, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import type { World } from '../../../model/world.ts';
+import { perLanguage, t } from '../../../translations/translate.ts';
 import { span } from '../../../wording/amounts.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
+import { taskKindName } from '../../figures/names.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { progressOf, progressText, type TaskFacts } from './tasks.ts';
@@ -27,7 +30,7 @@ export function Summary(props: {
     <header className={`job-head${verdict === null ? '' : ' judged'}`}>
       <p className="job-title">
         <b>{jobTitle(job)}</b>{' '}
-        <span className="faint number">{doneAt === null ? span(at) : `done in ${span(doneAt)}`}</span>
+        <span className="faint number">{doneAt === null ? span(at) : t`done in ${span(doneAt)}`}</span>
       </p>
       {world.job?.missing ? null : (
         <>
@@ -38,9 +41,7 @@ export function Summary(props: {
       {verdict === null ? null : <OutputVerdict verdict={verdict} />}
       <div className="job-head-end">
         {children}
-        <button type="button" className="button small" onClick={() => openDialog('job')}>
-          New job…
-        </button>
+        <button type="button" className="button small" onClick={() => openDialog('job')}>{t`New job…`}</button>
       </div>
     </header>
   );
@@ -51,11 +52,11 @@ function Bar({ kind, tasks }: { readonly kind: 'map' | 'reduce'; readonly tasks:
   const text = progressText(progress, kind);
   return (
     <div className={`job-progress ${kind}`}>
-      <span className="job-progress-name">{kind}</span>
+      <span className="job-progress-name">{taskKindName(kind)}</span>
       <div
         className="job-bar"
         role="progressbar"
-        aria-label={kind === 'map' ? 'Map tasks' : 'Reduce tasks'}
+        aria-label={kind === 'map' ? t`Map tasks` : t`Reduce tasks`}
         aria-valuemin={0}
         aria-valuemax={progress.total}
         aria-valuenow={progress.done}
@@ -97,29 +98,29 @@ interface JobResult {
 }
 
 /** Verdicts by the files that they are about: these stay the same objects while nothing is written. */
-const known = new WeakMap<JobFiles, JobResult>();
+const known = perLanguage(() => new WeakMap<JobFiles, JobResult>());
 
 /** The verdict; null: the job is not done, or it is still compared. */
 function useVerdict(world: World, files: JobFiles): JobResult | null {
   const isDone = world.tally.doneAt !== null;
   const [, setAsked] = useState(0);
   useEffect(() => {
-    if (!isDone || known.has(files)) return;
+    if (!isDone || known().has(files)) return;
     let isWanted = true;
     void session.holds({ kind: 'output matches' }).then((answer) => {
       if (!isWanted || answer === null) return;
-      known.set(files, verdictOf(answer));
+      known().set(files, verdictOf(answer));
       setAsked((n) => n + 1);
     });
     return () => {
       isWanted = false;
     };
   }, [isDone, files]);
-  return isDone ? (known.get(files) ?? null) : null;
+  return isDone ? (known().get(files) ?? null) : null;
 }
 
 function verdictOf(answer: { readonly instead: string | null }): JobResult {
   return answer.instead === null
-    ? { equal: true, text: 'correct: same as a simple loop' }
-    : { equal: false, text: `wrong. ${answer.instead}` };
+    ? { equal: true, text: t`correct: same as a simple loop` }
+    : { equal: false, text: t`wrong. ${answer.instead}` };
 }

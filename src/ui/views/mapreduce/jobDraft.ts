@@ -5,10 +5,11 @@ import { utf8Length } from '../../../model/kv.ts';
 import { DEFAULT_JOB, JOB_LIMITS, type JobInput, type JobName, type JobSetup } from '../../../model/mapreduce.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { defaultsWith, SETUP_OPTIONS } from '../../../model/setup.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
 import { sizeText } from '../../../wording/amounts.ts';
 import { encodingText } from '../../../wording/encoding.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, plural } from '../../../wording/richText.ts';
 import { clamp } from '../../figures/geometry.ts';
 
 /** A text that the reader has given: dropped, opened or pasted. It stays in the page. */
@@ -45,7 +46,7 @@ type JobField = 'pattern' | 'code' | 'numbers' | 'own' | 'splits' | 'reduces' | 
 export type JobErrors = Readonly<Partial<Record<JobField, string>>>;
 
 /** What a user's own code begins with. */
-export const FIRST_CODE = `// How long the words are.
+export const FIRST_CODE = verbatim`// How long the words are.
 function map(document, text, emit) {
   for (const word of text.match(/\\p{L}+/gu) ?? []) {
     emit(String(word.length).padStart(2, ' '), '1');
@@ -75,7 +76,7 @@ export const FIRST_JOB: JobDraft = {
 };
 
 /** The book there is. */
-export const BOOK = { name: 'moby-dick', title: 'Moby-Dick', author: 'Herman Melville', bytes: 1_205_000 } as const;
+export const BOOK = { name: 'moby-dick', bytes: 1_205_000 } as const;
 
 /** So long should a map take, in virtual ms: long enough to be watched, and for messages to look quick beside it. */
 const MAP_TIME = 400;
@@ -94,10 +95,10 @@ export function readJobDraft(
     const text = String(draft[field]).trim();
     const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
     if (value >= low && value <= high) return value;
-    errors[field] = `Enter a whole number from ${low} to ${high}.`;
+    errors[field] = t`Enter a whole number from ${low} to ${high}.`;
     return low;
   };
-  if (draft.name === 'grep' && draft.pattern === '') errors.pattern = 'Enter the text to find.';
+  if (draft.name === 'grep' && draft.pattern === '') errors.pattern = t`Enter the text to find.`;
   const wrongCode = draft.name === 'custom' ? codeError(draft.code) : null;
   if (wrongCode !== null) errors.code = wrongCode;
   const [input, bytes] = readInput(draft, whole, errors);
@@ -137,7 +138,7 @@ function readInput(
     case 'own': {
       const { own } = draft;
       if (own === null || own.text === '') {
-        errors.own = 'Drop a file here, open one, or paste text.';
+        errors.own = t`Drop a file here, open one, or paste text.`;
         return [DEFAULT_JOB.input, 1];
       }
       const wrong = textError(own);
@@ -153,16 +154,16 @@ function readInput(
 /** Why a text cannot be taken, as a sentence; null: it can. */
 export function textError({ bytes }: Pick<OwnText, 'bytes'>): string | null {
   if (bytes <= JOB_LIMITS.handed) return null;
-  return `This text has ${sizeText(bytes)}, but at most ${sizeText(JOB_LIMITS.handed)} are allowed.`;
+  return t`This text has ${sizeText(bytes)}, but at most ${sizeText(JOB_LIMITS.handed)} are allowed.`;
 }
 
 /** Why code cannot be a job, as a sentence; null: it may be one. Only the sandbox knows more. */
 export function codeError(code: string): string | null {
-  if (code.length > JOB_LIMITS.code) return `Use at most ${JOB_LIMITS.code} characters. You have ${code.length}.`;
+  if (code.length > JOB_LIMITS.code) return t`Use at most ${JOB_LIMITS.code} characters. You have ${code.length}.`;
   const lacking = ['map', 'reduce'].filter((name) => !new RegExp(`\\b${name}\\b`).test(code));
-  return lacking.length === 0
-    ? null
-    : `Add the missing ${lacking.length === 1 ? 'function' : 'functions'} ${lacking.join(' and ')}.`;
+  if (lacking.length === 0) return null;
+  const names = listed(lacking);
+  return plural(lacking.length, t`Add the missing function ${names}.`, t`Add the missing functions ${names}.`);
 }
 
 // Texts of the reader: files that are dropped or opened, and what is pasted. They are read here and stay here.
@@ -174,17 +175,17 @@ const LONGEST_NAME = 60;
 export async function readFiles(files: readonly File[]): Promise<OwnText | string> {
   const size = files.reduce((sum, file) => sum + file.size, 0);
   const tooLarge = (bytes: number) =>
-    `${listed(files.map(({ name }) => name))}: ${sizeText(bytes)}, but at most ${sizeText(JOB_LIMITS.handed)} are allowed.`;
+    t`${listed(files.map(({ name }) => name))}: ${sizeText(bytes)}, but at most ${sizeText(JOB_LIMITS.handed)} are allowed.`;
   if (size > JOB_LIMITS.handedFile) return tooLarge(size);
   const texts: { name: string; text: string }[] = [];
   for (const file of files) {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (!decoded.ok) return `${file.name}, line ${decoded.line}: ${encodingText(decoded)}`;
+    if (!decoded.ok) return t`${file.name}, line ${decoded.line}: ${encodingText(decoded)}`;
     texts.push({ name: file.name, text: decoded.text });
   }
   const bytes = texts.reduce((sum, { text }) => sum + utf8Length(text), 0);
   if (bytes > JOB_LIMITS.handed) return tooLarge(bytes);
-  return texts.length === 0 ? 'No file was chosen.' : joined(texts);
+  return texts.length === 0 ? t`No file was chosen.` : joined(texts);
 }
 
 /** Several texts as one: a form feed stands in front of each with its name, as the jobs have their documents. */
@@ -193,7 +194,7 @@ export function joined(texts: readonly { readonly name: string; readonly text: s
   if (!first) return { name: 'nothing', text: '', bytes: 0 };
   if (more.length === 0) return ownText(first.name, first.text);
   const text = texts.map((one) => `\f${one.name.replace(/\s+/g, ' ')}\n${endedLine(one.text)}`).join('');
-  return ownText(`${first.name} and ${more.length} more`, text);
+  return ownText(t`${first.name} and ${more.length} more [as files]`, text);
 }
 
 function endedLine(text: string): string {
@@ -202,7 +203,7 @@ function endedLine(text: string): string {
 
 /** A text that was pasted or typed. */
 export function pastedText(text: string): OwnText {
-  return ownText('pasted text', withLineFeeds(text));
+  return ownText(t`pasted text`, withLineFeeds(text));
 }
 
 function ownText(name: string, text: string): OwnText {

@@ -2,11 +2,14 @@
 
 import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import { runningAttempts, type TaskState, taskState } from '../../../model/jobTable.ts';
-import { type JobState, type Task, taskName } from '../../../model/mapreduce.ts';
+import type { JobState, Task } from '../../../model/mapreduce.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { count, sizeText } from '../../../wording/amounts.ts';
 import { listed } from '../../../wording/richText.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { progress } from '../../figures/motion.ts';
+import { taskLabel } from '../../figures/names.ts';
 
 /** A task, for people. */
 export interface TaskFacts {
@@ -24,13 +27,6 @@ export interface TaskFacts {
   /** All of it in a sentence without a full stop. */
   readonly title: string;
 }
-
-const WORDS: Readonly<Record<TaskState, string>> = {
-  idle: 'not assigned',
-  running: 'running',
-  lost: 'its worker no longer has it, but the coordinator doesn’t know yet',
-  done: 'completed',
-};
 
 /** The tasks of one kind, in order, at an instant. */
 export function taskFacts(
@@ -62,11 +58,28 @@ export function taskFacts(
 }
 
 function titleOf(task: Task, state: TaskState, workers: readonly string[], bytes: number): string {
-  const who = workers.length === 0 ? '' : ` ${state === 'done' ? 'by' : 'on'} ${listed(workers)}`;
-  const again = task.attempts.length > 1 ? `, assigned ${task.attempts.length} times` : '';
-  const size = task.kind === 'map' ? `, ${sizeText(bytes)} to read` : bytes > 0 ? `, ${sizeText(bytes)} of output` : '';
-  const late = state === 'idle' && task.attempts.length > 0 ? ' any more' : '';
-  return `${taskName(task)}: ${WORDS[state]}${who}${late}${again}${size}`;
+  const tries = task.attempts.length;
+  const size = sizeText(bytes);
+  const facts = withCommas(
+    stateText(state, listed(workers), tries),
+    tries > 1 && t`assigned ${tries} times`,
+    task.kind === 'map' ? t`${size} to read` : bytes > 0 && t`${size} of output`,
+  );
+  return t`${taskLabel(task)}: ${facts}`;
+}
+
+/** `who`: the workers that have it, or ''. */
+function stateText(state: TaskState, who: string, tries: number): string {
+  switch (state) {
+    case 'idle':
+      return tries > 0 ? t`not assigned any more` : t`not assigned`;
+    case 'running':
+      return who === '' ? t`running` : t`running on ${who}`;
+    case 'lost':
+      return t`its worker no longer has it, but the coordinator doesn’t know yet on ${who}`;
+    case 'done':
+      return who === '' ? t`completed` : t`completed by ${who}`;
+  }
 }
 
 /** How much of a task a worker has behind it; 0 when it is not at this task. */
@@ -98,6 +111,6 @@ export function progressOf(tasks: readonly TaskFacts[]): Progress {
 
 /** What stands beside a bar of progress: `5 of 8 maps, 3 handed out`. */
 export function progressText({ done, running, total }: Progress, kind: Task['kind']): string {
-  const rest = running > 0 ? `, ${running} handed out` : '';
-  return `${done} of ${count(total, kind)}${rest}`;
+  const tasks = kind === 'map' ? count(total, 'map') : count(total, 'reduce');
+  return withCommas(t`${done} of ${tasks} [as tasks done]`, running > 0 && t`${running} handed out`);
 }

@@ -9,13 +9,16 @@ import type { GroupId, NodeId, ShardId } from '../../../model/ids.ts';
 import { NOBODY } from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
 import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { controlCommand, groupCommand } from '../../actions/groupActions.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { session } from '../../session/pageSession.ts';
 import { useInstant } from '../../store/useInstant.ts';
 import { groupColor, groupLine } from '../../theme/groupColor.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { type Flight, flightsIn, type GroupRow, moveRefusal, ownersOf, type ShardCell } from './facts.ts';
 
 interface Props {
@@ -45,7 +48,7 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
           <thead>
             <tr>
               <th scope="col" className="shards-corner">
-                <span className="unseen">configuration {config.num}</span>
+                <span className="unseen">{t`configuration ${config.num}`}</span>
               </th>
               {ownersOf(config).map(({ shard, owner }) => (
                 <th scope="col" key={shard} aria-selected={chosen === shard}>
@@ -54,7 +57,11 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
                     className={`shards-owner${owner === NOBODY ? ' nobody' : ''}${alarms.has(shard) ? ' broken' : ''}`}
                     style={inks(owner)}
                     aria-pressed={chosen === shard}
-                    aria-label={`Shard ${shard}, ${owner === NOBODY ? 'no owner' : `owned by group ${owner}`}${alarms.has(shard) ? ', a rule is broken' : ''}`}
+                    aria-label={withCommas(
+                      t`Shard ${shard}`,
+                      owner === NOBODY ? t`no owner` : t`owned by group ${owner}`,
+                      alarms.has(shard) && t`a rule is broken`,
+                    )}
                     onClick={() => onChoose(chosen === shard ? null : shard)}
                     onKeyDown={rove}
                     {...handlersOf(shard)}
@@ -101,11 +108,11 @@ export function ShardTable({ world, config, rows, clerk, chosen, alarms, onChoos
 /** The shard in the reader's hand, and what would come of letting it go here. */
 function DraggedShard({ drag: { shard, at, over }, config }: { drag: ShardDrag; config: ShardConfig }) {
   const refusal = over === null ? null : moveRefusal(config, shard, over);
-  const said = over === null ? 'drop it on a group' : (refusal ?? `move to group ${over}`);
+  const said = over === null ? t`drop it on a group` : (refusal ?? t`move to group ${over}`);
   const owner = over !== null && refusal === null ? over : (config.shards[shard] ?? NOBODY);
   return (
     <div className="shard-dragged" style={{ ...inks(owner), left: at.x, top: at.y }} role="status">
-      <b>Shard {shard}:</b> {said}
+      {rich`<b>Shard ${shard}:</b> ${said}`}
     </div>
   );
 }
@@ -118,7 +125,7 @@ function inks(gid: GroupId): CSSProperties {
 function moveTo(config: ShardConfig, shard: ShardId, gid: GroupId, clerk: NodeId | null): Move | null {
   if (moveRefusal(config, shard, gid) !== null) return null;
   const run = clerk === null ? null : () => void session.perform(controlCommand(clerk, { type: 'move', shard, gid }));
-  return { label: `Move ${shard} here, to group ${gid}`, run };
+  return { label: t`Move ${shard} here, to group ${gid}`, run };
 }
 
 /** Left and right go from shard to shard: time has them only outside of the table. */
@@ -155,15 +162,22 @@ interface Move {
   readonly run: (() => void) | null;
 }
 
+const PHASES: Readonly<Record<ShardCell['phase'], Untranslated>> = {
+  serving: later`serving [as state of a shard]`,
+  arriving: later`arriving [as state of a shard]`,
+  leaving: later`leaving [as state of a shard]`,
+  deleting: later`deleting [as state of a shard]`,
+};
+
 function cellText({ phase, keys, bytes: size, status }: ShardCell, isIdle: boolean, isRecorded: boolean): string {
   if (isRecorded)
-    return `${status ?? RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase].short}, ${count(keys, 'key')}`;
-  return `${isIdle && phase === 'serving' ? 'unavailable' : phase}, ${count(keys, 'key')}, ${bytes(size)}`;
+    return withCommas(status ?? t(RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase].short), count(keys, 'key'));
+  return withCommas(isIdle && phase === 'serving' ? t`unavailable` : t(PHASES[phase]), count(keys, 'key'), bytes(size));
 }
 
 /** The cell. */
 function Cell({ cell, isIdle, most, isChosen, move, onChoose, handlers }: CellProps) {
-  const text = cell ? cellText(cell, isIdle, handlers === undefined) : 'no data';
+  const text = cell ? cellText(cell, isIdle, handlers === undefined) : t`no data`;
   return (
     <td className={isChosen ? 'chosen' : undefined} title={cell ? text : undefined}>
       <span className="unseen">{text}</span>
@@ -181,11 +195,9 @@ function Cell({ cell, isIdle, most, isChosen, move, onChoose, handlers }: CellPr
           className="button small shard-move"
           aria-disabled={move.run === null}
           aria-label={move.label}
-          title={move.run === null ? 'Not available: no client is running.' : move.label}
+          title={move.run === null ? t`Not available: no client is running.` : move.label}
           onClick={() => move.run?.()}
-        >
-          Move
-        </button>
+        >{t`Move`}</button>
       )}
     </td>
   );
@@ -260,15 +272,15 @@ function RowHead({ row, clerk, config, isRecorded }: RowHeadProps) {
     <th scope="row">
       <div className="shards-facts">
         <span className="shards-tag">{gid}</span>
-        <span className="muted" title={`${up} of ${servers} servers are up`}>
-          {isDead ? 'down' : (leader ?? 'no leader')}
+        <span className="muted" title={t`${up} of ${servers} servers are up`}>
+          {isDead ? t`down [as state of a group]` : (leader ?? t`no leader`)}
         </span>
         {num !== null && (
           <span
             className={num < config.num ? 'shards-behind' : 'faint'}
-            title={`It has reached configuration ${num} of ${config.num}`}
+            title={t`It has reached configuration ${num} of ${config.num}`}
           >
-            config {num < config.num ? `${num}/${config.num}` : num}
+            {t`config ${num < config.num ? `${num}/${config.num}` : num}`}
           </span>
         )}
       </div>
@@ -278,17 +290,17 @@ function RowHead({ row, clerk, config, isRecorded }: RowHeadProps) {
             type="button"
             className="button small quiet"
             aria-disabled={clerk === null}
-            title={clerk === null ? 'Not available: no client is running.' : undefined}
-            aria-label={`${isIn ? 'Leave' : 'Join'} ${gid}`}
+            title={clerk === null ? t`Not available: no client is running.` : undefined}
+            aria-label={isIn ? t`Leave ${gid}` : t`Join ${gid}`}
             onClick={ask(change)}
           >
-            {isIn ? 'Leave' : 'Join'}
+            {isIn ? t`Leave` : t`Join`}
           </button>
           <button
             type="button"
             className="button icon small quiet"
-            aria-label={`${isDead ? 'Restart' : 'Crash'} group ${gid}`}
-            title={`${isDead ? 'Restart' : 'Crash'} all servers of group ${gid}`}
+            aria-label={isDead ? t`Restart group ${gid}` : t`Crash group ${gid}`}
+            title={isDead ? t`Restart all servers of group ${gid}` : t`Crash all servers of group ${gid}`}
             onClick={() => void session.perform(groupCommand(isDead ? 'restart' : 'crash', gid))}
           >
             {isDead ? <RotateCcw aria-hidden="true" /> : <Power aria-hidden="true" />}

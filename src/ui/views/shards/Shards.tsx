@@ -1,6 +1,6 @@
 // The sharded store: which group has which shard, what is on its way, and how it came to that.
 
-import { type CSSProperties, useState } from 'react';
+import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ControlCall } from '../../../model/command.ts';
 import { announcedConfig, configsOf, groupMachine, groupMembers, newestConfig } from '../../../model/group.ts';
 import type { GroupId, NodeId, ShardId } from '../../../model/ids.ts';
@@ -9,18 +9,21 @@ import { toArray } from '../../../model/list.ts';
 import { CONFIG_KEY, CONTROLLER_GROUP, firstConfig, NOBODY, readConfig } from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { clerksOf, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
-import { IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
+import { groupsText, IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
 import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, plural } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { violationText } from '../../../wording/violation.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { adminOf, controlCommand } from '../../actions/groupActions.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { groupColor, groupLine } from '../../theme/groupColor.ts';
+import { rich, richWith } from '../../widgets/Rich.tsx';
 import {
   type ConfigDiff,
   configDiffs,
@@ -65,14 +68,16 @@ function Store({ world }: { readonly world: World }) {
         />
         {[...alarms.values()].map((alarm) => (
           <p key={alarm.key} className="shards-alarm">
-            At {secondsText(alarm.at)} s: {violationText(alarm)}
+            {t`At ${secondsText(alarm.at)} s: ${violationText(alarm)}`}
           </p>
         ))}
         <div className="shards-below">
           {chosen === null ? (
             <>
               <p className="faint">
-                Click a shard to see its details{isRecorded ? '.' : ', or drag it to another group.'}
+                {isRecorded
+                  ? t`Click a shard to see its details.`
+                  : t`Click a shard to see its details, or drag it to another group.`}
               </p>
               <Legend meanings={isRecorded ? RECORDED_LEGEND : LEGEND} />
             </>
@@ -87,7 +92,7 @@ function Store({ world }: { readonly world: World }) {
 }
 
 /** What the patterns of the table mean. Each cell says it in words to a screen reader, so it is for the eye alone. */
-function Legend({ meanings }: { readonly meanings: readonly (readonly [string, string])[] }) {
+function Legend({ meanings }: { readonly meanings: readonly (readonly [string, Untranslated])[] }) {
   return (
     <p className="shards-legend" aria-hidden="true">
       {meanings.map(([phase, meaning]) => (
@@ -95,7 +100,7 @@ function Legend({ meanings }: { readonly meanings: readonly (readonly [string, s
           <i className={`shard-cell ${phase}`}>
             <i className="shard-fill" />
           </i>
-          {meaning}
+          {t(meaning)}
         </span>
       ))}
     </p>
@@ -103,10 +108,10 @@ function Legend({ meanings }: { readonly meanings: readonly (readonly [string, s
 }
 
 const LEGEND = [
-  ['serving', 'served'],
-  ['leaving', 'frozen, on its way'],
-  ['arriving', 'awaited'],
-  ['deleting', 'to be deleted'],
+  ['serving', later`served [as state of a shard]`],
+  ['leaving', later`frozen, on its way`],
+  ['arriving', later`awaited [as state of a shard]`],
+  ['deleting', later`to be deleted`],
 ] as const;
 
 const RECORDED_LEGEND = Object.entries(RECORDED_PHASES).map(([phase, { short }]) => [phase, short] as const);
@@ -120,12 +125,14 @@ interface ChosenShardProps {
   readonly chosen: ShardId;
 }
 
-const PHASES = {
-  serving: 'serves it',
-  arriving: 'waits for it',
-  leaving: 'keeps it frozen until it hears that the new owner has it',
-  deleting: 'will delete it',
-} as const;
+const PHASES: Readonly<Record<ShardCell['phase'], (gid: GroupId) => string>> = {
+  serving: (gid) => t`Group ${gid} serves it`,
+  arriving: (gid) => t`Group ${gid} waits for it`,
+  leaving: (gid) => t`Group ${gid} keeps it frozen until it hears that the new owner has it`,
+  deleting: (gid) => t`Group ${gid} will delete it`,
+};
+
+const MUTED = { muted: (words: ReactNode) => <span className="muted">{words}</span> };
 
 /** The line below the table. */
 function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
@@ -137,59 +144,49 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
   });
   return (
     <p className="shards-chosen" role="status">
-      <b>Shard {chosen}</b>{' '}
-      {owner === NOBODY ? 'has no owner' : `belongs to group ${owner} in configuration ${config.num}`}.
-      {having.map(({ gid, idle, cell, kv }) => (
-        <span key={gid}>
-          {' '}
-          Group {gid}{' '}
-          {services
-            ? recordedText(cell)
-            : idle !== null && cell.phase === 'serving'
-              ? IDLE_WITH_SHARD[idle]
-              : PHASES[cell.phase]}
-          {(services ? services.dataField === null : cell.phase === 'arriving') ? (
-            '.'
-          ) : (
-            <Content cell={cell} kv={kv} hasSize={!services} />
-          )}
-        </span>
-      ))}
+      {owner === NOBODY
+        ? rich`<b>Shard ${chosen}</b> has no owner.`
+        : rich`<b>Shard ${chosen}</b> belongs to group ${owner} in configuration ${config.num}.`}
+      {having.map(({ gid, idle, cell, kv }) => {
+        const held = services
+          ? recordedText(gid, cell)
+          : idle !== null && cell.phase === 'serving'
+            ? t`Group ${gid} ${t(IDLE_WITH_SHARD[idle])} [as what it has of a shard]`
+            : PHASES[cell.phase](gid);
+        const isUnknown = services ? services.dataField === null : cell.phase === 'arriving';
+        return (
+          <span key={gid}>
+            {' '}
+            {isUnknown ? t`${held}.` : richWith(MUTED)`${held}<muted>: ${contentOf(cell, kv, !services)}.</muted>`}
+          </span>
+        );
+      })}
     </p>
   );
 }
 
-function recordedText({ phase, status }: ShardCell): string {
+function recordedText(gid: GroupId, { phase, status }: ShardCell): string {
   const { said } = RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase];
-  return status === undefined ? said : `${said} (${status})`;
+  const held = t`Group ${gid} ${t(said)} [as what it has of a shard]`;
+  return status === undefined ? held : t`${held} (${status})`;
 }
 
-/** What is in the shard, as the end of the sentence. A recording has only the start of long values, so it tells no size. */
-function Content({
-  cell,
-  kv,
-  hasSize,
-}: {
-  readonly cell: ShardCell;
-  readonly kv: KvState | undefined;
-  readonly hasSize: boolean;
-}) {
+/** So many of a shard's keys are named. */
+const MOST_KEYS = 12;
+
+/** What is in the shard. A recording has only the start of long values, so it tells no size. */
+function contentOf(cell: ShardCell, kv: KvState | undefined, hasSize: boolean): ReactNode {
   const keys = Object.keys(kv?.data ?? {}).sort();
   const clerks = Object.keys(kv?.sessions ?? {}).sort();
-  return (
-    <span className="muted">
-      : {count(cell.keys, 'key')}
-      {hasSize && `, ${bytes(cell.bytes)}`}
-      {keys.length > 0 && (
-        <>
-          {' '}
-          (<code>{keys.slice(0, 12).join(' ')}</code>
-          {keys.length > 12 ? ' …' : ''})
-        </>
-      )}
-      {clerks.length > 0 && `, sessions of ${listed(clerks)}`}.
-    </span>
+  const amount = withCommas(count(cell.keys, 'key'), hasSize && bytes(cell.bytes));
+  const names = (
+    <>
+      <code>{keys.slice(0, MOST_KEYS).join(' ')}</code>
+      {keys.length > MOST_KEYS ? ' …' : ''}
+    </>
   );
+  const data = keys.length > 0 ? rich`${amount} (${names})` : amount;
+  return clerks.length > 0 ? rich`${data}, sessions of ${listed(clerks)}` : data;
 }
 
 function kvOf(world: World, gid: number, shard: ShardId) {
@@ -210,16 +207,16 @@ interface ControlsProps {
 /** The bar in the corner of the table. */
 function Controls({ world, rows, clerk, onClerk }: ControlsProps) {
   if (clerk === null)
-    return <p className="secondary shards-bar">No client is running that could ask the shard controller.</p>;
+    return <p className="secondary shards-bar">{t`No client is running that could ask the shard controller.`}</p>;
   const call = (asked: ControlCall) => () => void session.perform(controlCommand(clerk, asked));
   const out = rows.filter(({ isIn }) => !isIn).map(({ gid }) => ({ gid, servers: null }));
   return (
-    <div className="shards-bar" role="toolbar" aria-label="Shard controller">
+    <div className="shards-bar" role="toolbar" aria-label={t`Shard controller`}>
       <label>
-        Ask{' '}
+        {t`Ask [as label of the client that asks]`}{' '}
         <select
           className="field"
-          title="The client that sends the request"
+          title={t`The client that sends the request`}
           value={clerk}
           onChange={(event) => onClerk(event.target.value)}
         >
@@ -231,27 +228,25 @@ function Controls({ world, rows, clerk, onClerk }: ControlsProps) {
         </select>
       </label>
       {out.length > 1 && (
-        <button type="button" className="button small" onClick={call({ type: 'join', groups: out })}>
-          Add all
-        </button>
+        <button
+          type="button"
+          className="button small"
+          onClick={call({ type: 'join', groups: out })}
+        >{t`Add all`}</button>
       )}
       <button
         type="button"
         className="button small"
-        title="Asks for the latest configuration. You see the answer in the view Clients"
+        title={t`Asks for the latest configuration. You see the answer in the view Clients`}
         onClick={call({ type: 'query', num: -1 })}
-      >
-        Query
-      </button>
+      >{t`Query`}</button>
       {world.setup.handover === 'clerk' && (
         <button
           type="button"
           className="button small"
-          title="Ends the change that another client has begun, if there is one"
+          title={t`Ends the change that another client has begun, if there is one`}
           onClick={call({ type: 'recover' })}
-        >
-          Recover
-        </button>
+        >{t`Recover [as a change of shards]`}</button>
       )}
     </div>
   );
@@ -265,8 +260,8 @@ function ConfigHistory({ world, rows }: { readonly world: World; readonly rows: 
   const diffs = configDiffs(announced ? [...configs, announced.config] : configs, rows);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
-    <section className="shards-history" aria-label="Configurations" tabIndex={0}>
-      <h3>Configurations</h3>
+    <section className="shards-history" aria-label={t`Configurations`} tabIndex={0}>
+      <h3>{t`Configurations`}</h3>
       <ol>
         {diffs.map((diff) => (
           <Change
@@ -280,33 +275,29 @@ function ConfigHistory({ world, rows }: { readonly world: World; readonly rows: 
   );
 }
 
-/** `group 100`, `groups 100 and 101`. */
-function groupsText(gids: readonly GroupId[]): string {
-  return `${gids.length === 1 ? 'group' : 'groups'} ${listed(gids.map(String))}`;
+function announcedText(carriers: readonly NodeId[]): string {
+  if (carriers.length === 0) return t`announced, and no client is working on it`;
+  const who = listed(carriers);
+  return plural(carriers.length, t`announced, ${who} is working on it`, t`announced, ${who} are working on it`);
 }
+
+const ownerText = (gid: GroupId): string => (gid === NOBODY ? t`nobody [as owner of a shard]` : String(gid));
 
 function Change({ diff, carriers }: { readonly diff: ConfigDiff; readonly carriers: readonly NodeId[] | null }) {
   const { config, joined, left, moved, here } = diff;
   return (
     <li>
       <p>
-        <b className="number">Configuration {config.num}:</b>{' '}
-        {joined.length > 0 && <span>{groupsText(joined)} joined </span>}
-        {left.length > 0 && <span>{groupsText(left)} left </span>}
+        <b className="number">{t`Configuration ${config.num}:`}</b>{' '}
+        {joined.length > 0 && <span>{t`${groupsText(joined)} joined [as groups]`} </span>}
+        {left.length > 0 && <span>{t`${groupsText(left)} left [as groups]`} </span>}
         {joined.length + left.length === 0 && (
-          <span>{config.num === 0 ? 'no shard has an owner ' : moved.length > 0 ? 'moved manually ' : ''}</span>
+          <span>{config.num === 0 ? t`no shard has an owner` : moved.length > 0 ? t`moved manually` : ''} </span>
         )}
-        {carriers && (
-          <span className="shards-announced">
-            announced,{' '}
-            {carriers.length === 0
-              ? 'and no client is working on it'
-              : `${listed(carriers)} ${carriers.length === 1 ? 'is' : 'are'} working on it`}
-          </span>
-        )}
+        {carriers && <span className="shards-announced">{announcedText(carriers)}</span>}
         {here.length > 0 && (
           <span className="shards-here">
-            <span className="muted">· reached by</span>
+            <span className="muted">{t`· reached by`}</span>
             {here.map((gid) => (
               <span
                 key={gid}
@@ -321,7 +312,7 @@ function Change({ diff, carriers }: { readonly diff: ConfigDiff; readonly carrie
       </p>
       {moved.map(({ from, to, shards }) => (
         <p key={`${from} ${to}`} className="muted">
-          {runsText(shards)}: {from === NOBODY ? 'nobody' : from} → {to === NOBODY ? 'nobody' : to}
+          {t`${runsText(shards)}: ${`${ownerText(from)} → ${ownerText(to)}`}`}
         </p>
       ))}
     </li>

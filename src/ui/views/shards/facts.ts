@@ -15,6 +15,7 @@ import { groupIds } from '../../../model/processes.ts';
 import { firstConfig, gidsOf, NOBODY } from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { type Holding, holdingsOf, type Idle, whyIdle } from '../../../wording/shardSummary.ts';
 
 /** A shard as a group stands to it: what it has of it, or nothing. */
@@ -189,6 +190,6 @@ export function runsText(numbers: readonly number[]): string {
 
 /** Why the shard controller would not move a shard to a group, as a clause; null: it would. */
 export function moveRefusal(config: ShardConfig, shard: ShardId, gid: GroupId): string | null {
-  if (!Object.hasOwn(config.groups, gid)) return `group ${gid} hasn’t joined`;
-  return config.shards[shard] === gid ? `group ${gid} already owns it` : null;
+  if (!Object.hasOwn(config.groups, gid)) return t`group ${gid} hasn’t joined`;
+  return config.shards[shard] === gid ? t`group ${gid} already owns it` : null;
 }

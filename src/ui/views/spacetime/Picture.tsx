@@ -43,10 +43,7 @@ export function Picture({ diagram, pointed, isUpright, length, breadth, spacing 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another theme has other colours
   useLayoutEffect(() => {
     if (!ground.current) return;
-    const style = getComputedStyle(document.documentElement);
-    const textFont = style.getPropertyValue('--font-text');
-    const codeFont = style.getPropertyValue('--font-code');
-    tell({ colours: { ...resolveColors(ground.current, OTHERS), textFont, codeFont } });
+    tell({ colours: resolveColors(ground.current, OTHERS) });
   }, [theme, dark]);
 
   useLayoutEffect(() => {

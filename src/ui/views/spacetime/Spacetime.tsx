@@ -11,9 +11,10 @@ import {
   useState,
 } from 'react';
 import { createPortal } from 'react-dom';
+import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { messageText } from '../../../wording/message.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, sentences } from '../../../wording/richText.ts';
 import { plain, sentence } from '../../../wording/sentence.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
 import { rulerMarks, type TimeWindow, tickAt, xOf } from '../../figures/timeWindow.ts';
@@ -38,7 +39,7 @@ import './spacetime.css';
 export default function Spacetime() {
   const [box, size] = useSize<HTMLDivElement>();
   return (
-    <section ref={box} className="spacetime" aria-label="Space-time">
+    <section ref={box} className="spacetime" aria-label={t`Space-time`}>
       {size.width > 0 && size.height > 0 ? <DiagramView width={size.width} height={size.height} /> : null}
     </section>
   );
@@ -130,7 +131,7 @@ function DiagramView({ width, height }: { readonly width: number; readonly heigh
           ref={ground}
           className="spacetime-ground"
           role="application"
-          aria-label="Messages and events. Use the arrow keys to move in time and between events, Enter to go there, plus and minus to zoom."
+          aria-label={t`Messages and events. Use the arrow keys to move in time and between events, Enter to go there, plus and minus to zoom.`}
           aria-describedby="spacetime-told"
           // biome-ignore lint/a11y/noNoninteractiveTabindex: it is moved and walked by keys
           tabIndex={0}
@@ -184,20 +185,20 @@ interface ButtonsProps {
 /** The toolbar of the diagram. */
 function Buttons({ zoom, showAll, showNow }: ButtonsProps) {
   const tools = [
-    { label: 'Zoom in', key: '+', Icon: Plus, run: () => zoom(1 / 2) },
-    { label: 'Zoom out', key: '−', Icon: Minus, run: () => zoom(2) },
-    { label: 'Show the whole run', key: '0', Icon: ChevronsLeftRight, run: showAll },
-    { label: 'Show the current moment', key: null, Icon: Crosshair, run: showNow },
+    { label: t`Zoom in`, key: '+', Icon: Plus, run: () => zoom(1 / 2) },
+    { label: t`Zoom out`, key: '−', Icon: Minus, run: () => zoom(2) },
+    { label: t`Show the whole run`, key: '0', Icon: ChevronsLeftRight, run: showAll },
+    { label: t`Show the current moment`, key: null, Icon: Crosshair, run: showNow },
   ];
   return (
-    <div className="spacetime-buttons" role="toolbar" aria-label="Space-time">
+    <div className="spacetime-buttons" role="toolbar" aria-label={t`Space-time`}>
       {tools.map(({ label, key, Icon, run }) => (
         <button
           key={label}
           type="button"
           className="button bare small icon"
           aria-label={label}
-          title={key === null ? label : `${label} (${key})`}
+          title={key === null ? label : t`${label} (${key})`}
           onClick={run}
         >
           <Icon aria-hidden />
@@ -213,7 +214,7 @@ function Buttons({ zoom, showAll, showNow }: ButtonsProps) {
 function Flags({ marks, length }: { readonly marks: readonly Mark[]; readonly length: number }) {
   return (
     <div className="spacetime-flags" aria-hidden="true">
-      {flagWords(marks, length).map(({ u, text, sign, key }) => (
+      {flagWords(marks, length, pageUnit()).map(({ u, text, sign, key }) => (
         <span key={key} className={sign} style={{ left: u }}>
           {text}
         </span>
@@ -283,15 +284,15 @@ function Veil({ window, length, isUpright }: VeilProps) {
 
 // What a message or a mark of the diagram says.
 
-const ENDS: Readonly<Record<Flight['fate'], string>> = {
-  'on its way': 'on its way',
-  arrived: 'arrives',
-  held: 'waiting at a paused receiver',
-  loss: 'lost by the network',
-  cut: 'lost at a cut link',
-  down: 'lost: the receiver is down',
-  dropped: 'dropped by you',
-  untold: 'lost',
+const ENDS: Readonly<Record<Flight['fate'], (time: string) => string>> = {
+  'under-way': (time) => t`due at ${time}`,
+  arrived: (time) => t`arrives at ${time}`,
+  held: (time) => t`waiting at a paused receiver at ${time}`,
+  loss: (time) => t`lost by the network at ${time}`,
+  cut: (time) => t`lost at a cut link at ${time}`,
+  down: (time) => t`lost: the receiver is down at ${time}`,
+  dropped: (time) => t`dropped by you at ${time}`,
+  untold: (time) => t`lost at ${time}`,
 };
 
 /** An instant, figure and unit on one line. */
@@ -301,14 +302,18 @@ const at = (ms: number) => `${secondsText(ms)}\u00a0s`;
 function itemText(item: Item): string {
   if (item.kind === 'mark') {
     const { event, count: such } = item.mark;
-    const more = such > 1 ? ` And ${such - 1} more like it at almost the same time.` : '';
-    return `${at(event.at)}: ${plain(sentence(event))}${more}`;
+    return sentences(
+      t`${at(event.at)}: ${plain(sentence(event))}`,
+      such > 1 && t`And ${such - 1} more like it at almost the same time.`,
+    );
   }
   const { flight, count: such } = item.arrow;
   const { from, to, sentAt, endAt, dueAt, fate, message } = flight;
-  const end = fate === 'on its way' ? `due at ${at(dueAt)}` : `${ENDS[fate]} at ${at(endAt ?? dueAt)}`;
-  const more = such > 1 ? ` It represents ${such} similar messages.` : '';
-  return `${from} to ${to}, sent at ${at(sentAt)}, ${end}: ${messageText(message).detail}.${more}`;
+  const end = ENDS[fate](at(endAt ?? dueAt));
+  return sentences(
+    t`${from} to ${to}, sent at ${at(sentAt)}, ${end}: ${messageText(message).detail}.`,
+    such > 1 && t`It represents ${such} similar messages.`,
+  );
 }
 
 /** All of the picture, for who does not see it: how much there is of each, and of what goes wrong. */
@@ -316,7 +321,7 @@ function pictureText({ arrows, marks, messages }: Diagram, lanes: number, { from
   const lost = arrows.reduce((sum, { flight, count: such }) => (isLost(flight.fate) ? sum + such : sum), 0);
   const events = marks.reduce((sum, { count: such }) => sum + such, 0);
   const parts = [count(lanes, 'process', 'processes'), count(messages, 'message'), count(events, 'event')];
-  return `From ${secondsText(from)} to ${at(to)}: ${listed(parts)}. ${count(lost, 'message')} lost.`;
+  return t`From ${secondsText(from)} to ${at(to)}: ${listed(parts)}. ${count(lost, 'message')} lost.`;
 }
 
 function isLost(fate: Flight['fate']): boolean {
@@ -326,5 +331,5 @@ function isLost(fate: Flight['fate']): boolean {
 /** What has been left out of the picture; null: nothing. */
 function thinnedText({ arrows, messages }: Diagram): string | null {
   if (arrows.length === messages) return null;
-  return `${countText(messages)} messages. Each line represents about ${Math.round(messages / arrows.length)}. Zoom in to see them all`;
+  return t`${countText(messages)} messages. Each line represents about ${Math.round(messages / arrows.length)}. Zoom in to see them all`;
 }

@@ -8,6 +8,7 @@ import { onlyMeant } from '../../../model/meant.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { opText } from '../../../wording/op.ts';
 import { scriptProblemText } from '../../../wording/scriptProblem.ts';
+import { shortened, textWidth } from '../../figures/textWidth.ts';
 import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** How a mark is drawn. Those before `command` stand on a lane, the others across all of them. */
@@ -198,12 +199,14 @@ function firstFrom(happenings: readonly Happening[], tick: number): number {
   return firstWhere(happenings.length, (i) => (happenings[i]?.at ?? 0) >= tick);
 }
 
-/** Width of a letter of a flag's words, and the shortest words worth showing, in px. */
-const LETTER = 7.2;
+/** The shortest words worth showing, and the least room for shortened ones, in px. */
 const SHORTEST = 48;
+const LEAST_ROOM = 29;
+/** The type of a flag's words (spacetime.css), and the gap after them, in the page's units. */
+const FLAG = { size: 12, weight: 550, gap: 12 };
 
 /** What flags across all lanes say, each as far as there is room before the next; broken invariants have it before commands. */
-export function flagWords(marks: readonly Mark[], length: number) {
+export function flagWords(marks: readonly Mark[], length: number, unit = 1) {
   const flags = marks.filter(({ v }) => v === null);
   const said = flags.filter(({ sign }, i) => {
     const next = flags[i + 1];
@@ -211,8 +214,9 @@ export function flagWords(marks: readonly Mark[], length: number) {
   });
   return said.map(({ u, sign, event }, i) => {
     const text = markText({ event });
-    const letters = Math.floor(((said[i + 1]?.u ?? length) - u - 8) / LETTER);
-    const words = text.length <= letters ? text : letters < 4 ? '' : `${text.slice(0, letters - 1).trimEnd()}…`;
+    const room = ((said[i + 1]?.u ?? length) - u) / unit - FLAG.gap;
+    const isSaid = room >= Math.min(LEAST_ROOM, textWidth(text, FLAG.size, FLAG));
+    const words = isSaid ? shortened(text, room, FLAG.size, FLAG) : '';
     return { u, text: words, sign, key: `${event.step} ${event.n}` };
   });
 }

@@ -3,9 +3,9 @@
 import type { MessageLook } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
 import { type Inks, paintMessage } from '../../figures/paintMessage.ts';
+import { FONTS } from '../../figures/textWidth.ts';
 import { termColor, termInk } from '../../theme/termColor.ts';
 import {
-  type Colours,
   FATE,
   figureShare,
   MARK_TEXT,
@@ -14,8 +14,8 @@ import {
   type Painting,
   type Sheet,
   WORDS_BESIDE,
-  WORDS_SIZE,
   wordsAbove,
+  wordsSize,
 } from './painting.ts';
 
 /** Paints it all. `looks`: those that the canvas has been told of, by their numbers. */
@@ -196,7 +196,7 @@ function paintFigure(ground: Ground, { look, fate, x1, y1, x2, y2, words }: Stro
   context.restore();
   if (words === '') return;
   context.globalAlpha = 1;
-  context.font = `${WORDS_SIZE * unit}px ${ground.codeFont}`;
+  context.font = `${wordsSize(words) * unit}px ${FONTS.code}`;
   context.textAlign = 'left';
   context.textBaseline = 'middle';
   context.strokeStyle = inks.color('var(--surface)');
@@ -352,15 +352,8 @@ function figure({ context }: Ground, shape: Path2D, fill: string | null, stroke:
   context.stroke(shape);
 }
 
-function write(
-  { context, inks, textFont, codeFont }: Ground,
-  text: string,
-  x: number,
-  y: number,
-  ink: string,
-  isInside: boolean,
-) {
-  context.font = isInside ? `700 12px ${textFont}` : `${MARK_TEXT.size}px ${codeFont}`;
+function write({ context, inks }: Ground, text: string, x: number, y: number, ink: string, isInside: boolean) {
+  context.font = isInside ? `700 12px ${FONTS.text}` : `${MARK_TEXT.size}px ${FONTS.code}`;
   context.textAlign = isInside ? 'center' : 'left';
   context.textBaseline = 'middle';
   if (!isInside) {
@@ -375,7 +368,7 @@ function write(
 // What the diagram is painted on, and which way it lies there.
 
 /** A canvas and how things lie on it. */
-export interface Ground extends Sheet, Pick<Colours, 'textFont' | 'codeFont'> {
+export interface Ground extends Sheet {
   readonly context: OffscreenCanvasRenderingContext2D;
   readonly inks: Inks;
 }

@@ -47,7 +47,7 @@ const rowsOf = ({ arrows }: Painting) =>
 
 describe('arrows', () => {
   it('are a look, a fate and two places each', () => {
-    const arrows = [arrow('a', 'arrived', 1, 50), arrow('b', 'loss', 2, 40, 2), arrow('c', 'on its way', 3, 30)];
+    const arrows = [arrow('a', 'arrived', 1, 50), arrow('b', 'loss', 2, 40, 2), arrow('c', 'under-way', 3, 30)];
     expect(rowsOf(paint({ arrows }))).toEqual([
       [0, FATE.arrived, 1, 10, 50, 30],
       [1, FATE.lost, 2, 10, 40, 30],

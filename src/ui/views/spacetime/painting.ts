@@ -1,8 +1,11 @@
 // A picture of the diagram as it is told to the thread that paints it: the layout's numbers, without the messages and events that
 // they stand for, and only those words that will be written. Pure; px as in layout.ts.
+
 import type { Term } from '../../../model/ids.ts';
 import type { LookNumbers } from '../../figures/lookNumbers.ts';
 import { type MessageLook, messageLabel, messageLook } from '../../figures/messageLook.ts';
+import type { PainterColors } from '../../figures/resolveColors.ts';
+import { hasSquares, textWidth } from '../../figures/textWidth.ts';
 import type { Arrow, Band, Diagram, Line } from './layout.ts';
 import { type Mark, markText, type Sign } from './marks.ts';
 import type { Item } from './pick.ts';
@@ -27,6 +30,9 @@ export function figureShare(fate: number, across: number, { spacing }: Pick<Shee
 export const WORDS_BESIDE = 14;
 /** The size of these words, in the page's units. */
 export const WORDS_SIZE = 10;
+
+/** Chinese can't be read in that size. */
+export const wordsSize = (words: string): number => (hasSquares(words) ? WORDS_SIZE + 2 : WORDS_SIZE);
 
 /** How far above the middle of their message they stand, in px: where time runs down, the line of the current instant is there. */
 export function wordsAbove(fate: number, { isUpright, unit }: Pick<Sheet, 'isUpright' | 'unit'>): number {
@@ -80,19 +86,8 @@ export interface Painting {
   readonly rings: readonly { readonly u: number; readonly v: number }[];
 }
 
-/** What the thread that paints keeps of a theme. */
-export interface Colours {
-  /** By what CSS calls them. */
-  readonly colors: Readonly<Record<string, string>>;
-  /** For the number within a message. */
-  readonly font: string;
-  /** The families of type of text and of figures. */
-  readonly textFont: string;
-  readonly codeFont: string;
-}
-
 /** A canvas to paint on from now on, with the looks numbered anew; another theme's colours; what to paint. */
-export type PainterMessage = { readonly canvas: OffscreenCanvas } | { readonly colours: Colours } | Painting;
+export type PainterMessage = { readonly canvas: OffscreenCanvas } | { readonly colours: PainterColors } | Painting;
 
 /** What is pointed at, and what is picked. */
 export interface Emphasis {
@@ -180,8 +175,9 @@ function wordsWithRoom(
     const { x, y: middle } = figures[i] as Box;
     const y = middle - wordsAbove(fateOf(arrow), { isUpright, unit });
     const text = messageLabel(flight);
-    const wide = (text.length * LETTER * WORDS_SIZE * unit) / 2;
-    const box = { x: x + WORDS_BESIDE * figure + wide, y, wide, high: (WORDS_SIZE * unit) / 2 };
+    const size = wordsSize(text) * unit;
+    const wide = textWidth(text, size, CODE) / 2;
+    const box = { x: x + WORDS_BESIDE * figure + wide, y, wide, high: size / 2 };
     const isCut = box.x < wide || box.x + wide > (isUpright ? breadth : length);
     if (!isRaised(i) && (isCut || taken.some((other) => overlap(box, other)))) continue;
     taken.push(box);
@@ -198,19 +194,18 @@ const hasTextBeside = ({ sign, text }: PaintedMark) => text !== '' && (sign === 
 /** Marks only have such a text when time runs to the right. */
 function textBox({ u, v, text }: PaintedMark, unit: number): Box {
   const { size, after, above } = MARK_TEXT;
-  const wide = (text.length * LETTER * size * unit) / 2;
+  const wide = textWidth(text, size * unit, CODE) / 2;
   return { x: u + after * unit + wide, y: v - above * unit, wide, high: (size * unit) / 2 };
 }
 
-/** The width of a letter of the code's type, against its size. */
-const LETTER = 0.6;
+const CODE = { font: 'code' } as const;
 
 function overlap(a: Box, b: Box): boolean {
   return Math.abs(a.x - b.x) < a.wide + b.wide && Math.abs(a.y - b.y) < a.high + b.high;
 }
 
 function fateOf({ flight: { fate } }: Arrow): number {
-  return fate === 'on its way' ? FATE.underWay : fate === 'arrived' || fate === 'held' ? FATE.arrived : FATE.lost;
+  return fate === 'under-way' ? FATE.underWay : fate === 'arrived' || fate === 'held' ? FATE.arrived : FATE.lost;
 }
 
 function hasWords({ flight, u1, v1, u2, v2 }: Arrow): boolean {
@@ -265,7 +260,7 @@ function textWithin(mark: Mark, room: number, { isUpright, unit }: Sheet): strin
     case 'commit':
     case 'call': {
       const text = room > 26 && !isUpright ? markText(mark) : '';
-      return room > (text.length * LETTER * MARK_TEXT.size + MARK_TEXT.after + 5) * unit ? text : '';
+      return room > (textWidth(text, MARK_TEXT.size, CODE) + MARK_TEXT.after + 5) * unit ? text : '';
     }
     default:
       return '';

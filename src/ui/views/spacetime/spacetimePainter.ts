@@ -1,12 +1,12 @@
 // The thread that paints the space-time diagram (see Picture.tsx), so that the page's own thread is free for everything else.
 import type { MessageLook } from '../../figures/messageLook.ts';
 import { loadFonts } from '../../figures/painterFonts.ts';
-import { inksOf } from '../../figures/paintMessage.ts';
-import { type Ground, paintDiagram } from './paint.ts';
-import type { Colours, PainterMessage, Painting } from './painting.ts';
+import { type Inks, inksOf } from '../../figures/paintMessage.ts';
+import { paintDiagram } from './paint.ts';
+import type { PainterMessage, Painting } from './painting.ts';
 
 let context: OffscreenCanvasRenderingContext2D | null = null;
-let colours: (Colours & Pick<Ground, 'inks'>) | null = null;
+let inks: Inks | null = null;
 let looks: MessageLook[] = [];
 let painting: Painting | null = null;
 let isDue = false;
@@ -19,7 +19,7 @@ self.onmessage = ({ data }: MessageEvent<PainterMessage>) => {
     looks = [];
   } else if ('colours' in data) {
     // Gradients of one context are as good for another.
-    colours = context && { ...data.colours, inks: inksOf(context, data.colours.colors, data.colours.font) };
+    inks = context && inksOf(context, data.colours.colors, data.colours.font);
     paintSoon();
   } else {
     looks.push(...data.looks);
@@ -36,7 +36,7 @@ function paintSoon(): void {
   isDue = true;
   requestAnimationFrame(() => {
     isDue = false;
-    if (!context || !colours || !painting) return;
+    if (!context || !inks || !painting) return;
     const { sheet } = painting;
     const { canvas } = context;
     const [long, wide] = [Math.round(sheet.length * sheet.scale), Math.round(sheet.breadth * sheet.scale)];
@@ -44,6 +44,6 @@ function paintSoon(): void {
     // To set a size is to wipe the canvas: right before it is painted on, nobody sees it empty.
     if (canvas.width !== width) canvas.width = width;
     if (canvas.height !== height) canvas.height = height;
-    paintDiagram({ context, ...sheet, ...colours }, looks, painting);
+    paintDiagram({ context, ...sheet, inks }, looks, painting);
   });
 }

@@ -121,7 +121,7 @@ describe('a flight', () => {
   });
 
   it('that nobody has seen end is under way', () => {
-    expect(flights.at(-1)).toMatchObject({ sentAt: END - (END % 10), endAt: null, fate: 'on its way' });
+    expect(flights.at(-1)).toMatchObject({ sentAt: END - (END % 10), endAt: null, fate: 'under-way' });
   });
 
   it('is known by its end alone', () => {

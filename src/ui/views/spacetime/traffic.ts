@@ -21,7 +21,7 @@ export interface Flight {
   /** When it ended; null: not in what is known. */
   readonly endAt: Tick | null;
   /** `held`: by a paused process, which has it but does not read it. */
-  readonly fate: 'on its way' | 'arrived' | 'held' | LossReason;
+  readonly fate: 'under-way' | 'arrived' | 'held' | LossReason;
   readonly message: Message;
   /** The places of sender and receiver among the lanes. */
   readonly lane: number;
@@ -204,9 +204,9 @@ function flightOf(event: BusEvent, envelope: Envelope, lane: number, toLane: num
   switch (event.type) {
     case 'MessageSent':
     case 'MessageDuplicated':
-      return { ...flight, sentStep: event.step, endAt: null, fate: 'on its way' };
+      return { ...flight, sentStep: event.step, endAt: null, fate: 'under-way' };
     case 'MessageDelayed':
-      return { ...flight, endAt: null, fate: 'on its way' };
+      return { ...flight, endAt: null, fate: 'under-way' };
     case 'MessageDelivered':
       return { ...flight, endAt: event.at, fate: 'arrived' };
     case 'MessageHeld':

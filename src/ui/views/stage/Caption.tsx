@@ -1,25 +1,42 @@
 // What one is looking at: the scenario's own caption, or what the page makes of the situation.
+
 import { TriangleAlert } from 'lucide-react';
-import { type CSSProperties, lazy, memo, type Ref, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  type CSSProperties,
+  lazy,
+  memo,
+  type ReactNode,
+  type Ref,
+  Suspense,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import type { Event } from '../../../model/event.ts';
 import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules, bySeverity } from '../../../model/invariants.ts';
 import type { OwnRules } from '../../../model/ownRule.ts';
 import type { World } from '../../../model/world.ts';
+import { sentencesOf } from '../../../translations/spacing.ts';
+import { t } from '../../../translations/translate.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { type Situation, scriptCaption, situation } from '../../../wording/caption.ts';
 import { findingDetail, findingTitle } from '../../../wording/findings.ts';
-import { invariantOf } from '../../../wording/invariants.ts';
+import { invariantName } from '../../../wording/invariants.ts';
+import { sentences } from '../../../wording/richText.ts';
 import { scenarioNews } from '../../../wording/scenarioNews.ts';
 import { vainTimeout } from '../../../wording/vainTimeout.ts';
 import { violationText } from '../../../wording/violation.ts';
 import { inspect } from '../../actions/inspect.ts';
+import { letterCount } from '../../figures/textWidth.ts';
 import { selectVerdict } from '../../session/historyVerdict.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectFinding, selectIsStateless, selectMilestones, selectWorld } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { openTab } from '../../store/view.ts';
+import { richWith } from '../../widgets/Rich.tsx';
 import { Sentences, showWhole } from '../../widgets/Sentences.tsx';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 import type { Box, StageLayout } from './places.ts';
@@ -36,10 +53,10 @@ interface Headline extends Situation {
 }
 
 /** What there is to say of a recording that has only printed lines, or what a test did. */
-const NO_STATE: Situation = {
-  title: 'This file doesn’t show the servers’ state.',
-  detail: 'It has no terms, roles or logs. What it does have is in the events.',
-};
+const noState = (): Situation => ({
+  title: t`This file doesn’t show the servers’ state.`,
+  detail: t`It has no terms, roles or logs. What it does have is in the events.`,
+});
 
 /** More can't be read while the run plays. */
 const MOST_SENTENCES = 5;
@@ -52,13 +69,13 @@ function useHeadline(world: World): Headline {
   const milestones = usePage(selectMilestones);
   const isStateless = usePage(selectIsStateless);
   return useMemo(() => {
-    if (isStateless) return { caption: null, ...NO_STATE };
+    if (isStateless) return { caption: null, ...noState() };
     if (caption !== null) return { caption, ...headline(caption) };
     if (clue) return { caption, ...clue };
-    if (finding) return { caption, title: `${findingTitle(finding.facts.code)}.`, detail: findingDetail(finding) };
+    if (finding) return { caption, title: t`${findingTitle(finding.facts.code)}.`, detail: findingDetail(finding) };
     const seen = situation(world, tick, MOST_SENTENCES);
     const details = [seen.detail, vainTimeout(world, milestones, tick), scenarioNews(world, milestones, tick)];
-    return { caption, ...seen, detail: details.filter(Boolean).join(' ') };
+    return { caption, ...seen, detail: sentences(...details) };
   }, [world, tick, caption, clue, finding, milestones, isStateless]);
 }
 
@@ -104,7 +121,7 @@ function Caption({ told, room, taken }: CaptionProps) {
           aria-expanded={isOpen}
           onClick={() => setUnfolded(isOpen ? null : here)}
         >
-          {isOpen ? 'Less' : 'More'}
+          {isOpen ? t`Less` : t`More`}
         </button>
       )}
     </div>
@@ -124,15 +141,14 @@ function fitInto(text: HTMLElement): boolean {
 
 // A caption of a scenario, which is one text, as a heading and what goes with it.
 
-/** The most characters of a heading. */
+/** The most Latin letters of a heading. */
 const LONGEST = 110;
 
 /** The first sentence as title, the rest as detail. If it's too long for a heading, the whole text is detail. */
 export function headline(text: string): Situation {
-  const end = /[.!?]\s+(?=\S)/.exec(text);
-  const sentence = end ? text.slice(0, end.index + 1) : text;
-  if (sentence.length > LONGEST) return { title: '', detail: text };
-  return { title: sentence, detail: end ? text.slice(end.index + end[0].length) : '' };
+  const [first = '', ...rest] = sentencesOf(text);
+  const title = first.trimEnd();
+  return letterCount(title) > LONGEST ? { title: '', detail: text } : { title, detail: rest.join('') };
 }
 
 // What is wrong: a broken rule, a history that is not linearizable, bugs that are switched on. Nothing while all is well.
@@ -177,10 +193,8 @@ function HistoryAlarm({ step }: { readonly step: number }) {
   return (
     <div className="verdict-line broken" role="alert">
       <TriangleAlert aria-hidden="true" />
-      <h2>History not linearizable</h2>
-      <button type="button" className="button small" onClick={show}>
-        Show
-      </button>
+      <h2>{t`History not linearizable`}</h2>
+      <button type="button" className="button small" onClick={show}>{t`Show`}</button>
     </div>
   );
 }
@@ -196,9 +210,14 @@ interface AlarmProps {
   readonly onShow?: () => void;
 }
 
+/** The parts of an alarm that are left out where room is short. */
+const ALARM_PARTS = {
+  kind: (words: ReactNode) => <span className="verdict-kind">{words}</span>,
+  more: (words: ReactNode) => <span className="verdict-more">{words}</span>,
+};
+
 function Alarm({ violation, others = 0, onShow }: AlarmProps) {
-  const name = invariantOf(violation.invariant)?.name ?? violation.invariant;
-  const more = others > 0 ? ` and ${others} more` : '';
+  const name = invariantName(violation.invariant);
   const show = async () => {
     onShow?.();
     await session.seek({ step: violation.step });
@@ -209,12 +228,11 @@ function Alarm({ violation, others = 0, onShow }: AlarmProps) {
     <div className="verdict-line broken" role="alert" title={violationText(violation)}>
       <TriangleAlert aria-hidden="true" />
       <h2>
-        Broken<span className="verdict-kind"> rule</span>: {name}
-        <span className="verdict-more">{more}</span>
+        {others > 0
+          ? richWith(ALARM_PARTS)`Broken<kind> rule</kind>: ${name}<more> and ${others} more</more>`
+          : richWith(ALARM_PARTS)`Broken<kind> rule</kind>: ${name}`}
       </h2>
-      <button type="button" className="button small" onClick={show}>
-        Show
-      </button>
+      <button type="button" className="button small" onClick={show}>{t`Show`}</button>
     </div>
   );
 }

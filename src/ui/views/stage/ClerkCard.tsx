@@ -7,8 +7,11 @@ import { at } from '../../../model/list.ts';
 import type { Timer } from '../../../model/nodeBase.ts';
 import type { Operation } from '../../../model/operation.ts';
 import type { ClerkNode, Reconfiguration, World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { callWithin, opText, resultText } from '../../../wording/op.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
+import { letterCount, shortened } from '../../figures/textWidth.ts';
 import { usePage } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { isCrowd } from './Crowd.tsx';
@@ -27,16 +30,17 @@ interface Props {
   readonly tabIndex: 0 | -1;
 }
 
-/** Widths, in stage units: of a letter of the call and of the status, of the tick with its air, and of the card's edge. */
+/** Widths, in stage units: of a letter of the call, of the tick with its air, and of the card's edge. */
 const LETTER = 7.8;
-const SMALL_LETTER = 5.9;
 const TICK = 22;
 const EDGE = 5.5;
+/** The font size of the status (clerk.css). */
+export const STATUS_SIZE = 12;
 
 /** A small card has one line, the call. The others say below it how it stands. */
 const isSmall = ({ height }: Pick<CardPlace, 'height'>) => height < 40;
 
-/** Where the words of a card begin, and how many letters they can have. The tick stands at the end of the last line. */
+/** Where the words of a card begin, how many letters the call can have, and how wide the status can be. The tick stands at the end of the last line. */
 export function roomOf(place: Pick<CardPlace, 'width' | 'height'>, id: NodeId, isAnswered: boolean) {
   const small = isSmall(place);
   // `c10` takes more room than `c9`.
@@ -46,20 +50,21 @@ export function roomOf(place: Pick<CardPlace, 'width' | 'height'>, id: NodeId, i
   return {
     callX,
     letters: Math.floor(((small ? last : right) - callX) / LETTER),
-    statusLetters: Math.floor((last - callX) / SMALL_LETTER),
+    statusRoom: last - callX,
   };
 }
 
 /** A clerk's card. */
 export const ClerkCard = memo(function ClerkCard(props: Props) {
   const { place, clerk, last, selected, marked, tabIndex } = props;
-  const { state, op, status } = clerkFacts(clerk, last);
+  const { state, op, status, got } = clerkFacts(clerk, last);
   const retry = clerk.retryTimer;
   const { id, x, y, width, height } = place;
   const small = isSmall(place);
   const line = small ? 16 : op ? 18 : 26.5;
-  const said = [...(op ? [opText(op)] : []), ...status].join(', ');
-  const { callX, letters, statusLetters } = roomOf(place, id, state === 'answered');
+  const said = withCommas(op && opText(op), ...status);
+  const { callX, letters, statusRoom } = roomOf(place, id, state === 'answered');
+  const call = op === null ? unaskedText(state, small) : callWithin(op, letters);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a shape in a picture cannot be a <button>
     <g
@@ -67,7 +72,7 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
       transform={`translate(${x} ${y})`}
       role="button"
       tabIndex={tabIndex}
-      aria-label={`client ${id}: ${said}`}
+      aria-label={t`client ${id}: ${said}`}
       aria-pressed={selected}
       data-node={id}
     >
@@ -79,15 +84,12 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
       </text>
       {letters > 4 && (
         <text className="call" x={callX} y={line}>
-          {op === null
-            ? unaskedText(state, small)
-            : callWithin(op, letters) +
-              (small ? gotText(state, status[0], letters - callWithin(op, letters).length) : '')}
+          {small && got !== undefined ? withAnswer(call, got, letters) : call}
         </text>
       )}
       {!small && op && (
         <text className="status" x={callX} y={34}>
-          {fitting(status, statusLetters) || shorten(status[0] ?? '', statusLetters)}
+          {fitting(status, statusRoom, STATUS_SIZE) || shortened(status[0] ?? '', statusRoom, STATUS_SIZE)}
         </text>
       )}
       {state === 'waiting' && retry && <RetryLine timer={retry} width={width} height={height} />}
@@ -96,16 +98,17 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
   );
 });
 
-/** What a card of one line adds to a read that is answered, if it fits in so many letters: ` → 1`. */
-function gotText(state: ClerkFacts['state'], status: string | undefined, letters: number): string {
-  const text = state === 'answered' && status?.startsWith('got ') ? ` → ${status.slice(4)}` : '';
-  return text.length <= letters ? text : '';
+/** What a card of one line says of a read that is answered, if that fits in so many letters: `get x → 1`. */
+function withAnswer(call: string, got: string, letters: number): string {
+  const whole = `${call} → ${got}`;
+  return letterCount(whole, 'code') <= letters ? whole : call;
 }
 
 /** What the card of a clerk says that hasn't asked for anything. */
 function unaskedText(state: ClerkFacts['state'], small: boolean): string {
-  if (state === 'crashed' || state === 'paused') return state;
-  return small ? '' : 'idle';
+  if (state === 'crashed') return t`crashed`;
+  if (state === 'paused') return t`paused`;
+  return small ? '' : t`idle`;
 }
 
 /** How long the clerk still waits before it asks the next server. With a crowd of messages, its canvas shows this. */
@@ -117,10 +120,6 @@ function RetryLine({ timer, width, height }: { timer: Timer; width: number; heig
   });
   if (isElsewhere) return null;
   return <path ref={ref} className="retry-line" d={`M${RETRY_INSET} ${height}h${width - 2 * RETRY_INSET}`} />;
-}
-
-function shorten(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, Math.max(1, length - 1))}…` : text;
 }
 
 // What a clerk's card says: the op it is busy with or was busy with last, and how that stands.
@@ -135,6 +134,8 @@ interface ClerkFacts {
    * `asks n4`; `ok`, `n4`; `got 2`, `n4`.
    */
   readonly status: readonly string[];
+  /** The value that its read was answered with. */
+  readonly got?: string;
 }
 
 /** How far back the last operation of an idle clerk is looked for. */
@@ -158,11 +159,11 @@ export function lastOperations(operations: World['operations'], clerks: readonly
 export function clerkFacts(clerk: ClerkNode, last: Operation | undefined): ClerkFacts {
   const { pending, queue } = clerk;
   const op = pending ? (pending.reconfiguration?.call ?? pending.op) : (last?.op ?? null);
-  const more = queue.length > 0 ? [`${queue.length} waiting`] : [];
-  if (clerk.health === 'down') return { state: 'crashed', op, status: ['crashed'] };
-  if (clerk.health === 'paused') return { state: 'paused', op, status: ['paused'] };
+  const more = queue.length > 0 ? [t`${queue.length} waiting [as requests]`] : [];
+  if (clerk.health === 'down') return { state: 'crashed', op, status: [t`crashed`] };
+  if (clerk.health === 'paused') return { state: 'paused', op, status: [t`paused`] };
   if (pending) {
-    const tries = pending.attempts > 1 && !pending.backingOff ? [`try ${pending.attempts}`] : [];
+    const tries = pending.attempts > 1 && !pending.backingOff ? [t`try ${pending.attempts}`] : [];
     return {
       state: 'waiting',
       op,
@@ -172,17 +173,31 @@ export function clerkFacts(clerk: ClerkNode, last: Operation | undefined): Clerk
   if (last?.result && isUnanswered(last.result))
     return { state: 'idle', op, status: [resultText(last.op, last.result)] };
   if (last?.result) {
-    const got = last.op.type === 'get' && last.result.value !== null ? 'got ' : '';
-    const answer = got + resultText(last.op, last.result);
-    return { state: 'answered', op, status: [answer, ...(last.server ? [last.server] : []), ...more] };
+    const answer = resultText(last.op, last.result);
+    const rest = [...(last.server ? [last.server] : []), ...more];
+    return last.op.type === 'get' && last.result.value !== null
+      ? { state: 'answered', op, status: [t`got ${answer} [as value read]`, ...rest], got: answer }
+      : { state: 'answered', op, status: [answer, ...rest] };
   }
-  return { state: 'idle', op, status: [last ? 'no answer' : 'no requests yet'] };
+  return { state: 'idle', op, status: [last ? t`no answer` : t`no requests yet`] };
 }
 
 /** `freezes 2`: the part of a reconfiguration that a clerk is at, if it carries out one. */
 function partOf(reconfiguration: Reconfiguration | null): string[] {
   if (reconfiguration === null) return [];
   const { stage, shard, next } = reconfiguration;
-  if (stage === 'freezes' || stage === 'installs' || stage === 'deletes') return [`${stage} ${shard}`];
-  return stage === 'announces' || stage === 'publishes' ? [`${stage} ${next?.num}`] : [];
+  switch (stage) {
+    case 'freezes':
+      return [t`freezes ${String(shard)}`];
+    case 'installs':
+      return [t`installs ${String(shard)}`];
+    case 'deletes':
+      return [t`deletes ${String(shard)} [as shards]`];
+    case 'announces':
+      return [t`announces ${String(next?.num)}`];
+    case 'publishes':
+      return [t`publishes ${String(next?.num)}`];
+    default:
+      return [];
+  }
 }

@@ -1,9 +1,13 @@
 // What a gesture looks like while it is made: the line of a drag with what it will do, the lasso, the question.
+
 import { polygonContains } from 'd3-polygon';
 import type { Command, Selector } from '../../../model/command.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import { linkRule } from '../../../model/world.ts';
+import { t, verbatim } from '../../../translations/translate.ts';
+import { listed } from '../../../wording/richText.ts';
 import { closedPath, direction, moved, openPath, type Point, round } from '../../figures/geometry.ts';
+import { rich } from '../../widgets/Rich.tsx';
 import { centreOf, serverPlace } from './layoutStage.ts';
 import type { StageLayout } from './places.ts';
 import type { Wiring } from './sides.ts';
@@ -60,21 +64,24 @@ export function PartitionQuestion({ gesture, layout, unit, onConfirm, onCancel }
   const rest = everybody.filter((id) => !gesture.side.includes(id));
   const left = Math.max(8, Math.min(gesture.at.x + 12, layout.size.width - 330));
   const top = Math.max(8, Math.min(gesture.at.y + 12, layout.size.height - 56));
+  const sides = (
+    <>
+      <b>{gesture.side.join(' ')}</b> <span className="faint">|</span> <b>{rest.join(' ')}</b>
+    </>
+  );
   return (
     <div
       className="question"
       role="dialog"
-      aria-label="Partition the cluster"
+      aria-label={t`Partition the cluster`}
       style={{ left: left * unit, top: top * unit }}
     >
-      <span>
-        Partition <b>{gesture.side.join(' ')}</b> <span className="faint">|</span> <b>{rest.join(' ')}</b>
-      </span>
+      <span>{rich`Partition ${sides} [as question]`}</span>
       <button type="button" className="button solid small" onClick={onConfirm}>
-        Split the network <kbd>Enter</kbd>
+        {t`Split the network`} <kbd>{verbatim`Enter`}</kbd>
       </button>
       <button type="button" className="button bare small" onClick={onCancel}>
-        Cancel <kbd>Esc</kbd>
+        {t`Cancel`} <kbd>{verbatim`Esc`}</kbd>
       </button>
     </div>
   );
@@ -95,13 +102,13 @@ interface Proposal {
 export function dragProposal(wiring: Wiring, from: NodeId, to: NodeId): Proposal {
   const [out, back] = [linkRule(wiring, from, to).cut, linkRule(wiring, to, from).cut];
   const ends = (a: NodeId, b: NodeId) => ({ from: [idSelector(a)], to: [idSelector(b)] });
-  if (!out) return { command: { type: 'cut', ...ends(from, to), both: false }, label: `cut ${from} → ${to}` };
-  if (!back) return { command: { type: 'cut', ...ends(to, from), both: false }, label: `also cut ${to} → ${from}` };
+  if (!out) return { command: { type: 'cut', ...ends(from, to), both: false }, label: t`cut ${from} → ${to}` };
+  if (!back) return { command: { type: 'cut', ...ends(to, from), both: false }, label: t`also cut ${to} → ${from}` };
   const off = [from, to].filter((id) => wiring.unplugged?.includes(id));
   if (off.length > 0) {
-    return { command: { type: 'connect', nodes: off.map(idSelector) }, label: `reconnect ${off.join(' and ')}` };
+    return { command: { type: 'connect', nodes: off.map(idSelector) }, label: t`reconnect ${listed(off)}` };
   }
-  return { command: { type: 'mend', ...ends(from, to), both: true }, label: `restore ${from} – ${to}` };
+  return { command: { type: 'mend', ...ends(from, to), both: true }, label: t`restore ${from} – ${to}` };
 }
 
 /** A partition with the given processes on one side and everybody else on the other. */

@@ -1,5 +1,6 @@
 // The lands of the groups of a sharded store, each in its group's own tint, with the group's shards on a shelf. What they show
 // is said in words by the names upon them (GroupNames.tsx).
+
 import { type CSSProperties, type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import {
   actingLeaders,
@@ -13,9 +14,13 @@ import type { GroupId, ShardId } from '../../../model/ids.ts';
 import { CONTROLLER_GROUP, FIRST_GROUP, NOBODY } from '../../../model/shard.ts';
 import type { ShardConfig } from '../../../model/shardConfig.ts';
 import { serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { groupName } from '../../../wording/groupWords.ts';
+import { count } from '../../../wording/richText.ts';
 import { holdingsOf } from '../../../wording/shardSummary.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
 import { type Point, round } from '../../figures/geometry.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { showMenu } from '../../menu/showMenu.ts';
 import { GROUP_COLOURS, groupColor, groupHue, groupLine, groupSoft } from '../../theme/groupColor.ts';
 import { fitting } from './fitting.ts';
@@ -137,6 +142,8 @@ interface LandFacts {
   readonly look: 'in' | 'out' | 'lost';
   /** What stands beside the name, the weightiest first: as much of it is shown as there is room for. */
   readonly remarks: readonly string[];
+  /** What stands there if even the first of them has no room. */
+  readonly brief?: string;
   readonly squares: readonly Square[];
 }
 
@@ -147,18 +154,18 @@ export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & 
   const isLost = !hasRunningMajority(world, group);
   const leader = actingLeaders(world, group)[0];
   const state = isLost
-    ? [members.some(({ health }) => health === 'up') ? 'no majority' : 'down']
+    ? [members.some(({ health }) => health === 'up') ? t`no majority` : t`down [as state of a group]`]
     : world.ghost.services?.withoutRaft.includes(group)
       ? []
-      : [leader ? `term ${leader.raft.currentTerm}` : 'no leader'];
+      : [leader ? t`term ${leader.raft.currentTerm}` : t`no leader`];
   const isCutOff = serversOf(world).every(
     (other) => other.group === group || members.every(({ id }) => isApart(world, id, other.id)),
   );
-  const cut = [...splitRemarks(world, group), ...(isCutOff ? ['cut off'] : [])];
+  const cut = [...splitRemarks(world, group), ...(isCutOff ? [t`cut off`] : [])];
   if (group === CONTROLLER_GROUP) {
     const look = isLost ? 'lost' : 'in';
     const next = announcedConfig(world);
-    const config = next ? `config ${newest.num} → ${next.num}` : `config ${newest.num}`;
+    const config = t`config ${next ? `${newest.num} → ${next.num}` : newest.num}`;
     return { group, look, remarks: [...cut, config, ...state], squares: squaresOf(newest) };
   }
   const machine = groupMachine(world, group);
@@ -167,11 +174,13 @@ export function landFacts(world: Pick<World, 'processes' | 'nodes' | 'ghost'> & 
   const squares = holdingsOf(world, group).map(({ shard, phase }): Square => ({ shard, look: phase, owner: group }));
   const isIn = Object.hasOwn(newest.groups, group) || squares.length > 0;
   // Where clerks hand shards over a group knows no configuration.
-  const config = !isTold ? [] : [num < newest.num ? `config ${num} of ${newest.num}` : `config ${num}`];
+  const config = !isTold ? [] : [num < newest.num ? t`config ${num} of ${newest.num}` : t`config ${num}`];
   const owned = squares.filter(({ look }) => look === 'serving' || look === 'arriving').length;
-  const shards = owned === 1 ? '1 shard' : `${owned} shards`;
+  const shards = count(owned, 'shard');
   const remarks = isLost ? [...state, ...cut, ...config] : [...cut, ...config, ...state, shards];
-  return { group, look: isLost ? 'lost' : isIn ? 'in' : 'out', remarks, squares };
+  const isOnlyBehind = num < newest.num && !isLost && cut.length === 0;
+  const brief = isOnlyBehind && { brief: t`behind [as state of a group]` };
+  return { group, look: isLost ? 'lost' : isIn ? 'in' : 'out', remarks, ...brief, squares };
 }
 
 /** `split 2 | 1`, if a partition runs through a group. */
@@ -182,23 +191,24 @@ function splitRemarks(world: Pick<World, 'nodes'> & Wiring, group: GroupId): str
   );
   if (sides.length < 2) return [];
   const isStuck = sides.every((side) => sideWords(world, group, side).verdict === 'no majority');
-  return [`split ${sides.map((side) => side.length).join(' | ')}`, ...(isStuck ? ['no side has a majority'] : [])];
+  return [
+    t`split ${sides.map((side) => side.length).join(' | ')} [as state of a group]`,
+    ...(isStuck ? [t`no side has a majority`] : []),
+  ];
 }
 
 function squaresOf({ shards }: ShardConfig): Square[] {
   return shards.map((owner, shard) => ({ shard, look: owner === NOBODY ? 'free' : 'serving', owner }));
 }
 
-/** As many of the remarks as a line of so many stage units holds. Of `config 1 of 2` at least `behind`. */
-export function remarkLine(remarks: readonly string[], width: number): string {
-  const fits = (text: string) => text.length * LETTER <= width;
-  const [first = ''] = remarks;
-  if (!fits(first)) return first.includes(' of ') ? 'behind' : '';
-  return fitting(remarks, width / LETTER);
-}
+/** The font size of a land's name and remarks (lands.css), and how far the remarks may reach into its margin. */
+const NAME_SIZE = 12;
+const BEYOND = 5;
 
-/** The usual width of a letter there. */
-const LETTER = 5.2;
+/** As many of the remarks as a line of so many stage units holds. */
+export function remarkLine({ remarks, brief = '' }: Pick<LandFacts, 'remarks' | 'brief'>, width: number): string {
+  return fitting(remarks, width + BEYOND, NAME_SIZE) || brief;
+}
 
 /** Both are the same as far as they are seen. */
 export function isSameLand(a: LandFacts, b: LandFacts): boolean {
@@ -216,18 +226,18 @@ export function isSameLand(a: LandFacts, b: LandFacts): boolean {
 
 /** `group 101, configuration 2, serves shards 1 and 4, awaits shard 7`: what a screen reader says of a land. */
 export function landName({ group, remarks, squares }: LandFacts): string {
-  const parts = WORDS.flatMap(([look, word]) => {
+  const parts = WORDS.flatMap(([look, say]) => {
     const shards = squares.filter((square) => square.look === look).map(({ shard }) => shard);
-    return shards.length === 0 || group === CONTROLLER_GROUP ? [] : [`${word} ${shards.join(', ')}`];
+    return shards.length === 0 || group === CONTROLLER_GROUP ? [] : [say(shards.join(', '))];
   });
-  return [groupName(group), ...remarks, ...parts].join(', ');
+  return withCommas(groupName(group), ...remarks, ...parts);
 }
 
-const WORDS: readonly (readonly [SquareLook, string])[] = [
-  ['serving', 'serves'],
-  ['arriving', 'waits for'],
-  ['leaving', 'hands over'],
-  ['deleting', 'deletes'],
+const WORDS: readonly (readonly [SquareLook, (shards: string) => string])[] = [
+  ['serving', (shards) => t`serves ${shards} [as shards]`],
+  ['arriving', (shards) => t`waits for ${shards} [as shards]`],
+  ['leaving', (shards) => t`hands over ${shards} [as shards]`],
+  ['deleting', (shards) => t`deletes ${shards} [as shards]`],
 ];
 
 // How many small squares stand on a shelf: as large as it lets them be, in as many lines as it takes. Arithmetic alone.
@@ -292,16 +302,15 @@ export function GroupNames({ layout, world }: { readonly layout: StageLayout; re
 /** A line of so many stage units has room for whole words; and how wide those are. */
 const ROOMY = 150;
 const CHIP = { whole: 66, short: 30 };
-const NAME_LETTER = 6.3;
 
 /** Facts are made anew with every world; what they say seldom changes. */
 const GroupName = memo(
   function GroupName({ land, facts }: { readonly land: Land; readonly facts: LandFacts }) {
-    const { group, look, remarks } = facts;
+    const { group, look } = facts;
     const { name, line } = land;
     const isStore = group !== CONTROLLER_GROUP;
     const title = titleOf(group, line > ROOMY);
-    const wide = isStore ? CHIP[line > ROOMY ? 'whole' : 'short'] : title.length * NAME_LETTER;
+    const wide = isStore ? CHIP[line > ROOMY ? 'whole' : 'short'] : textWidth(title, NAME_SIZE, { weight: 650 }) + 4;
     const [x, y] = [round(name.x), round(name.y)];
     const frame = { x: x - 4, y: y - 10, width: round(line + 8), height: 20, rx: 6 };
     return (
@@ -326,7 +335,7 @@ const GroupName = memo(
           {title}
         </text>
         <text className="remark" x={round(name.x + wide + 7)} y={y}>
-          {remarkLine(remarks, line - wide - 7)}
+          {remarkLine(facts, line - wide - 7)}
         </text>
       </g>
     );
@@ -335,8 +344,8 @@ const GroupName = memo(
 );
 
 function titleOf(group: GroupId, isRoomy: boolean): string {
-  if (group === CONTROLLER_GROUP) return isRoomy ? 'shard controller' : 'controller';
-  return isRoomy ? `group ${group}` : String(group);
+  if (group === CONTROLLER_GROUP) return isRoomy ? t`shard controller` : t`controller`;
+  return isRoomy ? t`group ${group}` : String(group);
 }
 
 /** The menu opens under the name, whoever asks for it: a mouse, a finger, a key. */

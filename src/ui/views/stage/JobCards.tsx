@@ -1,12 +1,14 @@
 // The processes of a job, each on its card.
+
 import { memo, type ReactNode } from 'react';
 import type { NodeId } from '../../../model/ids.ts';
 import { type FileCell, type FileState, type JobFiles, jobFilesOf } from '../../../model/jobFileCounts.ts';
 import type { CoordinatorNode, StoreNode, WorkerNode } from '../../../model/jobNodes.ts';
 import { type TaskState, taskState } from '../../../model/jobTable.ts';
-import { type Task, type TaskKind, taskName } from '../../../model/mapreduce.ts';
+import type { Task, TaskKind } from '../../../model/mapreduce.ts';
 import type { Timer } from '../../../model/nodeBase.ts';
 import type { World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { percent } from '../../../wording/amounts.ts';
 import {
   briefWord,
@@ -20,6 +22,8 @@ import {
 import { taskTile } from '../../../wording/taskTile.ts';
 import { round } from '../../figures/geometry.ts';
 import { progress } from '../../figures/motion.ts';
+import { taskKindName, taskLabel } from '../../figures/names.ts';
+import { shortened, textWidth } from '../../figures/textWidth.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';
 import { fitting } from './fitting.ts';
 import { cardPlace } from './layoutStage.ts';
@@ -134,11 +138,8 @@ function ColumnRow(props: {
   });
 }
 
-/** The text, or as much of it as there is room for and an ellipsis. */
-function shortened(text: string, letters: number): string {
-  const most = Math.floor(letters);
-  return text.length > most ? `${text.slice(0, Math.max(1, most - 1))}…` : text;
-}
+/** The font size of a card's words and tiles (job.css). */
+const SIZE = 12;
 
 // The coordinator on the stage, with a column for every task of its table.
 
@@ -167,7 +168,7 @@ const CoordinatorCard = memo(function CoordinatorCard(
         {id}
       </text>
       <text className="word" x={39} y={18}>
-        {shortened(coordinatorWord(node, tally), (place.width - 48) / 5.6)}
+        {shortened(coordinatorWord(node, tally), place.width - 44, SIZE)}
       </text>
       {health === 'down' && !ended ? null : (
         <>
@@ -193,7 +194,7 @@ function TaskRow({ kind, states, y, width }: TaskRowProps) {
   return (
     <g className={kind}>
       <text className="row-name" x={12} y={y + 8.5}>
-        {kind}
+        {taskKindName(kind)}
       </text>
       <ColumnRow
         columns={columnsOf(states.length, 58, width - 20 - 6.2 * count.length, 9)}
@@ -222,7 +223,7 @@ const StoreCard = memo(function StoreCard(props: CardProps & { readonly store: S
   const [splits, reduces] = [files.parts.length, files.outputs.length];
   const word = storeWord(store);
   const look = health === 'down' ? 'gone' : health === 'paused' ? 'paused' : '';
-  const name = `${id}, ${word}: ${splits} splits, ${files.partsThere} of ${splits * reduces} files between map and reduce tasks, ${files.outputsThere} of ${reduces} outputs`;
+  const name = t`${id}, ${word}: ${splits} splits, ${files.partsThere} of ${splits * reduces} files between map and reduce tasks, ${files.outputsThere} of ${reduces} outputs`;
   const isNarrow = place.width < NARROW_STORE;
   const left = isNarrow ? 12 : 84;
   const room = (place.width - left) / 3;
@@ -235,16 +236,22 @@ const StoreCard = memo(function StoreCard(props: CardProps & { readonly store: S
             {id}
           </text>
           <text className="word" x={12} y={39}>
-            {health === 'up' ? 'file store' : word}
+            {health === 'up' ? t`file store` : word}
           </text>
         </>
       )}
-      <Shelf {...shelf} x={left} title={isNarrow ? `${id} · input` : 'input'} count={`${splits}`} size={splits} />
+      <Shelf
+        {...shelf}
+        x={left}
+        title={isNarrow ? `${id} · ${t`input`}` : t`input`}
+        count={`${splits}`}
+        size={splits}
+      />
       <Shelf
         {...shelf}
         x={left + room}
         kind="map"
-        title="between"
+        title={t`between [as files of a job]`}
         count={
           // Where two large figures have no room, as a share; 100 only when nothing is missing.
           room < 80 + 15 * `${splits * reduces}`.length
@@ -258,7 +265,7 @@ const StoreCard = memo(function StoreCard(props: CardProps & { readonly store: S
         {...shelf}
         x={left + 2 * room}
         kind="reduce"
-        title="output"
+        title={t`output`}
         count={`${files.outputsThere}/${reduces}`}
         size={reduces}
         stateOf={(reduce) => files.outputs[reduce]?.state ?? 'missing'}
@@ -339,13 +346,9 @@ interface LinesProps {
   readonly place: CardPlace;
 }
 
-/** What a worker's card says under its name, in at most so many letters: uncut, so in a tight card it's a single word. */
-export function wordsOn(
-  { word, remark }: Pick<WorkerFacts, 'word' | 'remark'>,
-  brief: string,
-  letters: number,
-): string {
-  return fitting(remark === null ? [word] : [remark, word], letters) || brief;
+/** What a worker's card says under its name, within a width of `room`: uncut, so in a tight card it's a single word. */
+export function wordsOn({ word, remark }: Pick<WorkerFacts, 'word' | 'remark'>, brief: string, room: number): string {
+  return fitting(remark === null ? [word] : [remark, word], room, SIZE) || brief;
 }
 
 function TwoLines({ id, facts, brief, place }: LinesProps & { readonly brief: string }) {
@@ -360,12 +363,14 @@ function TwoLines({ id, facts, brief, place }: LinesProps & { readonly brief: st
       </text>
       {isBeside && (
         <text className="remark" x={36} y={first}>
-          {shortened(remark, (width - 90) / 5.4)}
+          {shortened(remark, width - 80, SIZE)}
         </text>
       )}
-      {task && <Tile label={isBeside || width < ROOMY ? taskTile(task) : taskName(task)} x={width - 9} y={first - 5} />}
+      {task && (
+        <Tile label={isBeside || width < ROOMY ? taskTile(task) : taskLabel(task)} x={width - 9} y={first - 5} />
+      )}
       <text className="word" x={11} y={second}>
-        {wordsOn({ word, remark: isBeside ? null : remark }, brief, (width - 18) / 5.6)}
+        {wordsOn({ word, remark: isBeside ? null : remark }, brief, width - 16)}
       </text>
     </>
   );
@@ -395,7 +400,7 @@ function OneLine({ id, facts: { task }, place: { width, height } }: LinesProps) 
 
 /** A task as a tile whose right end is at `x` and whose middle is at `y`. */
 function Tile({ label, x, y }: { readonly label: string; readonly x: number; readonly y: number }) {
-  const width = 11 + label.length * 6.8;
+  const width = 9 + textWidth(label, SIZE, { font: 'code' });
   return (
     <g className="tile" transform={`translate(${x - width} ${y - 9})`}>
       <rect width={width} height={18} rx={5} />

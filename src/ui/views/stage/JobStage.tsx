@@ -1,4 +1,6 @@
 // The stage of a MapReduce job: the ring's picture with the coordinator, the workers and the store.
+
+import { t } from '../../../translations/translate.ts';
 import { JobMarks } from './JobCards.tsx';
 import { jobWires, layoutJob } from './layoutJob.ts';
 import type { StageLayout } from './places.ts';
@@ -22,17 +24,17 @@ export function JobLegend({ layout, unit }: { readonly layout: StageLayout; read
       <dt>
         <i className="map" />
       </dt>
-      <dd>map task: reads a split, writes a file for each reduce task</dd>
+      <dd>{t`map task: reads a split, writes a file for each reduce task`}</dd>
       <dt>
         <i className="reduce" />
       </dt>
-      <dd>reduce task: reads a file from each map task, writes the output</dd>
+      <dd>{t`reduce task: reads a file from each map task, writes the output`}</dd>
       <dt>
         <i className="idle" />
         <i className="running" />
         <i className="done" />
       </dt>
-      <dd>free, running, done</dd>
+      <dd>{t`free, running, done`}</dd>
     </dl>
   );
 }

@@ -1,14 +1,17 @@
 // The messages in flight: the one layer of the stage that is laid out anew in every frame. Of a crowd (Crowd.tsx) only
 // those are marks that stand out or have the focus.
+
 import { memo, useMemo } from 'react';
 import { linkId, type MessageId } from '../../../model/ids.ts';
 import { type Envelope, messageId } from '../../../model/message.ts';
 import { endsAtCut } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { type Point, round, type Size } from '../../figures/geometry.ts';
 import { MessageFigure, messageStyle } from '../../figures/MessageFigure.tsx';
 import { messageLabel, messageLook, messageName } from '../../figures/messageLook.ts';
 import { messageInks } from '../../figures/messageShape.ts';
 import { progress } from '../../figures/motion.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { isHovered } from '../../store/hover.ts';
 import { selectAbout, selectHover, selectPlaying, selectSelection, selectShownAt } from '../../store/selectors.ts';
 import { type Selection, usePage } from '../../store/store.ts';
@@ -68,7 +71,16 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
     const isChosen = mine(selection, id) || isHovered(hover, { kind: 'message', id });
     // It has got as far as it ever will.
     const isLost = isCut && progress(envelope, shownAt) >= way.stopAt;
-    return [{ envelope, id, placed, isCut, isChosen, text: isLost && !isChosen ? 'lost' : messageLabel(envelope) }];
+    return [
+      {
+        envelope,
+        id,
+        placed,
+        isCut,
+        isChosen,
+        text: isLost && !isChosen ? t`lost [as label of a message]` : messageLabel(envelope),
+      },
+    ];
   });
   const sayings = shown
     .filter(
@@ -98,7 +110,7 @@ export function Messages({ bus, wiring, layout, focused }: Props) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself
-    <g className="messages" role="group" aria-label="Messages in flight">
+    <g className="messages" role="group" aria-label={t`Messages in flight`}>
       {shown.map(({ envelope, id, placed, isCut, text }) => (
         <MessageMark
           key={id}
@@ -241,8 +253,8 @@ function MessageLabel({ text, radius, angle }: { text: string; radius: number; a
 // Where the words beside a message stand. They cover nothing that can be read: a message that passes a name, a server, a card,
 // another message or its words has none for the moment. Arithmetic alone; lengths in stage units.
 
-/** A letter's width and a line's height above and below its base; the gap to the message. See .message-label in message.css. */
-const LETTER = 7.3;
+/** The font size, and a line's height above and below its base; the gap to the message. See .message-label in message.css. */
+const SIZE = 12;
 const [ABOVE, BELOW] = [10, 3.5];
 const GAP = 7;
 
@@ -308,7 +320,7 @@ function wordsBeside(radius: number, angle: number): Beside {
 /** What the words cover. */
 export function wordsBox({ text, placed, radius, scale }: Saying): Box {
   const { x, y, anchor } = wordsBeside(radius, placed.angle);
-  const width = text.length * LETTER * scale;
+  const width = (textWidth(text, SIZE, { font: 'code' }) + 1) * scale;
   const left = placed.x + x * scale - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { x: left, y: placed.y + (y - ABOVE) * scale, width, height: (ABOVE + BELOW) * scale };
 }

@@ -1,7 +1,10 @@
 // What stands in for the links among many servers: the line that they stand on, and in its middle the key whose value they show.
+
 import type { GroupId } from '../../../model/ids.ts';
+import { t } from '../../../translations/translate.ts';
 import { clip, wordText } from '../../../wording/op.ts';
 import { round } from '../../figures/geometry.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { orbitPath } from './layoutGroups.ts';
 import type { StageLayout } from './places.ts';
 
@@ -10,8 +13,9 @@ interface Props {
   readonly keys: ReadonlyMap<GroupId, string | null>;
 }
 
-/** The width of a letter, and the radius of a server that has room for a short key itself. */
-const LETTER = 6.4;
+/** The size of the note (wires.css), and the share of its width that is kept free. */
+const NOTE = { size: 12, room: 1.1 };
+/** The radius of a server that has room for a short key itself. */
 const ROOMY = 24;
 
 export function Orbits({ layout: { rings, columns }, keys }: Props) {
@@ -21,8 +25,8 @@ export function Orbits({ layout: { rings, columns }, keys }: Props) {
     const { ids, centre, rx, ry, radius } = ring;
     const key = keys.get(ring.group) ?? null;
     const name = key === null || radius >= ROOMY || ids.length < 3 ? null : clip(wordText(key), 16);
-    const notes = name === null ? [] : [`Each server shows its ${name}`, `key ${name}`];
-    const note = notes.find((text) => text.length * LETTER < 2 * (rx - radius) && ry > radius + 10);
+    const notes = name === null ? [] : [t`Each server shows its ${name}`, t`key ${name}`];
+    const note = notes.find((text) => textWidth(text, NOTE.size) * NOTE.room < 2 * (rx - radius) && ry > radius + 10);
     return (
       <g key={ids[0]}>
         {ids.length > 1 && <path className="orbit" d={orbitPath(ring)} />}

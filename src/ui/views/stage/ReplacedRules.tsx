@@ -1,5 +1,8 @@
 // Which rules have been replaced, and where. It comes with the first run in which one has, for it needs the words of all bugs.
+
+import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { count } from '../../../wording/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { COMPARE } from '../../actions/pageActions.ts';
 import { session } from '../../session/pageSession.ts';
@@ -22,18 +25,20 @@ export default function ReplacedRules({ rules, own }: Props) {
   const isHarmless = usePage(selectIsHarmless);
   const given = usePage(({ scenario }) => scenario.setup.bugs);
   const added = rules.findLast(({ bug }) => !given.some((one) => one.bug === bug));
-  const lines = rules.map(({ bug, where }) => ({
-    text: `Bug${where}: ${BUG_TEXTS[bug].title}`,
-    about: `${bug}: ${BUG_TEXTS[bug].what}`,
-  }));
+  const lines = rules.map(({ bug, where }) => {
+    const title = t(BUG_TEXTS[bug].title);
+    const text = where === null ? t`Bug: ${title}` : t`Bug on ${where}: ${title}`;
+    return { text, about: t`${bug}: ${t(BUG_TEXTS[bug].what)}` };
+  });
   // Several would take the room of the caption, so they only have their names.
   if (lines.length > 1) {
-    const text = `Bugs: ${rules.map(({ bug, where }) => bug + where).join(', ')}`;
+    const names = rules.map(({ bug, where }) => (where === null ? bug : t`${bug} on ${where} [as bug]`));
+    const text = t`Bugs: ${names.join(', ')}`;
     lines.splice(0, lines.length, { text, about: lines.map(({ about }) => about).join('\n') });
   }
   if (own.length > 0) {
     const names = own.join(', ');
-    lines.push({ text: `Own code: ${own.length > 3 ? `${own.length} rules` : names}`, about: names });
+    lines.push({ text: t`Own code: ${own.length > 3 ? count(own.length, 'rule') : names}`, about: names });
   }
   return lines.map(({ text, about }, i) => (
     <div key={text} className="replaced-rule">
@@ -42,16 +47,12 @@ export default function ReplacedRules({ rules, own }: Props) {
         <button
           type="button"
           className="text-button"
-          title="Opens the shortest scenario in which the bug does harm"
+          title={t`Opens the shortest scenario in which the bug does harm`}
           onClick={() => void session.showBug(added.bug)}
-        >
-          Watch it go wrong
-        </button>
+        >{t`Watch it go wrong`}</button>
       )}
       {i === lines.length - 1 && !isEmbedded && (
-        <ActionButton action={COMPARE} className="text-button">
-          Compare
-        </ActionButton>
+        <ActionButton action={COMPARE} className="text-button">{t`Compare`}</ActionButton>
       )}
     </div>
   ));

@@ -40,6 +40,7 @@ import { Links, RequestLine, SideArea } from './Wires.tsx';
 import { waysOf } from './ways.ts';
 import './stage.css';
 import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 
 /** What a job adds to the picture: its parts come with the first job (JobStage.tsx). */
 export interface JobPicture {
@@ -112,7 +113,7 @@ export function Ring({ world, width, height, unit, hasClerks, job }: RingProps &
         height={height}
         viewBox={`0 0 ${layout.size.width} ${layout.size.height}`}
         role="group"
-        aria-label={job ? 'Processes and messages of the job' : 'Servers, clients and messages'}
+        aria-label={job ? t`Processes and messages of the job` : t`Servers, clients and messages`}
         {...handlers}
         onFocus={onFocus}
         onKeyDown={(event) => {
@@ -144,7 +145,7 @@ export function Ring({ world, width, height, unit, hasClerks, job }: RingProps &
         {layout.rings.length > 1 && <GroupNames layout={layout} world={world} />}
         {/* biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture */}
         {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself */}
-        <g role="group" aria-label={job ? 'Coordinator, workers and store' : 'Servers and clients'}>
+        <g role="group" aria-label={job ? t`Coordinator, workers and store` : t`Servers and clients`}>
           {job && (
             <job.Marks
               world={world}

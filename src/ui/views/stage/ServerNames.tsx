@@ -8,10 +8,10 @@ import { selectIsStateless } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { baseLine, labelBox } from './footprint.ts';
-import { type Free, labelRoom, labelWords } from './labelRoom.ts';
+import { type Free, labelRoom, labelWords, NAME_LARGER } from './labelRoom.ts';
 import { serverPlace } from './layoutStage.ts';
 import type { ServerPlace, StageLayout } from './places.ts';
-import { remark, roleWord } from './serverFacts.ts';
+import { isPlainFollower, remark, roleWord } from './serverFacts.ts';
 
 interface Props {
   readonly parts: ReadonlyMap<NodeId, Part>;
@@ -93,7 +93,7 @@ function ServerLabel({ server, place, free, stale, isStateless, part }: NameProp
     <tspan
       className="name"
       style={isColoured ? { fill: termColor(term) } : undefined}
-      fontSize={dense ? fontSize : fontSize + 2}
+      fontSize={dense ? fontSize : fontSize + NAME_LARGER}
     >
       {server.id}
     </tspan>
@@ -117,7 +117,7 @@ function ServerLabel({ server, place, free, stale, isStateless, part }: NameProp
     );
   }
   // Where room is short, being a follower goes without saying.
-  const isQuiet = dense || (place.isBrief && word === 'follower');
+  const isQuiet = dense || (place.isBrief && !isStateless && isPlainFollower(server, part));
   const { words, middle } = labelWords(free, server.id, isQuiet ? [] : [word, ...(more ? [more] : [])], fontSize);
   return (
     <text className={look} x={dense ? 0 : round(middle)} y={y} fontSize={fontSize} textAnchor="middle">

@@ -1,6 +1,7 @@
 // The stage: the ground, its size, and the picture that fits the run.
 import { lazy, Suspense } from 'react';
 import type { Hidden } from '../../../model/hidden.ts';
+import { t } from '../../../translations/translate.ts';
 import { clamp, type Size } from '../../figures/geometry.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -28,7 +29,7 @@ export default function Stage({ hides = [] }: { readonly hides?: readonly Hidden
   const [ground, size] = useSize<HTMLElement>();
   const room = { ...size, unit: stageUnit(size), hasClerks: !hides.includes('clients') };
   return (
-    <section className="stage" data-hides={hides.join(' ')} ref={ground} aria-label="The cluster">
+    <section className="stage" data-hides={hides.join(' ')} ref={ground} aria-label={t`The cluster`}>
       {world === null || size.width === 0 ? null : world.setup.job === null ? (
         <Ring world={world} {...room} job={null} />
       ) : (

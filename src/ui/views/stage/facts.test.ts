@@ -8,7 +8,7 @@ import { callWithin } from '../../../wording/op.ts';
 import { shapeOf } from '../../figures/ServerFigure.tsx';
 import { clerk, envelope, logOf, put, server } from '../../sampleWorld.fixture.ts';
 import { headline } from './Caption.tsx';
-import { clerkFacts, lastOperations, roomOf } from './ClerkCard.tsx';
+import { clerkFacts, lastOperations, roomOf, STATUS_SIZE } from './ClerkCard.tsx';
 import { fitting } from './fitting.ts';
 import { CARD, SMALL_CARD } from './layoutCards.ts';
 import { oldLeaders, remark, replacedRules, roleWord, serverName } from './serverFacts.ts';
@@ -52,8 +52,8 @@ describe('a server in words', () => {
   it('with a replaced rule is named, unless all have it', () => {
     const servers = [server('n1', {}, { bugs: ['vote-twice', 'no-dedup'] }), server('n2', {}, { bugs: ['no-dedup'] })];
     expect(replacedRules(servers)).toEqual([
-      { bug: 'vote-twice', where: ' on n1' },
-      { bug: 'no-dedup', where: '' },
+      { bug: 'vote-twice', where: 'n1' },
+      { bug: 'no-dedup', where: null },
     ]);
   });
 });
@@ -124,10 +124,10 @@ describe('a clerk’s card', () => {
   });
 
   it('says how many requests wait, whole, also after many tries', () => {
-    const { statusLetters } = roomOf(CARD, 'c1', false);
+    const { statusRoom } = roomOf(CARD, 'c1', false);
     const queue = Array.from({ length: 9 }, () => ({ op: put('y', '1', 3), via: null }));
     const { status } = clerkFacts(clerk('c1', { pending: { ...pending, attempts: 12 }, queue }), undefined);
-    expect(fitting(status, statusLetters)).toBe('asks n4 · 9 waiting');
+    expect(fitting(status, statusRoom, STATUS_SIZE)).toBe('asks n4 · 9 waiting');
   });
 
   it('has room for what a random load writes, and a small one for what differs', () => {
@@ -163,6 +163,14 @@ describe('a caption', () => {
       title: 'n1 still believes it leads.',
       detail: 'It reaches only n2.',
     });
+  });
+
+  it('in Chinese has its first sentence as heading, unless that takes too much room', () => {
+    expect(headline('n1 仍以为自己是 Leader。它只能连上 n2。')).toEqual({
+      title: 'n1 仍以为自己是 Leader。',
+      detail: '它只能连上 n2。',
+    });
+    expect(headline(`${'很'.repeat(60)}长。`).title).toBe('');
   });
 
   it('of one sentence is a heading alone', () => {

@@ -1,11 +1,13 @@
 // As many remarks as there is room for: what doesn't fit is left out whole, so no text on the stage is cut off.
+import { type Face, textWidth } from '../../figures/textWidth.ts';
 
-/** Joins remarks, the most important first, in at most so many letters. '': not even the first fits. */
-export function fitting(remarks: readonly string[], letters: number): string {
+/** Joins remarks, the most important first, within a width of `room` at a font size. '': not even the first fits. */
+export function fitting(remarks: readonly string[], room: number, size: number, face: Face = {}): string {
+  const fits = (text: string) => textWidth(text, size, face) <= room;
   const [first = '', ...others] = remarks;
-  if (first.length > letters) return '';
+  if (!fits(first)) return '';
   return others.reduce((line, remark) => {
     const longer = `${line} · ${remark}`;
-    return longer.length > letters ? line : longer;
+    return fits(longer) ? longer : line;
   }, first);
 }

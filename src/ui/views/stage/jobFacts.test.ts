@@ -9,6 +9,7 @@ import {
   workerFacts,
   workerName,
 } from '../../../wording/jobNodeText.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { attempt, coordinator, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
 import { columnsOf, columnsPath, statesText, wordsOn } from './JobCards.tsx';
 import { jobWires, layoutJob } from './layoutJob.ts';
@@ -55,8 +56,8 @@ describe('the words on a worker’s card', () => {
   it.each(phases)('are whole in the tightest card that has them: %s', (phase) => {
     for (const rate of [1000, 100]) {
       const w1 = worker('w1', { ...running('reduce', 0, 1_250_000), phase, rate });
-      const words = wordsOn(workerFacts(w1), briefWord(w1), 15);
-      expect(words.length).toBeLessThanOrEqual(15);
+      const words = wordsOn(workerFacts(w1), briefWord(w1), 90);
+      expect(textWidth(words, 12)).toBeLessThanOrEqual(90);
       expect(words).not.toContain('…');
     }
   });

@@ -1,13 +1,20 @@
 // How much room there is for the words above or below a server, so that they don't cover another server or its words.
 // Arithmetic alone; lengths in stage units, from the server's centre.
+
 import { clamp } from '../../figures/geometry.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { fitting } from './fitting.ts';
 import { boxAt, distanceToBox, labelBox, outline, overlap, textBoxes } from './footprint.ts';
 import type { ServerPlace, StageLayout } from './places.ts';
 
-/** The usual widths of a letter of the name and of the words after it, in font sizes, and the gap between them. */
-const NAME_LETTER = 0.7;
-const LETTER = 0.5;
+/** The weights of the name and of the words after it, which are bolder for a leader (server.css). */
+const NAME = { weight: 650 };
+const WORDS = { weight: 500 };
+/** The words are measured so much larger, which keeps them apart from others. */
+const ROOM = 1.06;
+/** A name's letters are so much larger than the others. */
+export const NAME_LARGER = 2;
+/** Between the name and the words, and around both. */
 const GAP = 5;
 const AIR = 3;
 
@@ -45,9 +52,9 @@ export function labelRoom({ size, servers, walls }: StageLayout, place: ServerPl
 
 /** The words after a server's name, as far as there is room, and where the middle of the line is: above the server if possible. */
 export function labelWords(free: Free, name: string, remarks: readonly string[], fontSize: number) {
-  const [named, letter] = [name.length * NAME_LETTER * fontSize, LETTER * fontSize];
-  const words = fitting(remarks, (free.right - free.left - named - GAP) / letter);
-  const half = (named + (words === '' ? 0 : GAP + words.length * letter)) / 2;
+  const named = textWidth(name, fontSize + NAME_LARGER, NAME);
+  const words = fitting(remarks, free.right - free.left - named - GAP, fontSize * ROOM, WORDS);
+  const half = (named + (words === '' ? 0 : GAP + textWidth(words, fontSize * ROOM, WORDS))) / 2;
   const [first, last] = [free.left + half, free.right - half];
   return { words, middle: first > last ? 0 : clamp(0, first, last) };
 }

@@ -93,9 +93,10 @@ describe('what a land shows', () => {
 
 describe('the line beside a name', () => {
   it('has as much as fits, and at least that a group is behind', () => {
-    expect(remarkLine(['config 1 of 2', 'term 3'], 200)).toBe('config 1 of 2 · term 3');
-    expect(remarkLine(['config 1 of 2', 'term 3'], 80)).toBe('config 1 of 2');
-    expect(remarkLine(['config 1 of 2', 'term 3'], 30)).toBe('behind');
-    expect(remarkLine(['config 2', 'term 3'], 30)).toBe('');
+    const behind = landFacts(store(), 101);
+    expect(remarkLine(behind, 140)).toBe('config 1 of 2 · term 3');
+    expect(remarkLine(behind, 80)).toBe('config 1 of 2');
+    expect(remarkLine(behind, 30)).toBe('behind');
+    expect(remarkLine(landFacts(store(), 100), 30)).toBe('');
   });
 });

@@ -1,4 +1,5 @@
 // The data that a server shows: which key matters now, what the server itself has applied, and how that fits into its shape.
+
 import type { Stop } from '../../../model/director.ts';
 import type { GroupId } from '../../../model/ids.ts';
 import { dataOf, isKvOp, type MachineState, type Op } from '../../../model/kv.ts';
@@ -6,6 +7,7 @@ import { at, type List, slice } from '../../../model/list.ts';
 import { messageId } from '../../../model/message.ts';
 import { CONTROLLER_GROUP, shardOf } from '../../../model/shard.ts';
 import { clerksOf, hasLoad, nodeOf, type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { wordText } from '../../../wording/op.ts';
 import type { Selection } from '../../store/store.ts';
 
@@ -102,8 +104,8 @@ export function dataShown({ health, machine, raft }: ServerNode, key: string | n
 
 /** `x = 1`, `no x`, `last applied: 101`. */
 export function dataText({ key, value }: ServerData): string {
-  if (key === null) return `last applied: ${wordText(value ?? '')}`;
-  return value === null ? `no ${wordText(key)}` : `${wordText(key)} = ${wordText(value)}`;
+  if (key === null) return t`last applied: ${wordText(value ?? '')}`;
+  return value === null ? t`no ${wordText(key)} [as missing key]` : `${wordText(key)} = ${wordText(value)}`;
 }
 
 /** The room for the data, in stage units, and the bounds of its font size. */
@@ -163,7 +165,7 @@ export function fitData({ key, value }: ServerData, { width, height, least, most
   if (height >= 2 * least) {
     const lines =
       value === null
-        ? ['no', head(name, room)]
+        ? t`no\n${head(name, room)} [as missing key]`.split('\n')
         : [widthOf(`${name} =`, SPACE) <= room ? `${name} =` : head(name, room), tail(held, room)];
     return sized(lines, SPACE);
   }

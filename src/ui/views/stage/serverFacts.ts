@@ -1,12 +1,16 @@
 // What the stage says of a server in words: its role beside the name, and the whole of it for a screen reader.
+
 import { actingLeaders, leadersOf, partsOf } from '../../../model/group.ts';
 import type { NodeId } from '../../../model/ids.ts';
 import type { Part } from '../../../model/members.ts';
 import type { BugId } from '../../../model/setup.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
 import { asksFirst } from '../../../wording/clusterSummary.ts';
 import { clip } from '../../../wording/op.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
+import { withCommas } from '../../../wording/withCommas.ts';
+import { roleName } from '../../figures/names.ts';
 import type { ServerPlace } from './places.ts';
 import { dataText, type ServerData } from './serverData.ts';
 
@@ -28,12 +32,19 @@ export function partsIn(world: Pick<World, 'nodes'>, servers: readonly ServerNod
 /** The word beside a server's name. One that has been removed may still ask for votes, which its shape shows. */
 export function roleWord(server: ServerNode, stale: boolean, part: Part = 'voter'): string {
   const { kind } = server.raft.role;
-  const own = asksFirst(server) ? 'pre-candidate' : kind;
-  const role = stale ? 'old leader' : (kind !== 'leader' && PART_WORDS[part]) || own;
-  if (server.health === 'down') return 'crashed';
+  if (server.health === 'down') return t`crashed`;
   // There's only room for two words. Its shape shows a candidate, and that an old leader is paused.
-  if (server.health !== 'paused' || stale) return role;
-  return kind === 'candidate' || role.includes(' ') ? 'paused' : `paused ${role}`;
+  if (stale) return t`old leader`;
+  const member = kind === 'leader' ? undefined : PART_WORDS[part];
+  const role = member ? t(member) : asksFirst(server) ? t`pre-candidate` : roleName(server);
+  if (server.health !== 'paused') return role;
+  const isLong = member !== undefined && (part === 'outgoing' || part === 'none');
+  return kind === 'candidate' || isLong ? t`paused` : t`paused ${role} [as role]`;
+}
+
+/** Whether its word says no more than that it follows. */
+export function isPlainFollower(server: ServerNode, part: Part): boolean {
+  return server.health === 'up' && server.raft.role.kind === 'follower' && !asksFirst(server) && !PART_WORDS[part];
 }
 
 /** The least radius of a server among many for `term 2`, and of a follower for `t2`. */
@@ -49,11 +60,11 @@ export function badgeText(
   leaders: readonly ServerNode[],
 ): string | null {
   const term = server.raft.currentTerm;
-  if (!dense) return `term ${term}`;
+  if (!dense) return t`term ${term}`;
   const leader = leaders.find(({ group }) => group === server.group);
   if (label === 'none' || term === 0 || server.health === 'down') return null;
   const isWide = radius >= WHOLE_BADGE && (label === 'above' || label === 'below');
-  if (leader === server) return isWide ? `term ${term}` : `t${term}`;
+  if (leader === server) return isWide ? t`term ${term}` : `t${term}`;
   if (radius < ANY_BADGE && server.raft.role.kind === 'follower') return null;
   return leader?.raft.currentTerm === term ? null : `t${term}`;
 }
@@ -61,8 +72,8 @@ export function badgeText(
 /** What else is out of the ordinary; null: nothing. */
 export function remark(server: ServerNode): string | null {
   const remarks = [
-    server.inbox.length > 0 ? `${server.inbox.length} waiting` : null,
-    server.rate === 1000 ? null : `clock ${server.rate / 1000}×`,
+    server.inbox.length > 0 ? t`${server.inbox.length} waiting [as messages]` : null,
+    server.rate === 1000 ? null : t`clock ${server.rate / 1000}×`,
   ].filter((r) => r !== null);
   return remarks.length > 0 ? remarks.join(' · ') : null;
 }
@@ -75,26 +86,33 @@ export function serverName(
   isLogKnown = true,
   data: ServerData | null = null,
 ): string {
-  const { currentTerm, commitIndex, log } = server.raft;
-  const end = isLogKnown ? `, log to index ${log.base + log.entries.size}` : '';
-  const role =
-    server.health === 'down'
-      ? `crashed, term ${currentTerm} on disk`
-      : stale
-        ? `leader of the old term ${currentTerm}`
-        : `${server.raft.role.kind} ${server.raft.role.kind === 'follower' ? 'in' : 'of'} term ${currentTerm}`;
-  const paused = server.health === 'paused' ? ', paused' : '';
-  const more = remark(server);
-  const member = PART_WORDS[part] ? `, ${PART_WORDS[part]}` : '';
-  return `${server.id}, ${role}${member}${paused}${end}, commit ${commitIndex}${more ? `, ${more}` : ''}${data ? `, ${clip(dataText(data))}` : ''}`;
+  const { commitIndex, log } = server.raft;
+  const member = PART_WORDS[part];
+  return withCommas(
+    server.id,
+    roleInTerm(server, stale),
+    member !== undefined && t(member),
+    server.health === 'paused' && t`paused`,
+    isLogKnown && t`log to index ${log.base + log.entries.size}`,
+    t`commit ${commitIndex} [as commitIndex]`,
+    remark(server),
+    data && clip(dataText(data)),
+  );
 }
 
-/** The rules that are replaced, each with where: nothing when it is everywhere, else ` on n3`. */
+function roleInTerm({ health, raft: { role, currentTerm: term } }: ServerNode, stale: boolean): string {
+  if (health === 'down') return t`crashed, term ${term} on disk`;
+  if (stale) return t`leader of the old term ${term}`;
+  if (role.kind === 'follower') return t`follower in term ${term}`;
+  return role.kind === 'leader' ? t`leader of term ${term}` : t`candidate of term ${term}`;
+}
+
+/** The rules that are replaced, each with where: `n1 n3`; null: everywhere. */
 export function replacedRules(
   processes: readonly { readonly id: NodeId; readonly bugs: readonly BugId[] }[],
-): readonly { readonly bug: BugId; readonly where: string }[] {
+): readonly { readonly bug: BugId; readonly where: string | null }[] {
   return [...new Set(processes.flatMap(({ bugs }) => bugs))].map((bug) => {
     const having = processes.filter(({ bugs }) => bugs.includes(bug));
-    return { bug, where: having.length === processes.length ? '' : ` on ${having.map(({ id }) => id).join(' ')}` };
+    return { bug, where: having.length === processes.length ? null : having.map(({ id }) => id).join(' ') };
   });
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { explainedBy, isClue } from '../../../model/recording.ts';
+import { t } from '../../../translations/translate.ts';
 import type { Situation } from '../../../wording/caption.ts';
 import type * as Words from '../../../wording/clues/clues.ts';
 import { type PageState, usePage } from '../../store/store.ts';
@@ -20,7 +21,7 @@ export function useClue(): Situation | null {
     if (clue) import('../../../wording/clues/clues.ts').then(setWords, () => {});
   }, [clue]);
   return useMemo(
-    () => clue && words && { title: `${words.clueTitle(clue.facts)}.`, detail: words.clueDetail(clue.facts) },
+    () => clue && words && { title: t`${words.clueTitle(clue.facts)}.`, detail: words.clueDetail(clue.facts) },
     [clue, words],
   );
 }

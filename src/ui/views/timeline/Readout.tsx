@@ -1,4 +1,7 @@
 // Where the run stands and what comes next.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import {
   selectBusy,
@@ -11,6 +14,7 @@ import {
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { richWith } from '../../widgets/Rich.tsx';
 import { awayText, nextEvent } from './next.ts';
 
 /** `2.164 s`. */
@@ -35,6 +39,8 @@ export function Next() {
   );
 }
 
+const FAINT = { faint: (words: ReactNode) => <span className="faint">{words}</span> };
+
 function NextText() {
   const world = useThrottled('clock', selectWorld);
   const nextAt = useThrottled('clock', selectNextAt);
@@ -45,22 +51,19 @@ function NextText() {
   if (searching !== null) {
     return (
       <p className="readout-next">
-        <span>searching for {searching}…</span>
+        <span>{t`searching for ${searching}…`}</span>
       </p>
     );
   }
   const next = world && !busy ? nextEvent(world, nextAt, userCommands, isRecording) : null;
-  const nothingNext = isRecording ? 'the recording ends here' : 'nothing left to happen';
+  const nothingNext = isRecording ? t`the recording ends here` : t`nothing left to happen`;
   return (
     <p className="readout-next" title={next?.text}>
       {next === null ? (
-        <span className="faint">{busy ? 'working…' : world ? nothingNext : 'starting…'}</span>
+        <span className="faint">{busy ? t`working…` : world ? nothingNext : t`starting…`}</span>
       ) : (
         <>
-          <span>
-            <span className="faint">next: </span>
-            {next.short}
-          </span>
+          <span>{richWith(FAINT)`<faint>next: </faint>${next.short}`}</span>
           <Away at={next.at} />
         </>
       )}

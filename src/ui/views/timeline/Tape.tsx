@@ -1,5 +1,6 @@
 // The tape and what can be done with it: drag to scrub, wheel to zoom, click a mark.
 import { type PointerEvent as ReactPointerEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import type { Point } from '../../figures/geometry.ts';
@@ -161,10 +162,8 @@ export function Tape() {
           type="button"
           className="button small tape-whole"
           onClick={showAll}
-          title="Show the whole run (double-click)"
-        >
-          whole run
-        </button>
+          title={t`Show the whole run (double-click)`}
+        >{t`whole run`}</button>
       )}
     </div>
   );
@@ -175,8 +174,7 @@ function Pointer(props: { readonly pointed: Pointed; readonly width: number; rea
   const { pointed, width, unit } = props;
   const { x, tick, mark, lane } = pointed;
   const seconds = ((mark?.at ?? tick) / 1000).toFixed(3);
-  const more = mark && mark.count > 1 ? ` (and ${mark.count - 1} more)` : '';
-  const text = mark ? `${mark.text}${more}` : lane;
+  const text = !mark ? lane : mark.count > 1 ? t`${mark.text} (and ${mark.count - 1} more)` : mark.text;
   return (
     <div
       className="tape-pointer"
@@ -260,9 +258,10 @@ function Scrubber() {
       if (!input.current) return;
       input.current.value = String(Math.floor(shownAt));
       const latest = milestones.findLast(({ at }) => at <= shownAt);
+      const seconds = secondsText(shownAt);
       input.current.setAttribute(
         'aria-valuetext',
-        `${secondsText(shownAt)} seconds${latest ? `, after ${milestoneText(latest)}` : ''}`,
+        latest ? t`${seconds} seconds, after ${milestoneText(latest)}` : t`${seconds} seconds`,
       );
     };
     follow(pageStore.getState().shownAt);
@@ -276,7 +275,7 @@ function Scrubber() {
       ref={input}
       className="scrubber"
       type="range"
-      aria-label="Time in the run, in milliseconds"
+      aria-label={t`Time in the run, in milliseconds`}
       min={0}
       max={Math.max(1, headTick)}
       step={1}

@@ -1,5 +1,6 @@
 // Paints what happened: marks on and under the tape, and other futures.
 import { memo } from 'react';
+import { t } from '../../../translations/translate.ts';
 import { type RulerMark, type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 import { selectHeadTick, selectIsRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -132,9 +133,12 @@ function NotYet({ x, width, isMarked }: { readonly x: number; readonly width: nu
     <g className="tape-not-yet">
       <rect x={x + 0.5} y={TERMS_TOP + 0.5} width={Math.max(0, width - 1)} height={ROWS.tapeHeight - 1} rx={5} />
       {width > 90 ? (
-        <text x={x + width / 2} y={isMarked ? ROWS.words : MIDDLE} dy="0.35em" textAnchor="middle">
-          not yet run
-        </text>
+        <text
+          x={x + width / 2}
+          y={isMarked ? ROWS.words : MIDDLE}
+          dy="0.35em"
+          textAnchor="middle"
+        >{t`not yet run`}</text>
       ) : null}
     </g>
   );

@@ -1,7 +1,9 @@
 // The time of the run: transport and readout at the left, the tape at the right.
 
 import { ChevronDown, GitBranch, Pause, Play, Square, StepBack, StepForward } from 'lucide-react';
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
+import { t } from '../../../translations/translate.ts';
+import { count } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { keyText } from '../../actions/keyText.ts';
@@ -11,6 +13,7 @@ import { SPEEDS, speedText } from '../../session/player.ts';
 import { selectBranch, selectBranches, selectPlaying, selectSearching, selectSpeed } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { richWith } from '../../widgets/Rich.tsx';
 import { branchText, otherBranches } from './branches.ts';
 import { Next, Now } from './Readout.tsx';
 import { Tape } from './Tape.tsx';
@@ -19,7 +22,7 @@ import './timeline.css';
 /** The strip at the foot of the page. */
 export default function Timeline() {
   return (
-    <section className="timeline" aria-label="Timeline">
+    <section className="timeline" aria-label={t`Timeline`}>
       <div className="timeline-hands">
         <Transport />
         <Next />
@@ -38,10 +41,10 @@ export default function Timeline() {
 function Transport() {
   const searching = usePage(selectSearching) !== null;
   const playing = usePage(selectPlaying);
-  const label = searching ? 'Stop' : playing ? 'Pause' : 'Play';
+  const label = searching ? t`Stop` : playing ? t`Pause` : t`Play`;
   const Sign = searching ? Square : playing ? Pause : Play;
   return (
-    <div className="transport" role="toolbar" aria-label="Transport">
+    <div className="transport" role="toolbar" aria-label={t`Transport`}>
       <ActionButton action={STEP_BACK} className="button icon">
         <StepBack aria-hidden />
       </ActionButton>
@@ -69,14 +72,16 @@ const speedAt = (position: number) => {
 
 const LABELLED: ReadonlySet<number> = new Set([1, 1 / 10, 1 / 100, 1 / 1000]);
 
+const TIME = { time: (words: ReactNode) => <strong className="number">{words}</strong> };
+
 /** The scale catches at its stops. */
 function SpeedAndJumps() {
   const speed = usePage(selectSpeed);
   const id = useId();
   return (
     <>
-      <button type="button" className="button bare speed" popoverTarget={id} title="Speed and jumps">
-        <span className="unseen">Speed and jumps: </span>
+      <button type="button" className="button bare speed" popoverTarget={id} title={t`Speed and jumps`}>
+        <span className="unseen">{t`Speed and jumps:`} </span>
         {speedText(speed)}
         <ChevronDown aria-hidden />
       </button>
@@ -85,16 +90,16 @@ function SpeedAndJumps() {
         <div onClick={() => document.getElementById(id)?.hidePopover()}>
           {[START, NEXT, UNTIL].map((action) => (
             <ActionButton key={action.id} action={action} className="menu-item">
-              {action.label}
+              {t(action.label)}
               <kbd>{keyText(action.keys?.[0] ?? '')}</kbd>
             </ActionButton>
           ))}
         </div>
         <hr className="menu-line" />
         <label className="speed-label">
-          <span>One real second is</span>
-          <strong className="number">{speed >= 1 ? '1 s' : `${formatMs(speed * 1000)} ms`}</strong>
-          <span>in the cluster</span>
+          <span>{richWith(
+            TIME,
+          )`One real second is <time>${speed >= 1 ? '1 s' : `${formatMs(speed * 1000)} ms`}</time> in the cluster`}</span>
           <input
             type="range"
             min={0}
@@ -119,7 +124,7 @@ function SpeedAndJumps() {
             </button>
           ))}
         </div>
-        <p className="speed-note">Long waits pass faster.</p>
+        <p className="speed-note">{t`Long waits pass faster.`}</p>
       </div>
     </>
   );
@@ -137,18 +142,18 @@ function Branches() {
   const others = otherBranches(branches, current);
   if (others.length === 0) return null;
   const did = branches.find((branch) => branch.id === current)?.userCommands ?? [];
-  const name = `${others.length} other ${others.length === 1 ? 'branch' : 'branches'}`;
+  const name = count(others.length, 'other branch', 'other branches');
   return (
     <>
       <button type="button" className="button small branches" title={name} aria-label={name} popoverTarget={id}>
         <GitBranch aria-hidden />
         {others.length}
       </button>
-      <section id={id} popover="auto" aria-label="Branches of this run" className="menu branches-menu">
-        <h3 className="menu-heading">Branches of this run</h3>
+      <section id={id} popover="auto" aria-label={t`Branches of this run`} className="menu branches-menu">
+        <h3 className="menu-heading">{t`Branches of this run`}</h3>
         <p className="menu-item branch-shown">
           {branchText({ did })}
-          <span className="branch-note">shown now</span>
+          <span className="branch-note">{t`shown now`}</span>
         </p>
         {others.map((branch) => (
           <button
@@ -159,9 +164,9 @@ function Branches() {
             popoverTargetAction="hide"
             onClick={() => void session.switchBranch(branch.id)}
           >
-            <span className="unseen">Switch to branch: </span>
+            <span className="unseen">{t`Switch to branch:`} </span>
             {branchText(branch)}
-            <span className="branch-note">the same until {secondsText(branch.from)} s</span>
+            <span className="branch-note">{t`the same until ${secondsText(branch.from)} s`}</span>
           </button>
         ))}
       </section>

@@ -1,7 +1,9 @@
 // The other branches of a run: which ones to list, where they differ from the one shown, and what they’re called.
+
 import type { StepIndex, Tick } from '../../../model/ids.ts';
 import type { UserCommand } from '../../../model/scenario.ts';
 import type { BranchInfo } from '../../../model/timeline.ts';
+import { t } from '../../../translations/translate.ts';
 import { commandSentence } from '../../../wording/command.ts';
 
 /** A branch that isn’t the one shown. */
@@ -82,8 +84,8 @@ export function otherBranches(all: readonly BranchInfo[], current: number): Othe
 /** It's called by what the user did on it: `Crash n4`, `Crash n4 → Restart n4`. */
 export function branchText({ did }: Pick<OtherBranch, 'did'>): string {
   const [first, second, ...more] = did.map(({ command }) => commandSentence(command));
-  if (first === undefined) return 'original run';
+  if (first === undefined) return t`original run`;
   if (second === undefined) return first;
   const both = `${first} → ${second}`;
-  return more.length === 0 ? both : `${both}, and ${more.length} more`;
+  return more.length === 0 ? both : t`${both}, and ${more.length} more [as commands]`;
 }

@@ -5,6 +5,7 @@ import type { StepIndex, Tick } from '../../../model/ids.ts';
 import { bySeverity } from '../../../model/invariants.ts';
 import type { UserCommand } from '../../../model/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
+import { t } from '../../../translations/translate.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
 import { milestoneText } from '../../../wording/milestoneText.ts';
 import { clamp } from '../../figures/geometry.ts';
@@ -67,7 +68,7 @@ const APART = 5;
 /** The last commands given by hand, as milestones that are still to come: in a run from a link, or after going back in time. */
 export function toCome(userCommands: readonly UserCommand[], count: number): Milestone[] {
   return userCommands.slice(userCommands.length - count).map(({ tick: at, command }, i) => {
-    const text = `${commandEvent(command)} (to come)`;
+    const text = t`${commandEvent(command)} (to come)`;
     return { kind: 'fault', step: -1 - i, at, node: null, term: 0, text, by: 'hand' };
   });
 }

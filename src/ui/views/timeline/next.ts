@@ -1,18 +1,20 @@
 // What will happen next, in words, read off the world: the same order of precedence as the engine's step.
+
 import type { Command, MessageCommand, Selection, Selector } from '../../../model/command.ts';
 import { blockOf } from '../../../model/director.ts';
 import { leadersOf } from '../../../model/group.ts';
 import { NEVER, type NodeId, type Tick } from '../../../model/ids.ts';
-import { taskName } from '../../../model/mapreduce.ts';
 import { withNodes, withoutNames } from '../../../model/meant.ts';
-import { type Envelope, type Message, messageId } from '../../../model/message.ts';
+import { type Envelope, messageId } from '../../../model/message.ts';
 import { kindOf } from '../../../model/messageTraits.ts';
 import type { Action, UserCommand } from '../../../model/scenario.ts';
 import { selectorsOf } from '../../../model/scriptParts.ts';
 import { endsAtCut, linkRule, type Node, nodeOf, type World } from '../../../model/world.ts';
+import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { commandEvent } from '../../../wording/commandEvent.ts';
-import { messageText } from '../../../wording/message.ts';
 import { countText } from '../../../wording/timeText.ts';
+import { letterCount } from '../../figures/textWidth.ts';
+import { duplicationText, lossText, missText, ROOM, reachText, type Words, waitText } from './nextMessage.ts';
 
 export interface Next {
   /** A clause without its full stop. */
@@ -22,37 +24,34 @@ export interface Next {
   readonly at: Tick;
 }
 
-/** How many characters a narrow line has room for. */
-const ROOM = 28;
-
 /** What to say of a command if all of it has no room. */
-const IN_SHORT: { readonly [T in Command['type']]?: string } = {
-  call: 'a client sends a request',
-  start: 'a command is proposed',
-  workload: 'the load from clients changes',
-  nemesis: 'random faults start',
-  crash: 'several servers crash',
-  restart: 'several servers restart',
-  timeout: 'several servers time out',
-  disconnect: 'several servers are cut off',
-  connect: 'several servers are reconnected',
-  transfer: 'a request to change the leader',
-  add: 'a request to add servers',
-  remove: 'a request to remove servers',
-  replace: 'a request to replace servers',
-  switch: 'an option changes',
-  change: 'an option changes',
-  backup: 'a disk is backed up',
-  restore: 'a disk is restored',
-  disk: 'a disk changes',
-  clock: 'a clock changes its speed',
-  cut: 'links are cut',
-  mend: 'links are restored',
-  link: 'links change',
-  partition: 'the network is split',
-  network: 'the network changes',
-  bug: 'a bug is switched on or off',
-  rule: 'a rule changes',
+const IN_SHORT: { readonly [T in Command['type']]?: Untranslated } = {
+  call: later`a client sends a request`,
+  start: later`a command is proposed`,
+  workload: later`the load from clients changes`,
+  nemesis: later`random faults start`,
+  crash: later`several servers crash`,
+  restart: later`several servers restart`,
+  timeout: later`several servers time out`,
+  disconnect: later`several servers are cut off`,
+  connect: later`several servers are reconnected`,
+  transfer: later`a request to change the leader`,
+  add: later`a request to add servers`,
+  remove: later`a request to remove servers`,
+  replace: later`a request to replace servers`,
+  switch: later`an option changes`,
+  change: later`an option changes`,
+  backup: later`a disk is backed up`,
+  restore: later`a disk is restored`,
+  disk: later`a disk changes`,
+  clock: later`a clock changes its speed`,
+  cut: later`links are cut`,
+  mend: later`links are restored`,
+  link: later`links change`,
+  partition: later`the network is split`,
+  network: later`the network changes`,
+  bug: later`a bug is switched on or off`,
+  rule: later`a rule changes`,
 };
 
 /** The next thing that happens to the cluster; null when nothing will. `nextAt`: when the engine's next step is. */
@@ -72,32 +71,28 @@ export function nextEvent(
   if (planned && planned.at <= at)
     return planned.command
       ? commandNext(world, planned.command, planned.at)
-      : nextOf('the scenario continues', planned.at);
+      : nextOf(t`the scenario continues`, planned.at);
   // A recorded message has the step of its arrival for its `seq`. What a server does next isn't known.
   const arriving = bus[0]?.seq === world.step + 1 ? bus[0] : undefined;
-  if (isRecording) return nextOf(arriving ? reachText(arriving, false) : `step ${countText(world.step + 1)}`, nextAt);
-  return at === NEVER ? nextOf('the scenario continues', nextAt) : nextOf(clusterText(world, at), at);
+  if (isRecording) return nextOf(arriving ? reachText(arriving, false) : t`step ${countText(world.step + 1)}`, nextAt);
+  return at === NEVER ? nextOf(t`the scenario continues`, nextAt) : nextOf(clusterText(world, at), at);
 }
-
-/** What happens. Where room is short, a message goes without its sender: that is `brief`. */
-type Words = string | { readonly text: string; readonly brief: string };
-
-const sentBy = (sender: NodeId, brief: string): Words => ({ text: `${sender}’s ${brief}`, brief });
 
 function nextOf(words: Words, at: Tick): Next {
   if (typeof words === 'string') return { text: words, short: words, at };
-  return { text: words.text, short: words.text.length > ROOM ? words.brief : words.text, at };
+  return { text: words.text, short: letterCount(words.text) > ROOM ? words.brief : words.text, at };
 }
 
 function commandNext(world: World, command: Command, at: Tick): Next {
   const words = commandText(world, command);
   const text = typeof words === 'string' ? words : words.text;
-  return { text, short: text.length > ROOM ? (IN_SHORT[command.type] ?? text) : text, at };
+  const short = IN_SHORT[command.type];
+  return { text, short: short && letterCount(text) > ROOM ? t(short) : text, at };
 }
 
 function clusterText(world: World, at: Tick): Words {
   const { nemesis, bus, nodes } = world;
-  if (nemesis && nemesis.nextAt <= at) return 'a random fault';
+  if (nemesis && nemesis.nextAt <= at) return t`a random fault`;
   const envelope = bus[0];
   if (envelope && envelope.deliverAt <= at) return arrivalText(world, envelope);
   const node = nodes.find(({ wakeAt }) => wakeAt <= at);
@@ -175,11 +170,11 @@ const hasName = (command: Command) => selectorsOf(command).some(({ kind }) => ki
 function commandText(world: World, command: Command): Words {
   const envelope = 'message' in command ? messageMeant(world, command) : undefined;
   if (envelope && command.type === 'deliver') return arrivalText(world, envelope);
-  if (envelope && command.type === 'drop') return fateText(envelope, 'lost');
-  if (envelope && command.type === 'duplicate') return fateText(envelope, 'duplicated');
+  if (envelope && command.type === 'drop') return lossText(envelope);
+  if (envelope && command.type === 'duplicate') return duplicationText(envelope);
   // A clerk does one thing after the other.
   const clerk = command.type === 'call' && command.clerk.kind === 'id' ? nodeOf(world, command.clerk.id) : undefined;
-  if (clerk?.kind === 'clerk' && clerk.pending !== null) return `${clerk.id} gets one more request`;
+  if (clerk?.kind === 'clerk' && clerk.pending !== null) return t`${clerk.id} gets one more request`;
   return commandEvent(meantNow(world, command));
 }
 
@@ -209,25 +204,12 @@ function messageMeant({ bus }: World, { message: meant }: MessageCommand): Envel
   );
 }
 
-function fateText({ from, to, message }: Envelope, fate: 'lost' | 'duplicated'): Words {
-  const [what, many] = burden(message);
-  return sentBy(from, `${what} to ${to} ${many ? 'are' : 'is'} ${fate}`);
-}
-
 function arrivalText(world: World, envelope: Envelope): Words {
-  if (endsAtCut(world, envelope)) return fateText(envelope, 'lost');
-  const { from, to, message } = envelope;
-  const [what, many] = burden(message);
-  const receiver = nodeOf(world, to);
-  // Short, for this is a narrow line.
-  if (receiver?.health === 'down') return `${to} misses ${from}’s ${what}`;
-  if (receiver?.health === 'paused') return sentBy(from, `${what} ${many ? 'wait' : 'waits'} for ${to}`);
+  if (endsAtCut(world, envelope)) return lossText(envelope);
+  const health = nodeOf(world, envelope.to)?.health;
+  if (health === 'down') return missText(envelope);
+  if (health === 'paused') return waitText(envelope);
   return reachText(envelope, mayBeLost(world, envelope));
-}
-
-function reachText({ from, to, message }: Envelope, isUnsure: boolean): Words {
-  const [what, many] = burden(message);
-  return sentBy(from, `${what} ${isUnsure ? 'may reach' : many ? 'reach' : 'reaches'} ${to}`);
 }
 
 /** Whether the network loses messages by chance: that's decided when they are due. */
@@ -236,78 +218,37 @@ function mayBeLost(world: World, { from, to, received }: Envelope): boolean {
   return world.labrpc === null ? linkRule(world, from, to).loss > 0 : world.labrpc.unreliable;
 }
 
-/** What a message brings, and whether that is a plural. */
-function burden(message: Message): readonly [string, boolean] {
-  switch (message.type) {
-    case 'RequestVote':
-      return ['vote request', false];
-    case 'PreVote':
-      return ['pre-vote', false];
-    case 'TimeoutNow':
-      return ['TimeoutNow', false];
-    case 'ReadIndex':
-      return ['read request', false];
-    case 'RequestVoteReply':
-      return [message.voteGranted ? 'vote' : 'refusal', false];
-    case 'AppendEntries': {
-      const count = message.entries.length;
-      return [count === 0 ? 'heartbeat' : count === 1 ? 'entry' : `${count} entries`, count > 1];
-    }
-    case 'Heartbeat':
-      return ['heartbeat', false];
-    case 'InstallSnapshot':
-      return ['snapshot', false];
-    case 'ClerkRequest': {
-      const { short } = messageText(message);
-      return [short.length > ROOM / 2 ? 'request' : short, false];
-    }
-    case 'TaskRequest':
-    case 'RegisterWorker':
-      return ['task request', false];
-    case 'AssignTask':
-      return [taskName(message.assignment.task), false];
-    case 'TaskDone':
-      return ['result', false];
-    case 'ReadFiles':
-    case 'WriteFiles':
-    case 'RenameFiles':
-      return ['request', false];
-    case 'ForeignMessage':
-      return [message.isReply ? 'reply' : 'request', false];
-    case 'InstallShard':
-      return ['shard', false];
-    default:
-      return ['reply', false];
-  }
-}
-
 function wakeText(node: Node, at: Tick): Words {
   if (node.kind === 'clerk')
-    return node.retryTimer && node.retryTimer.firesAt <= at ? `${node.id} retries` : `${node.id} sends a request`;
-  if (node.kind === 'store') return `${node.id} finishes a request`;
+    return node.retryTimer && node.retryTimer.firesAt <= at ? t`${node.id} retries` : t`${node.id} sends a request`;
+  if (node.kind === 'store') return t`${node.id} finishes a request`;
   if (node.kind === 'coordinator') {
     const isOver = node.endTimer !== null && node.endTimer.firesAt <= at;
-    return isOver ? `${node.id} exits` : `${node.id} stops waiting for a worker`;
+    return isOver ? t`${node.id} exits` : t`${node.id} stops waiting for a worker`;
   }
   if (node.kind === 'worker') {
-    if (node.phase === 'running') return `${node.id} finishes its task`;
-    return `${node.id} ${node.phase === 'asking' || node.phase === 'waiting' ? 'asks for a task' : 'tries again'}`;
+    if (node.phase === 'running') return t`${node.id} finishes its task`;
+    return node.phase === 'asking' || node.phase === 'waiting'
+      ? t`${node.id} asks for a task`
+      : t`${node.id} tries again`;
   }
-  if (node.disk.writing && node.disk.writing.doneAt <= at) return `${node.id} finishes a disk write`;
+  if (node.disk.writing && node.disk.writing.doneAt <= at) return t`${node.id} finishes a disk write`;
   if (node.heartbeatTimer && node.heartbeatTimer.firesAt <= at) {
     const isHeldBack = node.bugs.includes('block-on-fsync') && node.disk.writing !== null;
-    return isHeldBack ? sentBy(node.id, 'heartbeat waits for its disk') : `${node.id} sends heartbeats`;
+    return isHeldBack
+      ? { text: t`${node.id}’s heartbeat waits for its disk`, brief: t`heartbeat waits for its disk` }
+      : t`${node.id} sends heartbeats`;
   }
   if (node.electionTimer && node.electionTimer.firesAt <= at) {
     const isLeader = node.raft.role.kind === 'leader'; // with CheckQuorum
-    return isLeader ? `${node.id} checks for a majority` : `${node.id} times out`;
+    return isLeader ? t`${node.id} checks for a majority` : t`${node.id} times out`;
   }
-  if (node.mover?.timer && node.mover.timer.firesAt <= at) return `${node.id} looks for shards to move`;
-  return `${node.id} stops waiting for a worker`;
+  if (node.mover?.timer && node.mover.timer.firesAt <= at) return t`${node.id} looks for shards to move`;
+  return t`${node.id} stops waiting for a worker`;
 }
 
 /** How far away an instant is: `now`, `in 4 ms`, `in 1.2 s`. */
 export function awayText(ms: number): string {
-  if (ms <= 0) return 'now';
-  return ms < 1000 ? `in ${Math.ceil(ms)} ms` : `in ${(ms / 1000).toFixed(1)} s`;
+  if (ms <= 0) return t`now [as how soon]`;
+  return ms < 1000 ? t`in ${Math.ceil(ms)} ms` : t`in ${(ms / 1000).toFixed(1)} s`;
 }

@@ -4,8 +4,10 @@ import type { GroupId, NodeId, Term, Tick } from '../../../model/ids.ts';
 import { groupIds, memberIds, processesOf } from '../../../model/processes.ts';
 import type { Setup } from '../../../model/setup.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
+import { t } from '../../../translations/translate.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { clamp } from '../../figures/geometry.ts';
+import { textWidth } from '../../figures/textWidth.ts';
 import { type TimeWindow, xOf } from '../../figures/timeWindow.ts';
 
 /** Where things stand under each other, in px. */
@@ -97,8 +99,10 @@ export interface TapePiece extends Reign {
   readonly starts: boolean;
 }
 
-/** Width of a character of a label, in px, on the safe side. */
-const LETTER = 7.1;
+/** The type of a label (timeline.css), and the share of its width that is kept free. */
+const LABEL = { size: 13, weight: 600, room: 1.11 };
+/** A narrower piece has no room for a digit. A long run has hundreds of those. */
+const LEAST_LABELLED = 20;
 
 /** The pieces of the tape that lie in the window; the last one ends where the run has been run to. `lines` cross the tape at these x. */
 export function tapePieces(
@@ -124,9 +128,11 @@ const NO_LABEL = { label: '', labelX: 0 };
 
 /** The longest label that fits between the edges of a piece, at the first place where no line crosses it. */
 function labelIn({ term, leader }: Reign, left: number, right: number, lines: readonly number[]) {
+  if (right - left < LEAST_LABELLED) return NO_LABEL;
+  const name = t`term ${term}`;
   const starts = [left + 10, ...lines.filter((x) => x > left).map((x) => x + 7)];
-  for (const label of [`term ${term} · ${leader}`, `term ${term}`, `${term}`]) {
-    const length = label.length * LETTER;
+  for (const label of [`${name} · ${leader}`, name, `${term}`]) {
+    const length = textWidth(label, LABEL.size, LABEL) * LABEL.room;
     const labelX = starts.find(
       (start) => start + length <= right - 4 && !lines.some((x) => x > start - 4 && x < start + length),
     );
@@ -184,6 +190,8 @@ export function laneText(lanes: readonly Lane[], setup: Pick<Setup, 'shards'>, y
   if (!lane || setup.shards === 0) return null;
   const reign = lane.reigns.findLast(({ from }) => from <= tick);
   const name = groupName(lane.group);
-  if (!reign || reign.kind === 'none') return `${name}: no leader`;
-  return `${name}: ${reign.leader} ${reign.kind === 'reign' ? 'leads' : 'is a candidate in'} term ${reign.term}`;
+  if (!reign || reign.leader === null) return t`${name}: no leader`;
+  return reign.kind === 'reign'
+    ? t`${name}: ${reign.leader} leads term ${reign.term}`
+    : t`${name}: ${reign.leader} is a candidate in term ${reign.term}`;
 }

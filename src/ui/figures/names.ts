@@ -1,0 +1,17 @@
+// What the pictures call roles and tasks.
+import type { TaskId, TaskKind } from '../../model/mapreduce.ts';
+import type { ServerNode } from '../../model/world.ts';
+import { later, t, type Untranslated } from '../../translations/translate.ts';
+
+const ROLES: Readonly<Record<ServerNode['raft']['role']['kind'], Untranslated>> = {
+  follower: later`follower`,
+  candidate: later`candidate`,
+  leader: later`leader`,
+};
+
+export const roleName = ({ raft }: ServerNode): string => t(ROLES[raft.role.kind]);
+
+export const taskKindName = (kind: TaskKind): string => (kind === 'map' ? t`map` : t`reduce`);
+
+/** `map 3`. */
+export const taskLabel = ({ kind, number }: TaskId): string => `${taskKindName(kind)} ${number}`;
