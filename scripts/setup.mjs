@@ -184,6 +184,12 @@ export async function ensureWebKit() {
   );
 }
 
+/** Installs a font for Chinese where that is possible. Without one, the tests of the Chinese page measure empty boxes. */
+export async function ensureChineseFont() {
+  const has = () => Boolean(spawnSync('fc-list', [':lang=zh-cn'], { encoding: 'utf8' }).stdout?.trim());
+  if (isDebian() && canInstall() && !has()) await installPackages(['fontconfig', 'fonts-noto-cjk']);
+}
+
 /** The Go that is here, if it can repeat a seed: Go 1.22 or newer. */
 function findGo() {
   const version = spawnSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).stdout?.trim() ?? '';

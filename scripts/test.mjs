@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import util from 'node:util';
 import {
+  ensureChineseFont,
   ensureChromium,
   ensureFirefox,
   ensureGo,
@@ -18,6 +19,9 @@ import {
 import { labsTally, playwrightTally, vitestTally } from './tally.mjs';
 
 const CACHE = join(ROOT, '.cache');
+
+// The tests expect the shell commands to speak English, whatever the developer's locale is.
+process.env.LC_ALL = 'C.UTF-8';
 
 /** The packages. Counts nothing: without them no other stage can run. */
 async function setUp() {
@@ -78,6 +82,7 @@ async function go() {
 async function e2e(done) {
   const chromium = await ensureChromium();
   console.log(`Chromium: ${chromium}`);
+  await ensureChineseFont();
   const skipped = (variable) => `none found, its tests are skipped. ${variable} can name one.`;
   console.log(`Firefox: ${(await ensureFirefox()) ?? skipped('FIREFOX_PATH')}`);
   console.log(`WebKit: ${(await ensureWebKit()) ?? skipped('WEBKIT_PATH')}`);

@@ -5,6 +5,7 @@ import type { RecordingInfo } from '../model/recording.ts';
 import { atOnce } from '../recordings/import/importer.ts';
 import { open } from '../recordings/import/open.ts';
 import { examine } from '../recordings/replay/examine.ts';
+import { inEnglish } from '../translations/translate.ts';
 import { troubleText } from '../wording/program.ts';
 import type { Activity } from './agenda.ts';
 import type { Result } from './clients.ts';
@@ -80,7 +81,12 @@ export async function runTrial(
     for (const server of servers) server.end();
   }
   const trouble = cluster.trouble();
-  const verdict = trouble && { e: 'verdict', verdict: 'fail', message: troubleText(trouble), said: [] };
+  const verdict = trouble && {
+    e: 'verdict',
+    verdict: 'fail',
+    message: inEnglish(() => troubleText(trouble)),
+    said: [],
+  };
   const text = trace.text() + (verdict ? `${JSON.stringify(verdict)}\n` : '');
   const { at: endedAt, ...counts } = end ?? progress();
   return { trace: text, info: judged(text), trouble, ...counts, deeds, endedAt, lateness: agenda.lateness() };

@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import type { Cursor } from '../model/scenario.ts';
 import { BUG_IDS, type Setup } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
 import { UsageError } from './program.ts';
 
 /** The help text. */
@@ -84,10 +85,10 @@ function readSeeds(one: string | undefined, range: string | undefined): number[]
 /** The seeds of `A..B`. Throws a UsageError. */
 export function readSeedRange(range: string): number[] {
   const match = /^(\d+)\.\.(\d+)$/.exec(range);
-  if (!match) throw new UsageError(`--seeds needs two whole numbers, such as 1..100, not ${range}.`);
+  if (!match) throw new UsageError(t`--seeds needs two whole numbers, such as 1..100, not ${range}.`);
   const [first, last] = [readWhole('--seeds', match[1] ?? ''), readWhole('--seeds', match[2] ?? '')];
-  if (last < first) throw new UsageError(`--seeds needs the smaller number first, not ${range}.`);
-  if (last - first >= MOST_SEEDS) throw new UsageError(`--seeds takes at most ${MOST_SEEDS} seeds.`);
+  if (last < first) throw new UsageError(t`--seeds needs the smaller number first, not ${range}.`);
+  if (last - first >= MOST_SEEDS) throw new UsageError(t`--seeds takes at most ${MOST_SEEDS} seeds.`);
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 }
 
@@ -105,7 +106,7 @@ function readCursor(word: string): Cursor {
 export function readWhole(option: string, word: string): number {
   const value = /^\d{1,10}$/.test(word) ? Number(word) : Number.NaN;
   if (!(value <= 0xffff_ffff))
-    throw new UsageError(`${option} needs a whole number from 0 to 4294967295, not ${word}.`);
+    throw new UsageError(t`${option} needs a whole number from 0 to 4294967295, not ${word}.`);
   return value;
 }
 

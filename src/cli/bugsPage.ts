@@ -2,6 +2,7 @@
 import { type Found, LAB_SEEDS, RANDOM_RUNS } from '../content/bugs/found.ts';
 import { JOB_BUG_IDS } from '../model/mapreduce.ts';
 import { BUG_IDS, type BugId } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
 import { BUG_TEXTS } from '../wording/bugs.ts';
 import { invariantOf } from '../wording/invariants.ts';
 import { KVRAFTDB } from '../wording/sightings.ts';
@@ -33,16 +34,17 @@ const isOfJob = (bug: BugId) => JOB_BUG_IDS.some((id) => id === bug);
 
 function row(bug: BugId, found: readonly Found[] | null = null): string[] {
   const { title, right, seen, alarm } = BUG_TEXTS[bug];
-  const rule = alarm === null ? '–' : `${alarm}: ${invariantOf(alarm)?.name}`;
-  const name = `${title}<br>\`${bug}\``;
-  const sources = seen.map(({ where, source }) => `[${where}](${source})`).join(', ');
-  if (!found) return [name, right, sources, rule, '?', '?'];
+  const invariant = invariantOf(alarm ?? '');
+  const rule = invariant ? `${alarm}: ${t(invariant.name)}` : '–';
+  const name = `${t(title)}<br>\`${bug}\``;
+  const sources = seen.map(({ where, source }) => `[${t(where)}](${source})`).join(', ');
+  if (!found) return [name, t(right), sources, rule, '?', '?'];
   const labs = found.filter(({ test }) => test !== 'random').sort((a, b) => b.seeds - a.seeds);
   const random = isOfJob(bug) ? '–' : (found.find(({ test }) => test === 'random')?.seeds ?? 'none');
   const named = labs.slice(0, NAMED).map(({ test }) => test);
   return [
     name,
-    right,
+    t(right),
     sources,
     rule,
     labs.length === 0 ? 'none' : `${labs.length}: ${named.join(', ')}`,

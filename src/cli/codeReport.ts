@@ -1,6 +1,7 @@
 // The lines of code that a finding points to, for the terminal.
 import type { CodePlace, CodePointer } from '../model/codePlace.ts';
 import type { Reason } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { CHANGED_LINE, deedText, placeText } from '../wording/codePlace.ts';
 import type { FindSource } from './labSource.ts';
 
@@ -9,19 +10,19 @@ const LONGEST_LINE = 140;
 function textOf(place: CodePlace, find: FindSource): string[] {
   const found = find(place);
   if (!found) return [];
-  if (found.line === null) return [`(${CHANGED_LINE})`];
+  if (found.line === null) return [t`(${t(CHANGED_LINE)})`];
   const text = (found.source.lines[found.line - 1] ?? '').trim().replaceAll('\t', ' ');
   const shown = text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE)}…` : text;
-  return [`| ${shown}${found.line === place.line ? '' : `    (now line ${found.line})`}`];
+  return [`| ${shown}${found.line === place.line ? '' : `    ${t`(now line ${found.line})`}`}`];
 }
 
 function pointerLines(pointer: CodePointer, reason: Reason, find: FindSource): string[] {
   const { place, step } = pointer;
   return [
-    `${placeText(place)}: ${deedText(pointer)}${step === reason.step ? '' : ` (step ${step})`}`,
+    `${placeText(place)}: ${step === reason.step ? deedText(pointer) : t`${deedText(pointer)} (step ${step})`}`,
     ...[
       ...textOf(place, find),
-      ...(place.from ? [`called from ${placeText(place.from)}`, ...textOf(place.from, find)] : []),
+      ...(place.from ? [t`called from ${placeText(place.from)}`, ...textOf(place.from, find)] : []),
     ].map((line) => `  ${line}`),
   ];
 }

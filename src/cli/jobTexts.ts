@@ -11,7 +11,7 @@ import { type Limit, readBytes, textIn } from './readFile.ts';
 
 const TEXT_FILE: Limit = {
   bytes: JOB_LIMITS.handedFile,
-  rule: `A job’s text can have at most ${JOB_LIMITS.handed} bytes in UTF-8.`,
+  rule: () => `A job’s text can have at most ${JOB_LIMITS.handed} bytes in UTF-8.`,
 };
 
 /** A text by its name in the scenario. `saved`: with the line ends of its file, if that is UTF-8. */
@@ -27,7 +27,7 @@ export function readJobTexts(files: ScenarioArguments['texts']): JobText[] {
     const bytes = readBytes(file, TEXT_FILE);
     const text = textIn(file, bytes);
     if (Buffer.byteLength(text) > JOB_LIMITS.handed)
-      throw new UsageError(`${printable(file)}: the file is too large. ${TEXT_FILE.rule}`);
+      throw new UsageError(`${printable(file)}: the file is too large. ${TEXT_FILE.rule()}`);
     return { name, text, saved: isUtf8(bytes) ? bytes.toString() : null };
   });
 }

@@ -1,11 +1,13 @@
 // Threads that judge traces while the recorder goes on. They run the same file as the program itself.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { Worker, workerData } from 'node:worker_threads';
 import type { RecordingInfo } from '../model/recording.ts';
 import { atOnce, UnreadableFile } from '../recordings/import/importer.ts';
 import { open } from '../recordings/import/open.ts';
 import { examine } from '../recordings/replay/examine.ts';
+import type { Translation } from '../translations/catalogue.ts';
+import { currentTranslation, setTranslation, t } from '../translations/translate.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
 import { programFile } from './program.ts';
 import { work } from './threads.ts';
@@ -25,7 +27,10 @@ function judge(path: string): Judgement {
 }
 
 /** What such a thread does. */
-export const workAsJudge = (): void => work((path: string) => Promise.resolve(judge(path)));
+export function workAsJudge(): void {
+  setTranslation(workerData as Translation);
+  work((path: string) => Promise.resolve(judge(path)));
+}
 
 export interface Judges {
   readonly judge: (path: string) => Promise<Judgement>;
@@ -43,11 +48,11 @@ const BACKLOG = 3;
 export function createJudges(most: number): Judges {
   const threads = new Set<Thread>();
   function start(): Thread {
-    const thread: Thread = { worker: new Worker(programFile()), waiting: [] };
+    const thread: Thread = { worker: new Worker(programFile(), { workerData: currentTranslation() }), waiting: [] };
     thread.worker.on('message', (judgement: Judgement) => thread.waiting.shift()?.(judgement));
     thread.worker.on('error', (error) => {
       threads.delete(thread);
-      for (const answer of thread.waiting) answer(internalErrorText('a trace', String(error)));
+      for (const answer of thread.waiting) answer(internalErrorText(t`a trace`, String(error)));
     });
     threads.add(thread);
     return thread;

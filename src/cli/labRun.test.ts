@@ -2,9 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Lab } from '../content/labs/lab.ts';
 import { decodeLink, scenarioOfLink } from '../links/link.ts';
+import { later } from '../translations/translate.ts';
 import { labLines, runLab, totalLabLine } from './labRun.ts';
 
-const lab = (text: string): Lab => ({ id: '0X/try', suite: 'Try', name: 'Try', what: '', catches: '', text });
+const lab = (text: string): Lab => ({ id: '0X/try', suite: 'Try', name: 'Try', what: later``, catches: later``, text });
 const SOUND = lab('raft 1\nnodes 3\n\nawait leader\nend\n');
 const FLAWED = lab('raft 1\nnodes 3\n\nawait leader\nexpect n1.currentTerm = 99\nend\n');
 

@@ -10,7 +10,7 @@ Puts together the reports that "search", "labs" or "soak" have written with --sh
 
 Exit status: 0 if all parts are there and every run passed, 1 if not, 2 if the files can't be read.`;
 
-const REPORT_FILE: Limit = { bytes: 200_000_000, rule: 'A report can have at most 200 MB.' };
+const REPORT_FILE: Limit = { bytes: 200_000_000, rule: () => 'A report can have at most 200 MB.' };
 
 await runProgram(USAGE, (files) => {
   if (files.length === 0) throw new UsageError(`Which reports?\n\n${USAGE}`);

@@ -5,6 +5,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { basename, extname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream';
+import { t } from '../translations/translate.ts';
 import { UsageError } from './program.ts';
 
 const HOST = '127.0.0.1';
@@ -145,7 +146,7 @@ async function listen(server: Server, firstPort: number): Promise<number> {
     });
     if (error === null) return (server.address() as AddressInfo).port;
     if (error.code !== 'EADDRINUSE')
-      throw new UsageError(`Port ${port} can’t be used (${error.code}). Choose another one with --port.`);
+      throw new UsageError(t`Port ${port} can’t be used (${String(error.code)}). Choose another one with --port.`);
   }
-  throw new UsageError(`No port from ${firstPort} on is free. Choose another one with --port.`);
+  throw new UsageError(t`No port from ${firstPort} on is free. Choose another one with --port.`);
 }

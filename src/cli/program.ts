@@ -1,5 +1,6 @@
 // What all shell commands have in common: `--help`, `--version`, and exit status 2 for whatever is no verdict.
 import { printableLines } from '../files/printable.ts';
+import { t } from '../translations/translate.ts';
 
 /** A mistake on the command line or in a file it names: exit status 2. */
 export class UsageError extends Error {}
@@ -19,18 +20,23 @@ export function asCalled(text: string): string {
   return command === null ? text : text.replace(/npm run -s (\w+)(?: --(?= |$))?/gm, `${command} $1`);
 }
 
-/** Runs a shell command. `main` gets the words after its name, and returns the exit status. */
+/** What follows `--` may be meant for another program. */
+export const ownWords = (words: readonly string[]): readonly string[] =>
+  words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+
+/** Runs a shell command. `main` gets the words after its name that `prepare` has left, and returns the exit status. */
 export async function runProgram(
-  usage: string,
+  usage: string | (() => string),
   main: (words: readonly string[]) => number | Promise<number>,
+  prepare: (words: readonly string[]) => Promise<readonly string[]> = async (words) => words,
 ): Promise<void> {
   // The reader of our output may have seen enough (`| head`).
   process.stdout.on('error', () => process.exit());
-  const words = process.argv.slice(2);
-  // What follows `--` may be meant for another program.
-  const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
   try {
-    if (own.includes('--help') || own.includes('-h')) console.log(asCalled(usage));
+    const words = await prepare(process.argv.slice(2));
+    const own = ownWords(words);
+    if (own.includes('--help') || own.includes('-h'))
+      console.log(asCalled(typeof usage === 'string' ? usage : usage()));
     else if (own.includes('--version')) console.log(PACKAGE_VERSION);
     else process.exitCode = await main(words);
   } catch (error) {
@@ -41,5 +47,5 @@ export async function runProgram(
 
 function internalErrorText(error: unknown): string {
   const details = (error instanceof Error && error.stack) || String(error);
-  return `Raft Playground has failed, so there is no verdict. Please report this, with your input:\n${details}`;
+  return t`Raft Playground has failed, so there is no verdict. Please report this, with your input:\n${details}`;
 }

@@ -7,6 +7,7 @@ import { BOUNDS } from '../language/bounds.ts';
 import { parse } from '../language/parse.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { LIMITS } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
 import { encodingText } from '../wording/encoding.ts';
 import { sentences } from '../wording/richText.ts';
 import { errorHint, errorText } from '../wording/scenario/errors.ts';
@@ -15,12 +16,12 @@ import { UsageError } from './program.ts';
 /** The largest file of a kind, and a sentence that says so. */
 export interface Limit {
   readonly bytes: number;
-  readonly rule: string;
+  readonly rule: () => string;
 }
 
 export const SCENARIO_FILE: Limit = {
   bytes: BOUNDS.fileBytes,
-  rule: `A scenario can have at most ${LIMITS.text} characters.`,
+  rule: () => t`A scenario can have at most ${LIMITS.text} characters.`,
 };
 
 /** The bytes of a file, or of standard input for `-`. Stops reading at the limit. `instead`: what else a name could have meant. */
@@ -34,12 +35,13 @@ export function readBytes(name: string, limit: Limit, instead: () => string = ()
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const isMissing = code === 'ENOENT' || code === 'ENOTDIR' || code === 'ENAMETOOLONG';
-    const why = code === 'EISDIR' ? 'this is a folder. Name a file.' : `the file can’t be read (${code}).`;
-    throw new UsageError(`${printable(name)}: ${isMissing ? `there is no such file.${instead()}` : why}`);
+    const why = code === 'EISDIR' ? t`this is a folder. Name a file.` : t`the file can’t be read (${String(code)}).`;
+    throw new UsageError(`${printable(name)}: ${isMissing ? t`there is no such file.` + instead() : why}`);
   } finally {
     if (file !== 0) closeSync(file);
   }
-  if (size > limit.bytes) throw new UsageError(`${printable(name)}: the file is too large. ${limit.rule}`);
+  if (size > limit.bytes)
+    throw new UsageError(`${printable(name)}: ${sentences(t`the file is too large.`, limit.rule())}`);
   return buffer.subarray(0, size);
 }
 
@@ -62,7 +64,7 @@ export function textIn(name: string, bytes: Uint8Array): string {
   const decoded = decodeText(bytes);
   if (!decoded.ok) throw new UsageError(`${printable(name)}:${decoded.line}: ${encodingText(decoded)}`);
   if (decoded.encoding === 'Windows-1252')
-    console.error(`${printable(name)} isn’t UTF-8, so it was read in the encoding Windows-1252.`);
+    console.error(t`${printable(name)} isn’t UTF-8, so it was read in the encoding Windows-1252.`);
   return decoded.text;
 }
 

@@ -5,6 +5,7 @@ import type { RecordingInfo } from '../model/recording.ts';
 import type { LogFile } from '../recordings/clusterLogs/logFile.ts';
 import { open } from '../recordings/import/open.ts';
 import { examineEach } from '../recordings/replay/examine.ts';
+import { t } from '../translations/translate.ts';
 import { UsageError } from './program.ts';
 
 /** Bytes read at once. */
@@ -59,7 +60,7 @@ function openFile(path: string): number {
   try {
     if (statSync(path).isFile()) return openSync(path, 'r');
   } catch {
-    throw new UsageError(`${path}: there is no such file, or it can’t be read.`);
+    throw new UsageError(t`${path}: there is no such file, or it can’t be read.`);
   }
-  throw new UsageError(`${path} is neither a file nor a folder.`);
+  throw new UsageError(t`${path} is neither a file nor a folder.`);
 }

@@ -4,11 +4,13 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { printable } from '../files/printable.ts';
+import { t } from '../translations/translate.ts';
 import { calledTool, shellWord, userFolder } from './calling.ts';
 import { createJudges, workAsJudge } from './judges.ts';
 import { sourceIn } from './labSource.ts';
-import { asCalled, runProgram, UsageError } from './program.ts';
-import { type RecordArguments, readRecordArguments, USAGE } from './recordArguments.ts';
+import { runTranslated } from './language.ts';
+import { asCalled, UsageError } from './program.ts';
+import { type RecordArguments, readRecordArguments, usage } from './recordArguments.ts';
 import { runRecorder } from './recorderProcess.ts';
 import { createRecordReport, type RecordReport } from './recordReport.ts';
 import { showRecording } from './showPage.ts';
@@ -68,21 +70,21 @@ function repeatText({ folder, isVirtual, sameOptions }: RecordArguments, test: s
   const time = isVirtual ? ['-fast', '1', '-seed', `${seed}`] : ['-real-time'];
   const words = [...(folder === '.' ? [] : [folder]), '-run', `^${test}$`, ...time, ...sameOptions];
   const advice = isVirtual
-    ? 'This repeats the same run. After a change to your code it may take another course, so try many seeds again then.'
-    : 'This runs the test again. In real time, no two runs are the same.';
+    ? t`This repeats the same run. After a change to your code it may take another course, so try many seeds again then.`
+    : t`This runs the test again. In real time, no two runs are the same.`;
   return `${advice}\n  ${printable(`${calledTool('record')} ${words.map(shellWord).join(' ')}`)}`;
 }
 
 async function main(words: readonly string[]): Promise<number> {
   if (words.includes('-help')) {
-    console.log(asCalled(USAGE));
+    console.log(asCalled(usage()));
     return 0;
   }
   const args = readRecordArguments(words, process.platform !== 'win32');
   const lab = resolve(userFolder(), args.folder);
   if (!statSync(lab, { throwIfNoEntry: false })?.isDirectory())
     throw new UsageError(
-      `There is no folder ${args.folder}. Name the one with the lab’s tests. To choose tests, use --run.`,
+      t`There is no folder ${args.folder}. Name the one with the lab’s tests. To choose tests, use --run.`,
     );
   const { result: report, wasInterrupted } = await interruptibly((interrupted) => search(args, lab, interrupted));
   if (!report) return 2;
@@ -96,5 +98,5 @@ async function main(words: readonly string[]): Promise<number> {
   return status;
 }
 
-if (isMainThread) await runProgram(USAGE, main);
+if (isMainThread) await runTranslated(usage, main);
 else workAsJudge();

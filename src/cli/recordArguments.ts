@@ -1,9 +1,13 @@
 // The command line of `record`. It takes each option as Go spells it (-run) and as the other tools do (--run).
+
+import { t } from '../translations/translate.ts';
+import { listed } from '../wording/richText.ts';
 import { readWhole } from './arguments.ts';
 import { UsageError } from './program.ts';
 import { type PageArguments, readPageArguments } from './showPage.ts';
 
-export const USAGE = `npm run -s record -- [FOLDER] [--run TESTS] [--fast N | --real-time] [--for TIME] [OPTIONS]
+export const usage =
+  (): string => t`npm run -s record -- [FOLDER] [--run TESTS] [--fast N | --real-time] [--for TIME] [OPTIONS]
 
 Runs the tests of your MIT lab on virtual time, with one seed after the other, and checks each run. It stops at the first broken
 rule or failed test, says what is wrong, and opens the page there. It needs Go, and doesn't change your code.
@@ -18,6 +22,7 @@ FOLDER           the folder with the lab's tests, such as src/raft1 (default: th
 --real-time      run in real time, once or --count N times; --race does that too
 --o FOLDER       where to keep traces (default: raft-traces in the lab's folder)
 --json           print one line of JSON per run
+--lang LANGUAGE  en or zh (default: the locale's)
 --no-open        don't serve the page. It's only served in a terminal, or with --open
 --port N         the first port to try for the page
 
@@ -47,7 +52,7 @@ const SWITCHES = [...PASSED_SWITCHES, 'real-time', 'no-pauses', 'json', 'open', 
 const DEFAULT_SEEDS = 100;
 const ENDLESS = 1_000_000_000;
 
-const refusal = (message: string) => new UsageError(`${message}\n\n${USAGE}`);
+const refusal = (message: string) => new UsageError(`${message}\n\n${usage()}`);
 
 function split(words: readonly string[]) {
   const given = new Map<string, string>();
@@ -58,13 +63,13 @@ function split(words: readonly string[]) {
     if (name === undefined) folders.push(word);
     else if (VALUES.includes(name)) {
       const value = attached ?? rest.shift();
-      if (value === undefined) throw refusal(`${word} needs a value.`);
+      if (value === undefined) throw refusal(t`${word} needs a value.`);
       given.set(name, value);
-    } else if (!SWITCHES.includes(name)) throw refusal(`There is no option ${word}.`);
+    } else if (!SWITCHES.includes(name)) throw refusal(t`There is no option ${word}.`);
     else if (/^(true|false)$/.test(attached ?? 'true')) given.set(name, attached ?? 'true');
-    else throw refusal(`--${name} can only be true or false, not ${attached}.`);
+    else throw refusal(t`--${name} can only be true or false, not ${attached ?? ''}.`);
   }
-  if (folders.length > 1) throw refusal(`Name only one folder, not ${folders.join(' and ')}. Tests need --run.`);
+  if (folders.length > 1) throw refusal(t`Name only one folder, not ${listed(folders)}. Tests need --run.`);
   return { given, folder: folders[0] ?? '.' };
 }
 
@@ -75,7 +80,7 @@ function readTime(word: string): number {
   const parts = [...word.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)];
   const time = parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNITS[unit] ?? 0), 0);
   if (time === 0 || parts.map(([text]) => text).join('') !== word)
-    throw new UsageError(`--for needs a time such as 90s or 5m, not ${word}.`);
+    throw new UsageError(t`--for needs a time such as 90s or 5m, not ${word}.`);
   return time;
 }
 
@@ -88,8 +93,8 @@ export function readRecordArguments(words: readonly string[], hasVirtualTime: bo
     names.flatMap((name) => (given.has(name) ? [isOn(name) ? `-${name}` : `-${name}=${given.get(name)}`] : []));
   const [seeds, count] = [whole('fast'), whole('count')];
   const wantsRealTime = isOn('real-time') || isOn('race');
-  if (seeds && wantsRealTime) throw new UsageError('--fast is on virtual time. It can’t have --real-time or --race.');
-  if (count === 0) throw new UsageError('--count needs at least 1.');
+  if (seeds && wantsRealTime) throw new UsageError(t`--fast is on virtual time. It can’t have --real-time or --race.`);
+  if (count === 0) throw new UsageError(t`--count needs at least 1.`);
   const isVirtual = seeds === null ? hasVirtualTime && !wantsRealTime : seeds > 0;
   const budget = given.has('for') ? readTime(given.get('for') ?? '') : null;
   const rounds = seeds || count || (budget === null ? (isVirtual ? DEFAULT_SEEDS : 1) : ENDLESS);
@@ -103,7 +108,7 @@ export function readRecordArguments(words: readonly string[], hasVirtualTime: bo
     ...['open', 'no-open'].filter(isOn).map((name) => `--${name}`),
     ...passed(['port']).map((o) => `-${o}`),
   ];
-  const { port, opensBrowser } = readPageArguments(page, USAGE);
+  const { port, opensBrowser } = readPageArguments(page, usage());
   const [out, json, options] = [given.get('o') ?? null, isOn('json'), [...time, ...tests, ...sameOptions]];
   return { folder, out, json, isVirtual, budget, options, sameOptions, port, opensBrowser };
 }

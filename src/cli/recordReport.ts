@@ -3,8 +3,9 @@ import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { printable, printableJson } from '../files/printable.ts';
 import type { Outcome, RecordingInfo } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { checkedText } from '../wording/recordingRules.ts';
-import { count } from '../wording/richText.ts';
+import { count, sentences } from '../wording/richText.ts';
 import type { Judgement } from './judges.ts';
 import { type FindSource, sourceIn } from './labSource.ts';
 import { UsageError } from './program.ts';
@@ -42,8 +43,8 @@ function newsOf(outcome: Outcome, judgement: Judgement | null): string[] {
 function linesOf(run: RecordedRun, judgement: Judgement | null, file: string, find: FindSource): string[] {
   if (judgement !== null && typeof judgement !== 'string') return runLines(file, judgement, 1, find);
   const hasFailed = run.verdict === 'fail';
-  const details = [...(hasFailed ? run.said : []), judgement ?? 'Nothing was recorded, because it used no network.'];
-  const heading = hasFailed ? `FAIL ${run.test}: ${run.message}` : `none ${run.test}: no rule could be checked`;
+  const details = [...(hasFailed ? run.said : []), judgement ?? t`Nothing was recorded, because it used no network.`];
+  const heading = hasFailed ? `FAIL ${run.test}: ${run.message}` : `none ${run.test}: ${t`no rule could be checked`}`;
   return [heading, ...details.map((line) => `     ${line}`)];
 }
 
@@ -53,9 +54,14 @@ function keep(trace: string, file: string): void {
     copyFileSync(trace, file);
   } catch (error) {
     throw new UsageError(
-      `${file} can’t be written (${(error as NodeJS.ErrnoException).code}). Name another folder with --o.`,
+      t`${file} can’t be written (${String((error as NodeJS.ErrnoException).code)}). Name another folder with --o.`,
     );
   }
+}
+
+function seedsText(first: number, last: number, isVirtual: boolean): string {
+  if (isVirtual) return first === last ? t`seed ${last}` : t`seeds ${first} to ${last}`;
+  return first === last ? t`round ${last}` : t`rounds ${first} to ${last}`;
 }
 
 /** It keeps the first trace of each test in `out`, and each one that it prints. `here`: what printed paths start from. */
@@ -73,8 +79,9 @@ export function createRecordReport(
   const find = sourceIn([resolve(here, folder)]);
   const shortened = (path: string) => (relative(here, path).startsWith('..') ? path : relative(here, path) || '.');
   const tally = () => {
-    const seeds = firstSeed === lastSeed ? `${round} ${lastSeed}` : `${round}s ${firstSeed} to ${lastSeed}`;
-    return `${count(runs, 'run')} of ${count(tests.size, 'test')} in ${((performance.now() - began) / 1000).toFixed(1)} s (${seeds})`;
+    const took = ((performance.now() - began) / 1000).toFixed(1);
+    const seeds = seedsText(firstSeed, lastSeed, isVirtual);
+    return t`${count(runs, 'run')} of ${count(tests.size, 'test')} in ${took} s (${seeds})`;
   };
   const print = (lines: readonly string[]) => {
     showProgress('');
@@ -107,14 +114,14 @@ export function createRecordReport(
     },
     end() {
       showProgress('');
-      if (runs === 0) throw new UsageError('No test has run to its end.');
+      if (runs === 0) throw new UsageError(t`No test has run to its end.`);
       const unchecked = outcomes.part + outcomes.unchecked;
-      const result = failed ? `The last one failed.` : `No test failed, and no rule that was checked is broken.`;
-      const rest = unchecked > 0 ? ` ${count(unchecked, 'run')} couldn’t be checked in full.` : '';
+      const result = failed ? t`The last one failed.` : t`No test failed, and no rule that was checked is broken.`;
+      const rest = unchecked > 0 && t`${count(unchecked, 'run')} couldn’t be checked in full.`;
       const details = failed
         ? []
-        : [checkedText([...checked]), `A trace of each test is in ${printable(shortened(out))}.`];
-      const lines = ['', `${tally()}. ${result}${rest}`, ...(checked.size > 0 ? details : [])];
+        : [checkedText([...checked]), t`A trace of each test is in ${printable(shortened(out))}.`];
+      const lines = ['', sentences(t`${tally()}.`, result, rest), ...(checked.size > 0 ? details : [])];
       (json ? process.stderr : process.stdout).write(`${lines.join('\n')}\n`);
       return EXIT_STATUS[failed ? 'fail' : unchecked > 0 ? 'part' : 'ok'];
     },

@@ -2,6 +2,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { t } from '../translations/translate.ts';
 import { packageFile } from './packageFile.ts';
 import { UsageError } from './program.ts';
 
@@ -53,9 +54,12 @@ function start(words: readonly [string, ...string[]], options: SpawnOptions, int
   const succeeded = new Promise<boolean>((resolve, reject) => {
     child.on('close', (status) => resolve(status === 0));
     child.on('error', ({ code }: NodeJS.ErrnoException) => {
-      const noGo =
-        'Recording needs Go, and there is no command “go”. Install it from https://go.dev/dl, and open a new terminal.';
-      reject(new UsageError(words[0] === 'go' && code === 'ENOENT' ? noGo : `${words[0]} can’t be started (${code}).`));
+      const noGo = t`Recording needs Go, and there is no command “go”. Install it from https://go.dev/dl, and open a new terminal.`;
+      reject(
+        new UsageError(
+          words[0] === 'go' && code === 'ENOENT' ? noGo : t`${words[0]} can’t be started (${String(code)}).`,
+        ),
+      );
     });
   }).finally(() => interrupted.removeEventListener('abort', interrupt));
   return { child, succeeded };

@@ -9,11 +9,13 @@ import { firstDifference } from '../bridge/repeat.ts';
 import { canShrink, type Failure, shrink } from '../bridge/shrink.ts';
 import type { Trial } from '../bridge/trial.ts';
 import { printable, printableJson } from '../files/printable.ts';
+import { t } from '../translations/translate.ts';
 import { count } from '../wording/richText.ts';
 import { userFolder } from './calling.ts';
-import { runProgram, UsageError } from './program.ts';
+import { runTranslated } from './language.ts';
+import { UsageError } from './program.ts';
 import { showProgress } from './progress.ts';
-import { type RunArguments, readRunArguments, USAGE } from './runArguments.ts';
+import { type RunArguments, readRunArguments, usage } from './runArguments.ts';
 import { plansFor } from './runPlans.ts';
 import * as report from './runReport.ts';
 import { createRunners, workAsRunner } from './runThreads.ts';
@@ -74,15 +76,15 @@ async function trySeeds(
     status = Math.max(status, EXIT_STATUS[info.outcome]);
     sum.operations += trial.operations;
     sum.succeeded += trial.succeeded;
-    if (seeds.length > 1) showProgress(`${i + 1} of ${seeds.length} seeds, ${report.successText(sum)} ...`);
+    if (seeds.length > 1) showProgress(t`${i + 1} of ${seeds.length} seeds, ${report.successText(sum)} ...`);
   }
   const { trial, file } = shown as NonNullable<typeof shown>;
   if (!args.json) say(args, ...report.trialLines(args, file, trial));
   const seconds = ((performance.now() - began) / 1000).toFixed(1);
   if (seeds.length > 1)
-    say(args, '', `None of ${count(seeds.length, 'seed')} failed, in ${seconds} s. ${report.successText(sum)}.`);
+    say(args, '', t`None of ${count(seeds.length, 'seed')} failed, in ${seconds} s. ${report.successText(sum)}.`);
   else if (!args.seeds && !args.scenario)
-    say(args, '', 'That was one run, and a rare bug needs many. Add --seeds 1..10 for more.');
+    say(args, '', t`That was one run, and a rare bug needs many. Add --seeds 1..10 for more.`);
   return { status, file };
 }
 
@@ -91,26 +93,28 @@ async function failed(args: RunArguments, failure: Failure, file: string, run: R
   const { plan, trial } = failure;
   const { seed } = plan.scenario.setup;
   if (!args.json) say(args, ...report.trialLines(args, file, trial));
-  const advice = run ? 'This repeats the same run:' : 'This gives the same kind of faults again, but not the same run:';
+  const advice = run
+    ? t`This repeats the same run:`
+    : t`This gives the same kind of faults again, but not the same run:`;
   if (canShrink(trial)) say(args, '', advice, `  ${report.repeatCommand(args, seed)}`);
   if (!run || !args.shrinks || !canShrink(trial)) return { status: 1, file };
-  const onSmaller = (smaller: Failure): void => showProgress(`Shrinking: ${report.sizeText(smaller)} ...`);
+  const onSmaller = (smaller: Failure): void => showProgress(t`Shrinking: ${report.sizeText(smaller)} ...`);
   const small = await shrink(failure, { run, jobs: args.jobs, onSmaller });
   if (!small) {
     const difference = firstDifference(trial.trace, (await run(plan)).trace);
-    say(args, '', ...(difference ? report.differenceLines(seed, difference) : ['The run can’t be shrunk.']));
+    say(args, '', ...(difference ? report.differenceLines(seed, difference) : [t`The run can’t be shrunk.`]));
     return { status: 1, file };
   }
   if (args.scenario !== null && small.trial.deeds.length >= trial.deeds.length) return { status: 1, file };
   const [scenario, trace] = [fileFor(args, plan, '-shrunk.raft'), fileFor(args, plan, '-shrunk.ndjson')];
-  report.save(scenario, report.scenarioText(small));
+  report.save(scenario, report.shrunkText(small));
   report.save(trace, small.trial.trace);
   const shrunk = { ...report.trialJson(trace, small.plan, small.trial), scenario, shrunk: small.trial.deeds.length };
   if (args.json) write(process.stdout, [printableJson(shrunk)]);
   say(
     args,
     '',
-    `It also fails with only ${report.sizeText(small)} before the final reads. That trace is ${trace}, and this repeats it:`,
+    t`It also fails with only ${report.sizeText(small)} before the final reads. That trace is ${trace}, and this repeats it:`,
   );
   say(args, `  ${report.scenarioCommand(args, scenario)}`);
   return { status: 1, file: trace };
@@ -131,7 +135,7 @@ async function main(words: readonly string[]): Promise<number> {
   say(args, report.introLine(args, planOf(seeds[0] as number)));
   const runners = createRunners(args.jobs, settings, (now) => {
     if (!isVirtual && seeds.length === 1)
-      showProgress(`${Math.round(now.at / 1000)} s, ${report.successText(now)} ...`);
+      showProgress(t`${Math.round(now.at / 1000)} s, ${report.successText(now)} ...`);
   });
   const { status, file } = await trySeeds(args, seeds, planOf, runners.run).finally(async () => {
     // The runs that are still under way fail now, and nobody looks at them.
@@ -142,5 +146,5 @@ async function main(words: readonly string[]): Promise<number> {
   return status;
 }
 
-if (isMainThread) await runProgram(USAGE, main);
+if (isMainThread) await runTranslated(usage, main);
 else workAsRunner();

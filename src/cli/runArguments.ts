@@ -4,11 +4,12 @@ import { parseArgs } from 'node:util';
 import { DEFAULT_FAULTS, FAULTS, type FaultName } from '../bridge/plan.ts';
 import type { Tick } from '../model/ids.ts';
 import { SETUP_OPTIONS } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
 import { readSeedRange, readWhole } from './arguments.ts';
 import { UsageError } from './program.ts';
 import { FIRST_PORT } from './showPage.ts';
 
-export const USAGE = `npm run -s run -- [OPTIONS] -- PROGRAM [ARGUMENT...]
+export const usage = (): string => t`npm run -s run -- [OPTIONS] -- PROGRAM [ARGUMENT...]
 
 Starts your program several times as a cluster that speaks Maelstrom's protocol (workload lin-kv), sends it requests under faults, and
 checks the rules of Raft and linearizability. docs/run.md has the protocol.
@@ -31,6 +32,7 @@ checks the rules of Raft and linearizability. docs/run.md has the protocol.
 --out FOLDER            where traces and scenarios go (raft-traces)
 --open, --port N        show the failed run, or else the first, in the page
 --json                  print one line of JSON per run
+--lang LANGUAGE         en or zh (default: the locale's)
 
 Exit status: 0 if nothing is wrong, 1 if a rule was broken or the cluster failed, 2 if the program doesn't start or the command is wrong.`;
 
@@ -93,8 +95,8 @@ function parsed(words: readonly string[]) {
     // Maelstrom's own command line begins with "test".
     return parseArgs({ args: words.slice(words[0] === 'test' ? 1 : 0), allowPositionals: true, options: OPTIONS });
   } catch (error) {
-    const [what] = (error as Error).message.split('. To specify');
-    throw new UsageError(`${what}. Put your program and its own options after “--”.\n\n${USAGE}`);
+    const [what = ''] = (error as Error).message.split('. To specify');
+    throw new UsageError(`${t`${what}. Put your program and its own options after “--”.`}\n\n${usage()}`);
   }
 }
 
@@ -102,11 +104,11 @@ function parsed(words: readonly string[]) {
 export function readRunArguments(words: readonly string[]): RunArguments {
   const { values, positionals } = parsed(words);
   const [file, ...rest] = values.bin === undefined ? positionals : [asFile(values.bin), ...positionals];
-  if (!file) throw new UsageError(`Which program do you want to run? Name it after “--”.\n\n${USAGE}`);
+  if (!file) throw new UsageError(`${t`Which program do you want to run? Name it after “--”.`}\n\n${usage()}`);
   if ((values.workload ?? 'lin-kv') !== 'lin-kv')
-    throw new UsageError(`The only workload is lin-kv, not ${values.workload}.`);
+    throw new UsageError(t`The only workload is lin-kv, not ${String(values.workload)}.`);
   const replaced = values.scenario !== undefined && OF_RANDOM_RUNS.find((name) => values[name] !== undefined);
-  if (replaced) throw new UsageError(`A scenario has its own servers, faults and requests. Leave out --${replaced}.`);
+  if (replaced) throw new UsageError(t`A scenario has its own servers, faults and requests. Leave out --${replaced}.`);
   const number = (name: TextOption, least: number, most: number) => readNumber(name, values[name], least, most, true);
   const ms = (name: TextOption) => {
     const seconds = readNumber(name, values[name], 0.01, MOST.seconds, false);
@@ -148,12 +150,16 @@ function readNumber(
   if (word === undefined) return null;
   const value = (isWhole ? /^\d+$/ : /^\d*\.?\d+$/).test(word) ? Number(word) : Number.NaN;
   if (value >= least && value <= most) return value;
-  throw new UsageError(`--${name} needs a ${isWhole ? 'whole ' : ''}number from ${least} to ${most}, not ${word}.`);
+  throw new UsageError(
+    isWhole
+      ? t`--${name} needs a whole number from ${least} to ${most}, not ${word}.`
+      : t`--${name} needs a number from ${least} to ${most}, not ${word}.`,
+  );
 }
 
 function readSeeds(one: string | undefined, range: string | undefined, count: number | null): number[] | null {
   if (range !== undefined && (one !== undefined || count !== null))
-    throw new UsageError('Use --seeds alone, without --seed or --test-count.');
+    throw new UsageError(t`Use --seeds alone, without --seed or --test-count.`);
   if (range !== undefined) return readSeedRange(range);
   const first = one === undefined ? 1 : readWhole('--seed', one);
   return one === undefined && count === null ? null : Array.from({ length: count ?? 1 }, (_, i) => first + i);
@@ -165,14 +171,14 @@ function readClients(word: string): RunArguments['clients'] {
     const clients = Number(count) * (each ? servers : 1);
     if (clients >= 1 && clients <= MOST.clients) return clients;
     throw new UsageError(
-      `--concurrency needs a number such as 6 or 2n, for at most ${MOST.clients} clients, not ${word}.`,
+      t`--concurrency needs a number such as 6 or 2n, for at most ${MOST.clients} clients, not ${word}.`,
     );
   };
 }
 
 function readLatency(mean: number | null, kind: string | undefined): Pick<RunArguments, 'latency' | 'isExponential'> {
   if (kind !== undefined && !['constant', 'uniform', 'exponential'].includes(kind))
-    throw new UsageError(`--latency-dist needs constant, uniform or exponential, not ${kind}.`);
+    throw new UsageError(t`--latency-dist needs constant, uniform or exponential, not ${kind}.`);
   const isExponential = kind === 'exponential';
   if (mean === null) return { latency: null, isExponential };
   // A message takes at least 1 ms.
@@ -191,6 +197,6 @@ function readFaults(list: string): FaultName[] {
     .map((word) => {
       if (Object.hasOwn(FAULTS, word)) return word as FaultName;
       if (Object.hasOwn(OTHER_NAMES, word)) return OTHER_NAMES[word] as FaultName;
-      throw new UsageError(`There is no fault “${word}”. --nemesis takes ${Object.keys(FAULTS).join(', ')} or none.`);
+      throw new UsageError(t`There is no fault “${word}”. --nemesis takes ${Object.keys(FAULTS).join(', ')} or none.`);
     });
 }

@@ -7,8 +7,9 @@ import type { Failure } from '../bridge/shrink.ts';
 import type { Trial } from '../bridge/trial.ts';
 import { print } from '../language/print.ts';
 import type { Trouble } from '../model/program.ts';
+import { t } from '../translations/translate.ts';
 import { troubleText } from '../wording/program.ts';
-import { count } from '../wording/richText.ts';
+import { count, listed } from '../wording/richText.ts';
 import { calledTool, shellWord, userFolder } from './calling.ts';
 import { UsageError } from './program.ts';
 import type { RunArguments } from './runArguments.ts';
@@ -22,7 +23,7 @@ export function save(file: string, text: string): void {
     writeFileSync(path, text);
   } catch (error) {
     throw new UsageError(
-      `${file} can’t be written (${(error as NodeJS.ErrnoException).code}). Name another folder with --out.`,
+      t`${file} can’t be written (${String((error as NodeJS.ErrnoException).code)}). Name another folder with --out.`,
     );
   }
 }
@@ -30,23 +31,23 @@ export function save(file: string, text: string): void {
 export const commandText = ({ program }: RunArguments): string => program.map(shellWord).join(' ');
 
 export function introLine(args: RunArguments, { scenario: { setup }, isVirtual, limit }: Plan): string {
-  const time = isVirtual ? 'on virtual time' : 'in real time';
-  const cluster = `${count(setup.servers, 'server')} of ${commandText(args)}, ${time}`;
-  if (args.scenario !== null) return `${cluster}, with the scenario ${args.scenario}.`;
-  return `${cluster}: ${limit / 1000} s with ${count(setup.clerks, 'client')}. Faults: ${args.faults.join(', ') || 'none'}.`;
+  const [servers, program] = [count(setup.servers, 'server'), commandText(args)];
+  const cluster = isVirtual ? t`${servers} of ${program}, on virtual time` : t`${servers} of ${program}, in real time`;
+  if (args.scenario !== null) return t`${cluster}, with the scenario ${args.scenario}.`;
+  return t`${cluster}: ${limit / 1000} s with ${count(setup.clerks, 'client')}. Faults: ${args.faults.join(', ') || 'none'}.`;
 }
 
 export const successText = ({ operations, succeeded }: Pick<Trial, 'operations' | 'succeeded'>): string =>
-  `${succeeded} of ${count(operations, 'operation')} succeeded`;
+  t`${succeeded} of ${count(operations, 'operation')} succeeded`;
 
 /** What a server did wrong, with its last words. */
 export function misconductLines(args: RunArguments, trouble: Trouble & { code: 'misconduct' }): string[] {
   const { node, stderr, what } = trouble;
   const hasRun = what.code !== 'ended' || what.error === null;
-  const last = stderr.length > 0 ? [`The last lines of ${node} on stderr:`, ...stderr.map((line) => `  ${line}`)] : [];
+  const last = stderr.length > 0 ? [t`The last lines of ${node} on stderr:`, ...stderr.map((line) => `  ${line}`)] : [];
   return [
     `${commandText(args)}: ${troubleText(trouble)}`,
-    ...(hasRun && last.length === 0 ? [`${node} wrote nothing to stderr.`] : last),
+    ...(hasRun && last.length === 0 ? [t`${node} wrote nothing to stderr.`] : last),
   ];
 }
 
@@ -57,13 +58,16 @@ export function trialLines(args: RunArguments, file: string, trial: Trial): stri
   const { info, trouble } = trial;
   // What a process did wrong needs no explanation from Raft.
   const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
-  const shown = own.length > 0 ? { ...info, explanation: null } : info;
+  // The trace has the trouble in English, like a test's message.
+  const explanation =
+    info.explanation && trouble ? { ...info.explanation, message: troubleText(trouble) } : info.explanation;
+  const shown = { ...info, explanation: own.length > 0 ? null : explanation };
   const [heading = '', ...details] = runLines(file, shown, 1, undefined, briefCoverageLines(info));
   const isCounted = trial.operations === 0 || trouble?.code === 'nothing-succeeded';
-  const told = [...own, ...(isCounted ? [] : [`${successText(trial)}.`])];
+  const told = [...own, ...(isCounted ? [] : [t`${successText(trial)}.`])];
   if (trial.lateness >= TOO_LATE)
     told.push(
-      `This machine was too busy: each message was ${trial.lateness} ms late on average. That can cause timeouts, but it breaks no rule.`,
+      t`This machine was too busy: each message was ${trial.lateness} ms late on average. That can cause timeouts, but it breaks no rule.`,
     );
   return [heading, ...told.map((line) => `     ${line}`), ...details];
 }
@@ -84,12 +88,12 @@ const LONGEST_LINE = 300;
 
 export function differenceLines(seed: number, { line, first, second }: Difference): string[] {
   const shown = (text: string) =>
-    text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE)}…` : text || '(the end)';
+    text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE)}…` : text || t`(the end)`;
   return [
-    `The program doesn’t repeat itself: two runs of seed ${seed} first differ in line ${line} of their traces.`,
-    `  first:  ${shown(first)}`,
-    `  second: ${shown(second)}`,
-    'Look for a real clock, an unseeded random number, a thread, or the order of a set or map. Until then, runs can’t be repeated or shrunk.',
+    t`The program doesn’t repeat itself: two runs of seed ${seed} first differ in line ${line} of their traces.`,
+    t`  first:  ${shown(first)}`,
+    t`  second: ${shown(second)}`,
+    t`Look for a real clock, an unseeded random number, a thread, or the order of a set or map. Until then, runs can’t be repeated or shrunk.`,
   ];
 }
 
@@ -103,13 +107,14 @@ export const scenarioCommand = (args: RunArguments, file: string): string =>
 const commandWith = (args: RunArguments, options: readonly string[]) =>
   `${calledTool('run')} ${options.map(shellWord).join(' ')} -- ${commandText(args)}`;
 
-export function scenarioText({ plan: { scenario } }: Failure): string {
+export function shrunkText({ plan: { scenario } }: Failure): string {
   const text = print(scenario).replace(/\n*$/, '\n');
-  return text.replace('\n', `\n# A scenario counts from 1, so n${scenario.setup.servers} here is the program's n0.\n`);
+  const remark = t`A scenario counts from 1, so ${`n${scenario.setup.servers}`} here is the program's n0.`;
+  return text.replace('\n', `\n# ${remark}\n`);
 }
 
 /** `3 faults and 2 requests`. */
 export function sizeText({ trial: { deeds } }: Failure): string {
   const requests = deeds.filter(({ command }) => command.type === 'call').length;
-  return `${count(deeds.length - requests, 'fault')} and ${count(requests, 'request')}`;
+  return listed([count(deeds.length - requests, 'fault'), count(requests, 'request')]);
 }

@@ -4,6 +4,7 @@ import { findBugs, type Progress, startsOf } from '../engine/search/findBugs.ts'
 import { CARRIER_BUGS, MEMBER_BUGS, READ_BUGS, SHARD_BUGS } from '../model/bugGroups.ts';
 import { JOB_BUG_IDS } from '../model/mapreduce.ts';
 import { BUG_IDS, type BugId, DEFAULT_SETUP } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
 import { BUG_TEXTS } from '../wording/bugs.ts';
 
 const PAGE = 'docs/search.md';
@@ -30,7 +31,7 @@ const results = bugs.map((bug) => {
   const steps = Math.min(...findings.map(({ run }) => run.length));
   const row = findings.length === 0 ? `not found in ${runs} | –` : `${runs} | ${steps}`;
   console.log(`${bug}: ${row}`);
-  return { isFound: findings.length > 0, row: `| ${BUG_TEXTS[bug].title}<br>\`${bug}\` | ${row} |\n` };
+  return { isFound: findings.length > 0, row: `| ${t(BUG_TEXTS[bug].title)}<br>\`${bug}\` | ${row} |\n` };
 });
 
 const section = `${HEADING}

@@ -1,6 +1,7 @@
 // What `serve` and `open` share: their options, and starting the server and the browser.
 import { spawn, spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { currentLanguage, t } from '../translations/translate.ts';
 import { isInRepository, packageFile } from './packageFile.ts';
 import { type Shown, servePage } from './pageServer.ts';
 import { UsageError } from './program.ts';
@@ -28,7 +29,7 @@ export function readPageArguments(words: readonly string[], usage: string): Page
       },
     });
     if (!/^\d+$/.test(values.port) || Number(values.port) > 65_535)
-      throw new Error(`--port needs a number from 0 to 65535, not ${values.port}.`);
+      throw new Error(t`--port needs a number from 0 to 65535, not ${values.port}.`);
     const opensBrowser = values['no-open'] ? false : (values.open ?? null);
     return { names: positionals, port: Number(values.port), opensBrowser };
   } catch (error) {
@@ -38,18 +39,21 @@ export function readPageArguments(words: readonly string[], usage: string): Page
 
 /** Starts the server, which keeps the program running, and prints its address. */
 export async function showPage(shown: Shown | null, firstPort: number, opensBrowser: boolean): Promise<void> {
-  const { port, address } = await servePage(packageFile('dist/page'), firstPort, shown);
-  if (firstPort !== 0 && port !== firstPort) console.log(`Port ${firstPort} is taken.`);
-  console.log(`Raft Playground is at ${address}\nCtrl+C stops it.`);
+  const { port, address: served } = await servePage(packageFile('dist/page'), firstPort, shown);
+  // Only the commands that show a recording have a language, and its address has a query.
+  const address = currentLanguage() === 'en' ? served : `${served}&lang=${currentLanguage()}`;
+  if (firstPort !== 0 && port !== firstPort) console.log(t`Port ${firstPort} is taken.`);
+  console.log(t`Raft Playground is at ${address}\nCtrl+C stops it.`);
   if (opensBrowser) startBrowser(address);
 }
 
 /** Opens a recording in the browser. The package has the page ready. A clone builds it from the sources as they are now. */
 export async function showRecording(shown: Shown, firstPort: number): Promise<void> {
   if (isInRepository()) {
-    console.error('Building the page ...');
+    console.error(t`Building the page ...`);
     const { status } = spawnSync(process.execPath, [packageFile('scripts/pack.mjs')], { stdio: ['ignore', 2, 2] });
-    if (status !== 0) throw new UsageError('The page can’t be built. Run “npm start”, and drop the trace on the page.');
+    if (status !== 0)
+      throw new UsageError(t`The page can’t be built. Run “npm start”, and drop the trace on the page.`);
   }
   await showPage(shown, firstPort, true);
 }
@@ -62,7 +66,7 @@ function opener(): readonly [string, ...string[]] {
 
 function startBrowser(address: string): void {
   const [program, ...words] = opener();
-  const tell = () => console.error('No browser could be started. Open the address yourself.');
+  const tell = () => console.error(t`No browser could be started. Open the address yourself.`);
   // Detached, so that Ctrl+C doesn't close the browser.
   const child = spawn(program, [...words, address], { stdio: 'ignore', detached: true });
   child.on('error', tell).on('exit', (status) => status && tell());

@@ -6,21 +6,24 @@ import { parseArgs } from 'node:util';
 import { printable, printableJson } from '../files/printable.ts';
 import type { LogFile } from '../recordings/clusterLogs/logFile.ts';
 import { UnreadableFile } from '../recordings/import/importer.ts';
+import { t } from '../translations/translate.ts';
 import { internalErrorText, problemText } from '../wording/recordingFile.ts';
-import { runProgram, UsageError } from './program.ts';
+import { runTranslated } from './language.ts';
+import { UsageError } from './program.ts';
 import { readRuns } from './readRuns.ts';
 import { reportClusters } from './traceClusters.ts';
 import { createFolderReport, recordingsIn } from './traceFolder.ts';
 import { runJson } from './traceJson.ts';
 import { EXIT_STATUS, runLines } from './traceReport.ts';
 
-const USAGE = `npm run -s trace -- FILE|FOLDER... [--json]
+const usage = (): string => t`npm run -s trace -- FILE|FOLDER... [--json] [--lang LANGUAGE]
 
 FILE    a recording: a trace of the recorder (docs/trace.md), a state trace of etcd's Raft, the page that the labs' tester
         writes when a test fails, or RAFT-VIZ events. It may be compressed with gzip, and may have several runs.
         Or the ordinary logs of etcd, Consul, Vault, Nomad or rqlite, which are read together (docs/cluster-logs.md).
 FOLDER  all recordings in it (*.ndjson, *.jsonl, also with .gz). Each problem is told once, and a summary counts them.
 --json  print one line of JSON per run
+--lang  en or zh (default: the locale's)
 
 Exit status: 0 if nothing is wrong, 1 if a rule of Raft was broken or the test failed, 2 if a file can't be read or is incomplete,
 or if no rule could be checked.`;
@@ -51,7 +54,7 @@ function check(path: string, json: boolean, linesOf = runLines): number | null {
 function checkFolder(folder: string, json: boolean): number {
   const paths = recordingsIn(folder);
   if (paths.length === 0) {
-    process.stderr.write(`${printable(folder)} has no recordings: no file in it ends in .ndjson or .jsonl.\n`);
+    process.stderr.write(`${t`${printable(folder)} has no recordings: no file in it ends in .ndjson or .jsonl.`}\n`);
     return 2;
   }
   const { linesOf, summary } = createFolderReport();
@@ -89,9 +92,9 @@ function readWords(words: readonly string[]): { readonly files: readonly string[
     });
     if (positionals.length > 0) return { files: positionals, json: values.json };
   } catch (error) {
-    throw new UsageError(`${(error as Error).message}\n\n${USAGE}`);
+    throw new UsageError(`${(error as Error).message}\n\n${usage()}`);
   }
-  throw new UsageError(`Which recording do you want to check?\n\n${USAGE}`);
+  throw new UsageError(`${t`Which recording do you want to check?`}\n\n${usage()}`);
 }
 
-await runProgram(USAGE, main);
+await runTranslated(usage, main);

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordingInfo } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { reasonTitle } from '../wording/failures.ts';
 import { OUTCOME_WORDS } from '../wording/recordingRules.ts';
 import { count } from '../wording/richText.ts';
@@ -24,8 +25,8 @@ function problemOf({ outcome, explanation, firstWrong, findings: [hint] }: Recor
   const reason = explanation ? explanation.cause : firstWrong;
   if (reason) return reasonTitle(reason);
   if (explanation)
-    return `no known cause for “${explanation.message?.replaceAll(/\d+/g, 'N').split('\n')[0] ?? 'the failure'}”`;
-  return hint && outcome === 'ok' ? `only a hint (${reasonTitle(hint)})` : OUTCOME_WORDS[outcome];
+    return t`no known cause for “${explanation.message?.replaceAll(/\d+/g, 'N').split('\n')[0] ?? t`the failure`}”`;
+  return hint && outcome === 'ok' ? t`only a hint (${reasonTitle(hint)})` : t(OUTCOME_WORDS[outcome]);
 }
 
 export interface FolderReport {
@@ -43,23 +44,28 @@ export function createFolderReport(): FolderReport {
       if (known) known.runs++;
       else problems.set(problem, { first: path, isWrong: info.outcome === 'fail', runs: 1 });
       const heading = runHeading(path, info, runs);
-      if (known) return [problem === OUTCOME_WORDS.ok ? heading : `${heading}. Again: ${problem}`];
+      if (known) return [problem === t(OUTCOME_WORDS.ok) ? heading : t`${heading}. Again: ${problem}`];
       return runLines(path, info, runs);
     },
     summary(unreadable) {
       const rows = [...problems].sort(([, a], [, b]) => Number(b.isWrong) - Number(a.isWrong) || b.runs - a.runs);
       const total = (isCounted: (row: (typeof rows)[number][1]) => boolean) =>
         rows.reduce((sum, [, row]) => sum + (isCounted(row) ? row.runs : 0), 0);
-      const lost = unreadable > 0 ? `, and ${count(unreadable, 'file')} couldn’t be read` : '';
-      return [
-        '',
-        `Of ${count(
+      const [all, failed] = [
+        count(
           total(() => true),
           'run',
-        )}, ${total(({ isWrong }) => isWrong)} failed${lost}:`,
+        ),
+        total(({ isWrong }) => isWrong),
+      ];
+      return [
+        '',
+        unreadable > 0
+          ? t`Of ${all}, ${failed} failed, and ${count(unreadable, 'file')} couldn’t be read:`
+          : t`Of ${all}, ${failed} failed:`,
         ...rows.map(
           ([problem, { first, isWrong, runs }]) =>
-            `${`${runs}`.padStart(4)} ${problem}${isWrong ? `, first in ${first}` : ''}`,
+            `${`${runs}`.padStart(4)} ${isWrong ? t`${problem}, first in ${first}` : problem}`,
         ),
       ];
     },

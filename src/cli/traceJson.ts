@@ -1,5 +1,6 @@
 // A run of a recording as `trace --json` prints it. Scripts depend on these fields, so findings have English sentences here.
 import type { Explanation, Finding, Reason, RecordingInfo, Remark } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { encodingText } from '../wording/encoding.ts';
 import { FAILURE_TEXTS, reasonDetail, reasonTitle } from '../wording/failures.ts';
 import { findingDetail, findingTitle } from '../wording/findings.ts';
@@ -54,9 +55,10 @@ function findingJson(finding: Finding): FindingJson {
 
 function explanationJson(explanation: Explanation): ExplanationJson {
   const { failure, cause, signs } = explanation;
+  const meaning = FAILURE_TEXTS[failure];
   return {
     ...explanation,
-    meaning: FAILURE_TEXTS[failure],
+    meaning: meaning && t(meaning),
     cause: cause && reasonJson(cause),
     signs: signs.map(reasonJson),
   };

@@ -8,9 +8,11 @@ import {
   type Reason,
   type RecordingInfo,
 } from '../model/recording.ts';
+import { t } from '../translations/translate.ts';
 import { cantTellText, FAILURE_TEXTS, reasonDetail, reasonTitle, ruledOutText } from '../wording/failures.ts';
 import { CUT_FILE, remarkText } from '../wording/recordingFile.ts';
 import { checkedCount, checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
+import { count, withCommas } from '../wording/richText.ts';
 import { codeLines } from './codeReport.ts';
 import { type FindSource, sourceNear } from './labSource.ts';
 
@@ -26,12 +28,12 @@ export function runHeading(path: string, info: RecordingInfo, runs: number): str
   const { title, servers, endsAt, verdict } = info;
   const facts = [
     title,
-    ...(servers.length === 0 ? [] : [servers.length === 1 ? '1 server' : `${servers.length} servers`]),
+    ...(servers.length === 0 ? [] : [count(servers.length, 'server')]),
     ...(info.untold.includes('times') ? [] : [seconds(endsAt)]),
-    ...(verdict ? [verdict.passed ? 'the test passed' : 'the test failed'] : []),
+    ...(verdict ? [verdict.passed ? t`the test passed` : t`the test failed`] : []),
   ];
-  const place = runs === 1 ? path : `${path}, run ${info.run} (line ${info.line})`;
-  return `${MARKS[info.outcome]} ${place}: ${facts.join(', ')}`;
+  const place = runs === 1 ? path : t`${path}, run ${info.run} (line ${info.line})`;
+  return `${MARKS[info.outcome]} ${place}: ${withCommas(...facts)}`;
 }
 
 /** The lines contain the user's text as it is. */
@@ -45,7 +47,7 @@ export function runLines(
   const lines = [
     ...(info.explanation ? explanationLines(info, info.explanation, find) : []),
     ...findingLines(info, find),
-    ...(info.isCut ? [CUT_FILE] : []),
+    ...(info.isCut ? [t(CUT_FILE)] : []),
     ...info.remarks.map(remarkText),
     ...coverage,
   ];
@@ -55,24 +57,26 @@ export function runLines(
 function explanationLines(info: RecordingInfo, explanation: Explanation, find: FindSource): string[] {
   const { message, failure, cause, signs } = explanation;
   const meaning = FAILURE_TEXTS[failure];
-  const said = failure === 'hang' && info.verdict?.isHang ? 'The recorder ended the test' : 'The test said';
+  const said = (line: string) =>
+    failure === 'hang' && info.verdict?.isHang ? t`The recorder ended the test: ${line}` : t`The test said: ${line}`;
   const ruledOut = cause ? '' : ruledOutText(explanation, info);
   return [
-    message === null ? 'The recording doesn’t have the test’s message.' : `${said}: ${message.replaceAll('\n', ' ')}`,
-    ...(meaning ? [`  ${meaning}`] : []),
+    message === null ? t`The recording doesn’t have the test’s message.` : said(message.replaceAll('\n', ' ')),
+    ...(meaning ? [`  ${t(meaning)}`] : []),
     ...(cause
-      ? reasonLines(info, cause, isClue(cause) ? 'likely cause' : `likely cause, ${kindOf(info, cause)}`, find)
+      ? reasonLines(info, cause, isClue(cause) ? t`likely cause` : t`likely cause, ${kindOf(info, cause)}`, find)
       : []),
     ...(cause ? [] : [cantTellText(explanation, info)]),
     ...signs.flatMap((sign) =>
-      reasonLines(info, sign, isClue(sign) ? 'seen' : kindOf(info, sign), find, cause !== null),
+      reasonLines(info, sign, isClue(sign) ? t`seen [as clue]` : kindOf(info, sign), find, cause !== null),
     ),
-    ...(ruledOut ? [`Ruled out: ${ruledOut}`] : []),
+    ...(ruledOut ? [t`Ruled out: ${ruledOut}`] : []),
   ];
 }
 
 function kindOf({ firstWrong }: RecordingInfo, { kind, facts }: Reason): string {
-  return kind === 'hint' ? 'hint' : facts.code === firstWrong?.facts.code ? 'first broken rule' : 'broken rule';
+  if (kind === 'hint') return t`hint`;
+  return facts.code === firstWrong?.facts.code ? t`first broken rule` : t`broken rule`;
 }
 
 /** Those that the explanation hasn't told. Beside a cause, they are kept short. */
@@ -101,18 +105,19 @@ function reasonLines(
   isBrief = false,
 ): string[] {
   const { at, step } = reason;
-  const when = untold.includes('times') ? `step ${step}` : `${seconds(at)}, step ${step}`;
-  const often = !isClue(reason) && reason.times > 1 ? ` (${reason.times} times)` : '';
+  const when = untold.includes('times') ? t`step ${step}` : t`${seconds(at)}, step ${step}`;
+  const times = isClue(reason) ? 1 : reason.times;
+  const title = times > 1 ? t`${reasonTitle(reason)} (${times} times)` : reasonTitle(reason);
   const details = [
     reasonDetail(reason),
     ...codeLines(isBrief ? { ...reason, code: reason.code.slice(0, 1) } : reason, find),
   ];
-  return [`${when}, ${what}: ${reasonTitle(reason)}${often}`, ...details.map((line) => `  ${line}`)];
+  return [t`${when}, ${what}: ${title}`, ...details.map((line) => `  ${line}`)];
 }
 
 /** For a program that is seen from outside. Most rules need more than its messages, and each reason would take a line. */
 export function briefCoverageLines({ outcome, checked, unchecked }: RecordingInfo): string[] {
-  const tally = `${checkedCount(checked, unchecked)}. --json says why the others weren’t.`;
+  const tally = t`${checkedCount(checked, unchecked)}. --json says why the others weren’t.`;
   return outcome === 'fail' ? [tally] : [checkedText(checked), tally];
 }
 
@@ -121,7 +126,7 @@ function coverageLines({ outcome, checked, unchecked, explanation }: RecordingIn
   if (outcome !== 'fail' || checked.length <= 1) return [checkedText(checked), ...uncheckedTexts(unchecked)];
   const lacking = unchecked.filter(({ code }) => code !== 'no-case' && code !== 'no-clients');
   return [
-    `${checkedCount(checked, unchecked)}. --json lists them.`,
+    t`${checkedCount(checked, unchecked)}. --json lists them.`,
     ...(explanation?.cause ? [] : uncheckedTexts(lacking)),
   ];
 }
