@@ -6,6 +6,7 @@ import { firstScenario } from './scripts/build/firstScenario.ts';
 import { offline } from './scripts/build/offline.ts';
 import { oneFile } from './scripts/build/oneFile.ts';
 import { preload } from './scripts/build/preload.ts';
+import { site } from './scripts/build/site.ts';
 import { workerEntry } from './scripts/build/workerEntry.ts';
 
 /** The views of a lesson, which a first visit begins with, the keys and the preferences. */
@@ -35,7 +36,15 @@ const MOCKING_TESTS = ['src/engine/undecided.test.ts'];
 export default defineConfig({
   // Relative addresses: the build works from any sub-path.
   base: './',
-  plugins: [react(), firstScenario(), contentSecurityPolicy(), preload(FIRST_VIEWS), offline(), oneFile()],
+  plugins: [
+    react(),
+    firstScenario(),
+    contentSecurityPolicy(),
+    preload(FIRST_VIEWS),
+    offline(),
+    oneFile(),
+    site(process.env.SITE_URL),
+  ],
   worker: {
     format: 'es',
     plugins: () => [workerEntry()],

@@ -1,4 +1,5 @@
-// What the end-to-end tests use of setup.mjs: the path of each browser, or null if it isn't installed.
+// What TypeScript uses of setup.mjs: the root of the repository, and the path of each browser, or null if it isn't installed.
+export const ROOT: string;
 export function findChromium(): string | null;
 export function findFirefox(): string | null;
 export function findWebKit(): string | null;

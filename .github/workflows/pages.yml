@@ -23,7 +23,14 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm ci
+      - id: pages
+        uses: actions/configure-pages@v6
       - run: npm run build
+        env:
+          # For the static pages, the sitemap and link previews.
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          # Where the language menu asks for corrections.
+          VITE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

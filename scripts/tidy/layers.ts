@@ -51,6 +51,10 @@ const LAYERS: Readonly<Record<string, { readonly layers: readonly string[]; read
     ],
     packages: /^node:/,
   },
+  site: {
+    layers: ['model', 'translations', 'language', 'content', 'links', 'wording', 'engine'],
+    packages: /^react(-dom\/server)?$/,
+  },
   ui: {
     layers: ['model', 'translations', 'files', 'language', 'content', 'links', 'wording', 'wire'],
     packages: /^(?!node:)/,
@@ -122,6 +126,7 @@ export function layerRule(sources: readonly Source[]): string[] {
       const place = `${path}:${line}`;
       if (/\.(gz|go)$/.test(to)) return []; // a file for the user, not code
       if (isTest(to)) return [`${place}: imports ${to}, which serves the tests alone. Move what is needed out of it.`];
+      if (layer === 'site' && to.startsWith('src/ui/theme/')) return []; // its pictures have the page's colours
       if (path === SANDBOX.from && to === SANDBOX.to) return [];
       if (isDoor(path, to, kind) || (layer === 'ui' && PROTOCOL.test(to))) return [];
       if (other === null) {

@@ -71,9 +71,12 @@ function matches(pattern: string, path: string): boolean {
   return new RegExp(`^${source}$`).test(path);
 }
 
-/** Where code begins: the page, the thread, the command line, tests, benchmarks. */
+/** Where code begins: the page, the thread, the command line, the static pages, tests, benchmarks. */
 const isRoot = (path: string) =>
-  isTest(path) || /^(index\.html|src\/(engine\/thread|cli\/\w+)\.ts|(bench|e2e)\/.*|[\w.]+\.config\.ts)$/.test(path);
+  isTest(path) ||
+  /^(index\.html|src\/(engine\/thread|cli\/\w+)\.ts|src\/site\/site\.(ts|css)|(bench|e2e)\/.*|[\w.]+\.config\.ts)$/.test(
+    path,
+  );
 
 /** Files under src that nothing leads to. */
 export function deadFileRule(sources: readonly Source[]): string[] {

@@ -1,0 +1,69 @@
+// If `SITE_URL` names the site's address, the build also writes the static pages (src/site), and gives previews absolute addresses.
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { HtmlTagDescriptor, Plugin } from 'vite';
+import { LANGUAGES } from '../../src/translations/languages.ts';
+import { bundle } from '../bundle.mjs';
+
+const STYLES = ['src/ui/theme/tokens.css', 'src/site/site.css'];
+
+/** With a slash at its end. Throws if it isn't the address of a folder on the web. */
+export function siteAddress(given: string): string {
+  const url = URL.canParse(given) ? new URL(given) : null;
+  if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '')
+    throw new Error(`SITE_URL must be an address such as https://example.org/raft/, not "${given}".`);
+  return url.origin + url.pathname.replace(/\/*$/, '/');
+}
+
+/** What the playground's own page tells crawlers. The links lead them to the static pages. */
+export function withAddress(html: string, address: string): { html: string; tags: HtmlTagDescriptor[] } {
+  const head = (tag: string, attrs: Record<string, string>): HtmlTagDescriptor => ({ tag, attrs, injectTo: 'head' });
+  const links = LANGUAGES.map((one) => ({ tag: 'a', attrs: { href: `./${one}/`, hreflang: one }, children: one }));
+  return {
+    html: html.replace('content="./social.png"', () => `content="${address.replaceAll('&', '&amp;')}social.png"`),
+    tags: [
+      head('link', { rel: 'canonical', href: address }),
+      head('meta', { property: 'og:url', content: address }),
+      head('meta', { name: 'twitter:card', content: 'summary_large_image' }),
+      { tag: 'noscript', children: links, injectTo: 'body' },
+    ],
+  };
+}
+
+/** Bundled first, because it uses JSX and Vite's imports. */
+async function filesOf(root: string, address: string): Promise<Map<string, string>> {
+  const file = join(root, '.cache', `site-${process.pid}.mjs`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, await bundle('src/site/site.ts'));
+  try {
+    return await (await import(pathToFileURL(file).href)).siteFiles(address);
+  } finally {
+    rmSync(file);
+  }
+}
+
+export function site(given: string | undefined): Plugin | null {
+  if (!given) return null;
+  const address = siteAddress(given);
+  let [root, outDir] = ['', ''];
+  return {
+    name: 'site',
+    apply: 'build',
+    configResolved(config) {
+      root = config.root;
+      outDir = resolve(root, config.build.outDir);
+    },
+    transformIndexHtml: { order: 'post', handler: (html) => withAddress(html, address) },
+    // After the service worker has its list of files, so that no visitor fetches all of these.
+    async closeBundle(error) {
+      if (error) return;
+      const files = await filesOf(root, address);
+      files.set('site.css', STYLES.map((name) => readFileSync(join(root, name), 'utf8')).join('\n'));
+      for (const [path, content] of files) {
+        mkdirSync(dirname(join(outDir, path)), { recursive: true });
+        writeFileSync(join(outDir, path), content);
+      }
+    },
+  };
+}

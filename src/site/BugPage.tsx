@@ -1,0 +1,37 @@
+// The static page of a bug.
+import { textOf } from '../language/text.ts';
+import type { BugId } from '../model/setup.ts';
+import { t } from '../translations/translate.ts';
+import { BUG_TEXTS } from '../wording/bugs.ts';
+import { invariantOf } from '../wording/invariants.ts';
+import type { Moment } from './moment.ts';
+import { type Item, Links, Shown, whatShows } from './Parts.tsx';
+import { bugPath, type Page } from './page.ts';
+
+export const bugItem = (bug: BugId): Item => ({ title: t(BUG_TEXTS[bug].title), href: bugPath(bug) });
+
+export function bugPage(bug: BugId, moment: Moment): Page {
+  const { title, what, right, alarm, seen } = BUG_TEXTS[bug];
+  const invariant = invariantOf(alarm ?? '');
+  const heading = t`Bug: ${t(title)}`;
+  return {
+    path: bugPath(bug),
+    title: heading,
+    description: t(what),
+    body: (
+      <>
+        <h1>{heading}</h1>
+        <p className="lead">{t(what)}</p>
+        <Shown moment={moment} caption={whatShows(moment.world)} action={t`Open this moment`} />
+        <h2>{t`What is right`}</h2>
+        <p>{t(right)}</p>
+        {invariant && <h2>{t`The rule that breaks first`}</h2>}
+        {invariant && <p>{t`${t(invariant.name)}: ${t(invariant.statement)}`}</p>}
+        {seen.length > 0 && <h2>{t`Where it has been found`}</h2>}
+        {seen.length > 0 && <Links items={seen.map(({ where, source }) => ({ title: t(where), href: source }))} />}
+        <h2>{t`The scenario that shows it`}</h2>
+        <pre lang="en">{textOf(moment.scenario).replace(/^(raft|title|note) .*\n/gm, '')}</pre>
+      </>
+    ),
+  };
+}

@@ -1,0 +1,74 @@
+// The static page of a message with which a test of the labs fails.
+import type { ClueFacts } from '../model/clueFacts.ts';
+import type { Failure } from '../model/failure.ts';
+import { t, verbatim } from '../translations/translate.ts';
+import { BUG_TEXTS } from '../wording/bugs.ts';
+import { clueTitle } from '../wording/clues/clues.ts';
+import { FAILURE_TEXTS } from '../wording/failures.ts';
+import { findingTitle } from '../wording/findings.ts';
+import { sentences } from '../wording/richText.ts';
+import { bugItem } from './BugPage.tsx';
+import { type Cause, FAILURE_PAGES } from './failures.ts';
+import type { Moment } from './moment.ts';
+import { type Item, Links, Shown, whatShows } from './Parts.tsx';
+import { failurePath, type Page } from './page.ts';
+
+export type KnownFailure = Exclude<Failure, 'unknown'>;
+
+const COMMANDS = verbatim`cd src/raft1\nnpx raft-playground record -run 3B`;
+
+function meaningOf(failure: KnownFailure): string {
+  const meaning = FAILURE_TEXTS[failure];
+  return meaning ? t(meaning) : t`The test never came to its end.`;
+}
+
+export const failureItem = (failure: KnownFailure): Item => ({
+  title: <code lang="en">{FAILURE_PAGES[failure].messages[0]}</code>,
+  href: failurePath(failure),
+  about: meaningOf(failure),
+});
+
+function causeText(cause: Cause): string {
+  if ('finding' in cause) return findingTitle(cause.finding);
+  return 'clue' in cause ? clueTitle({ code: cause.clue } as ClueFacts) : t(cause.title);
+}
+
+/** `moment`: that of its first bug, or of its lab. */
+export function failurePage(failure: KnownFailure, moment: Moment): Page {
+  const { messages, causes, bugs } = FAILURE_PAGES[failure];
+  const [message, ...others] = messages;
+  const caption = bugs[0]
+    ? sentences(t`An example, with the bug “${t(BUG_TEXTS[bugs[0]].title)}”.`, whatShows(moment.world))
+    : t`A test of the labs on our simulated Raft, which passes it. Compare your own run with it.`;
+  return {
+    path: failurePath(failure),
+    title: t`“${message}” in MIT 6.824 / 6.5840: causes, and how to find yours`,
+    description: meaningOf(failure),
+    body: (
+      <>
+        <p className="kind">{t`A failed test in MIT’s labs (6.824, 6.5840)`}</p>
+        <h1>
+          <code lang="en">{message}</code>
+        </h1>
+        <p className="lead">{meaningOf(failure)}</p>
+        <h2>{t`What to look for`}</h2>
+        <ul>
+          {causes.map(causeText).map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+        <h2>{t`Find the cause in your code`}</h2>
+        <p>{t`Run this in the folder with the lab’s tests. In place of 3B, name the tests that fail.`}</p>
+        <pre lang="en">{COMMANDS}</pre>
+        <p>{t`It tries many seeds, checks Raft’s rules, and stops at the first failure. Where it can, it names the cause and the line of your code. You don’t have to change your code, and nothing leaves your device.`}</p>
+        <p>{t`Without Node or our package, open the playground, and choose “Debug my Raft”.`}</p>
+        <h2>{t`See it in the playground`}</h2>
+        <Shown moment={moment} caption={caption} action={t`Open this moment`} />
+        {bugs.length > 0 && <h2>{t`Bugs that can lead there`}</h2>}
+        {bugs.length > 0 && <Links items={bugs.map((bug) => ({ ...bugItem(bug), about: t(BUG_TEXTS[bug].what) }))} />}
+        {others.length > 0 && <h2>{t`Messages of the same kind`}</h2>}
+        {others.length > 0 && <pre lang="en">{others.join('\n')}</pre>}
+      </>
+    ),
+  };
+}

@@ -1,0 +1,50 @@
+// What is around every static page: its head for search engines and previews, and the links to the rest.
+import type { ReactNode } from 'react';
+import { LANGUAGES, nameOf } from '../translations/languages.ts';
+import { currentLanguage, t } from '../translations/translate.ts';
+import { type Page, playground } from './page.ts';
+
+/** `address`: the site's, with a slash at its end. */
+export function Frame({ page, address }: { readonly page: Page; readonly address: string }): ReactNode {
+  const { path, title, description, body } = page;
+  const language = currentLanguage();
+  const addressIn = (one: string): string => `${address}${one}/${path}`;
+  return (
+    <html lang={language}>
+      <head>
+        <meta charSet="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <title>{`${title} · ${t`Raft Playground`}`}</title>
+        <meta name="description" content={description} />
+        <link rel="canonical" href={addressIn(language)} />
+        {LANGUAGES.map((one) => (
+          <link key={one} rel="alternate" hrefLang={one} href={addressIn(one)} />
+        ))}
+        <link rel="alternate" hrefLang="x-default" href={addressIn('en')} />
+        <meta property="og:type" content="article" />
+        <meta property="og:title" content={title} />
+        <meta property="og:description" content={description} />
+        <meta property="og:url" content={addressIn(language)} />
+        <meta property="og:image" content={`${address}social.png`} />
+        <meta name="twitter:card" content="summary_large_image" />
+        <link rel="icon" href="../favicon.svg" type="image/svg+xml" />
+        <link rel="stylesheet" href="../site.css" />
+      </head>
+      <body>
+        <header>
+          <a className="brand" href={playground()}>{t`Raft Playground`}</a>
+          <a href="./">{t`All pages`}</a>
+          {LANGUAGES.filter((one) => one !== language).map((one) => (
+            <a key={one} href={`../${one}/${path}`} lang={one} hrefLang={one}>
+              {nameOf(one)}
+            </a>
+          ))}
+        </header>
+        <main>{body}</main>
+        {language !== 'en' && (
+          <footer>{t`The translation was made by an AI model. No native reader has reviewed it.`}</footer>
+        )}
+      </body>
+    </html>
+  );
+}

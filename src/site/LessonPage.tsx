@@ -1,0 +1,44 @@
+// The static page of a lesson.
+import type { Lesson } from '../content/lessons/lesson.ts';
+import { LESSONS } from '../content/lessons/lessons.ts';
+import { actionsOf } from '../model/scriptParts.ts';
+import { scenarioText } from '../translations/scenarioText.ts';
+import { t } from '../translations/translate.ts';
+import type { Moment } from './moment.ts';
+import { type Item, Links, Shown } from './Parts.tsx';
+import { lessonPath, type Page } from './page.ts';
+
+export const lessonItem = ({ id, title, summary }: Lesson): Item => ({
+  title: scenarioText(title),
+  href: lessonPath(id),
+  about: t(summary),
+});
+
+/** All that a lesson says, but not the answers to its questions. */
+export function lessonPage(lesson: Lesson, moment: Moment): Page {
+  const said = actionsOf(moment.scenario.script).flatMap((action) =>
+    action.do === 'stop' || action.do === 'question' || action.do === 'goal' ? [scenarioText(action.text)] : [],
+  );
+  const next = LESSONS[LESSONS.indexOf(lesson) + 1];
+  const title = scenarioText(lesson.title);
+  return {
+    path: lessonPath(lesson.id),
+    title: t`${title}: an interactive lesson`,
+    description: t(lesson.summary),
+    body: (
+      <>
+        <h1>{title}</h1>
+        <p className="lead">{t(lesson.summary)}</p>
+        <Shown moment={moment} caption={t`The last moment of this lesson.`} action={t`Start the lesson`} />
+        <h2>{t`What happens`}</h2>
+        <ol>
+          {[...new Set(said)].map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ol>
+        {next && <h2>{t`The next lesson`}</h2>}
+        {next && <Links items={[lessonItem(next)]} />}
+      </>
+    ),
+  };
+}

@@ -1,0 +1,57 @@
+// What several kinds of static page have.
+import type { ReactNode } from 'react';
+import type { World } from '../model/world.ts';
+import { situation } from '../wording/caption.ts';
+import { sentences, stopped } from '../wording/richText.ts';
+import { violationText } from '../wording/violation.ts';
+import type { Moment } from './moment.ts';
+import { Picture } from './Picture.tsx';
+import { playground } from './page.ts';
+
+/** The rule that is broken, or else what the page's caption says of this moment. */
+export function whatShows(world: World): string {
+  const [violation] = world.ghost.violations;
+  if (violation) return violationText(violation);
+  const { title, detail } = situation(world, world.now);
+  return sentences(stopped(title), detail);
+}
+
+/** A moment's picture, and the button that opens it. */
+export function Shown(props: {
+  readonly moment: Moment;
+  readonly caption: string;
+  readonly action: string;
+}): ReactNode {
+  return (
+    <>
+      <figure>
+        <Picture world={props.moment.world} label={props.caption} />
+        <figcaption>{props.caption}</figcaption>
+      </figure>
+      <p>
+        <a className="button" href={playground(props.moment.link)}>
+          {props.action}
+        </a>
+      </p>
+    </>
+  );
+}
+
+export interface Item {
+  readonly title: ReactNode;
+  readonly href: string;
+  readonly about?: string;
+}
+
+export function Links({ items }: { readonly items: readonly Item[] }): ReactNode {
+  return (
+    <ul className="links">
+      {items.map(({ title, href, about }) => (
+        <li key={href}>
+          <a href={href}>{title}</a>
+          {about && <p>{about}</p>}
+        </li>
+      ))}
+    </ul>
+  );
+}

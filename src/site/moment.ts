@@ -1,0 +1,55 @@
+// The moments that the static pages show. Each is computed by the engine, and its link opens the same moment in the playground.
+
+import { booksFor } from '../content/books/books.ts';
+import { bugScenario } from '../content/bugs/bugScripts.ts';
+import type { Lab } from '../content/labs/lab.ts';
+import { labScenario } from '../content/labs/labScenario.ts';
+import type { Lesson } from '../content/lessons/lesson.ts';
+import { reportTrial, runTrial } from '../engine/trial.ts';
+import { parse } from '../language/parse.ts';
+import { encodeLink, linkSource } from '../links/link.ts';
+import { studentLink } from '../links/studentLink.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { BugId } from '../model/setup.ts';
+import { ENGINE_VERSION } from '../model/version.ts';
+import type { World } from '../model/world.ts';
+import { BUG_TEXTS } from '../wording/bugs.ts';
+
+export interface Moment {
+  readonly scenario: Scenario;
+  readonly world: World;
+  /** The part after `#`. */
+  readonly link: string;
+}
+
+function scenarioIn(text: string): Scenario {
+  const parsed = parse(text);
+  if (!parsed.ok) throw new Error(`A scenario of the page can’t be read:\n${text}`);
+  return parsed.scenario;
+}
+
+/** The last stop, where the most has happened. The link leads to the first. */
+export async function lessonMoment({ id, text }: Lesson): Promise<Moment> {
+  const scenario = scenarioIn(text);
+  const data = await booksFor(scenario.setup);
+  const step = reportTrial(scenario, data).stops.at(-1)?.step ?? 0;
+  const { world } = runTrial(scenario, { until: { step }, data });
+  return { scenario, world, link: encodeLink(studentLink(scenario, id)) };
+}
+
+/** Where something first goes wrong, or else the end. */
+async function outcomeOf(scenario: Scenario): Promise<Moment> {
+  const { world } = runTrial(scenario, { until: null, untilFault: true, data: await booksFor(scenario.setup) });
+  const link = encodeLink({
+    engine: ENGINE_VERSION,
+    ...linkSource(scenario, null),
+    cursor: { step: world.step, tick: world.now },
+    view: { tab: null, speed: null, selection: null },
+    fingerprint: null,
+  });
+  return { scenario, world, link };
+}
+
+export const bugMoment = (bug: BugId): Promise<Moment> => outcomeOf(scenarioIn(bugScenario(bug, BUG_TEXTS[bug])));
+
+export const labMoment = (lab: Lab): Promise<Moment> => outcomeOf(labScenario(lab, 1));

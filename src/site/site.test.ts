@@ -1,0 +1,77 @@
+import { posix } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { siteAddress, withAddress } from '../../scripts/build/site.ts';
+import { LESSONS } from '../content/lessons/lessons.ts';
+import { decodeLink, scenarioOfLink } from '../links/link.ts';
+import { BUG_IDS } from '../model/setup.ts';
+import { testMessage } from '../recordings/explain/testMessage.ts';
+import { FAILURE_PAGES } from './failures.ts';
+import { siteFiles } from './site.ts';
+
+const ADDRESS = 'https://example.org/raft/';
+
+let files: Map<string, string>;
+let pages: [string, string][];
+
+beforeAll(async () => {
+  files = await siteFiles(ADDRESS);
+  pages = [...files].filter(([path]) => path.endsWith('.html'));
+});
+
+it('has a page for each lesson, bug and failure in both languages, and all are in the sitemap', () => {
+  expect(pages).toHaveLength(2 * (1 + LESSONS.length + BUG_IDS.length + Object.keys(FAILURE_PAGES).length));
+  const listed = [...(files.get('sitemap.xml') ?? '').matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
+  expect(listed).toEqual([ADDRESS, ...pages.map(([path]) => ADDRESS + path.replace('index.html', ''))]);
+});
+
+it('names each page’s other language and its preview by absolute addresses', () => {
+  const page = files.get('zh-Hans/failure-no-agreement.html');
+  expect(page).toContain('<html lang="zh-Hans">');
+  expect(page).toContain(`<link rel="canonical" href="${ADDRESS}zh-Hans/failure-no-agreement.html"/>`);
+  expect(page).toContain(`hrefLang="en" href="${ADDRESS}en/failure-no-agreement.html"`);
+  expect(page).toContain(`<meta property="og:image" content="${ADDRESS}social.png"/>`);
+  expect(page).toMatch(/<title>[^<]*failed to reach agreement[^<]*原因/);
+  const { html } = withAddress('<meta property="og:image" content="./social.png" />', ADDRESS);
+  expect(html).toContain(`"${ADDRESS}social.png"`);
+});
+
+it('gives each page a picture and a link that opens, and links to no page that is missing', () => {
+  for (const [path, html] of pages) {
+    const links = [...html.matchAll(/<a [^>]*href="(.*?)"/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
+    const inSite = links.filter((href) => href.endsWith('.html') && !href.startsWith('https:'));
+    expect(
+      inSite.filter((href) => !files.has(posix.join(posix.dirname(path), href))),
+      path,
+    ).toEqual([]);
+    expect(html, path).not.toMatch(/undefined|NaN|\[object|\[as /);
+    if (path.endsWith('index.html')) continue;
+    expect(html, path).toMatch(/<svg.*class="sign/);
+    const decoded = decodeLink(
+      `#${links.find((href) => href.startsWith('../?lang=') && href.includes('#'))?.split('#')[1]}`,
+    );
+    expect(decoded.ok && scenarioOfLink(decoded.link).ok, path).toBe(true);
+  }
+});
+
+it('has no English sentence on a Chinese page, apart from code and the tests’ messages', () => {
+  const english = pages.flatMap(([path, html]) => {
+    const body = html.slice(html.indexOf('<body>')).replace(/<(pre|code) lang="en">.*?<\/\1>/gs, '');
+    return path.startsWith('en/')
+      ? []
+      : (body.replace(/<.*?>/g, '|').match(/\b(the|is|of|to|has|its)\b [a-z]+/g) ?? []);
+  });
+  expect(english).toEqual([]);
+});
+
+it('names for each failure only messages that the page takes for that failure', () => {
+  for (const [failure, { messages }] of Object.entries(FAILURE_PAGES)) {
+    for (const message of messages)
+      expect(testMessage({ passed: false, said: [], message }).failure, message).toBe(failure);
+  }
+});
+
+it('takes the site’s address with or without a slash, and refuses what is none', () => {
+  expect(['https://example.org/raft', ADDRESS].map(siteAddress)).toEqual([ADDRESS, ADDRESS]);
+  for (const wrong of ['example.org', 'file:///tmp', `${ADDRESS}#v=1`])
+    expect(() => siteAddress(wrong)).toThrow('SITE_URL must');
+});

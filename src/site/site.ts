@@ -1,0 +1,63 @@
+// The static pages for search engines, which don't look behind a `#`: one for each lesson, bug and failure message, in each language.
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { labOf } from '../content/labs/labs.ts';
+import { LESSONS } from '../content/lessons/lessons.ts';
+import { BUG_IDS } from '../model/setup.ts';
+import { LANGUAGES } from '../translations/languages.ts';
+import { loadAll } from '../translations/loadAll.ts';
+import { verbatim, withTranslation } from '../translations/translate.ts';
+import { bugPage } from './BugPage.tsx';
+import { contentsPage } from './ContentsPage.tsx';
+import { failurePage, type KnownFailure } from './FailurePage.tsx';
+import { Frame } from './Frame.tsx';
+import { FAILURE_PAGES } from './failures.ts';
+import { lessonPage } from './LessonPage.tsx';
+import { bugMoment, labMoment, lessonMoment, type Moment } from './moment.ts';
+import type { Page } from './page.ts';
+
+const FAILURES = Object.keys(FAILURE_PAGES) as KnownFailure[];
+
+function exampleOf(failure: KnownFailure): Promise<Moment> {
+  const { bugs, lab: id = '' } = FAILURE_PAGES[failure];
+  if (bugs[0]) return bugMoment(bugs[0]);
+  const lab = labOf(id);
+  if (!lab) throw new Error(`The failure ${failure} has neither a bug nor a lab to show`);
+  return labMoment(lab);
+}
+
+/** Each page as a function, which words it in the language of the moment. So every run is computed only once. */
+function allPages(): Promise<(() => Page)[]> {
+  return Promise.all([
+    () => contentsPage(FAILURES),
+    ...LESSONS.map((lesson) => lessonMoment(lesson).then((moment) => () => lessonPage(lesson, moment))),
+    ...BUG_IDS.map((bug) => bugMoment(bug).then((moment) => () => bugPage(bug, moment))),
+    ...FAILURES.map((failure) => exampleOf(failure).then((moment) => () => failurePage(failure, moment))),
+  ]);
+}
+
+function sitemapOf(addresses: readonly string[]): string {
+  const urls = addresses.map((one) => createElement('url', { key: one }, createElement('loc', null, one)));
+  const urlset = createElement('urlset', { xmlns: 'http://www.sitemaps.org/schemas/sitemap/0.9' }, urls);
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${renderToStaticMarkup(urlset)}\n`;
+}
+
+/** The content of each file, by its path in the site. `address`: the site's, with a slash at its end. */
+export async function siteFiles(address: string): Promise<Map<string, string>> {
+  const pages = await allPages();
+  const files = new Map<string, string>();
+  const addresses = [address];
+  for (const language of LANGUAGES) {
+    withTranslation(await loadAll(language), () => {
+      for (const page of pages.map((worded) => worded())) {
+        const html = renderToStaticMarkup(createElement(Frame, { page, address }));
+        files.set(`${language}/${page.path || 'index.html'}`, `<!doctype html>\n${html}\n`);
+        addresses.push(`${address}${language}/${page.path}`);
+      }
+    });
+  }
+  files.set('sitemap.xml', sitemapOf(addresses));
+  // Crawlers read it only if the site is at the root of its host.
+  files.set('robots.txt', `${verbatim`Sitemap: ${address}sitemap.xml`}\n`);
+  return files;
+}
