@@ -10,6 +10,7 @@ import { doorRule, engineOrderRule, layerRule, reactRootRule, threadRule, viewRu
 import { proseRule } from '../scripts/tidy/prose.ts';
 import { deadFileRule, hostRule, lengthRule, nameRule, purposeRule } from '../scripts/tidy/shape.ts';
 import { readSource, type Source } from '../scripts/tidy/source.ts';
+import { unmarkedRule } from '../scripts/tidy/unmarked.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const NOT_OURS = /^(node_modules|dist|test-results|playwright-report|\.git|\.cache)$/;
@@ -60,6 +61,22 @@ describe('layers', () => {
       'src/ui/e.ts:1',
       'src/stray/f.ts',
     ]);
+  });
+});
+
+describe('what a reader sees', () => {
+  it('is marked for translation', () => expect(unmarkedRule(repository)).toEqual([]));
+
+  it('is found in strings, templates and JSX, and may not be translated before the language is known', () => {
+    const lines = [
+      "const a = () => 'Crash';",
+      'const b = () => `it is already down`;',
+      'const c = () => <p className="a long list">Nothing</p>;',
+      'const d = t`Crash`;',
+      "const e = () => [t`Crash`, later`Restart`, verbatim`await no leader`, 'vote-twice', new Error('Not for readers')];",
+    ];
+    const complaints = unmarkedRule(small({ 'src/ui/A.tsx': lines.join('\n') }));
+    expect(complaints.map((text) => text.split(': ')[0])).toEqual([1, 2, 3, 4].map((line) => `src/ui/A.tsx:${line}`));
   });
 });
 

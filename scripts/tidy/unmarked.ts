@@ -10,6 +10,9 @@ const ENGLISH_ONLY = /^src\/wording\/(line|problemLine)\.ts$/;
 /** A word with a capital at the beginning, or three words in a row. A shorter text can't be told from a code. */
 const PROSE = /^[A-Z][a-z’]+([ .,:…?!]|$)|(^| )([a-z’]{2,}[,:]? ){2}[a-z’]{2}/;
 
+/** Other tags don't count, because `npm run translations` wouldn't find their texts. */
+const TAGS = [...TRANSLATING, 'later', 'varying', 'verbatim'];
+
 /** Names of keys on the keyboard. */
 const KEY =
   /^(Alt|Backspace|Control|Delete|End|Enter|Escape|Home|Meta|Shift|Space|Tab|Period|Comma|Slash|Minus|Equal)$/;
@@ -46,7 +49,7 @@ export function bareTexts(tree: Syntax): BareText[] {
   const code = new Set<Syntax | null>();
   walk(tree, (node, parent, field) => {
     if (code.has(parent) || isCode(parent, field)) return void code.add(node);
-    if (!parent || field === 'quasi' || countedWords(parent)) return;
+    if (!parent || TAGS.includes(tagOf(parent) ?? '') || countedWords(parent)) return;
     const words = node.type === 'TemplateLiteral' ? wordsOf(node).join('x') : node.value;
     if (/^(Literal|JSXText|TemplateLiteral)$/.test(node.type) && typeof words === 'string')
       found.push({ node, parent, words: words.trim() });

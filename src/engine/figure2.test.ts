@@ -1,9 +1,11 @@
 // Figure 2 in our words, held against the runs that come with the page.
+
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../content/lessons/lessons.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { parse } from '../language/parse.ts';
 import type { Event } from '../model/event.ts';
+import { t } from '../translations/translate.ts';
 import { FIGURE2, type Figure2Id, lineIn } from '../wording/figure2.ts';
 import { createRun } from './run.ts';
 import { runTrial } from './trial.ts';
@@ -51,7 +53,7 @@ describe('Figure 2 in our words', () => {
     expect(new Set(LINES.map(({ id }) => id)).size).toBe(LINES.length);
     for (const { text } of LINES) {
       expect(text).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
-      expect(text.split(' ').length).toBeLessThanOrEqual(25);
+      expect(t(text).split(' ').length).toBeLessThanOrEqual(25);
     }
   });
 });

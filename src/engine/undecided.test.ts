@@ -1,5 +1,7 @@
 // A verdict about a history that could not be reached is never a good one: here the search always gives up.
+
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { later } from '../translations/translate.ts';
 
 const UNDECIDED = { code: 'too-many-orders', key: 'x', budget: 7 };
 
@@ -33,8 +35,8 @@ const lab = {
   id: '0X/undecided',
   suite: 'Try',
   name: 'Undecided',
-  what: '',
-  catches: '',
+  what: later``,
+  catches: later``,
   text: 'raft 1\nnodes 3\n\nawait leader\ncall c1 put x 1\nawait answered\nexpect linearizable\nexpect no violation\nend\n',
 };
 

@@ -11,8 +11,7 @@ import type {
 } from '../model/clusterLogs.ts';
 import { later, t, type Untranslated } from '../translations/translate.ts';
 import { problemText } from './recordingFile.ts';
-import { count, listed, plural, sentences } from './richText.ts';
-import { withCommas } from './withCommas.ts';
+import { count, listed, plural, sentences, withCommas } from './richText.ts';
 
 export const SYSTEM_NAMES: Readonly<Record<LogSystem, string>> = { etcd: 'etcd', hashicorp: 'hashicorp/raft' };
 

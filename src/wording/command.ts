@@ -302,7 +302,7 @@ export function loadText(load: Load): string {
 
 function networkText(command: Extract<Command, { type: 'network' }>): string {
   const now = networkNow(command);
-  return now.length === 0 ? t`Leave the network unchanged` : t`Change the network: ${withCommas(now)}`;
+  return now.length === 0 ? t`Leave the network unchanged` : t`Change the network: ${withCommas(...now)}`;
 }
 
 /** What a command makes of the labs' network. */

@@ -119,7 +119,7 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     case 'connect':
       return plural(n, t`${who} is reconnected`, t`${who} are reconnected`);
     case 'network':
-      return t`the network changes: ${withCommas(networkNow(command)) || t`nothing [as change]`}`;
+      return t`the network changes: ${withCommas(...networkNow(command)) || t`nothing [as change]`}`;
     case 'heal':
       return t`the network is repaired`;
     case 'drop':

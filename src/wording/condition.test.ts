@@ -9,6 +9,7 @@ it.each([
   ['committed x=1 on 5', 'x = 1 is committed on 5 servers'],
   ['value x=1 on n1, n2', 'x is 1 on n1 and n2'],
   ['$old.role = follower', 'n2 is a follower'],
+  ['$old.role = down', 'n2 is down'],
   ['leader.lastIndex >= 5', 'the leader’s last index is at least 5'],
   ['answered c1', 'all requests of c1 are answered'],
   ['violation I5', '“Leader Completeness” is broken'],

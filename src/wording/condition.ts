@@ -39,7 +39,7 @@ const ROLES: Readonly<Record<RoleWord, Untranslated>> = {
   follower: later`a follower`,
   candidate: later`a candidate`,
   leader: later`the leader`,
-  down: later`a down`,
+  down: later`down [as role in a condition]`,
   voter: later`a voter`,
   learner: later`a learner`,
   witness: later`a witness`,

@@ -1,7 +1,7 @@
 // Words for the groups of a sharded store and what they own.
 import type { GroupId, ShardId } from '../model/ids.ts';
 import { CONTROLLER_GROUP } from '../model/shard.ts';
-import { later, t, type Untranslated } from '../translations/translate.ts';
+import { t } from '../translations/translate.ts';
 import { count, listed, plural } from './richText.ts';
 import type { Idle } from './shardSummary.ts';
 
@@ -60,10 +60,10 @@ export function keysText(data: Readonly<Record<string, string>>): string {
 }
 
 /** Said of a group that can't serve a shard that it has. */
-export const IDLE_WITH_SHARD: Readonly<Record<Idle, Untranslated>> = {
-  'no-server': later`has no running server, but has the shard on disk`,
-  'no-majority': later`has no majority, but has the shard on disk`,
-  'no-leader': later`has no leader, but has the shard on disk`,
-  'leader-paused': later`has a paused leader, but has the shard on disk`,
-  'leader-cut-off': later`has a leader that can’t reach a majority, but has the shard on disk`,
+export const IDLE_WITH_SHARD: Readonly<Record<Idle, (gid: GroupId) => string>> = {
+  'no-server': (gid) => t`Group ${gid} has no running server, but has the shard on disk`,
+  'no-majority': (gid) => t`Group ${gid} has no majority, but has the shard on disk`,
+  'no-leader': (gid) => t`Group ${gid} has no leader, but has the shard on disk`,
+  'leader-paused': (gid) => t`Group ${gid} has a paused leader, but has the shard on disk`,
+  'leader-cut-off': (gid) => t`Group ${gid} has a leader that can’t reach a majority, but has the shard on disk`,
 };

@@ -91,7 +91,7 @@ function remarkOf({ inbox, rate }: Pick<WorkerNode, 'inbox' | 'rate'>): string |
 
 /** `worker w2, maps 150 kB, map 3`. */
 export function workerName({ id }: WorkerNode, { word, task, remark }: WorkerFacts): string {
-  return withCommas([t`worker ${id}`, word, task && taskName(task), remark].filter((part) => part !== null));
+  return withCommas(t`worker ${id}`, word, task && taskName(task), remark);
 }
 
 /** What stands beside the coordinator's name. */
@@ -109,7 +109,7 @@ export function coordinatorName(node: CoordinatorNode, tally: World['tally']): s
   const word = coordinatorWord(node, tally);
   const what = node.health === 'up' && !node.ended ? word : t`coordinator ${word} [as its state]`;
   const done = t`${completed.map} of ${count(table.maps.length, 'map')} and ${completed.reduce} of ${count(table.reduces.length, 'reduce')} completed`;
-  return withCommas([node.id, what, done]);
+  return withCommas(node.id, what, done);
 }
 
 /** What stands beside the store's name. */

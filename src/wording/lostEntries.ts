@@ -34,11 +34,11 @@ export function lostText(world: Pick<World, 'nodes' | 'ghost'>, group: GroupId):
   // The leader has another entry there, which may be committed as well.
   const replaced = missed.filter(({ leader, index }) => leader.raft.commitIndex >= index);
   const absent = missed.length - replaced.length;
-  return withCommas([
-    ...(lost.length > 0 ? [t`${lost.length} lost [as entries]`] : []),
-    ...(replaced.length > 0 ? [t`${replaced.length} replaced by another`] : []),
-    ...(absent > 0 ? [t`${absent} not on the leader`] : []),
-  ]);
+  return withCommas(
+    lost.length > 0 && t`${lost.length} lost [as entries]`,
+    replaced.length > 0 && t`${replaced.length} replaced by another`,
+    absent > 0 && t`${absent} not on the leader`,
+  );
 }
 
 /** Whether a log has an entry, as far as it isn't compacted. With two leaders in one term, index and term don't identify it. */

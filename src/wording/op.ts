@@ -97,7 +97,7 @@ export function ownersText(config: ShardConfig): string {
   const owners = gidsOf(config).map(
     (gid) => t`${gid} has ${count(config.shards.filter((owner) => owner === gid).length, 'shard')} [as group]`,
   );
-  return owners.length === 0 ? t`no groups` : withCommas(owners);
+  return owners.length === 0 ? t`no groups` : withCommas(...owners);
 }
 
 /** Most characters of an op or value in a sentence. */
@@ -122,7 +122,7 @@ export function membersText({ voters, outgoing, learners = [], witnesses = [] }:
     ...witnesses.map((id) => t`witness ${id}`),
   ];
   if (outgoing) parts.push(t`old ${outgoing.join(' ')} [as voters]`);
-  return withCommas(parts);
+  return withCommas(...parts);
 }
 
 /**

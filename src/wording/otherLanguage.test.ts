@@ -25,8 +25,8 @@ it('gives a Chinese text one full stop of its own kind, and no capital', () => {
 });
 
 it('separates labels with the comma of the language', () => {
-  expect([[], ['a'], ['a', 'b', 'c']].map(withCommas)).toEqual(['', 'a', 'a, b, c']);
-  expect(inChinese(() => withCommas(['可靠', '回复乱序']))).toBe('可靠，回复乱序');
+  expect([[], ['a'], ['a', 'b', 'c']].map((all) => withCommas(...all))).toEqual(['', 'a', 'a, b, c']);
+  expect(inChinese(() => withCommas('可靠', '回复乱序'))).toBe('可靠，回复乱序');
 });
 
 it('keeps lines for programs English, and translates a refusal for the page', () => {

@@ -9,11 +9,17 @@ import { count, listed, plural, sentences } from './richText.ts';
 import { groupsBehind, holdingsOf } from './shardSummary.ts';
 import type { Situation } from './situation.ts';
 
-/** What the looks of a shard mean in a recording: in the legend, and after the name of a group. */
+/** What the looks of a shard mean in a recording: in the legend, and said of a group. */
 export const RECORDED_PHASES = {
-  serving: { short: later`its own [as shard of a group]`, said: later`has it as its own` },
-  leaving: { short: later`no longer its own`, said: later`still has it, but not as its own` },
-  arriving: { short: later`its own, still moving`, said: later`owns it, and its move isn’t over` },
+  serving: { short: later`its own [as shard of a group]`, said: (gid: GroupId) => t`Group ${gid} has it as its own` },
+  leaving: {
+    short: later`no longer its own`,
+    said: (gid: GroupId) => t`Group ${gid} still has it, but not as its own`,
+  },
+  arriving: {
+    short: later`its own, still moving`,
+    said: (gid: GroupId) => t`Group ${gid} owns it, and its move isn’t over`,
+  },
 } as const;
 
 export function recordedShardSituation(world: World): Situation {

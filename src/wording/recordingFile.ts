@@ -4,8 +4,7 @@ import type { FileProblem, Remark } from '../model/recording.ts';
 import { RECORDING_LIMITS, type RecordingLimit } from '../model/recordingLimits.ts';
 import { later, t } from '../translations/translate.ts';
 import { encodingText } from './encoding.ts';
-import { plural, sentences } from './richText.ts';
-import { withCommas } from './withCommas.ts';
+import { plural, sentences, withCommas } from './richText.ts';
 
 const grouped = (number: number): string => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 

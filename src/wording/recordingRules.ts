@@ -3,10 +3,9 @@
 import type { Violation } from '../model/ghost.ts';
 import type { Outcome, Unchecked } from '../model/recording.ts';
 import { later, t, type Untranslated, verbatim } from '../translations/translate.ts';
-import { plural, sentences } from './richText.ts';
+import { plural, sentences, withSemicolons } from './richText.ts';
 import { SERVICE_LACK_TEXTS, SERVICE_RULE_NAMES } from './serviceFindings.ts';
 import { violationText } from './violation.ts';
-import { withSemicolons } from './withSemicolons.ts';
 
 type Rule = Unchecked['rule'];
 

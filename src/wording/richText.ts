@@ -127,9 +127,14 @@ export function eitherOf(words: readonly string[]): string {
   return filled({ words: listWords(words, 'or'), values: words });
 }
 
-/** Short labels in a row, without "and": `unreliable, replies in order`. */
-export function withCommas(labels: readonly string[]): string {
-  return labels.length === 0 ? '' : labels.reduce((before, label) => t`${before}, ${label}`);
+/** Short remarks in a row, without "and": `2 lost, 1 not on the leader`. Those that don't apply are left out. */
+export function withCommas(...remarks: readonly (string | Absent)[]): string {
+  return remarks.reduce<string>((a, b) => (a && b ? t`${a}, ${b}` : a || b || ''), '');
+}
+
+/** The same for remarks that have commas of their own. */
+export function withSemicolons([first = '', ...rest]: readonly string[]): string {
+  return rest.reduce((before, item) => t`${before}; ${item}`, first);
 }
 
 /** Mentions of processes as a list. */

@@ -18,5 +18,5 @@ export function seenText(seen: Seen, runs: number): string {
   const share = (times: number) =>
     times === 0 ? t`none [as share]` : times * 100 < runs ? t`under 1%` : `${Math.floor((times * 100) / runs)}%`;
   const shares = SIGHTS.map((sight) => t`${t(NAMES[sight])}: ${share(seen[sight])} [as share of runs]`);
-  return t`Runs with ${withCommas(shares)}.`;
+  return t`Runs with ${withCommas(...shares)}.`;
 }

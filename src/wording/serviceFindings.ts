@@ -14,8 +14,7 @@ import type {
 import { currentLanguage, later, t, type Untranslated } from '../translations/translate.ts';
 import { groupName, groupsTitle, groupTitle, shardsText, shardsTitle } from './groupWords.ts';
 import { clip, opPhrase, resultText, wordText } from './op.ts';
-import { count, listed, plural, secondsText, sentences } from './richText.ts';
-import { withSemicolons } from './withSemicolons.ts';
+import { count, listed, plural, secondsText, sentences, withSemicolons } from './richText.ts';
 
 type Code = ServiceLogicFacts['code'];
 type FactsOf<C extends Code> = Extract<ServiceLogicFacts, { readonly code: C }>;

@@ -11,7 +11,7 @@ import type { CommandRefusal } from '../../model/refusal.ts';
 import { type ClerkNode, linkRule, type Node, type ServerNode, type World } from '../../model/world.ts';
 import { later, t, type Untranslated, verbatim } from '../../translations/translate.ts';
 import { range } from '../../wording/amounts.ts';
-import { refusalLine } from '../../wording/problemLine.ts';
+import { refusalClause } from '../../wording/problemLine.ts';
 import { type MenuSection, type Offer, only, type TargetAction } from './action.ts';
 import { MEMBERSHIP } from './memberActions.ts';
 
@@ -153,7 +153,7 @@ function noTransfer({ id, group, raft }: ServerNode, { nodes, unplugged }: World
   return said(whyNotLead(leader.raft.members, id));
 }
 
-const said = (refusal: CommandRefusal | null) => refusal && refusalLine(refusal);
+const said = (refusal: CommandRefusal | null) => refusal && refusalClause(refusal);
 
 const notUp = (node: Node): string | null => (node.health === 'paused' ? t`${node.id} is paused` : isDown(node));
 

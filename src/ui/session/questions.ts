@@ -6,7 +6,7 @@ import type { Condition } from '../../model/scenario.ts';
 import type { Request } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
 import { mismatchText } from '../../wording/mismatch.ts';
-import { refusalLine } from '../../wording/problemLine.ts';
+import { refusalClause } from '../../wording/problemLine.ts';
 import type { PageStore } from '../store/store.ts';
 import type { Requests } from './requests.ts';
 
@@ -41,7 +41,7 @@ export function createQuestions({ getState }: PageStore, { ask }: Requests): Que
   const judge = (request: () => Request) =>
     ask(request, (reply): Judgement | null => {
       if ((reply.type !== 'judgedHere' && reply.type !== 'triedHere') || reply.step !== getState().step) return null;
-      if (reply.type === 'triedHere') return { instead: reply.refusal && refusalLine(reply.refusal) };
+      if (reply.type === 'triedHere') return { instead: reply.refusal && refusalClause(reply.refusal) };
       return { instead: reply.mismatch && mismatchText(reply.mismatch) };
     });
 

@@ -2,8 +2,7 @@
 import type { Replies, Waiter, WaitingClue } from '../../model/clueFacts.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { span } from '../amounts.ts';
-import { countText, listed, plural, sentences } from '../richText.ts';
-import { withSemicolons } from '../withSemicolons.ts';
+import { countText, listed, plural, sentences, withSemicolons } from '../richText.ts';
 import type { ClueTexts } from './table.ts';
 
 /** What a goroutine does. It's called by the function that it is in. */

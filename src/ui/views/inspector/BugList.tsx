@@ -2,10 +2,11 @@
 import type { BugId } from '../../../model/setup.ts';
 import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs.ts';
+import { withSemicolons } from '../../../wording/richText.ts';
 import { rich } from '../../widgets/Rich.tsx';
 
 export function BugList({ bugs }: { readonly bugs: readonly BugId[] }) {
   if (bugs.length === 0) return null;
-  const titles = bugs.map((bug) => t(BUG_TEXTS[bug].title)).reduce((a, b) => t`${a}; ${b}`);
+  const titles = withSemicolons(bugs.map((bug) => t(BUG_TEXTS[bug].title)));
   return <p className="secondary">{rich`<b>With a bug:</b> ${titles}.`}</p>;
 }

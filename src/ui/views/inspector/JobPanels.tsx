@@ -3,12 +3,12 @@ import type { JobNode } from '../../../model/jobNodes.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { workerFacts as cardOf, coordinatorWord, storeWord } from '../../../wording/jobNodeText.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { BugList } from './BugList.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, Head } from './Facts.tsx';
 import { coordinatorFacts, storeFacts, workerFacts } from './jobFacts.ts';
-import { withCommas } from './phrases.ts';
 
 interface Props {
   readonly node: JobNode;

@@ -12,6 +12,7 @@ import { bytes, count, span, until } from '../../../wording/amounts.ts';
 import { fileList } from '../../../wording/jobMessage.ts';
 import { messageName } from '../../../wording/message.ts';
 import { configInResult, configText, opText, wordText } from '../../../wording/op.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { inFlight } from '../../actions/networkActions.ts';
 import { selectEvents } from '../../store/selectors.ts';
@@ -22,7 +23,7 @@ import { Mention } from '../../widgets/SentenceText.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, Head } from './Facts.tsx';
-import { withCommas, yesOrNo } from './phrases.ts';
+import { yesOrNo } from './phrases.ts';
 import { carriedFacts, writtenFacts } from './shardFacts.ts';
 
 const selectWholeInstant = (state: PageState) => Math.floor(state.shownAt);

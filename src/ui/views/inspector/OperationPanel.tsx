@@ -13,6 +13,7 @@ import { span } from '../../../wording/amounts.ts';
 import { loadText } from '../../../wording/command.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { configText, opText, resultText } from '../../../wording/op.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { requestWait } from '../../../wording/waiting.ts';
 import { session } from '../../session/pageSession.ts';
@@ -21,7 +22,6 @@ import { useThrottled } from '../../store/throttle.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, fact, factOf, Head } from './Facts.tsx';
-import { withCommas } from './phrases.ts';
 import { clerkStanding } from './standing.ts';
 
 /** `offset`: in world.operations. */

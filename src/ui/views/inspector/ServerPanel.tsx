@@ -22,6 +22,7 @@ import { bytes, count, range } from '../../../wording/amounts.ts';
 import { meaningOf } from '../../../wording/glossary.ts';
 import { groupName } from '../../../wording/groupWords.ts';
 import { heldText, membersText } from '../../../wording/op.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { selectMilestones, selectMissing, selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -30,7 +31,7 @@ import { ActionRow } from './ActionRow.tsx';
 import { BugList } from './BugList.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { type Fact, FactList, fact, factOf, Head, Section } from './Facts.tsx';
-import { morePart, withCommas } from './phrases.ts';
+import { morePart } from './phrases.ts';
 import { ownerFacts, shardSessionFacts, storeFacts } from './shardFacts.ts';
 import { serverStanding } from './standing.ts';
 

@@ -20,8 +20,8 @@ import './why.css';
 import { serversOf } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { whyWithBugs } from '../../../wording/whyWithBugs.ts';
-import { withCommas } from './phrases.ts';
 
 /** While time runs, the shortest time between two questions to the engine, in wall ms. */
 const PATIENCE = 300;

@@ -13,9 +13,8 @@ import { fileList } from '../../../wording/jobMessage.ts';
 import { jobTitle } from '../../../wording/jobTitle.ts';
 import { messageName } from '../../../wording/message.ts';
 import { missingInputText } from '../../../wording/missingInput.ts';
-import { listed } from '../../../wording/richText.ts';
+import { listed, withCommas } from '../../../wording/richText.ts';
 import { type Fact, fact, factOf } from './Facts.tsx';
-import { withCommas } from './phrases.ts';
 
 /** `5 of 8 done, 2 handed out`. The coordinator doesn't know whether a worker is still there. */
 function tasksText(table: JobState, kind: TaskKind): string {

@@ -12,10 +12,10 @@ import { count, unitsKept } from '../../../wording/amounts.ts';
 import { committed, names } from '../../../wording/clusterSummary.ts';
 import { conditionText } from '../../../wording/condition.ts';
 import { lostText } from '../../../wording/lostEntries.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { type Fact, fact } from './Facts.tsx';
 import { jobOverviewFacts } from './jobFacts.ts';
-import { withCommas } from './phrases.ts';
 
 function leadership(world: World): string {
   const acting = actingLeaders(world, CLUSTER);

@@ -1,11 +1,6 @@
 // Short phrases that several panels of the inspector put together.
 import { t } from '../../../translations/translate.ts';
 
-/** Statements that each stand on their own, in a row: `paused, learner, follower of n1`. Empty ones are left out. */
-export function withCommas(...statements: readonly (string | false | null | undefined)[]): string {
-  return statements.reduce<string>((a, b) => (a && b ? t`${a}, ${b}` : a || b || ''), '');
-}
-
 /** The last part of a fact that doesn't list all its values. */
 export const morePart = (left: number): [string, string] => [
   t`and [as before the rest]`,

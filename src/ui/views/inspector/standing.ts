@@ -4,9 +4,8 @@ import type { Milestone } from '../../../model/timeline.ts';
 import type { ClerkNode, Pending, ServerNode } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
-import { plural } from '../../../wording/richText.ts';
+import { plural, withCommas } from '../../../wording/richText.ts';
 import { countText, secondsText } from '../../../wording/timeText.ts';
-import { withCommas } from './phrases.ts';
 
 /** `milestones` of its group say since when. Those after `step` are in the future and ignored. `part`: what it is in its group. */
 export function serverStanding(

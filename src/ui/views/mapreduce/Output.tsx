@@ -6,8 +6,8 @@ import type { JobFiles } from '../../../model/jobFileCounts.ts';
 import type { StoredFile } from '../../../model/jobFiles.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { countText } from '../../../wording/timeText.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
 import { pageUnit, useSize } from '../../widgets/useSize.ts';
 
 /** The height of a row, in the page's units. */

@@ -6,8 +6,7 @@ import type { JobState, Task } from '../../../model/mapreduce.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { count, sizeText } from '../../../wording/amounts.ts';
-import { listed } from '../../../wording/richText.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
+import { listed, withCommas } from '../../../wording/richText.ts';
 import { progress } from '../../figures/motion.ts';
 import { taskLabel } from '../../figures/names.ts';
 

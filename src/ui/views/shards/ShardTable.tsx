@@ -12,7 +12,7 @@ import type { World } from '../../../model/world.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { bytes, count } from '../../../wording/amounts.ts';
 import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { controlCommand, groupCommand } from '../../actions/groupActions.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { session } from '../../session/pageSession.ts';

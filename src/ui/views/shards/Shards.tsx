@@ -13,11 +13,10 @@ import { later, t, type Untranslated } from '../../../translations/translate.ts'
 import { bytes, count } from '../../../wording/amounts.ts';
 import { groupsText, IDLE_WITH_SHARD } from '../../../wording/groupWords.ts';
 import { RECORDED_PHASES } from '../../../wording/recordedShards.ts';
-import { listed, plural } from '../../../wording/richText.ts';
+import { listed, plural, withCommas } from '../../../wording/richText.ts';
 import { carriersOf } from '../../../wording/shardSummary.ts';
 import { secondsText } from '../../../wording/timeText.ts';
 import { violationText } from '../../../wording/violation.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
 import { adminOf, controlCommand } from '../../actions/groupActions.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
@@ -151,7 +150,7 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
         const held = services
           ? recordedText(gid, cell)
           : idle !== null && cell.phase === 'serving'
-            ? t`Group ${gid} ${t(IDLE_WITH_SHARD[idle])} [as what it has of a shard]`
+            ? IDLE_WITH_SHARD[idle](gid)
             : PHASES[cell.phase](gid);
         const isUnknown = services ? services.dataField === null : cell.phase === 'arriving';
         return (
@@ -167,7 +166,7 @@ function ChosenShard({ world, rows, config, chosen }: ChosenShardProps) {
 
 function recordedText(gid: GroupId, { phase, status }: ShardCell): string {
   const { said } = RECORDED_PHASES[phase === 'deleting' ? 'leaving' : phase];
-  const held = t`Group ${gid} ${t(said)} [as what it has of a shard]`;
+  const held = said(gid);
   return status === undefined ? held : t`${held} (${status})`;
 }
 

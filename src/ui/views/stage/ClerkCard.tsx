@@ -10,7 +10,7 @@ import type { ClerkNode, Reconfiguration, World } from '../../../model/world.ts'
 import { t } from '../../../translations/translate.ts';
 import { askingText } from '../../../wording/clerks.ts';
 import { callWithin, opText, resultText } from '../../../wording/op.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { letterCount, shortened } from '../../figures/textWidth.ts';
 import { usePage } from '../../store/store.ts';
 import { setChanged, useInstant } from '../../store/useInstant.ts';

@@ -9,7 +9,7 @@ import { t } from '../../../translations/translate.ts';
 import { asksFirst } from '../../../wording/clusterSummary.ts';
 import { clip } from '../../../wording/op.ts';
 import { PART_WORDS } from '../../../wording/partWords.ts';
-import { withCommas } from '../../../wording/withCommas.ts';
+import { withCommas } from '../../../wording/richText.ts';
 import { roleName } from '../../figures/names.ts';
 import type { ServerPlace } from './places.ts';
 import { dataText, type ServerData } from './serverData.ts';
