@@ -1,5 +1,5 @@
 // What a browser has to fetch before the page can be used.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { built, DIST } from './dist.ts';
@@ -58,6 +58,19 @@ export const firstScreen: Row = {
   budget: 450,
   unit: 'kB',
   run: () => kilobytes(() => closure(['index.html', ...preloaded('modulepreload')])),
+};
+
+/** What a reader of Chinese fetches on top of the first screen. */
+export const chinese: Row = {
+  name: 'the Chinese translation, compressed',
+  budget: 400,
+  unit: 'kB',
+  run: () =>
+    kilobytes(() =>
+      readdirSync(join(DIST, 'assets'))
+        .map((name) => `assets/${name}`)
+        .filter((file) => file.endsWith('.js') && /\p{Script=Han}/u.test(read(file))),
+    ),
 };
 
 /** The typefaces, which the first picture does not wait for. */

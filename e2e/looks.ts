@@ -1,7 +1,7 @@
 // What a reader would stumble over: texts that cover each other, that are tiny, or that are cut off.
 import type { Page } from '@playwright/test';
 
-/** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
+/** Pairs of things that cover each other. Messages pass over everything, and logs and calls scroll under the names. */
 export function overlaps(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const common = (a: DOMRect, b: DOMRect) => {
@@ -15,7 +15,7 @@ export function overlaps(page: Page): Promise<string[]> {
     const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
     const add = (element: Element, text: string | null, box: DOMRect) => {
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
-      if (element.closest('.unseen, .messages, .effects, .log-cells')) return;
+      if (element.closest('.unseen, .messages, .effects, .log-cells, .call-text')) return;
       for (let outer: Element | null = element; outer; outer = outer.parentElement) {
         const { display, overflow } = getComputedStyle(outer);
         if (display === 'none') return; // inside an SVG, `checkVisibility` doesn't notice it

@@ -1,4 +1,4 @@
-// `npm run picture`: takes the pictures of the README and of shared links, from the built page at an exact moment.
+// `npm run picture`: takes the pictures of the READMEs and of shared links, from the built page at an exact moment.
 
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
@@ -8,6 +8,7 @@ import { createWorld } from '../src/engine/world/create.ts';
 import { nextAt, step } from '../src/engine/world/step.ts';
 import { parse } from '../src/language/parse.ts';
 import type { World } from '../src/model/world.ts';
+import { AREAS } from '../src/ui/store/areas.ts';
 import { findChromium } from './setup.mjs';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -41,8 +42,11 @@ async function shoot(page: Page, address: string, width: number, height: number,
 async function shootDebug(page: Page, address: string, file: string): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(address);
-  await page.getByRole('button', { name: 'Debug my Raft' }).click();
-  await page.getByRole('button', { name: 'Open an example' }).click();
+  await page
+    .locator('.area')
+    .nth(AREAS.findIndex(({ id }) => id === 'debug'))
+    .click();
+  await page.getByRole('button', { name: /Open an example|示例/ }).click();
   await page.locator('[data-view=Findings] > *').waitFor();
   await page.waitForTimeout(600);
   await page.screenshot({ path: join(ROOT, file) });
@@ -61,6 +65,10 @@ try {
     await shootDebug(page, address, scheme === 'dark' ? 'docs/debug.png' : 'docs/debug-light.png');
     await page.close();
   }
+  const chinese = await browser.newPage({ colorScheme: 'light', deviceScaleFactor: 2, locale: 'zh-CN' });
+  await shoot(chinese, address, 1280, 800, 'docs/picture-zh.png');
+  await shootDebug(chinese, address, 'docs/debug-zh.png');
+  await chinese.close();
   const page = await browser.newPage({ colorScheme: 'dark' });
   await shoot(page, address, 1200, 630, 'public/social.png');
 } finally {

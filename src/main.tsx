@@ -34,8 +34,9 @@ pageStore.subscribe(({ world, step, shownAt }) => {
 });
 
 const preferences = import('./ui/store/preferences.ts').then(({ watchPreferences }) => watchPreferences());
-void speak(firstLanguage()).then(async () => {
+void speak(firstLanguage()).then(async (isSpoken) => {
   createRoot(root).render(<App />);
   if (recall(SLOTS.preferences) !== null) await preferences.catch(() => {}); // a run begins at the user's speed
   await openPage();
+  if (!isSpoken) notify(pageStore, partMissing()); // only now, because a new run takes the notices away
 });

@@ -81,7 +81,8 @@ function mentions(node: Syntax, source: string): { kind: Import['kind']; specifi
   if (node.type === 'CallExpression' && isSyntax(node.callee)) {
     const callee = source.slice(node.callee.start, node.callee.end);
     const patterns = isSyntax(args[0]) && Array.isArray(args[0].elements) ? args[0].elements : [args[0]];
-    if (callee.startsWith('import.meta.glob')) return { kind: 'glob', specifiers: patterns.map(literal) };
+    if (callee.startsWith('import.meta.glob'))
+      return { kind: 'glob', specifiers: patterns.map(literal).filter((one) => !one?.startsWith('!')) };
   }
   return { kind: 'import', specifiers: [] };
 }

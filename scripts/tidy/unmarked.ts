@@ -37,7 +37,7 @@ function isCode(parent: Syntax | null, field: string): boolean {
   return field === 'arguments' && LOOKING.test(String((callee?.property as Syntax | undefined)?.name));
 }
 
-/** A string or template without a tag, or text in JSX. `words` has an x for each placeholder. */
+/** A string or template without a tag, or text in JSX. `words` has a 0 for each placeholder. */
 export interface BareText {
   readonly node: Syntax;
   readonly parent: Syntax;
@@ -50,7 +50,7 @@ export function bareTexts(tree: Syntax): BareText[] {
   walk(tree, (node, parent, field) => {
     if (code.has(parent) || isCode(parent, field)) return void code.add(node);
     if (!parent || TAGS.includes(tagOf(parent) ?? '') || countedWords(parent)) return;
-    const words = node.type === 'TemplateLiteral' ? wordsOf(node).join('x') : node.value;
+    const words = node.type === 'TemplateLiteral' ? wordsOf(node).join('0') : node.value;
     if (/^(Literal|JSXText|TemplateLiteral)$/.test(node.type) && typeof words === 'string')
       found.push({ node, parent, words: words.trim() });
   });
@@ -75,6 +75,8 @@ function translatedTooEarly(tree: Syntax): Syntax[] {
 
 export function unmarkedRule(sources: readonly Source[]): string[] {
   return sources.flatMap(({ path, text, tree }) => {
+    if (FOLDERS.test(path) && /content: "[^"]*[a-z]{2}/.test(text) && path.endsWith('.css'))
+      return [`${path}: shows words by "content". Put them into an attribute, and show that.`];
     if (!tree || !path.startsWith('src/') || isTest(path)) return [];
     const at = (node: Syntax) => `${path}:${lineAt(text, node.start)}`;
     const bare = FOLDERS.test(path) && !ENGLISH_ONLY.test(path) ? bareTexts(tree).filter(isProse) : [];

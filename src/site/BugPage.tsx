@@ -30,7 +30,7 @@ export function bugPage(bug: BugId, moment: Moment): Page {
         {seen.length > 0 && <h2>{t`Where it has been found`}</h2>}
         {seen.length > 0 && <Links items={seen.map(({ where, source }) => ({ title: t(where), href: source }))} />}
         <h2>{t`The scenario that shows it`}</h2>
-        <pre lang="en">{textOf(moment.scenario).replace(/^(raft|title|note) .*\n/gm, '')}</pre>
+        <pre lang="en">{textOf(moment.scenario)}</pre>
       </>
     ),
   };

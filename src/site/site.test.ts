@@ -21,7 +21,7 @@ beforeAll(async () => {
 it('has a page for each lesson, bug and failure in both languages, and all are in the sitemap', () => {
   expect(pages).toHaveLength(2 * (1 + LESSONS.length + BUG_IDS.length + Object.keys(FAILURE_PAGES).length));
   const listed = [...(files.get('sitemap.xml') ?? '').matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
-  expect(listed).toEqual([ADDRESS, ...pages.map(([path]) => ADDRESS + path.replace('index.html', ''))]);
+  expect(listed).toEqual([ADDRESS, ...pages.map(([path]) => ADDRESS + path.replace('/index.html', '/'))]);
 });
 
 it('names each page’s other language and its preview by absolute addresses', () => {
@@ -44,7 +44,7 @@ it('gives each page a picture and a link that opens, and links to no page that i
       path,
     ).toEqual([]);
     expect(html, path).not.toMatch(/undefined|NaN|\[object|\[as /);
-    if (path.endsWith('index.html')) continue;
+    if (path.endsWith('/index.html')) continue;
     expect(html, path).toMatch(/<svg.*class="sign/);
     const decoded = decodeLink(
       `#${links.find((href) => href.startsWith('../?lang=') && href.includes('#'))?.split('#')[1]}`,
@@ -58,7 +58,7 @@ it('has no English sentence on a Chinese page, apart from code and the tests’ 
     const body = html.slice(html.indexOf('<body>')).replace(/<(pre|code) lang="en">.*?<\/\1>/gs, '');
     return path.startsWith('en/')
       ? []
-      : (body.replace(/<.*?>/g, '|').match(/\b(the|is|of|to|has|its)\b [a-z]+/g) ?? []);
+      : (body.replace(/<.*?>|“.*?”/g, '|').match(/\b(the|is|of|to|has|its)\b [a-z]+/g) ?? []);
   });
   expect(english).toEqual([]);
 });

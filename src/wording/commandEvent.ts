@@ -48,7 +48,7 @@ export function commandEvent(command: Command, meant: NodeId | null = null): str
     case 'restart':
       return plural(n, t`${who} restarts [as event]`, t`${who} restart [as event]`);
     case 'pause':
-      return plural(n, t`${who} is paused`, t`${who} are paused`);
+      return plural(n, t`${who} is paused [as event]`, t`${who} are paused`);
     case 'resume':
       return plural(n, t`${who} resumes`, t`${who} resume`);
     case 'timeout':

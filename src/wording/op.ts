@@ -9,7 +9,7 @@ import { type Configuration, everyone } from '../model/members.ts';
 import type { LogEnd } from '../model/raft.ts';
 import { type ConfigChange, type ConfigQuery, configIn, gidsOf, isShardOp } from '../model/shard.ts';
 import type { ShardConfig } from '../model/shardConfig.ts';
-import { later, t, type Untranslated } from '../translations/translate.ts';
+import { inEnglish, later, t, type Untranslated } from '../translations/translate.ts';
 import { count, withCommas } from './richText.ts';
 
 /** Words that are clear without quotes: visible characters only. */
@@ -248,8 +248,10 @@ export function opWithin(op: Op, most: number): string {
   const close = whole.replace(/ (\+?=) /, '$1');
   const isConditional = op.type === 'cas' || (op.type === 'vput' && configIn(op.value) === null);
   const bare = isConditional ? `${wordText(op.key)}=${wordText(op.value)}` : close;
-  const found = [whole, close, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find((text) =>
-    fits(text, most),
+  // `no-op` is narrower than its translation.
+  const english = inEnglish(() => opCell(op));
+  const found = [whole, close, english, bare, bare.replace(/;$/, ''), bare.replace(/"(-?[\d.]+)"$/, '$1')].find(
+    (text) => fits(text, most),
   );
   return found ?? cutWithin(bare, most);
 }

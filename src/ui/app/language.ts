@@ -1,6 +1,6 @@
 // The language of the page: the one that the address names, or else the reader's choice, or else the browser's.
 import { namedLanguage, withLanguage } from '../../links/linkLanguage.ts';
-import { ENGLISH } from '../../translations/catalogue.ts';
+import { ENGLISH, type Translation } from '../../translations/catalogue.ts';
 import { type Language, languageFor } from '../../translations/languages.ts';
 import { setTranslation } from '../../translations/translate.ts';
 import { notify, partMissing } from '../session/notices.ts';
@@ -16,7 +16,7 @@ export function firstLanguage(): Language {
 /** After somebody has changed the address of the open page. */
 export async function speakNamedLanguage(): Promise<void> {
   const language = languageFor([takeNamedLanguage()]);
-  if (language !== null) await speak(language);
+  if (language !== null) await switchTo(language);
 }
 
 /** What the address names. It's moved out of the link, which leaves the address with the next run. */
@@ -37,24 +37,28 @@ function nameInAddress(tag: string): void {
 /** The language that was asked for last. An earlier one may take longer to arrive. */
 let wanted: Language = 'en';
 
-/** Shows the page in a language. Its run stays as it is. If the catalogues can't be fetched, a notice says so. */
-export async function speak(language: Language): Promise<void> {
+/** Shows the page in a language. Its run stays as it is. False: the catalogues can't be fetched, and the language stays, too. */
+export async function speak(language: Language): Promise<boolean> {
   wanted = language;
-  try {
-    const translation =
-      language === 'en' ? ENGLISH : await (await import('../../translations/load.ts')).loadTranslation(language);
-    if (language !== wanted || language === pageStore.getState().language) return;
+  const translation = await fetchTranslation(language).catch(() => null);
+  if (translation !== null && language === wanted && language !== pageStore.getState().language) {
     setTranslation(translation);
-  } catch {
-    return notify(pageStore, partMissing());
+    document.documentElement.lang = language;
+    pageStore.setState({ language, notices: [] }); // they have the words of the old one
   }
-  document.documentElement.lang = language;
-  pageStore.setState({ language, notices: [] }); // they have the words of the old one
+  return translation !== null;
+}
+
+const fetchTranslation = async (language: Language): Promise<Translation> =>
+  language === 'en' ? ENGLISH : (await import('../../translations/load.ts')).loadTranslation(language);
+
+async function switchTo(language: Language): Promise<void> {
+  if (!(await speak(language))) notify(pageStore, partMissing());
 }
 
 /** The reader's own choice. It lasts, also over a reload of an address that named another language. */
 export function chooseLanguage(language: Language): Promise<void> {
   if (!isEmbedded) changeSaved(SLOTS.preferences, () => ({ language }));
   if (namedLanguage(location.href) !== null) nameInAddress(language);
-  return speak(language);
+  return switchTo(language);
 }

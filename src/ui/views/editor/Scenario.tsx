@@ -36,6 +36,7 @@ import { copyText } from '../../widgets/copy.ts';
 import type { CodeField } from '../../widgets/editor/CodeEditor.tsx';
 import { marksOf } from '../../widgets/editor/marks.ts';
 import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
+import { translatedText } from './translatedText.ts';
 import './editor.css';
 
 const CodeEditor = lazy(() => import('../../widgets/editor/CodeEditor.tsx'));
@@ -52,6 +53,7 @@ function Reading({ draft }: { readonly draft: string | null }) {
   const current = usePage(currentLine);
   const waits = usePage(lineWaitedAt) !== null;
   const text = useRunText();
+  const shown = useMemo(() => translatedText(text), [text]);
   const isLesson = countStops(usePage(selectScenario).script) > 0;
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
@@ -72,7 +74,7 @@ function Reading({ draft }: { readonly draft: string | null }) {
           <button
             type="button"
             className="button small"
-            onClick={() => void openLessonEditor(text)}
+            onClick={() => void openLessonEditor(shown)}
           >{t`Edit as a lesson`}</button>
         )}
         {draft === null ? (
@@ -91,7 +93,7 @@ function Reading({ draft }: { readonly draft: string | null }) {
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the same */}
       <ol ref={list} className="scenario-text" aria-label={t`The scenario of this run`} tabIndex={0}>
-        {text
+        {shown
           .trimEnd()
           .split('\n')
           .map((line, i) => (
@@ -132,7 +134,7 @@ function styled(line: string): ReactNode {
   );
 }
 
-/** Copies what is in the list; where the browser does not let it, the list is selected and the reader told the key. */
+/** Copies the run's own text; where the browser does not let it, the list is selected and the reader told the key. */
 function CopyButton({ list }: { readonly list: RefObject<HTMLElement | null> }) {
   const [told, setTold] = useState<string | null>(null);
   const copy = async () => {

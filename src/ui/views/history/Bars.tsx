@@ -53,7 +53,7 @@ export function Bars(props: BarsProps) {
       style={place({ '--width': `${width}px`, '--lanes': lanes.length })}
       onKeyDown={onKeyDown}
     >
-      <div className="story-axis" aria-hidden="true">
+      <div className="story-axis" data-note={t`not to scale`} aria-hidden="true">
         {ticks.map(({ x, at: instant }) =>
           x < from || x > to ? null : (
             <span key={x} style={place({ '--x': `${x}px` })}>

@@ -18,7 +18,7 @@ import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules, bySeverity } from '../../../model/invariants.ts';
 import type { OwnRules } from '../../../model/ownRule.ts';
 import type { World } from '../../../model/world.ts';
-import { sentencesOf } from '../../../translations/spacing.ts';
+import { gapBetween, sentencesOf } from '../../../translations/spacing.ts';
 import { t } from '../../../translations/translate.ts';
 import { unitsKept } from '../../../wording/amounts.ts';
 import { type Situation, scriptCaption, situation } from '../../../wording/caption.ts';
@@ -109,7 +109,7 @@ function Caption({ told, room, taken }: CaptionProps) {
     <div className={`caption${isOpen ? ' open' : isCut ? ' cut' : ''}`}>
       {violation && <Alarm violation={violation} onShow={() => setUnfolded(null)} />}
       <div className="caption-text" ref={text}>
-        {title && !violation && <h2>{title} </h2>}
+        {title && !violation && <h2>{title + gapBetween(title, ' ', detail)}</h2>}
         {detail && (
           <p className={title ? undefined : 'lead'}>{caption === null ? <Sentences text={detail} /> : detail}</p>
         )}

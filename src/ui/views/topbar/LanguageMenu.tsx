@@ -1,5 +1,6 @@
 // The languages of the page, each under its own name.
 import { MenuButton, MenuItemRadio, MenuProvider } from '@ariakit/react';
+import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { LANGUAGES, type Language, nameOf } from '../../../translations/languages.ts';
 import { t } from '../../../translations/translate.ts';
@@ -44,6 +45,7 @@ export default function LanguageMenu(props: { readonly className: string; readon
             onClick={() => void choose(one)}
           >
             {nameOf(one)}
+            {one === language && <Check aria-hidden />}
           </MenuItemRadio>
         ))}
         <p id="language-note" className="language-note" role="none">

@@ -1,0 +1,168 @@
+// The page in Chinese: every stop, area, view and dialog has no English, and no cut or covered text.
+// With E2E_PICTURES=folder, a screenshot of each is saved there.
+import type { Page } from '@playwright/test';
+import { CHAPTERS } from '../src/content/lessons/lessons.ts';
+import { chapterQuiz } from '../src/content/lessons/quiz.ts';
+import { logsOf } from '../src/recordings/clusterLogs/logs.fixture.ts';
+import { t } from '../src/translations/translate.ts';
+import { AREAS } from '../src/ui/store/areas.ts';
+import type { DialogId } from '../src/ui/store/store.ts';
+import { englishIn, inChinese, sayingOf, zh } from './chinese.ts';
+import { momentAfter, presetAt } from './engine.ts';
+import { EVENTFUL, expect, type Playground, test } from './fixtures.ts';
+import { overlaps, unreadable } from './looks.ts';
+
+const PICTURES = process.env.E2E_PICTURES;
+
+test.use({ locale: 'zh-CN', deviceScaleFactor: 1 });
+
+/** Adds what is wrong with the page now. The test goes on, and fails at its end. */
+async function look({ page, frames }: Playground, place: string): Promise<void> {
+  const faults = async () => {
+    await frames(2);
+    return { english: await englishIn(page), covered: await overlaps(page), cut: (await unreadable(page)).cut };
+  };
+  // A view is laid out after it has been measured.
+  await expect
+    .configure({ soft: true })
+    .poll(faults, { message: place, timeout: 2000 })
+    .toEqual({ english: [], covered: [], cut: [] });
+  if (PICTURES) await page.screenshot({ path: `${PICTURES}/${test.info().project.name}-${place}.jpg`, quality: 85 });
+}
+
+for (const chapter of CHAPTERS) {
+  test(`every stop is in Chinese: ${chapter.id} @phone`, async ({ playground, isMobile }) => {
+    const { page } = playground;
+    const quiz = chapterQuiz(chapter.id, isMobile ? 3 : 4);
+    const lessons = [
+      ...chapter.lessons.map(({ id, text }) => ({ id, text, link: `p=${id}` })),
+      { id: `${chapter.id}-test`, text: quiz, link: `t=${encodeURIComponent(quiz)}` },
+    ];
+    for (const { id, text, link } of lessons) {
+      await page.goto(`./#v=1&${link}&stop=1`);
+      const stops = [...text.matchAll(/^(?:stop|question|goal) (.*?)(?: \{)?$/gm)];
+      for (const [i, [, english = '']] of stops.entries()) {
+        if (i > 0) await page.locator('.lesson-dots button').nth(i).dispatchEvent('click');
+        await expect(page.locator('.lesson-text')).toHaveText(sayingOf(english), { useInnerText: true });
+        await look(playground, `${id}-${i + 1}`);
+      }
+    }
+  });
+}
+
+/** Runs an action by the palette. */
+async function run(page: Page, label: string): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: zh('Search for an action, or type a command') }).fill(label);
+  await page.getByRole('option').filter({ hasText: label }).first().click();
+}
+
+async function openArea(page: Page, id: string, isMobile: boolean): Promise<void> {
+  const name = inChinese(() => t(AREAS.find((area) => area.id === id)?.label ?? AREAS[0].label));
+  if (isMobile) await page.locator('.topbar-area').click();
+  await page
+    .getByRole(isMobile ? 'menuitemradio' : 'button', { name: new RegExp(`^${name}`) })
+    .first()
+    .click();
+}
+
+async function lookAtViews(playground: Playground, place: string): Promise<void> {
+  const { page } = playground;
+  const button = page.locator('.view-row .title-button');
+  const items = page.locator('.view-menu').getByRole('menuitemradio');
+  await button.click();
+  await expect(items.first()).toBeVisible();
+  await look(playground, `${place}-views`);
+  const names = await items.evaluateAll((all) => all.map(({ ariaLabel }) => String(ariaLabel)));
+  expect(names.length).toBeGreaterThan(4);
+  for (const [i, name] of names.entries()) {
+    if (i > 0) await button.click();
+    await items.nth(i).click();
+    await expect(playground.view().locator('> *').first()).toBeVisible();
+    await look(playground, `${place}-${name}`);
+  }
+}
+
+const BROKEN = momentAfter(EVENTFUL, 'violation').link;
+
+for (const [place, link] of [
+  ['cluster', BROKEN],
+  ['shards', presetAt('join-and-leave', 900).link],
+  ['job', presetAt('word-count', 120).link],
+] as const) {
+  test(`every view is in Chinese: ${place} @phone`, async ({ playground }) => {
+    await playground.open(link);
+    await playground.page.locator('[data-node]').first().dispatchEvent('click');
+    await lookAtViews(playground, place);
+  });
+}
+
+test('every area is in Chinese, also with a recording @phone', async ({ playground, isMobile }) => {
+  const { page } = playground;
+  await playground.open('');
+  for (const [area, sign] of [
+    ['play', '.timeline [role=toolbar], .transport'],
+    ['build', '.build-cluster :is([data-node], [data-entry])'],
+    ['test', 'table'],
+    ['debug', '.debug-drop'],
+  ] as const) {
+    await openArea(page, area, isMobile);
+    await expect(page.locator(sign).first()).toBeVisible();
+    await look(playground, area);
+  }
+  await page.getByRole('button', { name: '打开一个示例' }).click();
+  await expect(page.locator('.view-row .title-button')).toBeVisible();
+  await lookAtViews(playground, 'recording');
+  await run(page, zh('Search for bugs'));
+  await expect(page.getByRole('tab', { name: zh('Search for bugs'), selected: true })).toBeVisible();
+  await look(playground, 'search');
+  await run(page, zh('Write a lesson'));
+  await expect(page.locator('.cm-editor')).toBeVisible();
+  await look(playground, 'write');
+  await page.evaluate((logs) => {
+    const dataTransfer = new DataTransfer();
+    for (const lines of logs) dataTransfer.items.add(new File([lines.join('\n')], 'etcd.log'));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, logsOf('etcd-text'));
+  await expect(page.locator('.cluster-logs')).toBeVisible();
+  await look(playground, 'cluster-logs');
+});
+
+/** How each dialog is opened: by an action of the palette, or in a way of its own. */
+const DIALOGS: Readonly<Record<DialogId, string | ((page: Page) => Promise<unknown>)>> = {
+  settings: 'Set up the cluster',
+  bug: 'Add a bug',
+  share: 'Share this moment',
+  help: 'Show help and keyboard shortcuts',
+  compare: 'Compare without bugs',
+  until: 'Run until…',
+  job: 'Start a MapReduce job',
+  rule: 'Change a rule in JavaScript',
+  work: 'Save or load your work',
+  palette: (page) => page.keyboard.press('ControlOrMeta+k'),
+  async scenarios(page) {
+    await page.locator('.scenario-button').click();
+    await page.getByRole('menuitem', { name: /搜索/ }).click();
+  },
+  code: (page) => page.goto(`./#v=1&t=${encodeURIComponent('raft 1\nrule grantVote {\n  return true;\n}\n')}`),
+};
+
+test('every dialog and menu is in Chinese @phone', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open(BROKEN);
+  for (const [name, open] of Object.entries({
+    language: () => page.getByRole('button', { name: zh('Language') }).click(),
+    page: () => page.getByRole('button', { name: zh('Menu'), exact: true }).click(),
+    server: () => playground.node('n2').click({ button: 'right' }),
+    ...DIALOGS,
+  })) {
+    await (typeof open === 'string' ? run(page, zh(open)) : open(page));
+    const opened = page.locator(name in DIALOGS ? 'dialog[open], [role=dialog]' : '.menu:visible');
+    await expect(opened).toHaveCount(1);
+    await expect(opened.locator('button, input, [role^=menuitem]').last()).toBeAttached();
+    if (name === 'compare') await expect(opened.locator('[data-node]').first()).toBeVisible();
+    await look(playground, `open-${name}`);
+    await page.keyboard.press('Escape');
+    await expect(opened).toHaveCount(0);
+  }
+});

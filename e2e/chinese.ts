@@ -1,0 +1,60 @@
+// The Chinese page as tests see it: its words, and the English that has been left in it.
+import type { Page } from '@playwright/test';
+import { readCatalogues } from '../scripts/translations/files.ts';
+import { entriesOf, type Translation } from '../src/translations/catalogue.ts';
+import { scenarioText } from '../src/translations/scenarioText.ts';
+import { withTranslation } from '../src/translations/translate.ts';
+
+const { scenarios = {}, ...others } = readCatalogues('zh-Hans');
+
+const CHINESE: Translation = {
+  language: 'zh-Hans',
+  texts: entriesOf(Object.values(others)),
+  scenarios: entriesOf([scenarios]),
+};
+
+export const inChinese = <T>(say: () => T): T => withTranslation(CHINESE, say);
+
+/** What a scenario's sentence has to read as. */
+export const sayingOf = (english: string): string => inChinese(() => scenarioText(english));
+
+/** The Chinese of a text without placeholders. */
+export function zh(english: string): string {
+  const text = CHINESE.texts.get(english)?.text;
+  if (typeof text !== 'string') throw new Error(`"${english}" has no translation`);
+  return text;
+}
+
+/** One of the words that no English sentence does without, beside another word. */
+const SENTENCE = /\b(the|is|are|was|has|have|it|its|an|of|to|and|or|with|for|in|not|no|this|you) [a-z]|[a-z]’(s|t)\b/i;
+
+/** An example in the scenario language. */
+const CONDITION = /^[a-z ]+ [<>=]+ \d+$/;
+
+/** A field of the recorded program, and a part of a lab test's name. */
+const NAMES = ['Command', 'Elections'];
+
+/** A label, which is too short for that, has a capital and is in the catalogue. */
+const isLabel = (text: string): boolean =>
+  !NAMES.includes(text) && /^[A-Z]/.test(text) && (CHINESE.texts.get(text)?.text ?? text) !== text;
+
+/** The English among all texts of the page, also those for screen readers and tooltips. Code, and what says that it's English, may be. */
+export async function englishIn(page: Page): Promise<string[]> {
+  const texts = await page.evaluate(() => {
+    const found = [document.title];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT, (node) =>
+      node instanceof Element &&
+      node.matches('code, pre, kbd, textarea, noscript, style, .cm-line, .scenario-text li > span, [lang=en]')
+        ? NodeFilter.FILTER_REJECT
+        : NodeFilter.FILTER_ACCEPT,
+    );
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+      if (!(node instanceof Element)) found.push(node.textContent ?? '');
+      else
+        for (const name of ['aria-label', 'aria-valuetext', 'aria-roledescription', 'title', 'placeholder', 'alt'])
+          found.push(node.getAttribute(name) ?? '');
+    }
+    return [...new Set(found.map((text) => text.trim()))];
+  });
+  return texts.filter((text) => (SENTENCE.test(text) && !CONDITION.test(text)) || isLabel(text));
+}

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { sayingsOf } from '../../../../scripts/translations/scenarioTexts.ts';
+import { LESSONS } from '../../../content/lessons/lessons.ts';
+import { loadTranslation } from '../../../translations/load.ts';
+import { withTranslation } from '../../../translations/translate.ts';
+import { translatedText } from './translatedText.ts';
+
+it('makes of each lesson one that can be read, with the same lines and no English sentence', async () => {
+  const chinese = await loadTranslation('zh-Hans');
+  for (const { text } of LESSONS) {
+    const translated = withTranslation(chinese, () => translatedText(text));
+    expect(translated.split('\n')).toHaveLength(text.split('\n').length);
+    expect(sayingsOf(translated).filter((said) => /\b(the|is|it)\b/i.test(said))).toEqual([]);
+    expect(translatedText(text)).toBe(text);
+  }
+});

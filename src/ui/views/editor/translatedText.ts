@@ -1,0 +1,18 @@
+import { choiceText, scenarioText } from '../../../translations/scenarioText.ts';
+import { marksOf } from '../../widgets/editor/marks.ts';
+
+/** A scenario's text with its titles, captions and questions in the reader's language. It has the same lines, and gives the same run. */
+export function translatedText(text: string): string {
+  let question = '';
+  const translated = (line: string): string => {
+    const marks = marksOf(line);
+    const at = marks.findIndex(({ kind }) => kind === 'caption');
+    const [keyword, caption] = [marks[at - 1], marks[at]];
+    if (!keyword || !caption) return line;
+    const [word, english] = [line.slice(keyword.from, keyword.to), line.slice(caption.from, caption.to)];
+    if (word === 'question') question = english;
+    const said = word === 'choice' ? choiceText(english, question) : scenarioText(english);
+    return line.slice(0, caption.from) + said + line.slice(caption.to);
+  };
+  return text.split('\n').map(translated).join('\n');
+}
