@@ -64,6 +64,11 @@ test('a link or an embed names a language, and shows the same moment', async ({ 
   }
 });
 
+test('the static pages can lead to an area, in their language', async ({ page }) => {
+  await page.goto('./?lang=zh-Hans&area=debug');
+  await expect(page.getByRole('link', { name: '下载 raft-trace.go' })).toBeVisible();
+});
+
 test('the page is English, and says why, if the translation can’t be fetched', async ({ page }) => {
   await page.route('**/assets/scenarios-*.js', (route) => route.abort());
   await page.goto('./?lang=zh');

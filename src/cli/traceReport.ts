@@ -10,6 +10,7 @@ import {
 } from '../model/recording.ts';
 import { t } from '../translations/translate.ts';
 import { cantTellText, FAILURE_TEXTS, reasonDetail, reasonTitle, ruledOutText } from '../wording/failures.ts';
+import { hangText } from '../wording/hangs.ts';
 import { CUT_FILE, remarkText } from '../wording/recordingFile.ts';
 import { checkedCount, checkedText, uncheckedTexts } from '../wording/recordingRules.ts';
 import { count, withCommas } from '../wording/richText.ts';
@@ -58,7 +59,9 @@ function explanationLines(info: RecordingInfo, explanation: Explanation, find: F
   const { message, failure, cause, signs } = explanation;
   const meaning = FAILURE_TEXTS[failure];
   const said = (line: string) =>
-    failure === 'hang' && info.verdict?.isHang ? t`The recorder ended the test: ${line}` : t`The test said: ${line}`;
+    failure === 'hang' && info.verdict?.isHang
+      ? t`The recorder ended the test: ${hangText(line)}`
+      : t`The test said: ${line}`;
   const ruledOut = cause ? '' : ruledOutText(explanation, info);
   return [
     message === null ? t`The recording doesn’t have the test’s message.` : said(message.replaceAll('\n', ' ')),

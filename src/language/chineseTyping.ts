@@ -14,7 +14,7 @@ const VAGUE: readonly Mistake['code'][] = [
 /** Inside of a word, a full stop is the dot of a field or a range. */
 const MARK = /[：？（）【】「」『』《》￥～]|。$/;
 
-const MEANT: Readonly<Record<string, string>> = { '《': '<', '》': '>', '￥': '$', '～': '..' };
+const MEANT: Readonly<Record<string, string>> = { '【': '{', '】': '}', '《': '<', '》': '>', '￥': '$', '～': '..' };
 
 /** The mistake that names the cause, if the word has a Chinese mark, or has no space between its keyword and Chinese text. */
 export function withCause(mistake: Mistake, written: string, firstWords: readonly string[]): Mistake {

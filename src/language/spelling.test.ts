@@ -169,6 +169,7 @@ describe('an error', () => {
     ['await leader。', 'The Chinese mark 。 has no meaning'],
     ['crash（n1）', 'The Chinese mark （ has no meaning'],
     ['cut n1 》 n2', 'Write > instead'],
+    ['repeat 2 【', 'Write { instead'],
     ['wait 100～200', 'Write .. instead'],
     ['stop这是讲解。', 'Put a space after "stop"'],
     ['await n1。x = 1', 'Expected a field'],

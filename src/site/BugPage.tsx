@@ -4,9 +4,13 @@ import type { BugId } from '../model/setup.ts';
 import { t } from '../translations/translate.ts';
 import { BUG_TEXTS } from '../wording/bugs.ts';
 import { invariantOf } from '../wording/invariants.ts';
+import { translatedText } from '../wording/translatedText.ts';
 import type { Moment } from './moment.ts';
 import { type Item, Links, Shown, whatShows } from './Parts.tsx';
 import { bugPath, type Page } from './page.ts';
+
+/** They're for developers, and aren't translated. */
+const COMMENTS = /^ *#.*\n| +# .*/gm;
 
 export const bugItem = (bug: BugId): Item => ({ title: t(BUG_TEXTS[bug].title), href: bugPath(bug) });
 
@@ -30,7 +34,7 @@ export function bugPage(bug: BugId, moment: Moment): Page {
         {seen.length > 0 && <h2>{t`Where it has been found`}</h2>}
         {seen.length > 0 && <Links items={seen.map(({ where, source }) => ({ title: t(where), href: source }))} />}
         <h2>{t`The scenario that shows it`}</h2>
-        <pre lang="en">{textOf(moment.scenario)}</pre>
+        <pre>{translatedText(textOf(moment.scenario)).replace(COMMENTS, '')}</pre>
       </>
     ),
   };

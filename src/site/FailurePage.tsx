@@ -1,4 +1,6 @@
 // The static page of a message with which a test of the labs fails.
+
+import { labOf } from '../content/labs/labs.ts';
 import type { ClueFacts } from '../model/clueFacts.ts';
 import type { Failure } from '../model/failure.ts';
 import { t, verbatim } from '../translations/translate.ts';
@@ -11,11 +13,13 @@ import { bugItem } from './BugPage.tsx';
 import { type Cause, FAILURE_PAGES } from './failures.ts';
 import type { Moment } from './moment.ts';
 import { type Item, Links, Shown, whatShows } from './Parts.tsx';
-import { failurePath, type Page } from './page.ts';
+import { failurePath, type Page, playground } from './page.ts';
 
 export type KnownFailure = Exclude<Failure, 'unknown'>;
 
-const COMMANDS = verbatim`cd src/raft1\nnpx raft-playground record -run 3B`;
+/** There are no data races on virtual time. */
+const commandFor = (failure: KnownFailure): string =>
+  verbatim`go run raft-trace.go ${failure === 'data-race' ? '-race' : '-fast 100'} -run TestName`;
 
 function meaningOf(failure: KnownFailure): string {
   const meaning = FAILURE_TEXTS[failure];
@@ -35,11 +39,11 @@ function causeText(cause: Cause): string {
 
 /** `moment`: that of its first bug, or of its lab. */
 export function failurePage(failure: KnownFailure, moment: Moment): Page {
-  const { messages, causes, bugs } = FAILURE_PAGES[failure];
+  const { messages, causes, bugs, lab } = FAILURE_PAGES[failure];
   const [message, ...others] = messages;
   const caption = bugs[0]
     ? sentences(t`An example, with the bug “${t(BUG_TEXTS[bugs[0]].title)}”.`, whatShows(moment.world))
-    : t`A test of the labs on our simulated Raft, which passes it. Compare your own run with it.`;
+    : t`The playground has no bug that fails in this way. This is the end of the test ${labOf(lab ?? '')?.name ?? ''} on a correct Raft, to compare with.`;
   return {
     path: failurePath(failure),
     title: t`“${message}” in MIT 6.824 / 6.5840: causes, and how to find yours`,
@@ -58,10 +62,22 @@ export function failurePage(failure: KnownFailure, moment: Moment): Page {
           ))}
         </ul>
         <h2>{t`Find the cause in your code`}</h2>
-        <p>{t`Run this in the folder with the lab’s tests. In place of 3B, name the tests that fail.`}</p>
-        <pre lang="en">{COMMANDS}</pre>
-        <p>{t`It tries many seeds, checks Raft’s rules, and stops at the first failure. Where it can, it names the cause and the line of your code. You don’t have to change your code, and nothing leaves your device.`}</p>
-        <p>{t`Without Node or our package, open the playground, and choose “Debug my Raft”.`}</p>
+        <ol>
+          <li>{t`Put our recorder, raft-trace.go, into the folder with the test that fails.`}</li>
+          <li>
+            {sentences(
+              t`Run it with the name of that test.`,
+              failure !== 'data-race' &&
+                t`It tries up to 100 seeds, and stops at the first failure. On Windows, leave out -fast 100.`,
+            )}
+            <pre>{commandFor(failure)}</pre>
+          </li>
+          <li>{t`Drop the file that it writes on the playground. Where it can, that names the cause and the line of your code.`}</li>
+        </ol>
+        <p>{t`You don’t have to change your code, and nothing leaves your device.`}</p>
+        <p>
+          <a className="button" href={`${playground()}&area=debug`}>{t`Get the recorder`}</a>
+        </p>
         <h2>{t`See it in the playground`}</h2>
         <Shown moment={moment} caption={caption} action={t`Open this moment`} />
         {bugs.length > 0 && <h2>{t`Bugs that can lead there`}</h2>}

@@ -29,7 +29,11 @@ export function lessonPage(lesson: Lesson, moment: Moment): Page {
       <>
         <h1>{title}</h1>
         <p className="lead">{t(lesson.summary)}</p>
-        <Shown moment={moment} caption={t`The last moment of this lesson.`} action={t`Start the lesson`} />
+        <Shown
+          moment={moment}
+          caption={scenarioText(moment.world.director.stop?.action.text ?? lesson.title)}
+          action={t`Start the lesson`}
+        />
         <h2>{t`What happens`}</h2>
         <ol>
           {[...new Set(said)].map((text) => (

@@ -1,19 +1,17 @@
 // What several kinds of static page have.
 import type { ReactNode } from 'react';
+import { bySeverity } from '../model/invariants.ts';
 import type { World } from '../model/world.ts';
 import { situation } from '../wording/caption.ts';
-import { sentences, stopped } from '../wording/richText.ts';
 import { violationText } from '../wording/violation.ts';
 import type { Moment } from './moment.ts';
 import { Picture } from './Picture.tsx';
 import { playground } from './page.ts';
 
-/** The rule that is broken, or else what the page's caption says of this moment. */
+/** The most serious rule that is broken, or else what the page's caption says of this moment. */
 export function whatShows(world: World): string {
-  const [violation] = world.ghost.violations;
-  if (violation) return violationText(violation);
-  const { title, detail } = situation(world, world.now);
-  return sentences(stopped(title), detail);
+  const [violation] = bySeverity(world.ghost.violations);
+  return violation ? violationText(violation) : situation(world, world.now).detail;
 }
 
 /** A moment's picture, and the button that opens it. */

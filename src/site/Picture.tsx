@@ -1,139 +1,89 @@
-// A world as a still picture, without scripts: a row for each server with its log, or for each worker with its task.
+// A world as a still picture, without scripts. It has a row for each server with its log, or for each group with its shards, or for
+// each process of a job.
 import type { ReactNode } from 'react';
-import type { WorkerNode } from '../model/jobNodes.ts';
-import { toArray } from '../model/list.ts';
-import type { Log } from '../model/raft.ts';
-import type { ServerNode, World } from '../model/world.ts';
+import type { World } from '../model/world.ts';
 import { t } from '../translations/translate.ts';
-import { termColor, termSoft } from '../ui/theme/termColor.ts';
-import { workerFacts } from '../wording/jobNodeText.ts';
-import { opWithin } from '../wording/op.ts';
-import { taskTile } from '../wording/taskTile.ts';
+import { type Cell, type Row, tableOf } from './table.ts';
 
-/** In px. The width fits a phone at about two thirds. */
-const WIDTH = 540;
+/** In px. With four cells, the picture is about as wide as a phone. */
 const ROW = 48;
-const TOP = 26;
-const CELL = 58;
-const LOG_LEFT = 186;
-const COLUMNS = 6;
-const MOST_ROWS = 7;
-
-/** Of several groups: the one in which a rule was broken, or else the last, which is never the shard controller. */
-function serversOf({ nodes, ghost }: World): ServerNode[] {
-  const servers = nodes.filter((node) => node.kind === 'server');
-  const blamed = servers.find(({ id }) => ghost.violations[0]?.nodes.includes(id));
-  return servers.filter(({ group }) => group === (blamed ?? servers.at(-1))?.group).slice(0, MOST_ROWS);
-}
+const HEAD = 22;
+const CELLS_LEFT = 140;
+const CELLS_WIDTH = 264;
+/** How much larger it may become on a wide screen. */
+const MOST_ZOOM = 1.25;
 
 export function Picture({ world, label }: { readonly world: World; readonly label: string }): ReactNode {
-  const workers = world.nodes.filter((node) => node.kind === 'worker').slice(0, MOST_ROWS);
-  const servers = workers.length > 0 ? [] : serversOf(world);
-  const newest = Math.max(0, ...servers.map(({ raft }) => raft.log.base + raft.log.entries.size));
-  const last = Math.min(newest, (world.ghost.violations[0]?.index ?? newest) + COLUMNS / 2);
-  const first = Math.max(1, last - COLUMNS + 1);
-  const indexes = Array.from({ length: Math.min(COLUMNS, newest - first + 1) }, (_, i) => first + i);
-  const rows = [
-    ...servers.map((server) => <ServerRow key={server.id} server={server} indexes={indexes} />),
-    ...workers.map((worker) => <WorkerRow key={worker.id} worker={worker} world={world} />),
-  ];
-  return (
-    <svg viewBox={`0 0 ${WIDTH} ${TOP + rows.length * ROW}`} role="img" aria-label={label}>
-      {indexes.map((index, i) => (
-        <text key={index} className="index" x={LOG_LEFT + (i + 0.5) * CELL - 2} y={16}>
-          {index}
-        </text>
-      ))}
-      {rows.map((row, i) => (
-        <g key={row.key} transform={`translate(0 ${TOP + (i + 0.5) * ROW})`}>
-          {row}
-        </g>
-      ))}
-    </svg>
-  );
-}
-
-/** As on the stage: a leader is a square, a candidate has a broken line, and what has crashed is grey. */
-function Sign(props: { readonly id: string; readonly look: string; readonly color: string }): ReactNode {
-  return (
-    <g className={`sign ${props.look}`} style={{ color: props.color }}>
-      <rect x={2} y={-18} width={36} height={36} rx={props.look === 'leader' ? 8 : 18} />
-      <text x={20}>{props.id}</text>
-    </g>
-  );
-}
-
-function statusOf({ health, raft }: ServerNode): string {
-  if (health !== 'up') return health === 'down' ? t`crashed [as status]` : t`paused [as status]`;
-  if (raft.role.kind === 'leader') return t`leader, term ${raft.currentTerm}`;
-  return raft.role.kind === 'candidate'
-    ? t`candidate, term ${raft.currentTerm}`
-    : t`follower, term ${raft.currentTerm}`;
-}
-
-function ServerRow({
-  server,
-  indexes,
-}: {
-  readonly server: ServerNode;
-  readonly indexes: readonly number[];
-}): ReactNode {
-  const { id, health, raft, disk } = server;
-  const isDown = health === 'down';
+  const { rows, headings, columns } = tableOf(world);
+  const pitch = CELLS_WIDTH / columns;
+  const [top, width] = [headings.length > 0 ? HEAD : 0, CELLS_LEFT + CELLS_WIDTH];
+  const hasOpen = rows.some(({ cells }) => cells.some(({ isOpen }) => isOpen));
   return (
     <>
-      <Sign id={id} look={isDown ? 'down' : raft.role.kind} color={termColor(isDown ? 0 : raft.currentTerm)} />
-      <text className="status" x={48}>
-        {statusOf(server)}
-      </text>
-      {indexes.map((index, i) => (
-        <Cell
-          key={index}
-          x={LOG_LEFT + i * CELL}
-          index={index}
-          log={isDown ? disk.durable.log : raft.log}
-          isCommitted={!isDown && index <= raft.commitIndex}
-        />
-      ))}
+      <svg
+        viewBox={`0 0 ${width} ${top + rows.length * ROW}`}
+        style={{ maxWidth: width * MOST_ZOOM }}
+        role="img"
+        aria-label={label}
+      >
+        {headings.map((heading, i) => (
+          <text key={heading} className="muted" x={CELLS_LEFT + (i + 0.5) * pitch} y={HEAD / 2}>
+            {heading}
+          </text>
+        ))}
+        {rows.map((row, i) => (
+          <g key={row.id} transform={`translate(0 ${top + (i + 0.5) * ROW})`}>
+            <Head row={row} />
+            {row.cells.map((cell) => (
+              <Box key={cell.column} cell={cell} pitch={pitch} />
+            ))}
+          </g>
+        ))}
+      </svg>
+      {hasOpen && (
+        <p className="legend">
+          {headings.length > 0
+            ? t`A broken line: not committed, as far as that server knows.`
+            : t`A broken line: the group doesn’t serve the shard.`}
+        </p>
+      )}
     </>
   );
 }
 
-function Cell(props: {
-  readonly x: number;
-  readonly index: number;
-  readonly log: Log;
-  readonly isCommitted: boolean;
-}): ReactNode {
-  const { x, index, log, isCommitted } = props;
-  const entry = toArray(log.entries).find((one) => one.index === index);
-  if (!entry && index > log.base) return null;
-  const term = entry?.term ?? 0;
+/** As on the stage, a leader is a square. */
+function Head({ row: { id, look, color, lines, remark } }: { readonly row: Row }): ReactNode {
   return (
-    <g className={isCommitted || !entry ? 'cell' : 'cell open'} style={{ color: termColor(term) }}>
-      <rect x={x} y={-19} width={CELL - 4} height={38} rx={6} style={{ fill: termSoft(term) }} />
-      <text className="term" x={x + CELL / 2 - 2} y={entry ? -9 : 0}>
-        {entry ? t`term ${term}` : t`snapshot`}
+    <>
+      <g className={`sign ${look}`} style={{ color }}>
+        <rect x={2} y={-18} width={36} height={36} rx={look === 'leader' ? 8 : 18} />
+        <text x={20}>{id}</text>
+      </g>
+      <text className="line" x={46} y={lines[1] === '' ? 0 : -9}>
+        {lines[0]}
       </text>
-      <text className="op" x={x + CELL / 2 - 2} y={8}>
-        {entry && opWithin(entry.op, 6)}
+      <text className="line muted" x={46} y={9}>
+        {lines[1]}
       </text>
-    </g>
+      <text className="line muted" x={CELLS_LEFT}>
+        {remark}
+      </text>
+    </>
   );
 }
 
-function WorkerRow({ worker, world }: { readonly worker: WorkerNode; readonly world: World }): ReactNode {
-  const { word, task } = workerFacts(worker);
-  const color = task ? `var(--${task.kind})` : termColor(0);
+function Box({ cell, pitch }: { readonly cell: Cell; readonly pitch: number }): ReactNode {
+  const { column, color, fill, above, text, isOpen } = cell;
+  const middle = CELLS_LEFT + (column + 0.5) * pitch;
   return (
-    <>
-      <Sign id={worker.id} look={worker.health === 'down' ? 'down' : 'worker'} color={color} />
-      <text className="status" x={48}>
-        {task ? t`${taskTile(task)}: ${word}` : word}
+    <g className={isOpen ? 'cell open' : 'cell'} style={{ color }}>
+      <rect x={middle - pitch / 2 + 2} y={-20} width={pitch - 4} height={40} rx={6} style={{ fill }} />
+      <text className="above" x={middle} y={-10}>
+        {above}
       </text>
-      <text className="status" x={LOG_LEFT + CELL}>
-        {t`Tasks done: ${world.tally.ended[worker.id] ?? 0}`}
+      <text x={middle} y={above === '' ? 0 : 8}>
+        {text}
       </text>
-    </>
+    </g>
   );
 }

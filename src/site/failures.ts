@@ -14,7 +14,7 @@ export type Cause =
 export interface FailurePage {
   /** As the testers print them. The first is the page's title. */
   readonly messages: readonly [string, ...string[]];
-  /** Some of those that `recordings/explain` looks for. */
+  /** Mostly those that `recordings/explain` looks for. */
   readonly causes: readonly Cause[];
   /** Bugs of the playground that can lead there. The picture shows the first. */
   readonly bugs: readonly BugId[];
@@ -142,7 +142,11 @@ export const FAILURE_PAGES: Readonly<Record<Exclude<Failure, 'unknown'>, Failure
   },
   'not-linearizable': {
     messages: [verbatim`history is not linearizable`],
-    causes: [...ANSWERS, ...findings('shard-served-by-wrong-group', 'shard-lost-write')],
+    causes: [
+      ...titles(later`A read is answered from memory, without asking a majority`),
+      ...ANSWERS,
+      ...findings('shard-served-by-wrong-group', 'shard-lost-write'),
+    ],
     bugs: ['local-read', 'no-dedup', 'answer-by-index', 'sessions-not-saved', 'owner-on-arrival'],
   },
   'wrong-value': {
@@ -156,7 +160,11 @@ export const FAILURE_PAGES: Readonly<Record<Exclude<Failure, 'unknown'>, Failure
       verbatim`max 6 too much larger than min 2`,
       'joinGroups failed',
     ],
-    causes: [...findings('wrong-config-answered', 'replicas-differ', 'config-skipped'), ...clues('change-not-stored')],
+    causes: [
+      ...titles(later`A join or leave moves more shards than it has to, or leaves them unbalanced`),
+      ...findings('wrong-config-answered', 'replicas-differ', 'config-skipped'),
+      ...clues('change-not-stored'),
+    ],
     bugs: ['deal-anew'],
   },
   'too-slow': { messages: [verbatim`Operations completed too slowly`], causes: DELAYS, bugs: [], lab: '3A/speed' },

@@ -5,10 +5,11 @@ import { bugScenario } from '../content/bugs/bugScripts.ts';
 import type { Lab } from '../content/labs/lab.ts';
 import { labScenario } from '../content/labs/labScenario.ts';
 import type { Lesson } from '../content/lessons/lesson.ts';
-import { reportTrial, runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trial.ts';
 import { parse } from '../language/parse.ts';
 import { encodeLink, linkSource } from '../links/link.ts';
 import { studentLink } from '../links/studentLink.ts';
+import type { Event, EventOf } from '../model/event.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { BugId } from '../model/setup.ts';
 import { ENGINE_VERSION } from '../model/version.ts';
@@ -28,18 +29,23 @@ function scenarioIn(text: string): Scenario {
   return parsed.scenario;
 }
 
-/** The last stop, where the most has happened. The link leads to the first. */
+/** The last question, before its answer is shown, or else the last stop. The link leads to the first stop. */
 export async function lessonMoment({ id, text }: Lesson): Promise<Moment> {
   const scenario = scenarioIn(text);
   const data = await booksFor(scenario.setup);
-  const step = reportTrial(scenario, data).stops.at(-1)?.step ?? 0;
+  const stops: EventOf<'StopReached'>[] = [];
+  const onEvents = (events: readonly Event[]) => stops.push(...events.filter((event) => event.type === 'StopReached'));
+  runTrial(scenario, { until: null, data, onEvents });
+  const step = (stops.findLast(({ stop }) => stop === 'question') ?? stops.at(-1))?.step ?? 0;
   const { world } = runTrial(scenario, { until: { step }, data });
   return { scenario, world, link: encodeLink(studentLink(scenario, id)) };
 }
 
-/** Where something first goes wrong, or else the end. */
+/** Where the most serious rule is broken, or else where an expectation fails, or else the end. */
 async function outcomeOf(scenario: Scenario): Promise<Moment> {
-  const { world } = runTrial(scenario, { until: null, untilFault: true, data: await booksFor(scenario.setup) });
+  const data = await booksFor(scenario.setup);
+  const whole = runTrial(scenario, { until: null, data });
+  const { world } = whole.fault ? runTrial(scenario, { until: { step: whole.fault.step }, data }) : whole;
   const link = encodeLink({
     engine: ENGINE_VERSION,
     ...linkSource(scenario, null),

@@ -55,7 +55,7 @@ it('gives each page a picture and a link that opens, and links to no page that i
 
 it('has no English sentence on a Chinese page, apart from code and the tests’ messages', () => {
   const english = pages.flatMap(([path, html]) => {
-    const body = html.slice(html.indexOf('<body>')).replace(/<(pre|code) lang="en">.*?<\/\1>/gs, '');
+    const body = html.slice(html.indexOf('<body>')).replace(/<(pre|code)\b.*?<\/\1>/gs, '');
     return path.startsWith('en/')
       ? []
       : (body.replace(/<.*?>|“.*?”/g, '|').match(/\b(the|is|of|to|has|its)\b [a-z]+/g) ?? []);

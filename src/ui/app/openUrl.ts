@@ -3,7 +3,7 @@
 import { later, t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { session } from '../session/pageSession.ts';
-import type { AreaId } from '../store/areas.ts';
+import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readHome } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
@@ -11,8 +11,12 @@ import { write } from '../store/view.ts';
 import { openHome } from './openHome.ts';
 import type { LinkError } from './permalink.ts';
 
-/** Where a visit without a link begins. */
-const home = (): AreaId => (isEmbedded ? 'learn' : readHome());
+/** Where a visit without a link begins. Other pages can name the area: `?area=debug`. */
+function home(): AreaId {
+  if (isEmbedded) return 'learn';
+  const named = new URLSearchParams(location.search).get('area');
+  return isArea(named) ? named : readHome();
+}
 
 /** What `raft-playground open` has put in the address for a recording; null: nothing. */
 export const servedFile = (): string | null => new URLSearchParams(location.search).get('file');

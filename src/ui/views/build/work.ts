@@ -21,7 +21,7 @@ import { failureOf, failureText, type LabFailure } from '../../sideRuns/labResul
 import { readExercises, saveExercises } from '../../store/exercises.ts';
 import { SLOTS, watchSlot } from '../../store/storage.ts';
 import { pageStore } from '../../store/store.ts';
-import { watchRight, watchWrong } from './watch.ts';
+import { watchPaper, watchRight, watchWrong } from './watch.ts';
 
 /** Each lab test runs on these seeds. */
 const SEEDS = [1, 2, 3];
@@ -124,8 +124,10 @@ export async function testExercise(exercise: Exercise): Promise<void> {
   if (!tests.isCurrent()) return;
   if (typeof called === 'string') return tests.say({ ...FAILED, text: called });
   const mistake = firstMistake(exercise, called);
-  if (mistake && 'fault' in mistake)
+  if (mistake && 'fault' in mistake) {
+    void watchPaper(exercise); // The picture may still show earlier code.
     return tests.say({ ...FAILED, text: failedCallText(mistake.fault, mistake.line), line: mistake.line });
+  }
   if (mistake) {
     void watchWrong(exercise, code, null);
     return tests.say({ ...FAILED, text: mistake.message, call: mistake.call });

@@ -2,6 +2,7 @@
 import type { Explanation, RecordingInfo } from '../../../model/recording.ts';
 import { t } from '../../../translations/translate.ts';
 import { cantTellText, FAILURE_TEXTS, ruledOutText } from '../../../wording/failures.ts';
+import { hangText } from '../../../wording/hangs.ts';
 import { ReasonList } from './ReasonList.tsx';
 
 interface Props {
@@ -16,7 +17,8 @@ export function FailedTest({ recording, explanation }: Props) {
   return (
     <>
       <p className="muted failed-test">
-        {message !== null && (recording.verdict?.isHang ? t`The recorder ended it: ${message}.` : <q>{message}</q>)}{' '}
+        {message !== null &&
+          (recording.verdict?.isHang ? t`The recorder ended it: ${hangText(message)}.` : <q>{message}</q>)}{' '}
         {meaning && t(meaning)}
       </p>
       {cause ? (

@@ -16,6 +16,7 @@ import { count } from '../../../wording/amounts.ts';
 import { deedText, placeText } from '../../../wording/codePlace.ts';
 import { reasonDetail, reasonTitle } from '../../../wording/failures.ts';
 import { findingTitle } from '../../../wording/findings.ts';
+import { hangText } from '../../../wording/hangs.ts';
 import { CUT_FILE, remarkText } from '../../../wording/recordingFile.ts';
 import { checkedCount, checkedText, OUTCOME_WORDS, runsText, uncheckedTexts } from '../../../wording/recordingRules.ts';
 import { listed, sentences } from '../../../wording/richText.ts';
@@ -126,7 +127,7 @@ function findingsText(recording: RecordingInfo): string {
     const code = reason.code.map((pointer) => t`${placeText(pointer.place)}: ${deedText(pointer)}`);
     return [sentences(head, reasonDetail(reason)), ...code].join('\n  ');
   };
-  const said = explanation?.message ? [t`The test failed: ${explanation.message}`] : [];
+  const said = explanation?.message ? [t`The test failed: ${hangText(explanation.message)}`] : [];
   return [title, ...said, ...[...explainedBy(explanation), ...otherFindings(recording)].map(line)].join('\n');
 }
 

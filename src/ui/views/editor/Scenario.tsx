@@ -12,6 +12,7 @@ import {
   useState,
 } from 'react';
 import { BOUNDS } from '../../../language/bounds.ts';
+import { marksOf } from '../../../language/marks.ts';
 import { parse } from '../../../language/parse.ts';
 import { textOf } from '../../../language/text.ts';
 import { countStops, waitingLine } from '../../../model/director.ts';
@@ -19,6 +20,7 @@ import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/amounts.ts';
 import { errorHint, errorText } from '../../../wording/scenario/errors.ts';
 import { reference } from '../../../wording/scenario/reference.ts';
+import { translatedText } from '../../../wording/translatedText.ts';
 import { keyText } from '../../actions/keyText.ts';
 import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
@@ -34,9 +36,7 @@ import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { write } from '../../store/view.ts';
 import { copyText } from '../../widgets/copy.ts';
 import type { CodeField } from '../../widgets/editor/CodeEditor.tsx';
-import { marksOf } from '../../widgets/editor/marks.ts';
 import { ONE_PANEL, useMedia } from '../../widgets/useMedia.ts';
-import { translatedText } from './translatedText.ts';
 import './editor.css';
 
 const CodeEditor = lazy(() => import('../../widgets/editor/CodeEditor.tsx'));

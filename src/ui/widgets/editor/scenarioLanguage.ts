@@ -2,7 +2,7 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { EditorState, type Extension, RangeSetBuilder } from '@codemirror/state';
 import { Decoration, type DecorationSet, type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
-import { marksOf } from './marks.ts';
+import { marksOf } from '../../../language/marks.ts';
 import { examplesOf, meaningOf, suggestionsFor } from './suggestions.ts';
 
 /** Marks the lines that can be seen. */

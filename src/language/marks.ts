@@ -1,6 +1,6 @@
 // What the words of a scenario are, line by line, so that they can be told apart at a glance.
-import { SETUP_WORDS } from '../../../language/setupLines.ts';
-import { lineTextAt, tokenAt } from '../../../language/tokens.ts';
+import { SETUP_WORDS } from './setupLines.ts';
+import { lineTextAt, tokenAt } from './tokens.ts';
 
 /** A stretch of a line, by 0-based places. `name`: a process, or what a `let` line has named. */
 export interface Mark {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { sayingsOf } from '../../../../scripts/translations/scenarioTexts.ts';
-import { LESSONS } from '../../../content/lessons/lessons.ts';
-import { loadTranslation } from '../../../translations/load.ts';
-import { withTranslation } from '../../../translations/translate.ts';
+import { sayingsOf } from '../../scripts/translations/scenarioTexts.ts';
+import { LESSONS } from '../content/lessons/lessons.ts';
+import { loadTranslation } from '../translations/load.ts';
+import { withTranslation } from '../translations/translate.ts';
 import { translatedText } from './translatedText.ts';
 
 it('makes of each lesson one that can be read, with the same lines and no English sentence', async () => {

@@ -1,5 +1,5 @@
-import { choiceText, scenarioText } from '../../../translations/scenarioText.ts';
-import { marksOf } from '../../widgets/editor/marks.ts';
+import { marksOf } from '../language/marks.ts';
+import { choiceText, scenarioText } from '../translations/scenarioText.ts';
 
 /** A scenario's text with its titles, captions and questions in the reader's language. It has the same lines, and gives the same run. */
 export function translatedText(text: string): string {

@@ -1,0 +1,146 @@
+// What the picture of a static page shows of a world.
+
+import { newestConfig } from '../model/group.ts';
+import type { GroupId } from '../model/ids.ts';
+import type { JobNode } from '../model/jobNodes.ts';
+import { toArray } from '../model/list.ts';
+import type { Log } from '../model/raft.ts';
+import type { ServerNode, World } from '../model/world.ts';
+import { t } from '../translations/translate.ts';
+import { groupColor, groupSoft } from '../ui/theme/groupColor.ts';
+import { termColor, termSoft } from '../ui/theme/termColor.ts';
+import { groupName } from '../wording/groupWords.ts';
+import { workerFacts } from '../wording/jobNodeText.ts';
+import { opWithin } from '../wording/op.ts';
+import { holdingsOf } from '../wording/shardSummary.ts';
+import { taskTile } from '../wording/taskTile.ts';
+
+export interface Cell {
+  readonly column: number;
+  readonly color: string;
+  readonly fill: string;
+  readonly above: string;
+  readonly text: string;
+  /** An entry that isn't known to be committed, or a shard that isn't served. */
+  readonly isOpen: boolean;
+}
+
+export interface Row {
+  readonly id: string;
+  /** A role, `down`, or ''. */
+  readonly look: string;
+  readonly color: string;
+  readonly lines: readonly [string, string];
+  readonly cells: readonly Cell[];
+  /** In the place of cells. */
+  readonly remark: string;
+}
+
+export interface Table {
+  readonly rows: readonly Row[];
+  /** How many cells a row has room for. */
+  readonly columns: number;
+  /** The indexes of the logs' columns. */
+  readonly headings: readonly number[];
+}
+
+const LOG_COLUMNS = 4;
+/** Letters in a cell of a log. */
+const CELL_LETTERS = 6;
+const MOST_ROWS = 7;
+
+export function tableOf(world: World): Table {
+  if (world.setup.job)
+    return {
+      rows: world.nodes.flatMap((node) =>
+        node.kind === 'server' || node.kind === 'clerk' ? [] : jobRows(node, world),
+      ),
+      columns: 1,
+      headings: [],
+    };
+  return world.setup.shards > 0 ? shardTable(world) : logTable(world);
+}
+
+/** The columns end at the newest entry, or soon after the one that has broken a rule. */
+function logTable({ nodes, ghost }: World): Table {
+  const servers = nodes.filter((node) => node.kind === 'server').slice(0, MOST_ROWS);
+  const newest = Math.max(0, ...servers.map((server) => lastIndex(logOf(server))));
+  const last = Math.min(newest, (ghost.violations.at(-1)?.index ?? newest) + LOG_COLUMNS / 2);
+  const first = Math.max(1, last - LOG_COLUMNS + 1);
+  const headings = Array.from({ length: Math.min(LOG_COLUMNS, newest - first + 1) }, (_, i) => first + i);
+  return { rows: servers.map((server) => serverRow(server, headings)), columns: LOG_COLUMNS, headings };
+}
+
+const lastIndex = ({ base, entries }: Log): number => base + entries.size;
+
+const logOf = ({ health, raft, disk }: ServerNode): Log => (health === 'down' ? disk.durable.log : raft.log);
+
+function roleOf({ health, raft: { role } }: ServerNode): string {
+  if (health !== 'up') return health === 'down' ? t`crashed [as status]` : t`paused [as status]`;
+  if (role.kind === 'leader') return t`leader`;
+  return role.kind === 'candidate' ? t`candidate` : t`follower`;
+}
+
+function serverRow(server: ServerNode, indexes: readonly number[]): Row {
+  const { id, health, raft } = server;
+  const [log, isDown] = [logOf(server), health === 'down'];
+  const cells = indexes.flatMap((index, column): Cell[] => {
+    const entry = toArray(log.entries).find((one) => one.index === index);
+    if (!entry && index > log.base) return [];
+    const [color, fill] = [termColor(entry?.term ?? 0), termSoft(entry?.term ?? 0)];
+    if (!entry) return [{ column, color, fill, above: '', text: t`snapshot`, isOpen: false }];
+    const isOpen = isDown || index > raft.commitIndex;
+    return [{ column, color, fill, above: t`term ${entry.term}`, text: opWithin(entry.op, CELL_LETTERS), isOpen }];
+  });
+  return {
+    id,
+    look: isDown ? 'down' : raft.role.kind,
+    color: termColor(isDown ? 0 : raft.currentTerm),
+    lines: [roleOf(server), isDown ? '' : t`term ${raft.currentTerm}`],
+    cells,
+    remark: cells.length > 0 ? '' : remarkOn(server, indexes.length > 0),
+  };
+}
+
+/** Where nobody has entries, the picture is about an election. */
+function remarkOn(server: ServerNode, othersHaveEntries: boolean): string {
+  const [end, { votedFor }] = [lastIndex(logOf(server)), server.raft];
+  if (othersHaveEntries) return end === 0 ? t`Its log is empty.` : t`Its log ends at entry ${end}.`;
+  return votedFor === null || server.health === 'down' ? '' : t`Its last vote was for ${votedFor}.`;
+}
+
+function shardTable(world: World): Table {
+  const groups = new Set(world.nodes.flatMap((node) => (node.kind === 'server' && node.group > 0 ? [node.group] : [])));
+  return {
+    rows: [...groups].slice(0, MOST_ROWS).map((gid) => groupRow(world, gid)),
+    columns: Math.max(world.setup.shards, 6),
+    headings: [],
+  };
+}
+
+/** The shards that it has, or that the newest configuration gives it. */
+function groupRow(world: World, gid: GroupId): Row {
+  const holdings = holdingsOf(world, gid);
+  const cells = newestConfig(world).shards.flatMap((owner, shard): Cell[] => {
+    const held = holdings.find((one) => one.shard === shard);
+    const isOpen = held?.phase !== 'serving';
+    const fill = isOpen ? 'none' : groupSoft(gid);
+    return held || owner === gid
+      ? [{ column: shard, color: groupColor(gid), fill, above: '', text: `${shard}`, isOpen }]
+      : [];
+  });
+  const lines = [groupName(gid), t`shards:`] as const;
+  return { id: `${gid}`, look: '', color: groupColor(gid), lines, cells, remark: '' };
+}
+
+function jobRows(node: JobNode, { tally }: World): Row[] {
+  const row = { id: node.id, look: node.health === 'down' ? 'down' : '', color: termColor(0), cells: [] };
+  if (node.kind === 'store') return [];
+  if (node.kind === 'coordinator') {
+    const remark = t`Done: ${tally.completed.map} map, ${tally.completed.reduce} reduce`;
+    return [{ ...row, lines: [t`coordinator`, ''], remark }];
+  }
+  const { word, task } = workerFacts(node);
+  const color = task ? `var(--${task.kind})` : row.color;
+  return [{ ...row, color, lines: [t`worker`, task ? taskTile(task) : ''], remark: word }];
+}

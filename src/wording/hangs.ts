@@ -1,0 +1,21 @@
+// Why the recorder has ended a test. A trace has its English words (recorder/rafttrace/deadline.go, recorder/command/runs.go).
+import { inEnglish, t } from '../translations/translate.ts';
+
+const REASONS: readonly ((first: string, second: string) => string)[] = [
+  (seconds) => t`the test is still running after ${seconds} s`,
+  (seconds) => t`the tests are still running after ${seconds} s`,
+  (seconds) => t`the test is still running after ${seconds} s of processor time`,
+  (time) => t`still running after ${time} of real time`,
+  (seconds) => t`nothing has moved the test on for ${seconds} s`,
+  (seconds) => t`nothing has moved the test on for ${seconds} s of processor time`,
+  (calls, seconds) => t`a flood: ${calls} RPCs in ${seconds} s, and nothing has moved the test on`,
+  (most) => t`a flood: more than ${most} goroutines`,
+  () => t`stopped with Ctrl+C`,
+];
+
+/** The recorder's message in the reader's language. One that it doesn't know stays. */
+export function hangText(message: string): string {
+  const [first = '', second = ''] = message.match(/\d[\w.]*/g) ?? [];
+  const reason = REASONS.find((say) => inEnglish(() => say(first, second)) === message);
+  return reason ? reason(first, second) : message;
+}
