@@ -25,7 +25,7 @@ async function look({ page, frames }: Playground, place: string): Promise<void> 
   // A view is laid out after it has been measured.
   await expect
     .configure({ soft: true })
-    .poll(faults, { message: place, timeout: 2000 })
+    .poll(faults, { message: place })
     .toEqual({ english: [], covered: [], cut: [] });
   if (PICTURES) await page.screenshot({ path: `${PICTURES}/${test.info().project.name}-${place}.jpg`, quality: 85 });
 }

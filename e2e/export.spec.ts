@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect, playgroundOn, test } from './fixtures.ts';
 
-const SENTENCE = 'All have it <b>now</b> & for ever.';
+const SENTENCE = 'All have it <b>now</b> & in every term.';
 const WRITE = `raft 1
 nodes 3
 timeout n1
@@ -44,6 +44,7 @@ test('a moment is saved as a picture, a clip and a diagram', async ({ playground
     texts.filter((text) => text === 'x = 1'),
     'three servers and their logs',
   ).toHaveLength(6);
+  expect(texts, 'the terms of the entries').toContain('t1');
   expect(svg).not.toContain('var(');
 
   await page.getByRole('spinbutton', { name: 'The last' }).fill('10');

@@ -20,6 +20,10 @@ test('an English visitor loads no Chinese, not even for the language menu', asyn
   await expect(page.getByRole('menu')).toContainText('No native reader has reviewed it');
   expect(scripts.length).toBeGreaterThan(3);
   expect((await Promise.all(scripts)).join('').match(/\p{Script=Han}+/gu)).toBeNull();
+  // Nor does the service worker, which fetches the rest of the page.
+  const fetchedLater = await (await page.request.get('serviceWorker.js')).text();
+  expect(fetchedLater).toContain('assets/LanguageMenu-');
+  expect(fetchedLater).not.toMatch(/assets\/(wording|scenarios|content)-/);
 });
 
 test('the switch keeps the run, and the choice outlasts a reload @phone', async ({ playground }) => {

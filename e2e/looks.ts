@@ -13,14 +13,25 @@ export function overlaps(page: Page): Promise<string[]> {
     const layerOf = (element: Element) =>
       element.closest('.menu, .lesson-selected, [role=dialog], dialog, .caption.open, .tooltip');
     const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
-    const add = (element: Element, text: string | null, box: DOMRect) => {
+    const rooms = new Map<Element, DOMRect>();
+    /** What the element and those around it let be seen. */
+    const roomIn = (element: Element | null): DOMRect => {
+      if (!element) return new DOMRect(-1e6, -1e6, 2e6, 2e6);
+      let room = rooms.get(element);
+      if (!room) {
+        const { display, overflow } = getComputedStyle(element);
+        // Inside an SVG, `checkVisibility` doesn't notice "display: none".
+        room = display === 'none' ? new DOMRect() : roomIn(element.parentElement);
+        if (overflow !== 'visible') room = common(room, element.getBoundingClientRect());
+        rooms.set(element, room);
+      }
+      return room;
+    };
+    const add = (element: Element, text: string | null, whole: DOMRect) => {
+      const box = common(whole, roomIn(element));
+      if (box.width <= 1 || box.height <= 1) return;
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
       if (element.closest('.unseen, .messages, .effects, .log-cells, .call-text')) return;
-      for (let outer: Element | null = element; outer; outer = outer.parentElement) {
-        const { display, overflow } = getComputedStyle(outer);
-        if (display === 'none') return; // inside an SVG, `checkVisibility` doesn't notice it
-        if (overflow !== 'visible') box = common(box, outer.getBoundingClientRect());
-      }
       seen.push({ element, text, box });
     };
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -38,8 +49,9 @@ export function overlaps(page: Page): Promise<string[]> {
     return seen.flatMap((one, i) =>
       seen.slice(0, i).flatMap((other) => {
         const { width, height } = common(one.box, other.box);
+        if (width <= 1 || height <= 1) return [];
         const isApart = one.element.contains(other.element) || layerOf(one.element) !== layerOf(other.element);
-        return width > 1 && height > 1 && !isApart ? `${one.text} / ${other.text}` : [];
+        return isApart ? [] : `${one.text} / ${other.text}`;
       }),
     );
   });

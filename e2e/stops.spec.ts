@@ -26,7 +26,7 @@ function namedIn(sentence: string, lesson: string): Wanted[] {
     ...all(/\b(?:entry|entries|index) (\d+)(?: and (\d+))?(?: of (n\d+))?/gi).flatMap(([name, first, second, of]) =>
       [first, second ?? first].map((index) => ({
         name,
-        pattern: '^(?!t?erm ).+',
+        pattern: '^(?!term |t\\d+$).+',
         within: `[data-entry$="${of ?? ''}@${index}"]`,
       })),
     ),

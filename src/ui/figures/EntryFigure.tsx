@@ -18,6 +18,8 @@ interface Props {
   readonly isInMemory: boolean;
   /** Its term is written on it. */
   readonly hasTerm: boolean;
+  /** It has room for `term 2`, in the place of `t2`. */
+  readonly isTall?: boolean;
   /** Its op, as far as there is room. */
   readonly op: string;
   /** The whole op, if there is no room for it. */
@@ -27,15 +29,20 @@ interface Props {
 }
 
 /** It fills the height that it is given. */
-export function EntryFigure({ term, state, isInMemory, hasTerm, op, whole, isOfMembers = false }: Props) {
+export function EntryFigure({
+  term,
+  state,
+  isInMemory,
+  hasTerm,
+  isTall = false,
+  op,
+  whole,
+  isOfMembers = false,
+}: Props) {
   const colours = { '--c': termColor(term), '--soft': termSoft(term), '--ink': termInk(term) } as CSSProperties;
   return (
     <span className={`entry-box ${state}${isInMemory ? ' in-memory' : ''}`} style={colours}>
-      {hasTerm && (
-        <span className="entry-term" data-short={`t${term}`}>
-          <span>{t`term ${term}`}</span>
-        </span>
-      )}
+      {hasTerm && <span className="entry-term">{isTall ? t`term ${term}` : `t${term}`}</span>}
       {op !== '' && (
         <span className={isOfMembers ? 'entry-op of-members' : 'entry-op'} data-whole={whole}>
           {op}

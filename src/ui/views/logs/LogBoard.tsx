@@ -148,6 +148,7 @@ function Board({ world, scene, group, size }: Props & { readonly group: LogGroup
                       cell={markedCell(server, column.first)}
                       node={server.id}
                       hasTerm={hasTerms}
+                      isTall={isTall}
                       frame={pointed?.index === column.first ? frameOf(holders, i) : ''}
                       isHome={home === `${server.id}@${column.first}`}
                     />
@@ -238,13 +239,14 @@ interface EntryCellProps {
   readonly cell: ReturnType<typeof cellAt>;
   readonly node: string;
   readonly hasTerm: boolean;
+  readonly isTall: boolean;
   /** The classes of the frame that points at it. */
   readonly frame: string;
   /** Tab comes to it, and the arrow keys go on from there. */
   readonly isHome: boolean;
 }
 
-function EntryCell({ cell, node, hasTerm, frame, isHome }: EntryCellProps) {
+function EntryCell({ cell, node, hasTerm, isTall, frame, isHome }: EntryCellProps) {
   const thing = { kind: 'entry', node, index: cell?.index ?? 0 } as const;
   const pointing = usePointing(thing);
   if (!cell) return <td className={frame} aria-label={t`no entry`} />;
@@ -260,7 +262,7 @@ function EntryCell({ cell, node, hasTerm, frame, isHome }: EntryCellProps) {
         {...pointing}
         onClick={() => select(thing)}
       >
-        <EntryFigure term={entry.term} state={state} isInMemory={unsafe} hasTerm={hasTerm} op={text} />
+        <EntryFigure term={entry.term} state={state} isInMemory={unsafe} hasTerm={hasTerm} isTall={isTall} op={text} />
       </button>
     </td>
   );
