@@ -53,6 +53,11 @@ const IN_ALL: Checks = {
 
 /** For Chromium, the other files have tests of these. */
 const BESIDE_CHROMIUM: Checks = {
+  async 'a link opens in Chinese'({ open, sees }) {
+    await open(`${ELECTED.link}&lang=zh`);
+    await sees('[data-node="n1"]', '任期 1');
+  },
+
   async 'links to shards, a job, a bug and the etcd profile open'({ open, shared }) {
     for (const preset of ['join-and-leave', 'word-count', 'stale-read', 'as-in-etcd']) {
       const { link, step, fingerprint } = presetAt(preset, 60);

@@ -22,7 +22,7 @@ async function save(page: Page, name: string): Promise<Buffer> {
 test('a moment is saved as a picture, a clip and a diagram', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`#v=1&stop=1&t=${encodeURIComponent(WRITE)}`);
-  await expect(page.locator('.lesson-text')).toHaveText(SENTENCE);
+  await expect(page.locator('.lesson-text')).toHaveText(SENTENCE, { useInnerText: true });
   const step = await playground.step();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await page.getByText('Picture or video').click();

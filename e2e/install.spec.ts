@@ -81,6 +81,8 @@ function checkTools(): void {
   expect(run('scenario', 'good.raft')).toMatchObject(said(0, /^ok +good\.raft/));
   expect(run('scenario', 'bad.raft')).toMatchObject(said(1, /^FAILED +bad\.raft/));
   expect(run('trace', RECORDING)).toMatchObject(said(1, /^FAIL/));
+  expect(run('trace', RECORDING, '--lang', 'zh')).toMatchObject(said(1, /^FAIL.*最先违反的规则/s));
+  expect(run('trace', RECORDING, '--lang', 'zh', '--json').stdout).toBe(run('trace', RECORDING, '--json').stdout);
   // It runs in threads.
   expect(run('labs', '--only', '2A', '--seeds', '1..2', '--report', 'labs.json').status).toBe(0);
   expect(run('merge', 'labs.json')).toMatchObject(said(0, /[1-9]\d* (runs )?passed/));

@@ -103,7 +103,7 @@ export function causesText({ elections }: LoggedCluster): string {
     .map(([cause, name]) => ({ name, times: elections.filter((election) => election.cause === cause).length }))
     .filter(({ times }) => times > 0)
     .sort((a, b) => b.times - a.times)
-    .map(({ name, times }) => `${times} × ${t(name)}`);
+    .map(({ name, times }) => t`${times} × ${t(name)}`);
   return withCommas(...causes);
 }
 
