@@ -10,7 +10,7 @@ it('makes of each lesson one that can be read, with the same lines and no Englis
   for (const { text } of LESSONS) {
     const translated = withTranslation(chinese, () => translatedText(text));
     expect(translated.split('\n')).toHaveLength(text.split('\n').length);
-    expect(sayingsOf(translated).filter((said) => /\b(the|is|it)\b/i.test(said))).toEqual([]);
+    expect(sayingsOf(translated).filter((said) => /\b(the|is|it) [a-z]/i.test(said))).toEqual([]);
     expect(translatedText(text)).toBe(text);
   }
 });

@@ -255,22 +255,20 @@ function errorsText(errors: number): string {
     : t`${count(errors, 'error')} or more. The current run continues.`;
 }
 
-function useParsed(draft: string) {
-  return useMemo(() => {
-    const read = parse(draft);
-    if (!read.ok) {
-      const errors = read.errors.map((error) => ({ ...error, message: errorText(error), hint: errorHint(error) }));
-      return { ok: false as const, errors };
-    }
-    const { setup, script } = read.scenario;
-    const [servers, clients] = [count(setup.servers, 'server'), count(setup.clerks, 'client')];
-    const lines = count(script.length, 'line');
-    return {
-      ok: true as const,
-      summary: t`${servers}, ${clients}, seed ${setup.seed}, ${lines}.`,
-    };
-  }, [draft]);
+/** The errors of a draft in words, or a summary of it. */
+function checked(draft: string) {
+  const read = parse(draft);
+  if (!read.ok) {
+    const errors = read.errors.map((error) => ({ ...error, message: errorText(error), hint: errorHint(error) }));
+    return { ok: false as const, errors };
+  }
+  const { setup, script } = read.scenario;
+  const [servers, clients] = [count(setup.servers, 'server'), count(setup.clerks, 'client')];
+  const lines = count(script.length, 'line');
+  return { ok: true as const, summary: t`${servers}, ${clients}, seed ${setup.seed}, ${lines}.` };
 }
+
+const useParsed = (draft: string) => useMemo(() => checked(draft), [draft]);
 
 // The scenario language at a glance, beside the text that is being written; folded up where it would take the text's room.
 
