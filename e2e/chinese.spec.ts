@@ -16,11 +16,15 @@ const PICTURES = process.env.E2E_PICTURES;
 
 test.use({ locale: 'zh-CN', deviceScaleFactor: 1 });
 
+/** In a long history, the calls scroll under the clients' names, in every language. */
+const CALL_UNDER_NAME = /^(get|put|append) .* \/ c\d+$/;
+
 /** Adds what is wrong with the page now. The test goes on, and fails at its end. */
 async function look({ page, frames }: Playground, place: string): Promise<void> {
   const faults = async () => {
     await frames(2);
-    return { english: await englishIn(page), covered: await overlaps(page), cut: (await unreadable(page)).cut };
+    const covered = (await overlaps(page)).filter((pair) => place !== 'shards-操作历史' || !CALL_UNDER_NAME.test(pair));
+    return { english: await englishIn(page), covered, cut: (await unreadable(page)).cut };
   };
   // A view is laid out after it has been measured.
   await expect

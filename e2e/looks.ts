@@ -1,7 +1,7 @@
 // What a reader would stumble over: texts that cover each other, that are tiny, or that are cut off.
 import type { Page } from '@playwright/test';
 
-/** Pairs of things that cover each other. Messages pass over everything, and logs and calls scroll under the names. */
+/** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
 export function overlaps(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const common = (a: DOMRect, b: DOMRect) => {
@@ -31,7 +31,7 @@ export function overlaps(page: Page): Promise<string[]> {
       const box = common(whole, roomIn(element));
       if (box.width <= 1 || box.height <= 1) return;
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
-      if (element.closest('.unseen, .messages, .effects, .log-cells, .call-text')) return;
+      if (element.closest('.unseen, .messages, .effects, .log-cells')) return;
       seen.push({ element, text, box });
     };
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

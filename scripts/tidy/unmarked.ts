@@ -38,13 +38,13 @@ function isCode(parent: Syntax | null, field: string): boolean {
 }
 
 /** A string or template without a tag, or text in JSX. `words` has a 0 for each placeholder. */
-export interface BareText {
+interface BareText {
   readonly node: Syntax;
   readonly parent: Syntax;
   readonly words: string;
 }
 
-export function bareTexts(tree: Syntax): BareText[] {
+function bareTexts(tree: Syntax): BareText[] {
   const found: BareText[] = [];
   const code = new Set<Syntax | null>();
   walk(tree, (node, parent, field) => {
@@ -57,7 +57,7 @@ export function bareTexts(tree: Syntax): BareText[] {
   return found;
 }
 
-export const isProse = ({ node, words }: BareText): boolean =>
+const isProse = ({ node, words }: BareText): boolean =>
   node.type === 'JSXText' ? /[A-Za-z]{3}/.test(words) : PROSE.test(words) && !KEY.test(words);
 
 /** Where a text is translated while its module is loaded, so that it would keep the language of that moment. */

@@ -16,7 +16,7 @@ interface Line {
 const idOf = (part: string, words: readonly string[]): string => `${part === SCENARIOS} ${keyOf(words)}`;
 
 /** For each text, all the places that use it. */
-export function usesById(texts: readonly Text[]): Map<string, [Text, ...Text[]]> {
+function usesById(texts: readonly Text[]): Map<string, [Text, ...Text[]]> {
   const uses = new Map<string, [Text, ...Text[]]>();
   for (const text of texts) {
     const id = idOf(text.part, text.words);
@@ -39,7 +39,7 @@ const idOfLine = ({ part, english }: Line): string => idOf(part, cutAtPlaceholde
 const marksOf = (text: string): string => (text.match(/<\/?\w+>/g) ?? []).sort().join('');
 
 /** What is wrong with the placeholders or the markup of one translation. A value that the English repeats may come only once. */
-export function mismatches(english: string, translated: string, uses: readonly Text[]): string[] {
+function mismatches(english: string, translated: string, uses: readonly Text[]): string[] {
   const { names } = cutAtPlaceholders(english);
   const used = cutAtPlaceholders(translated).names;
   const isSaid = (i: number) =>

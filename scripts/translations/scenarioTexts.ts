@@ -1,11 +1,11 @@
 // The titles, captions and questions of the scenarios that come with the page.
 
+import { builtInScenario } from '../../src/content/builtInScenario.ts';
 import { ownRaft } from '../../src/content/exercises/ownRules.ts';
 import { showOf } from '../../src/content/exercises/shows.ts';
 import { LABS } from '../../src/content/labs/labs.ts';
 import { CHAPTERS, LESSONS, quizTitle } from '../../src/content/lessons/lessons.ts';
 import { PRESETS } from '../../src/content/presets/presets.ts';
-import { parse } from '../../src/language/parse.ts';
 import { OWN_RULE_IDS } from '../../src/model/ownRule.ts';
 import type { Action, Scenario } from '../../src/model/scenario.ts';
 import { actionsOf } from '../../src/model/scriptParts.ts';
@@ -20,19 +20,13 @@ function saidBy(action: Action): readonly string[] {
   return action.do === 'stop' || action.do === 'note' ? [action.text] : [];
 }
 
-function read(text: string): Scenario {
-  const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`A scenario of the page can’t be read:\n${text}`);
-  return parsed.scenario;
-}
-
 const hasWords = (said: string): boolean => /\p{L}{2}/u.test(said);
 
 const saidIn = ({ title, script }: Scenario): string[] =>
   [title, ...actionsOf(script).flatMap(saidBy)].filter(hasWords);
 
 /** All that a scenario says to its reader. */
-export const sayingsOf = (text: string): string[] => saidIn(read(text));
+export const sayingsOf = (text: string): string[] => saidIn(builtInScenario(text));
 
 const choicesIn = ({ script }: Scenario) =>
   actionsOf(script).flatMap((action) =>
@@ -41,7 +35,7 @@ const choicesIn = ({ script }: Scenario) =>
 
 /** A choice that several questions have gets a translation for each of them. */
 function lessonSayings(): [source: string, sayings: string[]][] {
-  const lessons = LESSONS.map(({ id, text }) => ({ id, scenario: read(text) }));
+  const lessons = LESSONS.map(({ id, text }) => ({ id, scenario: builtInScenario(text) }));
   const all = lessons.flatMap(({ scenario }) => choicesIn(scenario));
   const isShared = (choice: string) => hasWords(choice) && all.filter((one) => one.choice === choice).length > 1;
   return lessons.map(({ id, scenario }) => {

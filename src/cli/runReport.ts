@@ -58,7 +58,7 @@ export function trialLines(args: RunArguments, file: string, trial: Trial): stri
   const { info, trouble } = trial;
   // What a process did wrong needs no explanation from Raft.
   const own = trouble?.code === 'misconduct' ? misconductLines(args, trouble) : [];
-  // The trace has the trouble in English, like a test's message.
+  // The trace's message is always English, so it's worded again for the reader.
   const explanation =
     info.explanation && trouble ? { ...info.explanation, message: troubleText(trouble) } : info.explanation;
   const shown = { ...info, explanation: own.length > 0 ? null : explanation };

@@ -40,7 +40,7 @@ export function readPageArguments(words: readonly string[], usage: string): Page
 /** Starts the server, which keeps the program running, and prints its address. */
 export async function showPage(shown: Shown | null, firstPort: number, opensBrowser: boolean): Promise<void> {
   const { port, address: served } = await servePage(packageFile('dist/page'), firstPort, shown);
-  // Only the commands that show a recording have a language, and its address has a query.
+  // Only `record` and `run` get here in another language. They show a recording, whose address already has a `?`.
   const address = currentLanguage() === 'en' ? served : `${served}&lang=${currentLanguage()}`;
   if (firstPort !== 0 && port !== firstPort) console.log(t`Port ${firstPort} is taken.`);
   console.log(t`Raft Playground is at ${address}\nCtrl+C stops it.`);

@@ -2,11 +2,11 @@
 
 import { booksFor } from '../content/books/books.ts';
 import { bugScenario } from '../content/bugs/bugScripts.ts';
+import { builtInScenario } from '../content/builtInScenario.ts';
 import type { Lab } from '../content/labs/lab.ts';
 import { labScenario } from '../content/labs/labScenario.ts';
 import type { Lesson } from '../content/lessons/lesson.ts';
 import { runTrial } from '../engine/trial.ts';
-import { parse } from '../language/parse.ts';
 import { encodeLink, linkSource } from '../links/link.ts';
 import { studentLink } from '../links/studentLink.ts';
 import type { Event, EventOf } from '../model/event.ts';
@@ -23,15 +23,9 @@ export interface Moment {
   readonly link: string;
 }
 
-function scenarioIn(text: string): Scenario {
-  const parsed = parse(text);
-  if (!parsed.ok) throw new Error(`A scenario of the page can’t be read:\n${text}`);
-  return parsed.scenario;
-}
-
 /** The last question, before its answer is shown, or else the last stop. The link leads to the first stop. */
 export async function lessonMoment({ id, text }: Lesson): Promise<Moment> {
-  const scenario = scenarioIn(text);
+  const scenario = builtInScenario(text);
   const data = await booksFor(scenario.setup);
   const stops: EventOf<'StopReached'>[] = [];
   const onEvents = (events: readonly Event[]) => stops.push(...events.filter((event) => event.type === 'StopReached'));
@@ -56,6 +50,6 @@ async function outcomeOf(scenario: Scenario): Promise<Moment> {
   return { scenario, world, link };
 }
 
-export const bugMoment = (bug: BugId): Promise<Moment> => outcomeOf(scenarioIn(bugScenario(bug, BUG_TEXTS[bug])));
+export const bugMoment = (bug: BugId): Promise<Moment> => outcomeOf(builtInScenario(bugScenario(bug, BUG_TEXTS[bug])));
 
 export const labMoment = (lab: Lab): Promise<Moment> => outcomeOf(labScenario(lab, 1));

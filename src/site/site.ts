@@ -18,20 +18,23 @@ import type { Page } from './page.ts';
 
 const FAILURES = Object.keys(FAILURE_PAGES) as KnownFailure[];
 
-function exampleOf(failure: KnownFailure): Promise<Moment> {
-  const { bugs, lab: id = '' } = FAILURE_PAGES[failure];
-  if (bugs[0]) return bugMoment(bugs[0]);
-  const lab = labOf(id);
+function labExample(failure: KnownFailure): Promise<Moment> {
+  const lab = labOf(FAILURE_PAGES[failure].lab ?? '');
   if (!lab) throw new Error(`The failure ${failure} has neither a bug nor a lab to show`);
   return labMoment(lab);
 }
 
-/** Each page as a function, which words it in the language of the moment. So every run is computed only once. */
+/** Each page as a function that writes it in the current language. All languages share the runs. */
 function allPages(): Promise<(() => Page)[]> {
+  const bugs = new Map(BUG_IDS.map((bug) => [bug, bugMoment(bug)]));
+  const exampleOf = (failure: KnownFailure): Promise<Moment> => {
+    const [bug] = FAILURE_PAGES[failure].bugs;
+    return (bug && bugs.get(bug)) ?? labExample(failure);
+  };
   return Promise.all([
     () => contentsPage(FAILURES),
     ...LESSONS.map((lesson) => lessonMoment(lesson).then((moment) => () => lessonPage(lesson, moment))),
-    ...BUG_IDS.map((bug) => bugMoment(bug).then((moment) => () => bugPage(bug, moment))),
+    ...[...bugs].map(([bug, shown]) => shown.then((moment) => () => bugPage(bug, moment))),
     ...FAILURES.map((failure) => exampleOf(failure).then((moment) => () => failurePage(failure, moment))),
   ]);
 }

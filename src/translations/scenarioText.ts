@@ -2,11 +2,10 @@
 // language. Its titles, captions and questions are translated where they're shown.
 import { GAP } from './catalogue.ts';
 import { literal } from './patterns.ts';
-import { applyEntry, currentTranslation, filled, perLanguage } from './translate.ts';
+import { applyEntry, currentTranslation, filled, perLanguage, verbatim } from './translate.ts';
 
-/** Marks a text of a scenario that differs from run to run, as a test does: varying`Will ${id} win?`. It stays English here. */
-export const varying = (words: TemplateStringsArray, ...values: readonly (string | number)[]): string =>
-  filled({ words, values });
+/** Marks a text that code puts into a scenario, such as a chapter's test: varying`Will ${id} win?`. It stays English until it's shown. */
+export const varying: typeof verbatim = verbatim;
 
 /** A value in such a sentence: a number, a name such as `n3`, or one letter. A user's own words never match. */
 const VALUE = '([a-z]*\\d+|[a-z])';

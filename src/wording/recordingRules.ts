@@ -9,7 +9,7 @@ import { violationText } from './violation.ts';
 
 type Rule = Unchecked['rule'];
 
-export const RULE_NAMES: Readonly<Record<Rule, Untranslated>> = {
+const RULE_NAMES: Readonly<Record<Rule, Untranslated>> = {
   ...SERVICE_RULE_NAMES,
   'one-leader': later`one leader per term`,
   'one-vote': later`one vote per term`,

@@ -19,7 +19,7 @@ export async function speakNamedLanguage(): Promise<void> {
   if (language !== null) await switchTo(language);
 }
 
-/** What the address names. It's moved out of the link, which leaves the address with the next run. */
+/** The language that the address names. It's moved before the `#`, because the page drops that part at the next run. */
 function takeNamedLanguage(): string | null {
   const named = namedLanguage(location.href);
   if (named !== null) nameInAddress(named);

@@ -16,7 +16,7 @@ export interface Face {
 }
 
 /** The width of a letter of the code font, in em. */
-export const CODE_LETTER = 0.6;
+const CODE_LETTER = 0.6;
 /** About that of a letter in a line of the text font. */
 const TEXT_LETTER = 0.5;
 
@@ -49,7 +49,7 @@ function estimated(text: string, weight: number): number {
 
 /** Px. Texts are measured at one size and scaled, so that one measurement serves every zoom. */
 const MEASURED_SIZE = 12;
-/** Labels with numbers never stop changing. */
+/** A limit for the cache, because labels with numbers are new all the time. */
 const MOST_REMEMBERED = 5000;
 
 const typefaces: FontFaceSet | undefined = globalThis.document?.fonts;

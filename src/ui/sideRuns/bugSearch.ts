@@ -66,7 +66,7 @@ export const useBugSearch = <T>(selector: (search: BugSearch) => T): T => useSto
 const threads: Remote[] = [];
 /** The number of the latest search. What older ones still answer doesn't count. */
 let latest = 0;
-/** Words its `about`, also anew in another language. */
+/** Describes the latest search. It's called again when the language changes. */
 let sayAbout = (): string => '';
 pageStore.subscribe(selectLanguage, () => store.setState({ about: sayAbout() }));
 

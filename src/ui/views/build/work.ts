@@ -69,7 +69,7 @@ watchSlot(SLOTS.exercises, () => {
   workStore.setState({ code, passed });
 });
 
-// A verdict is in the language of its tests. Those that still run say their next words in the new one.
+// A finished verdict has the words of the old language, so it's removed. Tests that still run go on in the new one.
 pageStore.subscribe(({ language }, before) => {
   if (language !== before.language && workStore.getState().verdict?.kind !== 'running') stopTests();
 });
