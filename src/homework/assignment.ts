@@ -5,6 +5,7 @@ import { EXERCISES, type Exercise } from '../content/exercises/exercises.ts';
 import type { Chapter } from '../content/lessons/lesson.ts';
 import { chapterOfQuiz, LESSONS, QUIZ_CHAPTERS, quizId, quizTitle } from '../content/lessons/lessons.ts';
 import { chapterQuiz } from '../content/lessons/quiz.ts';
+import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { lessonRevision } from '../links/studentLink.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { parse } from '../scenario/parse.ts';
@@ -14,7 +15,8 @@ import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
 import { EXERCISES_LESSON, type HandInLesson } from './handIn.ts';
 
 export type Assignment =
-  | { readonly kind: 'lesson'; readonly scenario: Scenario }
+  /** A built-in lesson's id stands for all its texts. `versions` has them by `lessonRevision`. */
+  | { readonly kind: 'lesson'; readonly scenario: Scenario; readonly versions?: ReadonlyMap<string, Scenario> }
   /** Each student has other numbers, which follow from the seed in their file. */
   | { readonly kind: 'test'; readonly chapter: Chapter }
   | { readonly kind: 'exercises'; readonly exercises: readonly Exercise[] };
@@ -26,12 +28,28 @@ export const ASSIGNMENT_IDS: readonly string[] = [
   ...EXERCISES.map(({ rule }) => rule),
 ];
 
+const archivedTexts = (id: string): string[] => (LINKED_TEXTS[id] ?? []).map(({ text }) => text);
+
+function versionsOf(id: string): Map<string, Scenario> {
+  return new Map(
+    archivedTexts(id)
+      .map(builtInScenario)
+      .map((version) => [lessonRevision(version), version]),
+  );
+}
+
+/** Returns the built-in ids that a file may be for. A link to an earlier text opens it without its id, so the title counts too. */
+export function possibleIds({ id, title }: HandInLesson): string[] {
+  if (id !== null) return [id];
+  return ASSIGNMENT_IDS.filter((one) => archivedTexts(one).some((text) => text.includes(`\ntitle ${title}\n`)));
+}
+
 /** Returns null unless the id is one of ASSIGNMENT_IDS. */
 export function builtInAssignment(id: string): Assignment | null {
   const chapter = chapterOfQuiz(id);
   if (chapter) return { kind: 'test', chapter };
   const lesson = LESSONS.find((one) => one.id === id);
-  if (lesson) return { kind: 'lesson', scenario: builtInScenario(lesson.text) };
+  if (lesson) return { kind: 'lesson', scenario: builtInScenario(lesson.text), versions: versionsOf(id) };
   const exercises = EXERCISES.filter(({ rule }) => id === EXERCISES_LESSON.id || id === rule);
   return exercises.length > 0 ? { kind: 'exercises', exercises } : null;
 }
@@ -43,9 +61,13 @@ export function assignmentTitle(assignment: Assignment): string {
   return first && !second ? t(OWN_RULE_TITLES[first.rule]) : t`Exercises`;
 }
 
-/** Returns the lesson that this student should have seen, or null for exercises. Only the seed of a test comes from the file. */
-export function scenarioFor(assignment: Assignment, { seed }: Pick<HandInLesson, 'seed'>): Scenario | null {
-  if (assignment.kind !== 'test') return assignment.kind === 'lesson' ? assignment.scenario : null;
+/** Returns the lesson that this student should have seen, or null for exercises. The file only chooses a seed or a version. */
+export function scenarioFor(
+  assignment: Assignment,
+  { seed, revision }: Pick<HandInLesson, 'seed' | 'revision'>,
+): Scenario | null {
+  if (assignment.kind === 'exercises') return null;
+  if (assignment.kind === 'lesson') return assignment.versions?.get(revision ?? '') ?? assignment.scenario;
   const read = parse(chapterQuiz(assignment.chapter.id, seed));
   return read.ok ? read.scenario : null;
 }

@@ -7,11 +7,13 @@ import { EXERCISES } from '../content/exercises/exercises.ts';
 import { LESSONS, QUIZ_CHAPTERS, quizId } from '../content/lessons/lessons.ts';
 import { chapterQuiz } from '../content/lessons/quiz.ts';
 import { runTrial } from '../engine/trial.ts';
+import { LINKED_TEXTS } from '../links/linkedTexts.ts';
+import { linkChecksum } from '../links/packing.ts';
 import { lessonRevision } from '../links/studentLink.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { parse } from '../scenario/parse.ts';
 import { printUserCommand } from '../scenario/print.ts';
-import { type Assignment, builtInAssignment } from './assignment.ts';
+import { type Assignment, assignmentMismatch, builtInAssignment, possibleIds } from './assignment.ts';
 import { gradeFiles, withoutFile } from './grade.ts';
 import { flaggedRows, gradesCsv, gradesJson, hardestTasks } from './gradeTable.ts';
 import { EXERCISES_LESSON, readHandIn } from './handIn.ts';
@@ -278,11 +280,55 @@ describe('built-in homework', () => {
     }
   });
 
-  it('gives full marks for every lesson', LONG, async () => {
-    for (const { id, text } of LESSONS.filter(({ text }) => /^(question|goal) /m.test(text))) {
-      const graded = await student(perfectFile('Ada', id, builtInScenario(text)), builtInAssignment(id));
-      expect([id, ...new Set(graded?.results)]).toEqual([id, 'right']);
+  const versionsOf = (id: string): Scenario[] => (LINKED_TEXTS[id] ?? []).map(({ text }) => builtInScenario(text));
+
+  it.each(LESSONS.filter(({ text }) => /^(question|goal) /m.test(text)))(
+    'gives full marks for every version of $id, in one table',
+    LONG,
+    async ({ id }) => {
+      const files = versionsOf(id).map((version, i) => [i, perfectFile('Ada', id, version)]);
+      const { tasks, students, notGraded } = gradesJson(await grade(Object.fromEntries(files), builtInAssignment(id)));
+      expect(notGraded).toEqual([]);
+      expect(students.map(({ results }) => results)).toEqual(files.map(() => tasks.map(() => 'right')));
+    },
+  );
+
+  it('finds every version of every lesson that there ever was, even if the file has no id', () => {
+    for (const [id] of Object.entries(LINKED_TEXTS).filter(([, texts]) => texts.some(({ stops }) => stops))) {
+      const assignment = builtInAssignment(id) as Assignment;
+      for (const version of versionsOf(id)) {
+        const named = { id: null, title: version.title, revision: lessonRevision(version), seed: 1 };
+        expect(possibleIds(named)).toContain(id);
+        expect(assignmentMismatch(assignment, named), id).toBeNull();
+        expect(assignmentMismatch(assignment, { ...named, id, revision: 'AAAA' }), id).not.toBeNull();
+      }
     }
+  });
+
+  it('grades a file that was saved before its lesson was reworded', async () => {
+    const lesson = { id: 'old-entries', title: 'The puzzle of Figure 8', revision: '2pIZ', seed: 1 };
+    const file = studentFile('Ada', { lesson, answers: [5, 7].map((stop) => ({ stop, choice: 2, moves: [] })) });
+    expect(await student(file, builtInAssignment(lesson.id))).toMatchObject({ score: 1, remarks: [] });
+  });
+
+  it('takes the columns from the version of most files, and lists a file that doesn’t fit them', async () => {
+    const shorter = builtInScenario(LESSON_TEXT.replace(/goal .*/s, 'end'));
+    const versions = new Map([LESSON, shorter].map((version) => [lessonRevision(version), version]));
+    const assignment: Assignment = { kind: 'lesson', scenario: shorter, versions };
+    const files = { a: studentFile('Ada'), b: studentFile('Bob'), c: perfectFile('Cy', '', shorter) };
+    expect(gradesJson(await grade(files, assignment))).toMatchObject({
+      students: [{ score: 3 }, { score: 3 }],
+      notGraded: [{ file: 'c', message: expect.stringMatching(/separately/) }],
+    });
+    expect((await student(files.c, assignment))?.results).toEqual(['right']);
+  });
+
+  it('has the tests as they were released', () => {
+    const revisions = QUIZ_CHAPTERS.flatMap(({ id }) =>
+      Array.from({ length: 20 }, (_, seed) => lessonRevision(builtInScenario(chapterQuiz(id, seed)))),
+    );
+    const advice = 'Homework files name these texts, and no archive has them. Let `scenarioFor` find the old test too';
+    expect(linkChecksum(revisions.join()), advice).toBe('6LVT');
   });
 
   it.each([

@@ -52,9 +52,25 @@ function labelledTasks({ script }: Scenario): Task[] {
   });
 }
 
+const taskKinds = ({ script }: Scenario): string =>
+  lessonTasks(script)
+    .map(({ kind }) => kind)
+    .join();
+
+/** Returns the version of a built-in lesson that most files are for, or null if no file is for any. */
+function commonestRevision(assignment: Assignment, files: readonly HandInFile[]): string | null {
+  if (assignment.kind !== 'lesson') return null;
+  const counts = [...(assignment.versions?.keys() ?? [])].map((revision) => ({
+    revision,
+    count: files.filter(({ read }) => read.ok && read.handIn.lesson.revision === revision).length,
+  }));
+  return counts.sort((a, b) => a.count - b.count).findLast(({ count }) => count > 0)?.revision ?? null;
+}
+
 /** Returns the tasks, and a function that gives a student one mark for each. Throws if the assignment can't be graded. */
 async function prepare(
   assignment: Assignment,
+  files: readonly HandInFile[],
   engine: GradingEngine,
 ): Promise<{ tasks: readonly Task[]; marksOf: (handIn: HandIn) => Promise<Mark[]> }> {
   if (assignment.kind === 'exercises') {
@@ -65,7 +81,7 @@ async function prepare(
     };
   }
   // A test's columns show the questions of one seed. The other seeds ask the same with other numbers.
-  const example = scenarioFor(assignment, { seed: 1 }) as Scenario;
+  const example = scenarioFor(assignment, { seed: 1, revision: commonestRevision(assignment, files) }) as Scenario;
   const tasks = labelledTasks(example);
   if (tasks.length === 0)
     throw new GradingError(t`The lesson has no question and no goal, so there is nothing to grade.`);
@@ -74,6 +90,8 @@ async function prepare(
     tasks,
     async marksOf({ lesson: named, answers }) {
       const lesson = scenarioFor(assignment, named) ?? example;
+      if (taskKinds(lesson) !== taskKinds(example))
+        throw new GradingError(t`The file is for a version of this lesson with other tasks. Grade it separately.`);
       const solution = lesson === example ? exampleSolution : await solutionMoves(engine, lesson);
       return inTurn(lessonTasks(lesson.script), async ({ kind, stop }) => {
         const answer = answers.find((one) => one.stop === stop);
@@ -106,7 +124,7 @@ export async function gradeFiles(
   engine: GradingEngine,
   onProgress: (done: number) => void = () => {},
 ): Promise<Grades> {
-  const { tasks, marksOf } = await prepare(assignment, engine);
+  const { tasks, marksOf } = await prepare(assignment, files, engine);
   const students: Omit<GradedStudent, 'submitter'>[] = [];
   const notGraded: Grades['notGraded'][number][] = [];
 

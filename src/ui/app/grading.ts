@@ -1,7 +1,7 @@
 // Grades homework files in the page: reads them, finds their lesson, and keeps the result for the dialog.
 import { createStore } from 'zustand/vanilla';
 import { lessonTemplate } from '../../content/lessons/template.ts';
-import { type Assignment, assignmentMismatch, builtInAssignment } from '../../homework/assignment.ts';
+import { type Assignment, assignmentMismatch, builtInAssignment, possibleIds } from '../../homework/assignment.ts';
 import {
   addFiles,
   bytesToRead,
@@ -139,7 +139,7 @@ function likeliestAssignment(files: readonly HandInFile[], dropped: readonly Ass
   const versions = readBackups().flatMap(({ of, text }) => (of === LESSON_DRAFT_KEY ? [text] : []));
   const own = lessonOf(readLessonDraft() ?? (isPreview ? lessonTemplate() : ''));
   const others = [
-    ...[...new Set(named.map(({ id }) => id ?? ''))].map(builtInAssignment),
+    ...[...new Set(named.flatMap(possibleIds))].map(builtInAssignment),
     ...[...versions, lessonTemplate(), scenario.source ?? ''].map(lessonOf),
   ];
   const matches = (one: Assignment) => named.filter((lesson) => assignmentMismatch(one, lesson) === null).length;
