@@ -60,6 +60,9 @@ function withoutWords(event: Event): object {
       return { ...event, heard: undefined };
     case 'SnapshotInstalled':
       return { ...event, own: undefined };
+    case 'NodeCrashed':
+    case 'NodeRestarted':
+      return { ...event, snapshotIndex: undefined };
     case 'MessageSent':
       return { ...event, gap: undefined };
     case 'CommitAdvanced':

@@ -382,9 +382,10 @@ export type EventBody =
       readonly node: NodeId;
       readonly rule: RuleId;
       readonly lastIncludedIndex: LogIndex;
-      readonly lastIncludedTerm: Term /** The persisted bytes before the snapshot. */;
-      readonly before: number;
-      readonly after: number;
+      readonly lastIncludedTerm: Term;
+      /** The persisted bytes before and after the snapshot. Absent in a recording, whose program has its own encoding. */
+      readonly before?: number;
+      readonly after?: number;
     }
   | {
       readonly type: 'SnapshotInstalled';
@@ -444,6 +445,8 @@ export type EventBody =
       readonly nodeKind?: ProcessKind; // Absent for a server.
       /** The number of entries that were in memory but not on disk; null if unknown. */
       readonly lostEntries: number | null;
+      /** The last index of the snapshot on its disk, if it has one. */
+      readonly snapshotIndex?: LogIndex;
       /** The number of deleted entries that came back, because their deletion hadn't reached the disk. */
       readonly undeleted?: number;
       /** Set if a lying disk lost writes that it had confirmed: the number of lost entries. Terms and votes may be lost too. */
@@ -457,6 +460,8 @@ export type EventBody =
       readonly nodeKind?: ProcessKind; // Absent for a server.
       readonly term: Term /** The last log index on the disk; null if unknown. */;
       readonly lastIndex: LogIndex | null;
+      /** The last index of the snapshot that it has loaded, if it has one. */
+      readonly snapshotIndex?: LogIndex;
     }
   /** A forced recovery: `voters` become the only members. All start in `term`, with the log of `node` up to index `kept`. */
   | {

@@ -5,6 +5,7 @@ import type { GroupId, LogIndex, NodeId, ShardId, StepIndex, Term, Tick } from '
 import { at, emptyList, type List } from './base/list.ts';
 import type { AttemptRecord } from './jobs/jobEvent.ts';
 import type { MachineState } from './kv/kv.ts';
+import type { OpResult } from './kv/kvState.ts';
 import type { RecordedServices } from './kv/recordedServices.ts';
 import type { ShardKvState } from './kv/shard.ts';
 import type { Breach } from './problems/breach.ts';
@@ -19,6 +20,8 @@ export interface CommittedEntry {
   readonly at: Tick;
   /** An earlier committed entry has the same client request, so a state machine with sessions skips this entry. */
   readonly repeated: boolean;
+  /** The result, if a correct state machine turns the operation down. Absent for a repeated request. */
+  readonly failure?: OpResult;
   /** The hash of the state machine after all committed entries up to this one. */
   readonly digest: number;
 }

@@ -185,7 +185,7 @@ const LINES: Lines = {
     `${e.node} apply ${entryLine(e.entry)}${e.overtakenBy ? ' too-old' : e.repeated ? ' repeated' : ''}${e.result ? ` = ${opResultText(e.entry.op, e.result)}` : ''}`,
 
   SnapshotTaken: (e) =>
-    `${e.node} snapshot ${indexTermText({ index: e.lastIncludedIndex, term: e.lastIncludedTerm })} ${e.before} -> ${e.after} B`,
+    `${e.node} snapshot ${indexTermText({ index: e.lastIncludedIndex, term: e.lastIncludedTerm })}${e.before === undefined ? '' : ` ${e.before} -> ${e.after} B`}`,
   SnapshotInstalled: (e) =>
     `${e.node} install ${indexTermText({ index: e.lastIncludedIndex, term: e.lastIncludedTerm })} of ${e.leader} keep ${e.kept}`,
   SnapshotIgnored: (e) =>

@@ -1,7 +1,7 @@
 // Applies recorded state changes to the servers of a world, and records the events that these changes imply.
 
 import { lastEventRef, recordCause } from '../../engine/base/eventRecorder.ts';
-import { compactTo, entryAt, lastIndex, lastTerm, termAt } from '../../engine/raft/log.ts';
+import { entryAt, lastIndex, lastTerm, termAt } from '../../engine/raft/log.ts';
 import { startRaft } from '../../engine/raft/raft.ts';
 import type { LogIndex, NodeId, Term } from '../../model/base/ids.ts';
 import { append as appendTo, emptyList } from '../../model/base/list.ts';
@@ -249,7 +249,5 @@ export function replaySnapshot(replay: ReplayStep, event: RecordedStep & { kind:
     return;
   }
   if (!replay.available.logs) return;
-  const before = raft.log.bytes;
-  const after = index > raft.log.base && index <= lastIndex(raft.log) ? compactTo(raft.log, index, 0).bytes : before;
-  recordCause(draft, { type: 'SnapshotTaken', rule: 'takeSnapshot', ...place, before, after });
+  recordCause(draft, { type: 'SnapshotTaken', rule: 'takeSnapshot', ...place });
 }

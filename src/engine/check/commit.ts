@@ -4,6 +4,7 @@
 import type { LogIndex, NodeId } from '../../model/base/ids.ts';
 import { append, at } from '../../model/base/list.ts';
 import { type CommittedEntry, type GroupGhost, makeGroupGhost } from '../../model/ghost.ts';
+import { hasFailed } from '../../model/kv/hasFailed.ts';
 import { membersInUse, serversInGroup } from '../../model/raft/group.ts';
 import { type Configuration, memberKindOf, votingLists } from '../../model/raft/members.ts';
 import { stateOnDisk } from '../../model/raft/onDisk.ts';
@@ -112,13 +113,13 @@ export function withCommittedEntry(
   entry: Entry,
   when: Pick<CommittedEntry, 'commitTerm' | 'step' | 'at'>,
 ): GroupGhost {
-  const { state, repeated } = applyOp(machine, entry.op, PAPER_RULES);
+  const { state, result, repeated } = applyOp(machine, entry.op, PAPER_RULES);
   const digest = machineDigest(state, machine);
   const known = { entry, commitTerm: when.commitTerm, step: when.step, at: when.at, repeated, digest };
   const isConfig = entry.op.type === 'config';
   return makeGroupGhost(
     terms,
-    append(committed, known),
+    append(committed, result && !repeated && hasFailed(entry.op, result) ? { ...known, failure: result } : known),
     state,
     isConfig ? append(configs, entry.index) : configs,
     reinstalled,

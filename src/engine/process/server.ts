@@ -112,6 +112,7 @@ export function restartServer(node: ServerNode, ctx: ProcessContext): void {
     node: node.id,
     term: recalled.currentTerm,
     lastIndex: lastIndex(recalled.log),
+    ...(recalled.snapshot && { snapshotIndex: recalled.snapshot.lastIncludedIndex }),
   });
   // The server reapplies the entries that its disk marks as committed.
   node.raft.commitIndex = Math.max(node.raft.commitIndex, Math.min(recalled.commitIndex ?? 0, lastIndex(recalled.log)));

@@ -41,6 +41,7 @@ export function crashServer(node: ServerNode, ctx: ProcessContext): void {
     type: 'NodeCrashed',
     node: node.id,
     lostEntries,
+    ...(kept.snapshot && { snapshotIndex: kept.snapshot.lastIncludedIndex }),
     ...(node.isStopped && { isRemoved: node.isStopped }),
   } as const;
   const crash = undeleted > 0 ? { ...plain, undeleted } : plain;

@@ -9,5 +9,8 @@ it.each([
   ['its log only reads x', 2, 0, { type: 'get', key: 'x' }, false],
   ['its log writes another key', 2, 0, { type: 'put', key: 'y' }, false],
 ])('knows whether a server has yet to rebuild x if %s', (_, incarnation, lastApplied, op, expected) => {
-  expect(awaitsReplay(serverWith('n1', { lastApplied, log: logOf([1], op) }, { incarnation }), 'x')).toBe(expected);
+  const machine = { kind: 'kv', data: {}, sessions: {} } as const;
+  expect(awaitsReplay(serverWith('n1', { lastApplied, log: logOf([1], op) }, { incarnation, machine }), 'x')).toBe(
+    expected,
+  );
 });

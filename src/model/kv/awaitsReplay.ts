@@ -1,11 +1,11 @@
 // Finds out whether a restarted server has yet to rebuild a key's value from its log.
 import { at } from '../base/list.ts';
 import type { ServerNode } from '../world.ts';
-import { isKvOp } from './kv.ts';
+import { isKvOp, machineData } from './kv.ts';
 
-/** Whether a server has applied no entry since its restart, although its log has a write to `key`. */
-export function awaitsReplay({ incarnation, raft: { log, lastApplied } }: ServerNode, key: string): boolean {
-  if (incarnation === 1 || lastApplied > log.base) return false;
+/** Whether a server lacks `key` and has applied no entry since its restart, although its log has a write to the key. */
+export function awaitsReplay({ incarnation, machine, raft: { log, lastApplied } }: ServerNode, key: string): boolean {
+  if (incarnation === 1 || lastApplied > log.base || Object.hasOwn(machineData(machine), key)) return false;
   for (let offset = 0; offset < log.entries.size; offset++) {
     const op = at(log.entries, offset)?.op;
     if (op && isKvOp(op) && op.type !== 'get' && op.key === key) return true;

@@ -1,11 +1,12 @@
 // Draws a log entry as a box, for the logs and the legends. The box shows the entry's state.
 import type { Term } from '../../model/base/ids.ts';
 import { t } from '../../translations/translate.ts';
+import type { AppliedState } from '../store/appliedState.ts';
 import { termColors } from '../theme/termColor.ts';
 import './entry.css';
 
-/** The state of an entry on one server. `skipped`: the entry wasn't applied, because its request had already run. */
-export type EntryState = 'stored' | 'committed' | 'applied' | 'skipped';
+/** The state of an entry on one server. */
+export type EntryState = 'stored' | 'committed' | AppliedState;
 
 /** An entry state in a legend. `memory`: the entry isn't on disk yet. */
 export type EntryAppearance = EntryState | 'memory';
@@ -27,6 +28,13 @@ export interface EntryFigureProps {
   readonly isConfigEntry?: boolean;
 }
 
+/** A check mark, a dash and a cross. */
+const MARKS: Readonly<Record<AppliedState, string>> = {
+  applied: 'M3.2 6.3l2 2.1 3.7-4.5',
+  skipped: 'M3.2 6h5.6',
+  failed: 'M3.8 3.8l4.4 4.4m0-4.4l-4.4 4.4',
+};
+
 /** The box fills the height of its parent. */
 export function EntryFigure(props: EntryFigureProps) {
   const { term, state, isInMemory, hasTerm, isTall, op, whole, isConfigEntry } = props;
@@ -38,10 +46,10 @@ export function EntryFigure(props: EntryFigureProps) {
           {op}
         </span>
       )}
-      {(state === 'applied' || state === 'skipped') && (
+      {state !== 'stored' && state !== 'committed' && (
         <svg className="entry-tick" viewBox="0 0 12 12" aria-hidden="true">
           <circle cx="6" cy="6" r="6" />
-          <path d={state === 'applied' ? 'M3.2 6.3l2 2.1 3.7-4.5' : 'M3.2 6h5.6'} />
+          <path d={MARKS[state]} />
         </svg>
       )}
     </span>

@@ -2,6 +2,7 @@
 
 import type { Event, EventOf } from '../../model/event.ts';
 import { taskName } from '../../model/jobs/mapreduce.ts';
+import { hasFailed } from '../../model/kv/hasFailed.ts';
 import { type Entry, isLogOlder } from '../../model/raft/raft.ts';
 import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
@@ -122,6 +123,8 @@ export function markLabel(event: Event, decision: Decision | null, voters = 0): 
     case 'EntryApplied': {
       const { entry, repeated } = event;
       const { op } = entry;
+      if (!repeated && hasFailed(op, event.result))
+        return { verb: t`entry ${entry.index} changes nothing`, evidence: { kind: 'entry', entry, state: 'failed' } };
       const skips =
         'clientId' in op ? t`skips request ${op.requestId} of ${op.clientId}` : t`skips entry ${entry.index}`;
       const verb = repeated ? skips : t`applies entry ${entry.index}`;

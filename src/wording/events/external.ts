@@ -129,6 +129,7 @@ function lossText({
   lostEntries: lost,
   undeleted = 0,
   unkept,
+  snapshotIndex,
 }: EventOf<'NodeCrashed'>): string | readonly TextSpan[] {
   const other = nodeKind && NON_SERVER_TEXTS[nodeKind];
   if (other) return t(other.crash);
@@ -142,7 +143,10 @@ function lossText({
       write`Its **disk had lied**: it had reported ${unkept} log entries as written, and now they are gone.`,
     );
   }
-  if (lost === 0 && undeleted === 0) return t`It loses its memory, but its whole log is on disk.`;
+  if (lost === 0 && undeleted === 0)
+    return snapshotIndex === undefined
+      ? t`It loses its memory, but its whole log is on disk.`
+      : t`It loses its memory, but its snapshot up to entry ${snapshotIndex} and the rest of its log are on disk.`;
   return paragraph(
     lost === 0
       ? t`It loses its memory.`
@@ -161,7 +165,7 @@ function lossText({
 }
 
 function restarted(event: EventOf<'NodeRestarted'>): EventSentence {
-  const { node, nodeKind, term, lastIndex } = event;
+  const { node, nodeKind, term, lastIndex, snapshotIndex } = event;
   const other = nodeKind && NON_SERVER_TEXTS[nodeKind];
   if (other) return factSentence(paragraph(write`${{ node }} **restarts**.`, t(other.restart)));
   const restarts = write`${{ node }} **restarts** as a follower.`;
@@ -169,9 +173,25 @@ function restarted(event: EventOf<'NodeRestarted'>): EventSentence {
   const found =
     term === 0 && lastIndex === 0 ? t`Its disk is empty.` : t`It reads ${persistedText(term, lastIndex)} from disk.`;
   return decisionSentence(
-    forgetfulRestart(event) ?? paragraph(restarts, found, t`It has to learn again what is committed.`),
+    forgetfulRestart(event) ??
+      (snapshotIndex === undefined
+        ? paragraph(restarts, found, t`It has to learn again what is committed.`)
+        : paragraph(restarts, loadedSnapshotText(term, snapshotIndex, lastIndex))),
     'recallState',
     RULE_REASONS.recallState,
+  );
+}
+
+function loadedSnapshotText(term: number, snapshotIndex: number, last: number): readonly TextSpan[] {
+  const first = snapshotIndex + 1;
+  return paragraph(
+    t`It loads term ${term} and its snapshot up to entry ${snapshotIndex} from disk.`,
+    last >= first &&
+      plural(
+        last - snapshotIndex,
+        t`It also has entry ${first}, and applies it once it knows that it is committed.`,
+        t`It also has entries ${first} to ${last}, and applies them once it knows that they are committed.`,
+      ),
   );
 }
 

@@ -14,7 +14,9 @@ export function snapshotSentence(event: SnapshotEvent): EventSentence {
       const { before, after, rule } = event;
       const text = paragraph(
         write`${node} takes a snapshot up to ${lastIncluded(event)}.`,
-        before === after ? t`Its log stays as it is.` : t`Its log shrinks from ${before} to ${after} bytes.`,
+        before !== undefined &&
+          after !== undefined &&
+          (before === after ? t`Its log stays as it is.` : t`Its log shrinks from ${before} to ${after} bytes.`),
       );
       return decisionSentence(text, rule, RULE_REASONS.takeSnapshot);
     }

@@ -161,3 +161,16 @@ it.each([
   expect(texts).toContain(`its log up to entry ${lastIndex} from disk`);
   expect(texts.match(/n3 crashes\..*/)?.[0]).toContain(says);
 });
+
+it('a crash and a restart mention the snapshot', () => {
+  const run = [
+    'nodes 3  latency 10\ntimeout n1',
+    '@200 snapshot n3',
+    '@210 start n1 a',
+    '@211 start n1 b',
+    '@300 restart n3',
+  ];
+  const texts = textsAt(run, { tick: 300 });
+  expect(texts).toContain('its snapshot up to entry 1 and the rest of its log are on disk');
+  expect(texts).toContain('its snapshot up to entry 1 from disk. It also has entries 2 to 3, and applies them once');
+});

@@ -185,6 +185,10 @@ export const LEGEND: readonly LegendGroup[] = [
         sign: { kind: 'entry', state: 'skipped' },
         meaning: later`With a dash, and struck out: skipped, because the same request, or a later one of its client, had already run.`,
       },
+      {
+        sign: { kind: 'entry', state: 'failed' },
+        meaning: later`With a cross, and struck out: it changed nothing, for example because its condition didn’t hold.`,
+      },
       { sign: { kind: 'entry', state: 'compacted' }, meaning: later`Hatched: replaced by a snapshot.` },
       {
         sign: { kind: 'belief', of: 'matchIndex' },

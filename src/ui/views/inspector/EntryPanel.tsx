@@ -13,8 +13,10 @@ import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { leaderLackingEntry } from '../../../wording/captions/lostEntries.ts';
 import { exactSizeText } from '../../../wording/text/amounts.ts';
+import { opOutcomeText } from '../../../wording/text/opResult.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { session } from '../../session/pageSession.ts';
+import { type AppliedState, appliedState } from '../../store/appliedState.ts';
 import { selectKeepsSessions } from '../../store/keepsSessions.ts';
 import { selectReplacedEntries } from '../../store/replacedEntries.ts';
 import { usePage } from '../../store/store.ts';
@@ -53,6 +55,7 @@ export function EntryPanel({
     <>
       <PanelHeader mark={<TermBadge term={entry.term} />} name={t`Entry ${index}`} phrase={t`in the log of ${node}`} />
       {request !== null && <SkipNote world={world} offset={request} />}
+      <FailureNote world={world} server={server} entry={entry} />
       <FactList facts={[...opFacts(entry.op), fact(t`term`, entry.term), fact(t`size`, exactSizeText(entry.bytes))]} />
       {entry.op.type === 'noop' && (
         <p className="secondary">{t`A new leader adds this empty entry, so that it can commit the entries of earlier terms at once (§8). Figure 2 doesn’t ask for it.`}</p>
@@ -67,15 +70,34 @@ export function EntryPanel({
   );
 }
 
+interface EntryProps {
+  readonly world: World;
+  readonly server: ServerNode;
+  readonly entry: Entry;
+}
+
+/** Says why a committed entry changes nothing. */
+function FailureNote({ world: { ghost }, server, entry }: EntryProps): ReactNode {
+  const keepsSessions = usePage(selectKeepsSessions);
+  const failure = committedAt(ghost, server.group, entry.index)?.failure;
+  if (!failure || appliedState(server, entry, ghost, keepsSessions) !== 'failed') return null;
+  const outcome = opOutcomeText(entry.op, failure);
+  return (
+    <p className="secondary request-note">
+      <strong>{t`At its place in the log, this command ${outcome}.`}</strong>
+    </p>
+  );
+}
+
 function Holders(props: { readonly world: World; readonly group: GroupId; readonly entry: Entry }): ReactNode {
   const { world, group, entry } = props;
   const { index } = entry;
-  const committed = committedAt(world.ghost, group, index);
-  const isSkipped = usePage(selectKeepsSessions) && committed?.repeated && sameEntry(committed.entry, entry);
+  const keepsSessions = usePage(selectKeepsSessions);
   const replaced = usePage(selectReplacedEntries);
   const stateOf = ({ id, holding }: Replica): ReplicaState => {
-    if (holding !== 'applied') return holding;
-    return replaced[id]?.includes(index) ? 'stored' : isSkipped ? 'skipped' : 'applied';
+    const server = nodeOf(world, id);
+    if (holding !== 'applied' || server?.kind !== 'server') return holding;
+    return replaced[id]?.includes(index) ? 'stored' : appliedState(server, entry, world.ghost, keepsSessions);
   };
   return (
     <ul className="holders">
@@ -108,8 +130,7 @@ export function findEarlierDuplicate(server: ServerNode, { index, op }: Entry): 
   return first === undefined || first.index === index ? null : first.index;
 }
 
-function CommitStatus(props: { readonly world: World; readonly server: ServerNode; readonly entry: Entry }) {
-  const { world, server, entry } = props;
+function CommitStatus({ world, server, entry }: EntryProps): ReactNode {
   const committed = findCommit(world, server.group, entry);
   if (committed === null)
     return <p className="secondary">{t`Not committed yet. A new leader may still replace it.`}</p>;
@@ -147,7 +168,7 @@ function CommitStatus(props: { readonly world: World; readonly server: ServerNod
  * The state of an entry on one server. `unaware`: the entry is committed, but the server doesn't know yet.
  * `other`: the server has a different entry at that index (§5.3, Log Matching).
  */
-type ReplicaState = 'applied' | 'skipped' | 'committed' | 'unaware' | 'stored' | 'compacted' | 'other' | 'missing';
+type ReplicaState = AppliedState | 'committed' | 'unaware' | 'stored' | 'compacted' | 'other' | 'missing';
 
 interface Replica {
   readonly id: string;
@@ -162,6 +183,7 @@ interface Replica {
 const REPLICA_STATE_TEXTS: Readonly<Record<Exclude<ReplicaState, 'other'>, Untranslated>> = {
   applied: later`applied [as state of an entry]`,
   skipped: later`skipped [as entry]`,
+  failed: later`applied, and changed nothing`,
   committed: later`committed, not applied yet`,
   stored: later`has it`,
   unaware: later`has it, doesn’t know it’s committed`,

@@ -22,6 +22,7 @@ const WORDS: Readonly<Record<EntryAppearance, Untranslated>> = {
   committed: later`committed`,
   applied: later`applied`,
   skipped: later`skipped [as entry]`,
+  failed: later`changed nothing [as entry]`,
 };
 
 /** The legend is hidden from screen readers, because each cell's label says the same. */

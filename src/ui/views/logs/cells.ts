@@ -108,6 +108,7 @@ const STATE_WORDS: Readonly<Record<EntryState, Untranslated>> = {
   committed: later`committed`,
   applied: later`committed and applied`,
   skipped: later`committed, and skipped`,
+  failed: later`committed, and changed nothing`,
 };
 
 /** Returns a cell's screen reader text: `index 4, term 2, put x 1, committed and applied`. */

@@ -4,14 +4,15 @@ import { memo } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { at } from '../../../../model/base/list.ts';
 import type { Violation } from '../../../../model/ghost.ts';
-import { isUnanswered } from '../../../../model/kv/kvState.ts';
+import { hasFailed } from '../../../../model/kv/hasFailed.ts';
+import { isUnanswered, type OpResult } from '../../../../model/kv/kvState.ts';
 import type { Operation } from '../../../../model/kv/operation.ts';
 import type { Timer } from '../../../../model/nodeBase.ts';
 import type { ClerkNode, Reconfiguration, World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { pendingRequestText } from '../../../../wording/events/clerks.ts';
 import { fitCallText } from '../../../../wording/text/fitOp.ts';
-import { opText } from '../../../../wording/text/op.ts';
+import { keyOrValueText, opText } from '../../../../wording/text/op.ts';
 import { opResultText } from '../../../../wording/text/opResult.ts';
 import { joinWithCommas } from '../../../../wording/text/richText.ts';
 import { textWidth, truncateToWidth, widthInLetters } from '../../../figures/textWidth.ts';
@@ -41,10 +42,13 @@ const PADDING = 5.5;
 /** The font size of the status (clerk.css). */
 export const STATUS_FONT_SIZE = 12;
 
+const CROSS = 'm1 3l6.5-6.5m0 6.5l-6.5-6.5';
+
 /** A check mark and a cross, as relative paths. */
 const MARKS: Partial<Record<ClerkCardContent['state'], string>> = {
   answered: 'l3 3l5.5-6.5',
-  stale: 'm1 3l6.5-6.5m0 6.5l-6.5-6.5',
+  failed: CROSS,
+  stale: CROSS,
 };
 
 /** A small card shows only the request. A larger card shows the status on a second line. */
@@ -158,7 +162,7 @@ function RetryLine({ timer, width, height }: { timer: Timer; width: number; heig
 }
 
 interface ClerkCardContent {
-  readonly state: 'idle' | 'waiting' | 'answered' | 'stale' | 'crashed' | 'paused';
+  readonly state: 'idle' | 'waiting' | 'answered' | 'failed' | 'unsure' | 'stale' | 'crashed' | 'paused';
   /** The clerk's current or last operation, or null if it has had none. */
   readonly op: Parameters<typeof fitCallText>[0] | null;
   /** Short status texts, most important first, such as `asks n4`, `1 waiting`, `attempt 3`. */
@@ -215,6 +219,10 @@ export function clerkCardContent(clerk: ClerkNode, last: Operation | undefined, 
     const answer = opResultText(last.op, last.result);
     const rest = [...(last.server ? [last.server] : []), ...more];
     if (isStale) return { state: 'stale', op, status: [t`stale: ${answer} [as value read]`, ...rest], got: answer };
+    if (last.op.type === 'vput' && last.result.value === 'maybe')
+      return { state: 'unsure', op, status: [answer, ...rest], got: answer };
+    if (hasFailed(last.op, last.result))
+      return { state: 'failed', op, status: [...failureTexts(last.op, last.result), ...rest], got: answer };
     return last.op.type === 'get' && last.result.value !== null
       ? { state: 'answered', op, status: [t`got ${answer} [as value read]`, ...rest], got: answer }
       : { state: 'answered', op, status: [answer, ...rest], ...(!last.result.ok && { got: answer }) };
@@ -223,6 +231,16 @@ export function clerkCardContent(clerk: ClerkNode, last: Operation | undefined, 
   // A question can hide the last request.
   if (!last && clerk.nextRequestId > 1) return { state: 'idle', op, status: [t`idle`] };
   return { state: 'idle', op, status: [last ? t`no answer` : t`no requests yet`] };
+}
+
+/** Says that a request has failed, and why. */
+function failureTexts(op: Operation['op'], result: OpResult): readonly string[] {
+  const failed = t`failed [as result]`;
+  if (op.type === 'vput') return [failed, opResultText(op, result)];
+  if (op.type !== 'cas' || result.error !== undefined || result.refusal) return [opResultText(op, result)];
+  if (result.lacks === 'value') return [failed];
+  const value = result.value === null ? t`none [as value]` : keyOrValueText(result.value);
+  return [failed, t`was ${value} [as value that a cas found]`];
 }
 
 /** Returns the clerk's current step in a shard reconfiguration, such as `freezes 2`. Empty if there is none. */

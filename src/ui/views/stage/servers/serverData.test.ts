@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { runTrial } from '../../../../engine/trial.ts';
 import { listOf } from '../../../../model/base/list.ts';
 import type { Op } from '../../../../model/kv/kv.ts';
 import type { Operation } from '../../../../model/kv/operation.ts';
+import { groupStores, valueOfKey } from '../../../../model/kv/stores.ts';
 import type { LessonStop } from '../../../../model/scenario/director.ts';
-import type { World } from '../../../../model/world.ts';
+import { serversOf, type World } from '../../../../model/world.ts';
 import { clerk, entry, logOf, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { read } from '../../../session/page.fixture.ts';
 import { clerksInLesson, highlightedProcesses } from '../lessonFocus.ts';
@@ -47,6 +49,23 @@ describe('the data of a server', () => {
       null,
     ]);
     expect(serverDataOf(n1, 'toString')?.value).toBeNull();
+  });
+
+  it.each([1, 2])('equals its store at every step of a run with restarts and snapshots (seed %i)', (seed) => {
+    const scenario = read(`raft 1; nodes 3  seed ${seed}  snapshot 300; workload c1 keys 2 gap 1..20 put 1 append 1
+      repeat 8 { wait 300..500; restart any server }; end`);
+    let fromSnapshots = 0;
+    runTrial(scenario, {
+      until: null,
+      onEvents(_, world) {
+        for (const one of serversOf(world)) {
+          const stored = valueOfKey(groupStores(world, one.group)?.byServer.get(one.id)?.data ?? {}, 'k0');
+          expect(serverDataOf(one, 'k0')?.value ?? null).toBe(stored);
+          if (stored !== null && one.incarnation > 1 && one.raft.lastApplied === one.raft.log.base) fromSnapshots++;
+        }
+      },
+    });
+    expect(fromSnapshots).toBeGreaterThan(0);
   });
 
   it('is marked while a restarted server has yet to apply its log again', () => {
