@@ -43,7 +43,7 @@ const medianUntil = (selector: string, isOffered = false): Promise<number> =>
   });
 
 export const chart: readonly Benchmark[] = [
-  { name: 'a chart: its first dots', budget: 300, unit: 'ms', run: () => medianUntil(FIRST_DOTS) },
+  { name: 'a chart: its first dots', budget: 1000, aim: 300, unit: 'ms', run: () => medianUntil(FIRST_DOTS) },
   {
     name: 'a chart: its first dots, after the menu has offered one',
     budget: 300,

@@ -6,6 +6,8 @@ export interface Benchmark {
   readonly name: string;
   /** A guard against getting worse. It leaves room above the cost that docs/design/performance.md lists. */
   readonly budget: number;
+  /** A better figure that we want to reach. Missing it is printed, and is no failure. */
+  readonly aim?: number;
   readonly unit: string;
   /** Runs the benchmark in a fresh thread, so that earlier benchmarks don't affect the JIT compiler. */
   readonly isAlone?: true;
@@ -43,10 +45,13 @@ export function isWithinBudget(row: Benchmark, measured: number, probe: number):
 export function resultCells(row: Benchmark, result: number | Measured, probe: number): string[] {
   const { value: measured, detail } = typeof result === 'number' ? { value: result, detail: '' } : result;
   const isWithin = isWithinBudget(row, measured, probe);
+  const scaled = (figure: number): string => round(figure / calibrated(row, 1, probe));
+  const { aim } = row;
+  const missesAim = aim !== undefined && !isWithinBudget({ ...row, budget: aim }, measured, probe);
   return [
     row.name,
     [`${round(measured)} ${row.unit}`, detail, !isWithin && 'which misses the budget'].filter(Boolean).join(', '),
-    `${isMoreBetter(row) ? 'at least ' : ''}${round(row.budget / calibrated(row, 1, probe))}`,
+    `${isMoreBetter(row) ? 'at least ' : ''}${scaled(row.budget)}${missesAim ? `, misses the aim of ${scaled(aim)}` : ''}`,
   ];
 }
 

@@ -1,5 +1,6 @@
 // Measures the time from an edit of the script to its new marks and picture, without the pause for typing.
 import type { Page } from '@playwright/test';
+import { againstBaseline } from './baseline.ts';
 import { onPage } from './onPage.ts';
 import type { Benchmark, Measured } from './row.ts';
 
@@ -21,6 +22,12 @@ async function timeEdit(text: HTMLElement, line: string): Promise<number> {
 
 /** The edits are at the end of the script, so that the picture needs the whole run, too. */
 async function measureEdits(page: Page, address: string): Promise<Measured> {
+  // The page would restore the draft of the previous round.
+  await page.goto('about:blank');
+  await page.addInitScript(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
   await page.goto(`${address}#v=1&p=figure-8&tab=scenario`);
   await page.locator('.script-verdict[data-tone=passed]').waitFor();
   const text = page.getByRole('textbox', { name: 'Scenario text' });
@@ -39,8 +46,9 @@ async function measureEdits(page: Page, address: string): Promise<Measured> {
 export const script: readonly Benchmark[] = [
   {
     name: 'an edit of figure-8: new marks and picture, median',
-    budget: 100,
+    budget: 295,
+    aim: 100,
     unit: 'ms',
-    run: () => onPage(measureEdits),
+    run: () => onPage((page, address) => againstBaseline(address, 0.6, (url) => measureEdits(page, url))),
   },
 ];

@@ -1,0 +1,31 @@
+// Compares a row with another version in the same run. `BASELINE_URL` names a served build of that version.
+import type { Measured } from './row.ts';
+
+const ROUNDS = 3;
+
+const median = (rounds: readonly Measured[]): Measured =>
+  rounds.toSorted((a, b) => a.value - b.value)[rounds.length >> 1] as Measured;
+
+/** The two versions take turns, so that a change in the machine's speed affects both. `aim` is a ratio to release 3c2f3f87. */
+export async function againstBaseline(
+  url: string,
+  aim: number,
+  measure: (url: string) => Promise<Measured>,
+): Promise<Measured> {
+  const { BASELINE_URL } = process.env;
+  const ourRounds: Measured[] = [];
+  const baselineRounds: Measured[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    ourRounds.push(await measure(url));
+    if (BASELINE_URL) baselineRounds.push(await measure(BASELINE_URL));
+  }
+  const ours = median(ourRounds);
+  if (!BASELINE_URL) return ours;
+  const baseline = median(baselineRounds);
+  const ratio = ours.value / baseline.value;
+  const comparison = `${ratio.toFixed(2)} of the baseline (${baseline.value.toFixed(1)} ms, ${baseline.detail})`;
+  return {
+    ...ours,
+    detail: `${ours.detail}, ${comparison}, which ${ratio <= aim ? 'meets' : 'misses'} the aim of ${aim}`,
+  };
+}
