@@ -93,12 +93,12 @@ test('links of every release open at their step without a warning', async ({ pla
 test('the way to a far moment can be seen and stopped', async ({ playground }) => {
   const { page, transport } = playground;
   await playground.open('#v=1&p=first-election&at=999999999.999999999');
-  await expect(page.getByText('searching for step 1\u2009000\u2009000…')).toBeVisible();
+  await expect(page.getByText('searching for step 1\u202f000\u202f000…')).toBeVisible();
   await transport('Stop').click();
   await expect(transport('Play')).toBeVisible();
   const notices = page.getByRole('region', { name: 'Notices' });
   await expect(notices).toContainText('This isn’t exactly the shared moment');
-  await expect(notices).toContainText('The link leads to step 999\u2009999\u2009999,');
+  await expect(notices).toContainText('The link leads to step 999\u202f999\u202f999,');
   await expect(notices).toContainText('you stopped on the way.');
   const here = await playground.step();
   await notices.getByRole('button', { name: 'Continue' }).click();

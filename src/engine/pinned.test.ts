@@ -63,6 +63,8 @@ function withoutWords(event: Event): object {
     case 'NodeCrashed':
     case 'NodeRestarted':
       return { ...event, snapshotIndex: undefined };
+    case 'EntriesTruncated':
+      return { ...event, deleted: undefined };
     case 'MessageSent':
       return { ...event, gap: undefined };
     case 'CommitAdvanced':

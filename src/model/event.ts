@@ -311,6 +311,8 @@ export type EventBody =
       readonly to: LogIndex;
       readonly ownTerm: Term;
       readonly leaderTerm: Term;
+      /** The entries `from` to `to`. A recording lacks this. */
+      readonly deleted?: readonly Entry[];
     }
   | {
       readonly type: 'MatchAdvanced';

@@ -24,7 +24,7 @@ export function listSeparators(items: readonly string[], kind: 'and' | 'or'): st
 
 const numberFormat = perLanguage((language) => new Intl.NumberFormat(language));
 
-/** Formats a number with thousands separators. English uses a thin space (`1 318`), which can't be misread as a decimal mark. */
+/** Formats a number with thousands separators. English uses a narrow no-break space (`1 318`), which is no decimal mark. */
 export function countText(n: number): string {
-  return currentLanguage() === 'en' ? String(n).replace(/\B(?=(\d{3})+$)/g, '\u2009') : numberFormat().format(n);
+  return currentLanguage() === 'en' ? String(n).replace(/\B(?=(\d{3})+$)/g, '\u202f') : numberFormat().format(n);
 }

@@ -72,7 +72,7 @@ describe('a text', () => {
 
 it('writes lists, numbers and rows of sentences as the language does', () => {
   const format = () => [andList(['n1', 'n2', 'n3']), orList(['a', 'b']), count(1318, 'vote')];
-  expect(format()).toEqual(['n1, n2 and n3', 'a or b', '1\u2009318 votes']);
+  expect(format()).toEqual(['n1, n2 and n3', 'a or b', '1\u202f318 votes']);
   expect(speaking({ '{n} votes': '{n} 票' }, format)).toEqual(['n1、n2 和 n3', 'a 或 b', '1,318 票']);
   expect(speaking({}, () => nodeLinks(['n1', 'n2']))).toEqual([{ node: 'n1' }, ' 和 ', { node: 'n2' }]);
   expect(sentences('好。', 'n1 赢了。')).toBe('好。n1 赢了。');

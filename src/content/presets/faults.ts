@@ -265,7 +265,7 @@ note Three clients read and write. Meanwhile, servers crash, pause and come back
 workload until 10000
 nemesis every 200..600 until 10000
 
-@10100 note The faults are over: every server is running, and the network works. Did all clients see one consistent store?
+@10100 note The random faults are over. The network still loses 2% of the messages. Did all clients see one consistent store?
 wait 300
 await leader
 await answered

@@ -1,6 +1,7 @@
 // The follower's side of replication (§5.3): how AppendEntries changes the log and the commit index.
 
 import type { LogIndex, NodeId } from '../../model/base/ids.ts';
+import { slice } from '../../model/base/list.ts';
 import type { AppendEntries, RaftState } from '../../model/raft/raft.ts';
 import { appendReplies, OLD_TERM } from './appendReply.ts';
 import { recordAppend } from './decisionEvents.ts';
@@ -70,6 +71,7 @@ function storeEntries(raft: RaftState, out: RaftOutput, request: AppendEntries):
       to: end,
       ownTerm: termAt(raft.log, conflict) ?? 0,
       leaderTerm: entries.find((e) => e.index === conflict)?.term ?? 0,
+      deleted: slice(raft.log.entries, conflict - raft.log.base - 1, raft.log.entries.size),
     });
     raft.log = truncateFrom(raft.log, conflict);
     raft.durableIndex = Math.min(raft.durableIndex, conflict - 1);

@@ -6,7 +6,7 @@ import type { ClerkNode, Node, ServerNode, World } from '../../model/world.ts';
 import { DEFAULT_WORKLOAD } from '../../scenario/bounds.ts';
 import { later, t, verbatim } from '../../translations/translate.ts';
 import { selectorForId, type TargetAction } from './action.ts';
-import { loseAnswerCommand } from './clientActions.ts';
+import { freeClerk } from './clientActions.ts';
 
 export const REQUESTS = [
   {
@@ -43,16 +43,6 @@ export const REQUESTS = [
       about: t`It stops waiting. The request may still take effect.`,
       command: { type: 'give-up', nodes: [selectorForId(id)] },
       unavailable: pending ? null : t`${id} isn’t waiting for an answer`,
-    }),
-  },
-  {
-    id: 'lose-answer',
-    label: later`Lose next answer`,
-    offer: (clerk) => ({
-      fullLabel: t`Lose the next answer to ${clerk.id}, so that it has to retry`,
-      about: t`The network drops its next answer, so it has to retry.`,
-      command: loseAnswerCommand(clerk.id),
-      unavailable: isDown(clerk),
     }),
   },
   {
@@ -101,7 +91,7 @@ export const REQUEST_HERE = [
     id: 'send',
     label: later`Send put x here`,
     offer: (server, world) => {
-      const clerk = world.nodes.find((node): node is ClerkNode => node.kind === 'clerk' && node.health !== 'down');
+      const clerk = freeClerk(world);
       const text = verbatim`put x ${unusedValue(world, clerk)}`;
       return {
         label: t`Send ${text} here`,

@@ -29,7 +29,7 @@ describe('figures', () => {
     ]);
   });
   it('group the thousands of a size, which is never rounded', () => {
-    expect(exactSizeText(1048)).toBe('1\u2009048 B');
+    expect(exactSizeText(1048)).toBe('1\u202f048 B');
   });
   it('round a size that need not be exact', () => {
     expect([812, 1500, 150_400, 999_600, 1_250_000].map(roundedSizeText)).toEqual([

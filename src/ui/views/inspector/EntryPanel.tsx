@@ -25,6 +25,7 @@ import { MentionButton } from '../../widgets/SentenceText.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { FactList, fact, PanelHeader, PanelSection } from './Facts.tsx';
 import { RequestLink } from './OperationPanel.tsx';
+import { ReplacedNote } from './ReplacedNote.tsx';
 import { SkipNote } from './SkipNote.tsx';
 import { opFacts } from './shardFacts.ts';
 
@@ -56,6 +57,7 @@ export function EntryPanel({
       <PanelHeader mark={<TermBadge term={entry.term} />} name={t`Entry ${index}`} phrase={t`in the log of ${node}`} />
       {request !== null && <SkipNote world={world} offset={request} />}
       <FailureNote world={world} server={server} entry={entry} />
+      <ReplacedNote node={node} entry={entry} />
       <FactList facts={[...opFacts(entry.op), fact(t`term`, entry.term), fact(t`size`, exactSizeText(entry.bytes))]} />
       {entry.op.type === 'noop' && (
         <p className="secondary">{t`A new leader adds this empty entry, so that it can commit the entries of earlier terms at once (§8). Figure 2 doesn’t ask for it.`}</p>

@@ -101,7 +101,7 @@ export function ClerkPanel(props: { readonly clerk: ClerkNode; readonly world: W
       <PanelHeader name={clerk.id} phrase={joinWithCommas(t`client`, clerkStatusText(clerk))} />
       <ActionRow
         target={{ kind: 'node', id: clerk.id }}
-        ids={[clerk.load ? 'load-stop' : 'put', 'lose-answer', 'give-up', down ? 'restart' : 'crash']}
+        ids={[clerk.load ? 'load-stop' : 'put', 'give-up', down ? 'restart' : 'crash']}
       />
       {last !== null && !clerk.load && <SkipNote world={world} offset={last} />}
       {last !== null && <RequestLink offset={last} label={t`Show its last request`} />}

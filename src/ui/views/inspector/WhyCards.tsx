@@ -9,7 +9,7 @@ import { explainEvent, explainSubject } from '../../actions/inspect.ts';
 import { selectEvents } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { eventToExplain } from './why.ts';
+import { eventToExplain, givesReason } from './why.ts';
 import './why.css';
 
 export function WhyCards({ selection, world }: { readonly selection: Selection; readonly world: World }) {
@@ -23,7 +23,8 @@ export function WhyCards({ selection, world }: { readonly selection: Selection; 
     return <WhyCard question={t`Why is this entry here?`} onOpen={() => void explainSubject(selection)} />;
   if (!event) return null;
   const ask = () => explainEvent({ step: event.step, n: event.n });
-  return <WhyCard question={whyQuestion(event)} answer={toPlainText(describeEvent(event))} onOpen={ask} />;
+  const answer = givesReason(event) ? toPlainText(describeEvent(event)) : '';
+  return <WhyCard question={whyQuestion(event)} answer={answer} onOpen={ask} />;
 }
 
 function WhyCard(props: { readonly question: string; readonly answer?: string; readonly onOpen: () => void }) {

@@ -85,7 +85,7 @@ describe('the facts of a server', () => {
       votedFor: 'n1',
       commitIndex: '2',
       lastApplied: '2',
-      log: 'entries 3 size 92 B of 1\u2009000 B',
+      log: 'entries 3 size 92 B of 1\u202f000 B',
       nextIndex: 'n2 4 n3 2',
       matchIndex: 'n2 3 n3 1',
       unanswered: 'n2 n3 up to entry 3',

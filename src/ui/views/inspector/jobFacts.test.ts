@@ -42,7 +42,7 @@ describe('the fields of a job’s processes', () => {
       'phase: running',
       'task: map 2',
       'reads: ',
-      'has read: 150\u2009000 B',
+      'has read: 150\u202f000 B',
       'tasks done: 1',
     ]);
   });

@@ -74,6 +74,29 @@ function weight(event: Event): number {
   }
 }
 
+/** False if the event's sentence only says again what its question asks about, as in "Why did n2 crash? n2 crashes." */
+export function givesReason(event: Event): boolean {
+  switch (event.type) {
+    case 'NodeCrashed':
+      return event.isRemoved === true;
+    case 'EntryApplied':
+      return event.repeated;
+    case 'NodeRestarted':
+    case 'NodePaused':
+    case 'SnapshotTaken':
+    case 'SnapshotInstalled':
+    case 'BecameCandidate':
+    case 'EntryProposed':
+    case 'OperationCalled':
+    case 'OperationReturned':
+    case 'MessageSent':
+    case 'MessageDelivered':
+      return false;
+    default:
+      return true;
+  }
+}
+
 /** The sender and the receiver of a message. */
 interface Ends {
   readonly from: string;

@@ -18,7 +18,7 @@ describe('what is shared', () => {
     expect(describeLinkContents(moment).map(({ text }) => text)).toEqual([
       '“Split vote”, 9 lines of text',
       'none',
-      '2.164 s, step 1\u2009318',
+      '2.164 s, step 1\u202f318',
       'unknown',
     ]);
   });

@@ -266,14 +266,15 @@ function paintMarks(
   paintTicks(target, ticks);
   for (const mark of marks) paintOnLane(target, mark);
   const { context, styles } = target;
-  context.globalAlpha = 1;
   context.strokeStyle = styles.color('var(--text)');
-  context.lineWidth = 1.5;
-  for (const { u, v } of rings) {
+  for (const { u, v, isSelected } of rings) {
+    context.globalAlpha = isSelected ? 1 : 0.3;
+    context.lineWidth = isSelected ? 2 : 4;
     context.beginPath();
     context.arc(...toCanvas(target, u, v), 11, 0, 2 * Math.PI);
     context.stroke();
   }
+  context.globalAlpha = 1;
 }
 
 function paintTicks({ context, styles, isVertical }: DiagramPaintTarget, ticks: Float32Array): void {

@@ -89,7 +89,7 @@ export interface DiagramPaintData {
   readonly ticks: Float32Array;
   readonly marks: readonly PaintedMark[];
   /** The rings around hovered or selected marks. */
-  readonly rings: readonly { readonly u: number; readonly v: number }[];
+  readonly rings: readonly { readonly u: number; readonly v: number; readonly isSelected: boolean }[];
 }
 
 /** A message to the worker: a new canvas (which resets the appearance numbers), new colours, or a frame to paint. */
@@ -236,7 +236,7 @@ function marksOf(
   const flags: Pick<PaintedMark, 'sign' | 'u'>[] = [];
   const ticks: number[] = [];
   const painted: PaintedMark[] = [];
-  const rings: { u: number; v: number }[] = [];
+  const rings: { u: number; v: number; isSelected: boolean }[] = [];
   const rooms = isThinned ? null : gapsAfter(marks, sheet.length);
   marks.forEach((mark, i) => {
     const { sign, u, v, term } = mark;
@@ -247,7 +247,8 @@ function marksOf(
     if (isThinned && FREQUENT_SYMBOLS.includes(sign)) ticks.push(u, v);
     else painted.push({ sign, u, v, term, text: textWithin(mark, rooms?.[i] ?? 0, sheet) });
     const isPointed = pointed?.kind === 'mark' && pointed.mark.event === mark.event;
-    if (isPointed || picked({ kind: 'mark', mark })) rings.push({ u, v });
+    const isSelected = picked({ kind: 'mark', mark });
+    if (isPointed || isSelected) rings.push({ u, v, isSelected });
   });
   return { flags, ticks: Float32Array.from(ticks), marks: painted, rings };
 }

@@ -99,9 +99,9 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
       aria-pressed={selected}
       data-node={id}
     >
-      <rect className="focus-ring" x={-5} y={-5} width={width + 10} height={height + 10} rx={12} />
+      <rect className="focus-ring" x={-6} y={-6} width={width + 12} height={height + 12} rx={14} />
       <rect className="card" width={width} height={height} rx={8} />
-      {selected && <rect className="selected-ring" x={-2.5} y={-2.5} width={width + 5} height={height + 5} rx={10} />}
+      {selected && <rect className="selected-ring" x={-3} y={-3} width={width + 6} height={height + 6} rx={11} />}
       <text className="name" x={10} y={line}>
         {id}
       </text>

@@ -98,8 +98,10 @@ export const ServerMark = memo(function ServerMark(props: Props) {
       >
         <circle className="hit" r={radius + 8} />
         {alarmed && <ServerOutline className="alarm-ring" shape={shape} reach={outlineRadius(radius)} />}
-        <ServerOutline className="focus-ring" shape={shape} reach={outlineRadius(radius) + 4} />
-        {selected && <ServerOutline className="selected-ring" shape={shape} reach={outlineRadius(radius)} />}
+        <ServerOutline className="focus-ring" shape={shape} reach={outlineRadius(radius) + (alarmed ? 7 : 4)} />
+        {selected && (
+          <ServerOutline className="selected-ring" shape={shape} reach={outlineRadius(radius) + (alarmed ? 3.5 : 0)} />
+        )}
         {shape !== 'crashed' && shape !== 'leader' && <path className="timer-track" d={timerArcPath(radius)} />}
         {arc && !arc.isLease && <TimerArc arc={arc} isPainted={isArcPaintedOnCanvas(server)} />}
         <ServerBody shape={shape} radius={radius} part={part} />

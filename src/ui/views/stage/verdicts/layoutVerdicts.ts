@@ -57,7 +57,6 @@ const LABEL_OVERHANG_EM = 2;
 /** What a card must keep clear of, besides texts. `maxRatio` is as in `MAX_DISTANCE_RATIO`. */
 interface Limits {
   readonly discs: readonly Disc[];
-  readonly walls: StageLayout['walls'];
   readonly maxRatio: number;
 }
 
@@ -74,13 +73,13 @@ export function layoutVerdicts(
 ): readonly PlacedVerdict[] {
   if (verdicts.length === 0) return [];
   const taken = obstaclesOf(layout, longLabels);
-  const { walls } = layout;
+  const earlier: JoinedCard[] = [];
   const clear: readonly Limits[] = [
-    { discs: [...messages, ...serverRouteSpace(layout)], walls, maxRatio: 1 },
-    { discs: messages, walls, maxRatio: 1 },
-    { discs: messages, walls, maxRatio: MAX_DISTANCE_RATIO },
+    { discs: [...messages, ...serverRouteSpace(layout)], maxRatio: 1 },
+    { discs: messages, maxRatio: 1 },
+    { discs: messages, maxRatio: MAX_DISTANCE_RATIO },
   ];
-  const beneath = [1, MAX_DISTANCE_RATIO].map((maxRatio): Limits => ({ discs: [], walls: [], maxRatio }));
+  const beneath = [1, MAX_DISTANCE_RATIO].map((maxRatio): Limits => ({ discs: [], maxRatio }));
   const rounds = keepsWords ? [clear, beneath] : [clear];
   return verdicts.flatMap((verdict) => {
     const place = serverPlace(layout, verdict.node);
@@ -89,9 +88,10 @@ export function layoutVerdicts(
       rounds.flatMap((round) => forms.flatMap((lines) => round.map((limits) => ({ lines, limits })))),
     );
     for (const { lines, limits } of attempts) {
-      const found = freeBox(sizeOf(lines, place.fontSize), place, layout, taken, limits);
+      const found = freeBox(sizeOf(lines, place.fontSize), place, layout, taken, earlier, limits);
       if (!found) continue;
       taken.push(found);
+      earlier.push({ card: found, stem: stemPoints(found, place) });
       const isWhole = lines.length > 1 || verdict.reasons.every((words) => words.length === 0);
       return [{ node: verdict.node, box: found, shapes: cardShapes(lines, found, place), isWhole }];
     }
@@ -152,13 +152,28 @@ function stemOf(card: Box, place: ServerPlace): readonly [Point, Point] {
   return [offsetPoint(centre, direction(centre, end), reach), end];
 }
 
+/** Returns points along that line, closer together than a card is high. */
+function stemPoints(card: Box, place: ServerPlace): readonly Point[] {
+  const [start, end] = stemOf(card, place);
+  return [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8].map((share) => lerpPoint(start, end, share));
+}
+
+const crosses = (stem: readonly Point[], other: Box): boolean =>
+  stem.some((point) => distanceToBox(point, other) === 0);
+
+interface JoinedCard {
+  readonly card: Box;
+  readonly stem: readonly Point[];
+}
+
 /** Returns the nearest free box. Among equally near ones, it's the farthest from the other servers and their messages. */
 function freeBox(
   size: Size,
   place: ServerPlace,
-  { servers }: StageLayout,
+  { servers, walls }: StageLayout,
   taken: readonly Box[],
-  { discs, walls, maxRatio }: Limits,
+  earlier: readonly JoinedCard[],
+  { discs, maxRatio }: Limits,
 ): Box | undefined {
   const { centre } = place;
   const texts = serverTextBoxes(place).map((one) => translateBox(one, centre));
@@ -168,10 +183,10 @@ function freeBox(
     const spaced = expandBox(card, MARGIN);
     if (taken.some((other) => boxesOverlap(spaced, other))) return false;
     // Beyond a partition's wall, it would seem to belong to the other side.
-    if (walls.some(({ x }) => centre.x < x !== card.x < x)) return false;
-    const [start, end] = stemOf(card, place);
-    const stem = [0.2, 0.4, 0.6, 0.8].map((share) => lerpPoint(start, end, share));
-    const crossesText = stem.some((point) => texts.some((text) => distanceToBox(point, text) === 0));
+    if (walls.some(({ x }) => (centre.x < x ? rightEdge(card) > x : card.x < x))) return false;
+    const stem = stemPoints(card, place);
+    if (earlier.some((other) => crosses(stem, other.card) || crosses(other.stem, card))) return false;
+    const crossesText = texts.some((text) => crosses(stem, text));
     return !crossesText && distanceToBox(centre, card) < maxRatio * clearance(card);
   };
   for (const gap of GAPS) {

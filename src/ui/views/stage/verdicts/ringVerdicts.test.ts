@@ -82,6 +82,11 @@ describe('a verdict has the values of its event', () => {
       `${SETUP}\ncrash n3\ntimeout n1, n2\nwait 15`,
       ['n1 ✗ No vote for n2 | already voted for itself', 'n2 ✗ No vote for n1 | already voted for itself'],
     ],
+    [
+      'a restarted leader, which doesn’t know that entry 1 is committed',
+      `${SETUP}\n${LED}\nrestart n1\ntimeout n1\nawait n1.role = leader\ncrash n2, n3\nwait 100`,
+      ['n1 ✗ Can’t commit entry 2 | confirmed by 1 of 3: no majority'],
+    ],
     ['a single server', 'nodes 1\ntimeout n1\nwait 5', []],
     ['heartbeats that renew a lease', `${SETUP}  lease-reads on\n${LED}\nwait 300`, []],
     ['an ordinary commit', `${SETUP}\n${LED}\nstart n1 a\nwait 25`, []],
@@ -113,6 +118,42 @@ describe('a verdict has the values of its event', () => {
     expect(verdictsOf(elected).map(withoutTerms).map(textOf)).toEqual(['n1 ✓ Elected | 2 of 3 votes']);
     expect(verdictsOf(atStop('terms', 7)).map(withoutTerms).map(textOf)).toEqual(['n1 ✗ Steps down']);
   });
+});
+
+it.each([1, 2, 3])('no vote outlives the start of a later election (seed %i)', (seed) => {
+  const moments = momentsOf(
+    `raft 1; nodes 5  seed ${seed}  latency 20..60  election 100..130  loss 40%; wait 1500; end`,
+  );
+  const newest = ({ world }: Moment): number => Math.max(...serversOf(world).map(({ raft }) => raft.currentTerm));
+  const votes = (moment: Moment): string[] =>
+    verdictsOf(moment)
+      .map(textOf)
+      .filter((text) => /votes? for/i.test(text));
+  let overtaken = 0;
+  for (const [i, moment] of moments.entries()) {
+    const before = moments[i - 1];
+    if (!before || newest(moment) === newest(before)) continue;
+    overtaken += votes(before).length;
+    expect(votes(moment)).toEqual([]);
+  }
+  expect(overtaken).toBeGreaterThan(0);
+});
+
+it('keeps each card on its server’s side of a partition', () => {
+  const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  const verdict = verdictsOf(atStop('add-a-server', 5))[0] as RingVerdict;
+  const verdicts = ids.map((node) => ({ ...verdict, node }));
+  const sides = [390, 620, 940].flatMap((width) =>
+    [1, 2, 4].flatMap((n) => {
+      const split = { sides: [ids.slice(0, n), ids.slice(n)], clerks: {} };
+      const layout = layoutStage([{ group: 0, ids }], [], { width, height: 360 }, null, split);
+      const wall = layout.walls[0]?.x ?? Number.NaN;
+      return layoutVerdicts(verdicts, layout, {}, [], true).map(({ node, box }) =>
+        layout.columns[0]?.ids.includes(node) ? box.x + box.width <= wall : box.x >= wall,
+      );
+    }),
+  );
+  expect(new Set(sides)).toEqual(new Set([true]));
 });
 
 describe('a wrong decision', () => {

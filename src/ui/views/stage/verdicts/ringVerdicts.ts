@@ -1,9 +1,13 @@
 // Picks and words the decisions that the ring shows: at most one for each server, from the values of its events.
 
 import type { NodeId, Term } from '../../../../model/base/ids.ts';
+import { at } from '../../../../model/base/list.ts';
 import type { Event, EventOf } from '../../../../model/event.ts';
+import { committedAt, type Ghost } from '../../../../model/ghost.ts';
 import { type VotingLists, votingLists } from '../../../../model/raft/members.ts';
 import { countVoters, hasMajority } from '../../../../model/raft/quorum.ts';
+import type { Entry } from '../../../../model/raft/raft.ts';
+import { sameEntry } from '../../../../model/raft/sameEntry.ts';
 import { type ServerNode, serversOf, type World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { capitalize } from '../../../../wording/text/richText.ts';
@@ -54,16 +58,18 @@ const LINGER_FACTOR = 2;
 export function ringVerdicts(world: World, allEvents: readonly Event[], isRecording: boolean): readonly RingVerdict[] {
   if (areVerdictsHidden(world, allEvents)) return [];
   const linger = lingerMs(world);
-  const recent = allEvents.slice(allEvents.findLastIndex(({ at }) => at < world.now - LINGER_FACTOR * linger) + 1);
+  const recent = allEvents.slice(allEvents.findLastIndex((event) => event.at < world.now - LINGER_FACTOR * linger) + 1);
   const start = sceneStart(recent, world);
   const events = recent.filter(({ step }) => step >= start);
-  const lastRoundTrip = recent.filter(({ at }) => at >= world.now - linger);
+  const lastRoundTrip = recent.filter((event) => event.at >= world.now - linger);
   const old = oldLeaders(world);
   const verdicts = serversOf(world).flatMap((server): RingVerdict[] => {
     if (server.health === 'down') return [];
     const context = { server, events, hasCounts: !isRecording, isOldLeader: old.has(server.id) };
     const verdict =
-      wrongVerdict(context) ?? lastVerdict(context) ?? (isRecording ? null : stuckVerdict(server, lastRoundTrip));
+      wrongVerdict(context) ??
+      lastVerdict(context) ??
+      (isRecording ? null : stuckVerdict(server, world.ghost, lastRoundTrip));
     return verdict ? [{ node: server.id, ...verdict }] : [];
   });
   return verdicts.sort((a, b) => Number(b.answer.look === 'wrong') - Number(a.answer.look === 'wrong'));
@@ -96,10 +102,32 @@ function lastVerdict(context: Context): Wording | null {
   const stepDown = current.find((event) => event.type === 'BecameFollower' && event.was === 'leader');
   if (stepDown && raft.role.kind === 'follower') return wordingOf(stepDown, context);
   for (const event of current.toReversed()) {
-    const wording = isRoutine(event, context) ? null : wordingOf(event, context);
+    const wording = isRoutine(event, context) || isOvertaken(event, context) ? null : wordingOf(event, context);
     if (wording) return wording;
   }
   return null;
+}
+
+/** Whether a later election has made a decision history, even if its server hasn't heard of that election. */
+function isOvertaken(event: Event, { server, events }: Context): boolean {
+  const follows = (test: (later: Event) => boolean): boolean =>
+    events.some((one) => one.step > event.step && test(one));
+  const { currentTerm } = server.raft;
+  switch (event.type) {
+    case 'VoteGranted':
+    case 'VoteRefused':
+    case 'PreVoteAnswered':
+    case 'CandidateIgnored':
+      return follows((one) =>
+        one.type === 'BecameCandidate'
+          ? one.term > currentTerm || one.node === event.candidate
+          : one.type === 'PreVoteStarted' && one.node === event.candidate,
+      );
+    case 'BecameLeader':
+      return follows((one) => one.type === 'BecameLeader' && one.term > currentTerm);
+    default:
+      return false;
+  }
 }
 
 /** Whether an event would only make the ring busier. */
@@ -229,11 +257,24 @@ function countAt(event: Event, ids: readonly NodeId[], text: CountText, context:
   return context.hasCounts && !mayHaveChanged ? countLines(ids, votingLists(context.server.raft.members), text) : [];
 }
 
-/** Counts the copies of a leader's oldest open entry, if a round trip hasn't brought a majority. No event says that. */
-function stuckVerdict(server: ServerNode, lastRoundTrip: readonly Event[]): Wording | null {
-  const { role, members, commitIndex, log } = server.raft;
-  const index = commitIndex + 1;
-  if (role.kind !== 'leader' || server.health !== 'up' || index > log.base + log.entries.size) return null;
+/**
+ * Returns the first open entry of a leader's own term, because older ones are committed only with it (§5.4.2). Without one, it's
+ * the last entry, unless an earlier leader has committed that.
+ */
+function waitingEntry({ group, raft: { log, commitIndex, currentTerm } }: ServerNode, ghost: Ghost): Entry | undefined {
+  const last = log.entries.size - 1;
+  let offset = commitIndex - log.base;
+  while (offset < last && at(log.entries, offset)?.term !== currentTerm) offset++;
+  const entry = at(log.entries, offset);
+  const committed = entry && committedAt(ghost, group, entry.index);
+  return committed && entry.term < currentTerm && sameEntry(committed.entry, entry) ? undefined : entry;
+}
+
+/** Counts the copies of the entry that a leader waits for, if a round trip hasn't brought a majority. No event says that. */
+function stuckVerdict(server: ServerNode, ghost: Ghost, lastRoundTrip: readonly Event[]): Wording | null {
+  const { role, members } = server.raft;
+  const index = role.kind === 'leader' && server.health === 'up' ? waitingEntry(server, ghost)?.index : undefined;
+  if (index === undefined) return null;
   const isNew = lastRoundTrip.some(
     (one) =>
       (one.type === 'BecameLeader' || (one.type === 'EntryProposed' && one.entry.index === index)) &&
