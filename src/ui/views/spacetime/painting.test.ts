@@ -150,8 +150,8 @@ describe('marks', () => {
     const pointed = { kind: 'mark', mark: { ...(marks[0] as EventMark) } } as const;
     const picked = paint({ marks }, { pointed, picked: (item) => item.kind === 'mark' && item.mark.u === 110 });
     expect(picked.rings).toEqual([
-      { u: 100, v: 10 },
-      { u: 110, v: 30 },
+      { u: 100, v: 10, isSelected: false },
+      { u: 110, v: 30, isSelected: true },
     ]);
   });
 });
