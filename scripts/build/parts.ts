@@ -13,7 +13,7 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   links: ['app/permalink.ts', 'app/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts', 'ui/PhonePanels.tsx'],
   lessons: ['lessons/bookmark.ts', 'lessons/openLesson.ts'],
   embed: ['app/embed.ts', 'embed/FullPageLink.tsx', 'workers/workersWithoutOrigin.ts'],
-  play: ['timeline/Timeline.tsx', 'tools/ClusterToolbar.tsx', 'checks/RulesState.tsx', 'stage/clients/RequestForm.tsx'],
+  play: ['timeline/Timeline.tsx', 'tools/ClusterToolbar.tsx', 'checks/RulesState.tsx', 'stage/clients/RequestCell.tsx'],
   details: ['inspector/Inspector.tsx', 'events/Events.tsx'],
   wide: ['ui/WidePanels.tsx'],
   recap: ['recap/Recap.tsx'],

@@ -6,13 +6,14 @@ import { PictureText, Stage, ViewSlot } from './LazyViews.tsx';
 import { Pane, ProblemPanel, ToolRow, ViewPane } from './Panes.tsx';
 import { hideDetails, selectHasDetails, showDetails } from './store/phoneDetails.ts';
 import { selectHasProblem } from './store/problem.ts';
-import { selectArea, selectEnlargedPanel } from './store/selectors.ts';
+import { selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
 import { selectShared } from './store/shared.ts';
 import { usePage } from './store/store.ts';
+import { useTabs } from './store/useTabs.ts';
+import { viewHeight } from './store/viewHeight.ts';
 import { upToWidth } from './theme/sizes.ts';
 import { Notices } from './views/notices/Notices.tsx';
 import { Button } from './widgets/Button.tsx';
-import { Notes, Recap, RecapPlace, useNotes } from './widgets/recap/Notes.tsx';
 import { useMedia } from './widgets/useMedia.ts';
 
 export default function PhonePanels({ timeline }: { readonly timeline: ReactNode }): ReactNode {
@@ -23,23 +24,19 @@ export default function PhonePanels({ timeline }: { readonly timeline: ReactNode
   const canFold = usePage(selectArea) === 'play' && isUpright;
   const isFolded = canFold && !hasDetails;
   const large = isFolded ? 'stage' : enlarged;
-  const shared = usePage(selectShared);
-  const notes = useNotes();
-  const hasRecap = shared !== null && canFold && (isFolded || large === null);
+  const isShared = usePage(selectShared) !== null;
+  const needsHeight = viewHeight(useTabs(true).open?.id, usePage(selectScenario).setup) !== 'usual';
+  const taller = needsHeight && large === null && !hasProblem ? 'view' : isShared ? 'stage' : undefined;
   return (
-    <main className={`page-main phone${isFolded ? ' folded' : ''}`} data-large={large ?? undefined}>
+    <main
+      className={`page-main phone${isFolded ? ' folded' : ''}`}
+      data-large={large ?? undefined}
+      data-taller={taller}
+    >
       {hasProblem && large === null && <ProblemPanel />}
-      {hasRecap && (
-        <div className="recap-strip">
-          {notes.length > 0 && <Notes texts={notes} />}
-          <Recap shared={shared} />
-        </div>
-      )}
       <PictureText scene={null} />
       <Pane id="stage" foot={large === 'stage' && <Notices />}>
-        <RecapPlace value={hasRecap ? (isFolded ? 'above caption' : 'replaces caption') : 'in caption'}>
-          <ViewSlot name={t`The stage`} view={Stage} />
-        </RecapPlace>
+        <ViewSlot name={t`The stage`} view={Stage} />
       </Pane>
       {large !== 'stage' && <ViewPane phone foot={<Notices />} />}
       {timeline}

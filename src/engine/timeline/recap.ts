@@ -1,11 +1,13 @@
-// Finds out what the lines by hand have done, by replaying the steps around them.
+// Finds out what the user's and the script's commands have done, by replaying the steps around them.
 import { NEVER } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { type Command, type CommandType, expandWildcard, type Selector } from '../../model/scenario/command.ts';
 import { withTargets } from '../../model/scenario/commandTargets.ts';
+import type { Director } from '../../model/scenario/director.ts';
 import { compareMoments, type Moment, type RecapCommand, type RecapItem } from '../../model/scenario/recap.ts';
+import { NEMESIS_LINE, USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { World } from '../../model/world.ts';
 import { resolveSelection } from '../world/selectors.ts';
 import { advanceRun, isAnnotationDue, type RunPosition } from './advance.ts';
@@ -22,13 +24,14 @@ export function recapUpTo({ branch, source }: Timeline, end: Moment): RecapItem[
   let next = 1;
   const maySkipTo = ({ world, done }: RunPosition): boolean =>
     done === place.done &&
+    isAtSameLine(world.director, place.world.director) &&
     world.step <= end.step &&
     world.now < (annotations[0]?.tick ?? NEVER) &&
     (place.world.nextMessages ?? []).every(({ cause }) => world.nextMessages?.some((one) => isEqual(one.cause, cause)));
 
   for (;;) {
     for (let ahead = checkpoints[next]; ahead && maySkipTo(ahead); ahead = checkpoints[++next]) place = ahead;
-    const { world, done } = place;
+    const { world } = place;
     while (annotations[0] && isAnnotationDue(annotations[0], place, userCommands, source)) {
       const { action, tick } = annotations[0];
       if (action.do === 'note' && action.text !== '') notes.push({ step: world.step, tick, note: action.text });
@@ -40,7 +43,7 @@ export function recapUpTo({ branch, source }: Timeline, end: Moment): RecapItem[
     place = result;
     if (checkpoints[next]?.world.step === result.world.step) next += 1;
     for (const event of result.events) {
-      const command = result.done > done && !commands.has(event.step) && commandOf(event, world);
+      const command = !commands.has(event.step) && commandOf(event, world);
       if (command) commands.set(event.step, command);
       const envelope = envelopeOf(event);
       const cause = event.cause && commands.get(event.cause.step);
@@ -50,6 +53,8 @@ export function recapUpTo({ branch, source }: Timeline, end: Moment): RecapItem[
   }
   return [...commands.values(), ...notes].sort(compareMoments);
 }
+
+const isAtSameLine = (a: Director, b: Director): boolean => a.lineAt === b.lineAt && isEqual(a.frames, b.frames);
 
 const envelopeOf = (event: Event): Envelope | undefined => ('envelope' in event ? event.envelope : undefined);
 
@@ -65,15 +70,17 @@ const LISTS_TARGETS: readonly CommandType[] = [
   'connect',
 ];
 
+/** Random faults are left out, because nobody chose them. */
 function commandOf(event: Event, before: World): RecapCommand | null {
-  const moment = { step: event.step, tick: event.at };
-  if (event.type === 'CommandIgnored') return { ...moment, command: event.command, outcome: 'ignored' };
-  if (event.type !== 'CommandPerformed') return null;
+  if ((event.type !== 'CommandPerformed' && event.type !== 'CommandIgnored') || event.line === NEMESIS_LINE)
+    return null;
+  const given = { step: event.step, tick: event.at, isScripted: event.line !== USER_LINE };
+  if (event.type === 'CommandIgnored') return { ...given, command: event.command, outcome: 'ignored' };
   let command = withLeadersNamed(event.command, before);
   if (LISTS_TARGETS.includes(command.type)) command = withTargets(command, event.nodes);
   if (command.type === 'call' && 'value' in command.call)
     command = { ...command, call: { ...command.call, value: expandWildcard(command.call.value, event.step) } };
-  return { ...moment, command, outcome: 'message' in command ? 'waiting' : 'done' };
+  return { ...given, command, outcome: 'message' in command ? 'waiting' : 'done' };
 }
 
 /** By the shared moment, "the leader" may be another server. */

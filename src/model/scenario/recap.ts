@@ -1,4 +1,4 @@
-// What the lines by hand have done in a run. The reader of a shared link sees it below the headline.
+// What the user's and the script's commands have done in a run. The reader of a shared link sees it as a list.
 import type { StepIndex, Tick } from '../base/ids.ts';
 import type { Envelope } from '../network/message.ts';
 import type { Command } from './command.ts';
@@ -14,6 +14,8 @@ export const compareMoments = (a: Moment, b: Moment): number => a.step - b.step 
 export interface RecapCommand extends Moment {
   /** It names the processes that it acted on, as far as those are known. */
   readonly command: Command;
+  /** A line of the script gave the command, and not the user. */
+  readonly isScripted: boolean;
   /** `waiting`: it's for a message that hasn't been sent. Once that is sent, the command has the moment of its effect. */
   readonly outcome: 'done' | 'ignored' | 'waiting';
   /** The message that it acted on. */

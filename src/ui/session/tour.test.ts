@@ -4,7 +4,7 @@ import { LONG } from '../../../scripts/suites.ts';
 import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
 import { encodeLink } from '../../links/link.ts';
 import type { World } from '../../model/world.ts';
-import { recapLines } from '../../wording/scenario/recapText.ts';
+import { foldRecap, recapLines } from '../../wording/scenario/recapText.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { notesAtMoment, selectShared } from '../store/shared.ts';
 import type { PageState, SharedMoment } from '../store/store.ts';
@@ -22,9 +22,9 @@ async function receive(sent: PageState) {
   return { ...page, shared, items, lines: recapLines(items, String), notes };
 }
 
-async function share(byHand: string, tick: number) {
+async function share(byHand: string, tick: number, script = '') {
   const { session, state } = testSession();
-  await session.load(read(`raft 1\nseed 106\nby hand\n${byHand}`), { cursor: { tick } });
+  await session.load(read(`raft 1\nseed 106\n${script}by hand\n${byHand}`), { cursor: { tick } });
   return receive(state());
 }
 
@@ -53,6 +53,22 @@ it('tells what the commands really did, up to the shared moment', async () => {
     'Crashed n1 and n2.',
     'Drop the next heartbeat from n1 to n2 (none sent yet).',
   ]);
+});
+
+it('lists the script’s commands too, however far apart, and never as the sender’s', async () => {
+  const script = '@500 crash n4\n@8000 restart n4\n@16000 partition n1, n2 | n3, n4, n5\n@30000 heal\n';
+  const { lines } = await share('@510 crash n5', 24_000, script);
+  expect(lines.map(({ text, isScripted }) => [text, isScripted])).toEqual([
+    ['Crashed n4.', true],
+    ['Crashed n5.', false],
+    ['Restarted n4.', true],
+    ['Split n1 and n2 from n3, n4 and n5.', true],
+  ]);
+});
+
+it('keeps only a bug’s line among those that are folded away', async () => {
+  const { lines } = await share('@500 crash n4\n@510 bug on commits-alone\n@520 restart n4\n@530 pause n2', 600);
+  expect(foldRecap(lines, 1).map(({ text }) => text)).toEqual(['Added the bug “commits-alone”.', 'Paused n2.']);
 });
 
 it('takes the note away when the reader acts at its moment, until they undo that', async () => {

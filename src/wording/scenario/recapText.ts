@@ -1,4 +1,4 @@
-// Tells what was done by hand, in a few sentences: "Crashed n4. Sent 3 writes. Dropped n1’s answer to c1."
+// Tells what was done in a run, in a few sentences: "Crashed n4. Sent 3 writes. Dropped n1’s answer to c1."
 import type { Envelope } from '../../model/network/message.ts';
 import { isHeartbeat } from '../../model/network/messageTraits.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
@@ -16,6 +16,7 @@ export interface RecapLine extends Moment {
   readonly text: string;
   readonly isNote: boolean;
   readonly isBug: boolean;
+  readonly isScripted: boolean;
 }
 
 /** The texts of all bugs are large, so the caller loads them if a run has one. */
@@ -27,7 +28,7 @@ export function recapLines(items: readonly RecapItem[], bugTitle: BugTitle): Rec
   for (const item of items) {
     const last = groups.at(-1);
     if ('note' in item) groups.push({ first: item, commands: [] });
-    else if (last && kindOf(item) !== null && kindOf(item) === kindOf(last.first)) last.commands.push(item);
+    else if (last && sharesSentence(last.first, item)) last.commands.push(item);
     else groups.push({ first: item, commands: [item] });
   }
   return groups.map(({ first, commands }) => ({
@@ -35,9 +36,20 @@ export function recapLines(items: readonly RecapItem[], bugTitle: BugTitle): Rec
     tick: first.tick,
     isNote: 'note' in first,
     isBug: 'command' in first && first.command.type === 'bug',
+    isScripted: isScripted(first),
     text: 'note' in first ? first.note : groupText(first, commands, bugTitle),
   }));
 }
+
+/** The last commands led to the shared moment, so the first ones give way. A bug explains all the rest, so its line stays. */
+export function foldRecap(lines: readonly RecapLine[], kept: number): RecapLine[] {
+  return lines.filter(({ isBug }, i) => isBug || i >= lines.length - kept);
+}
+
+const isScripted = (item: RecapItem): boolean => 'command' in item && item.isScripted;
+
+const sharesSentence = (a: RecapItem, b: RecapItem): boolean =>
+  kindOf(a) !== null && kindOf(a) === kindOf(b) && isScripted(a) === isScripted(b);
 
 /** Returns null for an item that has a sentence of its own. */
 function kindOf(item: RecapItem): string | null {

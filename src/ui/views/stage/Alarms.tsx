@@ -1,6 +1,6 @@
-// The alarms above the caption: broken invariants, and a history that isn't linearizable.
+// The alarms in the caption: broken invariants, and a history that isn't linearizable.
 import { TriangleAlert } from 'lucide-react';
-import type { ReactNode, Ref } from 'react';
+import type { ReactNode } from 'react';
 import type { Event } from '../../../model/event.ts';
 import type { Violation } from '../../../model/ghost.ts';
 import { brokenRules, sortBySeverity } from '../../../model/raft/invariants.ts';
@@ -16,7 +16,6 @@ import { pageStore, usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { lazyView } from '../../widgets/lazyView.ts';
-import { richWith } from '../../widgets/Rich.tsx';
 import { replacedRules } from './servers/serverTexts.ts';
 
 // Loaded only when a run has a bug or a user's rule.
@@ -24,31 +23,33 @@ import { replacedRules } from './servers/serverTexts.ts';
 const ReplacedRules = lazyView(() => import('./ReplacedRules.tsx'));
 
 interface AlarmsProps {
-  readonly ref: Ref<HTMLDivElement>;
   /** The violations that the caption doesn't mention. */
   readonly violations: World['ghost']['violations'];
   readonly step: World['step'];
-  /** The processes whose rules can be replaced by a bug or by user code. */
-  readonly processes: readonly (Parameters<typeof replacedRules>[0][number] & { readonly ownRules?: UserRules })[];
-  /** Further lines, below the alarms. */
-  readonly children: ReactNode;
 }
 
-/** Shows what is wrong: broken invariants, a history that isn't linearizable, and the bugs that are switched on. */
-export function Alarms({ ref, violations, step, processes, children }: AlarmsProps) {
+interface RuleChangesProps {
+  /** The processes whose rules can be replaced by a bug or by user code. */
+  readonly processes: readonly (Parameters<typeof replacedRules>[0][number] & { readonly ownRules?: UserRules })[];
+}
+
+/** Names the bugs that are switched on, and the user's own rules. */
+export function RuleChanges({ processes }: RuleChangesProps): ReactNode {
+  const rules = replacedRules(processes);
+  const own = new Set(processes.flatMap(({ ownRules }) => Object.keys(ownRules ?? {})));
+  return rules.length + own.size > 0 && <ReplacedRules rules={rules} own={[...own]} />;
+}
+
+export function Alarms({ violations, step }: AlarmsProps): ReactNode {
   const [worst] = sortBySeverity(violations);
   // If the worst invariant was broken again in this step, shows this violation instead of the first.
   const first = violations.find((one) => one.step === step && one.invariant === worst?.invariant) ?? worst;
-  const rules = replacedRules(processes);
-  const own = new Set(processes.flatMap(({ ownRules }) => Object.keys(ownRules ?? {})));
   const judgement = usePage(selectIllegalVerdict);
   return (
-    <div className="verdict" ref={ref}>
+    <>
       {first ? <Alarm violation={first} others={brokenRules(violations).length - 1} /> : null}
       {judgement?.verdict === 'illegal' ? <HistoryAlarm step={judgement.at} /> : null}
-      {rules.length + own.size > 0 ? <ReplacedRules rules={rules} own={[...own]} /> : null}
-      {children}
-    </div>
+    </>
   );
 }
 
@@ -58,7 +59,7 @@ function HistoryAlarm({ step }: { readonly step: number }) {
     void session.seek({ step });
   };
   return (
-    <div className="verdict-line broken" role="alert">
+    <div className="alarm-line" role="alert">
       <TriangleAlert aria-hidden="true" />
       <h2>{t`History not linearizable`}</h2>
       <Button className="small" onClick={show}>{t`Show`}</Button>
@@ -74,31 +75,19 @@ interface AlarmProps {
   readonly violation: Violation;
   /** How many other guarantees are broken. */
   readonly others?: number;
-  readonly onShow?: () => void;
 }
 
-/** CSS hides these parts of an alarm's text when space is short. */
-const ALARM_PARTS = {
-  kind: (words: ReactNode) => <span className="verdict-kind">{words}</span>,
-  more: (words: ReactNode) => <span className="verdict-more">{words}</span>,
-};
-
-export function Alarm({ violation, others = 0, onShow }: AlarmProps) {
+export function Alarm({ violation, others = 0 }: AlarmProps) {
   const name = invariantName(violation.invariant);
   const show = async () => {
-    onShow?.();
     await session.seek({ step: violation.step });
     const broke = pageStore.getState().events.findLast((event) => isOf(event, violation));
     if (broke) inspectSelection({ kind: 'event', ref: { step: broke.step, n: broke.n } });
   };
   return (
-    <div className="verdict-line broken" role="alert" title={violationText(violation)}>
+    <div className="alarm-line" role="alert" title={violationText(violation)}>
       <TriangleAlert aria-hidden="true" />
-      <h2>
-        {others > 0
-          ? richWith(ALARM_PARTS)`Broken<kind> guarantee</kind>: ${name}<more> and ${others} more</more>`
-          : richWith(ALARM_PARTS)`Broken<kind> guarantee</kind>: ${name}`}
-      </h2>
+      <h2>{others > 0 ? t`Broken guarantee: ${name} and ${others} more` : t`Broken guarantee: ${name}`}</h2>
       <Button className="small" onClick={show}>{t`Show`}</Button>
     </div>
   );

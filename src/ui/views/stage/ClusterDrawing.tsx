@@ -1,5 +1,5 @@
 // Draws the servers, clerks and messages at the time shown, and handles the gestures on them.
-import { type FocusEvent, type KeyboardEvent, memo, type ReactNode, useContext, useMemo, useState } from 'react';
+import { type FocusEvent, type KeyboardEvent, memo, useMemo, useState } from 'react';
 import type { GroupId, NodeId } from '../../../model/base/ids.ts';
 import { messageId } from '../../../model/network/message.ts';
 import { leadersOf, shownMembers } from '../../../model/raft/group.ts';
@@ -16,19 +16,10 @@ import { TailGradients } from '../../figures/TailGradients.tsx';
 import { arrowSteps } from '../../lessons/sideArrows.ts';
 import { selectGroupInFocus, selectLessonGroup } from '../../store/groupInFocus.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
-import {
-  selectArea,
-  selectIsLesson,
-  selectIsRecording,
-  selectLessonFocus,
-  selectMissingData,
-  selectSelection,
-} from '../../store/selectors.ts';
+import { selectIsLesson, selectLessonFocus, selectMissingData, selectSelection } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { groupBorderColor } from '../../theme/groupColor.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
-import { RecapPlace } from '../../widgets/recap/Notes.tsx';
-import { CaptionArea } from './Caption.tsx';
 import { ClerkCard, isStaleRead, lastOperations } from './clients/ClerkCard.tsx';
 import { looksLikeAnswer } from './clients/earlierRead.ts';
 import { EventEffects } from './effects/Effects.tsx';
@@ -59,15 +50,12 @@ import './stage.css';
 
 // Loaded later, because the first picture needs no verdict.
 const Verdicts = lazyView(() => import('./verdicts/Verdicts.tsx'));
-// Lessons have no request line.
-const RequestForm = lazyView(() => import('./clients/RequestForm.tsx'));
 
 /** The extra parts that draw a MapReduce job. They are loaded lazily with JobStage.tsx. */
 export interface JobDrawingParts {
   readonly layout: typeof layoutJob;
   readonly wires: typeof jobLinkShapes;
   readonly Marks: typeof JobCards;
-  readonly Legend: (props: { readonly layout: StageLayout; readonly unit: number }) => ReactNode;
 }
 
 /** `width` and `height` are in CSS px. `unit` is CSS px per stage unit. */
@@ -76,7 +64,9 @@ export interface ClusterDrawingProps {
   readonly width: number;
   readonly height: number;
   readonly unit: number;
-  /** `play` has a caption. `lesson` has none, and marks what the lesson's stop is about. */
+  /** The drawing has the whole stage, and isn't a cell of Play's grid. */
+  readonly isAlone: boolean;
+  /** `lesson` marks what the lesson's stop is about. */
   readonly mode: 'play' | 'lesson';
   /** What a lesson hasn't introduced yet. */
   readonly hides: readonly HiddenFeature[];
@@ -90,12 +80,12 @@ export function ClusterDrawing({
   unit,
   mode,
   hides,
+  isAlone,
   job,
 }: ClusterDrawingProps & { readonly job: JobDrawingParts | null }) {
   const { setup, processes, link, links, unplugged, bus } = world;
   const selection = usePage(selectSelection);
   const problemNodes = usePage(selectProblemNodes);
-  const isSilent = useContext(RecapPlace) === 'replaces caption' || mode === 'lesson' || problemNodes !== null;
   const isLesson = usePage(selectIsLesson);
   const about = usePage((state) => (mode === 'lesson' ? selectLessonFocus(state) : null));
   const missing = usePage(selectMissingData);
@@ -103,16 +93,14 @@ export function ClusterDrawing({
   const ids = useMemo(() => idsOf(processes, someGroups, someClerks), [processes, someGroups, someClerks]);
   const focusedGroup = usePage(mode === 'lesson' ? selectLessonGroup : selectGroupInFocus);
   const wiring = useMemo(() => ({ setup, link, links, unplugged }), [setup, link, links, unplugged]);
-  const clerks = useStable(hides.includes('clients') ? [] : isSilent && isLesson ? clerksInLesson(world) : ids.clerks);
+  const clerks = useStable(hides.includes('clients') ? [] : isAlone && isLesson ? clerksInLesson(world) : ids.clerks);
   const split = useStable(useMemo(() => networkPartitionOf(wiring, ids.servers, ids.clerks), [wiring, ids]));
   const sides = split?.sides ?? NO_SIDES;
-  const isLive = usePage((state) => selectArea(state) === 'play' && !selectIsRecording(state));
-  const takesRequests = isLive && !isSilent && !job && clerks.length > 0;
   const layout = useLayoutTransition(
     useMemo(() => {
-      const size = { width: width / unit, height: height / unit, isSilent, takesRequests };
+      const size = { width: width / unit, height: height / unit, isSilent: isAlone };
       return job ? job.layout({ ...ids, clerks }, size) : layoutStage(ids.groups, clerks, size, focusedGroup, split);
-    }, [ids, clerks, split, width, height, unit, job, focusedGroup, isSilent, takesRequests]),
+    }, [ids, clerks, split, width, height, unit, job, focusedGroup, isAlone]),
   );
   const { gesture, handlers, confirm, cancel } = useGestures(layout, wiring, unit);
   const [focus, setFocus] = useState<{ readonly node: NodeId | null; readonly message: string | null }>({
@@ -263,9 +251,6 @@ export function ClusterDrawing({
       </svg>
       <MessageCanvas layout={layout} width={width} height={height} unit={unit} />
       <ServerNames parts={parts} servers={servers} stale={stale} layout={layout} width={width} height={height} />
-      {!isSilent && <CaptionArea layout={layout} unit={unit} />}
-      {layout.requestForm && <RequestForm clerks={clerks} box={layout.requestForm} unit={unit} />}
-      {job && <job.Legend layout={layout} unit={unit} />}
       <PartitionQuestion gesture={gesture} layout={layout} unit={unit} onConfirm={confirm} onCancel={cancel} />
     </>
   );

@@ -42,7 +42,7 @@ export default function ReplacedRules({ rules, own }: Props) {
     lines.push({ text: t`Own code: ${own.length > 3 ? count(own.length, 'rule') : names}`, about: names });
   }
   return lines.map(({ text, about }, i) => (
-    <div key={text} className="replaced-rule" data-own-code={(own.length > 0 && i === lines.length - 1) || undefined}>
+    <div key={text} className="replaced-rule">
       <span title={about}>{text}</span>
       {i === 0 && added && isHarmless && !isEmbedded && (
         <TextButton

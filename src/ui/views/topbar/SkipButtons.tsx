@@ -11,7 +11,7 @@ const selectIsOffered = ({ screen, large, scenario: { setup } }: PageState): boo
 function focusFirst(...selectors: readonly string[]): void {
   selectors
     .map((selector) => document.querySelector<HTMLElement>(selector))
-    .find(Boolean)
+    .find((element) => element?.getClientRects().length)
     ?.focus();
 }
 
@@ -23,7 +23,7 @@ export function SkipButtons(): ReactNode {
       <button
         type="button"
         className="unseen skip"
-        onClick={() => focusFirst('main input[enterkeyhint=send]', '.stage [data-node][tabindex="0"]')}
+        onClick={() => focusFirst('main input[enterkeyhint=send]', '.request-toggle')}
       >{t`Jump to the request line`}</button>
       {showsLogs && (
         <button

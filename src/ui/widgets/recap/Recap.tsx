@@ -1,12 +1,12 @@
 // What the sender of a link has done. Each sentence leads to its moment, and a button plays them all.
-import { Pause, Play, X } from 'lucide-react';
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { MapPin, Pause, Play, X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { isEqual } from '../../../model/base/isEqual.ts';
-import { compareMoments, type RecapItem } from '../../../model/scenario/recap.ts';
+import { compareMoments } from '../../../model/scenario/recap.ts';
 import { type BugId, DEFAULT_SETUP, SETUP_FIELDS, type Setup, type SetupField } from '../../../model/scenario/setup.ts';
 import { printSetup } from '../../../scenario/setupLines.ts';
 import { t } from '../../../translations/translate.ts';
-import { type RecapLine, recapLines } from '../../../wording/scenario/recapText.ts';
+import { foldRecap, type RecapLine, recapLines } from '../../../wording/scenario/recapText.ts';
 import { secondsText } from '../../../wording/text/richText.ts';
 import { QUIET_CLUSTER } from '../../app/openDefaultRun.ts';
 import { session } from '../../session/pageSession.ts';
@@ -14,11 +14,12 @@ import { showMoment, shownMoment, watchShared } from '../../session/tour.ts';
 import { selectAnnotations, selectScenario } from '../../store/selectors.ts';
 import { pageStore, type SharedMoment, usePage } from '../../store/store.ts';
 import { Button } from '../Button.tsx';
-import { useSize } from '../useSize.ts';
+import { Dialog } from '../Dialog.tsx';
+import { ONE_PANEL_QUERY, useMedia } from '../useMedia.ts';
 import './recap.css';
 
 interface Content {
-  readonly items: readonly RecapItem[];
+  readonly lines: readonly RecapLine[];
   readonly bugTitle: (bug: BugId) => string;
 }
 
@@ -26,10 +27,14 @@ async function loadContent(shared: SharedMoment, { bugs }: Setup): Promise<Conte
   const items = await session.recap(shared);
   const hasBug = bugs.length > 0 || items.some((item) => 'command' in item && item.command.type === 'bug');
   const texts = hasBug ? await import('../../../wording/bugs/bugTexts.ts').catch(() => null) : null;
-  return { items, bugTitle: (bug) => (texts ? t(texts.BUG_TEXTS[bug].title) : bug) };
+  const bugTitle = (bug: BugId): string => (texts ? t(texts.BUG_TEXTS[bug].title) : bug);
+  // The stage shows the note of the shared moment.
+  const lines = recapLines(items, bugTitle).filter((line) => !line.isNote || compareMoments(line, shared) < 0);
+  return { lines, bugTitle };
 }
 
-export default function Recap({ shared }: { readonly shared: SharedMoment }): ReactNode {
+/** Returns null until the worker has answered. */
+function useContent(shared: SharedMoment): Content | null {
   const { setup } = usePage(selectScenario);
   const annotations = usePage(selectAnnotations);
   const [content, setContent] = useState<Content | null>(null);
@@ -41,95 +46,146 @@ export default function Recap({ shared }: { readonly shared: SharedMoment }): Re
       isCurrent = false;
     };
   }, [shared, setup, annotations]);
-  return content && <LoadedRecap shared={shared} setup={setup} {...content} />;
+  return content;
 }
 
-const MAX_LINES = 8;
+interface Props {
+  readonly shared: SharedMoment;
+}
 
-function LoadedRecap(props: Content & { readonly shared: SharedMoment; readonly setup: Setup }): ReactNode {
-  const { shared, setup, items, bugTitle } = props;
-  const lines = recapLines(items, bugTitle).filter((line) => !line.isNote || compareMoments(line, shared) < 0);
-  const side = usePage((state) => Math.sign(compareMoments(shownMoment(state), shared)));
-  const reached = usePage((state) => lines.findLastIndex((line) => compareMoments(line, shownMoment(state)) <= 0));
-  const isWatching = usePage(({ playing }) => playing) && side < 0;
-  const current = side < 0 ? reached : -1;
-  const root = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (current >= 0) root.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, [current]);
-  const settings = unusualSettings(setup).join(', ');
+function hideRecap(): void {
+  pageStore.setState({ shared: null });
+}
 
-  // The last actions led to the shared moment, so the first ones give way if the room is short.
-  const [list, { height }] = useSize<HTMLDivElement>();
-  const [tooMany, setTooMany] = useState(Math.max(0, lines.length - MAX_LINES));
-  const [wantsAll, setWantsAll] = useState(false);
-  const showsAll = wantsAll || side < 0;
-  const isShown = ({ isBug }: RecapLine, i: number): boolean => showsAll || isBug || i >= tooMany;
-  const n = lines.length - lines.filter(isShown).length;
-  useLayoutEffect(() => {
-    const overflows = height > 0 && list.current && list.current.scrollHeight > list.current.clientHeight + 4;
-    if (overflows && !showsAll && tooMany < lines.length - 1) setTooMany(tooMany + 1);
-  }, [list, height, showsAll, tooMany, lines.length]);
-  useEffect(() => {
-    if (wantsAll) list.current?.querySelector('button')?.focus();
-  }, [wantsAll, list]);
-
-  function returnToShared(): void {
-    void showMoment(session, shared);
-  }
-
-  function close(): void {
-    pageStore.setState({ shared: null });
-  }
-
+/** The list at the top of the side column. */
+export default function Recap({ shared }: Props): ReactNode {
+  const content = useContent(shared);
+  if (!content) return null;
   return (
-    <section className="recap" aria-label={t`What was done`} ref={root}>
-      <div className="recap-lines" ref={list}>
-        {lines.length > 0 && <span>{t`Shared run:`}</span>}
-        {setup.bugs.map(({ bug, node: where }) => {
-          const title = bugTitle(bug);
-          return (
-            <span key={`${bug} ${where}`}>
-              {where === '*' ? t`Started with the bug “${title}”.` : t`Started ${where} with the bug “${title}”.`}
-            </span>
-          );
-        })}
-        {n > 0 && <button type="button" onClick={() => setWantsAll(true)}>{t`${n} earlier…`}</button>}
-        {lines.map(
-          (line, i) =>
-            isShown(line, i) && (
-              <button
-                key={`${line.step} ${line.tick} ${line.text}`}
-                type="button"
-                aria-current={i === current}
-                title={t`Go to ${secondsText(line.tick)} s`}
-                onClick={() => void showMoment(session, line)}
-              >
-                {line.isNote ? <q dir="auto">{line.text}</q> : line.text}
-              </button>
-            ),
-        )}
-        {settings && <span>{t`Settings: ${settings}.`}</span>}
-      </div>
-      <div className="recap-buttons">
-        <Button
-          className="small"
-          onClick={() => (isWatching ? session.pause() : void watchShared(session, shared, lines))}
-        >
-          {isWatching ? <Pause aria-hidden /> : <Play aria-hidden />}
-          <span>{isWatching ? t`Wait here` : side < 0 ? t`Keep watching` : t`Watch from the start`}</span>
-        </Button>
-        {side !== 0 && <Button className="small bare" onClick={returnToShared}>{t`Shared moment`}</Button>}
+    <section className="recap" aria-label={t`What was done`}>
+      <header>
+        <h2>{t`What was done`}</h2>
         <Button
           className="small bare icon"
           aria-label={t`Hide what was done`}
           title={t`Hide what was done`}
-          onClick={close}
+          onClick={hideRecap}
         >
           <X aria-hidden />
         </Button>
-      </div>
+      </header>
+      <RecapList shared={shared} {...content} />
     </section>
+  );
+}
+
+/** The buttons on the stage. A page without a side column has one more, which opens the list. */
+export function TourButtons({ shared }: Props): ReactNode {
+  const content = useContent(shared);
+  const side = usePage((state) => Math.sign(compareMoments(shownMoment(state), shared)));
+  const isWatching = usePage(({ playing }) => playing) && side < 0;
+  const hasOnePanel = useMedia(ONE_PANEL_QUERY);
+  const [isListOpen, setListOpen] = useState(false);
+  const closeList = (): void => setListOpen(false);
+  if (!content) return null;
+  return (
+    <div className="tour-buttons">
+      <Button
+        className="small"
+        onClick={() => (isWatching ? session.pause() : void watchShared(session, shared, content.lines))}
+      >
+        {isWatching ? <Pause aria-hidden /> : <Play aria-hidden />}
+        <span>{isWatching ? t`Wait here` : side < 0 ? t`Keep watching` : t`Watch from the start`}</span>
+      </Button>
+      {side !== 0 && (
+        <Button
+          className="small bare to-shared"
+          aria-label={t`Shared moment`}
+          title={t`Shared moment`}
+          onClick={() => void showMoment(session, shared)}
+        >
+          <MapPin aria-hidden />
+          <span>{t`Shared moment`}</span>
+        </Button>
+      )}
+      {hasOnePanel && (
+        <Button
+          className="small open-recap"
+          aria-haspopup="dialog"
+          onClick={() => setListOpen(true)}
+        >{t`What was done`}</Button>
+      )}
+      {isListOpen && (
+        <Dialog
+          title={t`What was done`}
+          onClose={closeList}
+          foot={<Button onClick={hideRecap}>{t`Hide what was done`}</Button>}
+        >
+          <RecapList shared={shared} {...content} onPick={closeList} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+/** So many short lines fit into a laptop's side column. */
+const FOLDED_LINES = 6;
+
+function RecapList({ shared, lines, bugTitle, onPick }: Props & Content & { readonly onPick?: () => void }): ReactNode {
+  const { setup } = usePage(selectScenario);
+  const current = usePage((state) => {
+    const shown = shownMoment(state);
+    return compareMoments(shown, shared) < 0 ? lines.findLastIndex((line) => compareMoments(line, shown) <= 0) : -1;
+  });
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    if (current >= 0) list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, [current]);
+  const [wantsAll, setWantsAll] = useState(false);
+  useEffect(() => {
+    if (wantsAll) list.current?.querySelector('button')?.focus();
+  }, [wantsAll]);
+  const folded = foldRecap(lines, FOLDED_LINES);
+  const isFolded =
+    !wantsAll && lines.length > folded.length + 1 && (current < 0 || current >= lines.length - FOLDED_LINES);
+  const n = lines.length - folded.length;
+  const settings = unusualSettings(setup).join(', ');
+  const remarks = setup.bugs.map(({ bug, node: where }) => {
+    const title = bugTitle(bug);
+    return where === '*' ? t`Started with the bug “${title}”.` : t`Started ${where} with the bug “${title}”.`;
+  });
+  if (settings) remarks.push(t`Settings: ${settings}.`);
+  if (lines.length === 0) remarks.push(t`No command was given up to the shared moment.`);
+  return (
+    <ol className="recap-lines more-below" ref={list}>
+      {remarks.map((remark) => (
+        <li key={remark}>
+          <p className="muted">{remark}</p>
+        </li>
+      ))}
+      {isFolded && (
+        <li>
+          <button type="button" className="muted" onClick={() => setWantsAll(true)}>{t`${n} earlier…`}</button>
+        </li>
+      )}
+      {(isFolded ? folded : lines).map((line) => (
+        <li key={`${line.step} ${line.tick} ${line.text}`}>
+          <button
+            type="button"
+            aria-current={line === lines[current]}
+            title={t`Go to ${secondsText(line.tick)} s`}
+            onClick={() => {
+              onPick?.();
+              void showMoment(session, line);
+            }}
+          >
+            <time aria-hidden>{secondsText(line.tick)}</time>
+            {line.isNote ? <q dir="auto">{line.text}</q> : <span>{line.text}</span>}
+            {line.isScripted && <small>{t`Script`}</small>}
+          </button>
+        </li>
+      ))}
+    </ol>
   );
 }
 

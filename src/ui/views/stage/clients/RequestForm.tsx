@@ -1,10 +1,9 @@
-// The request line below the clients: a client, a field for a text such as `put color red`, and Send.
-import { type CSSProperties, type KeyboardEvent, memo, type ReactNode, useId, useRef, useState } from 'react';
+// The request line: a client, a field for a text such as `put color red`, and Send.
+import { type KeyboardEvent, memo, type ReactNode, useId, useRef, useState } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { clerksOf } from '../../../../model/world.ts';
 import { t, verbatim } from '../../../../translations/translate.ts';
 import { announce } from '../../../announcer/announce.ts';
-import type { Box } from '../../../figures/geometry.ts';
 import { session } from '../../../session/pageSession.ts';
 import { type PageState, usePage } from '../../../store/store.ts';
 import { Button } from '../../../widgets/Button.tsx';
@@ -19,9 +18,6 @@ const RequestHelp = lazyView(async () => (await Promise.all([import('./RequestHe
 
 interface Props {
   readonly clerks: readonly NodeId[];
-  /** In stage units, of which each has `unit` CSS px. */
-  readonly box: Box;
-  readonly unit: number;
 }
 
 const waitsInPause = ({ playing, world }: PageState, clerk: NodeId): boolean =>
@@ -35,7 +31,7 @@ function useSender(clerks: readonly NodeId[]): [NodeId, (id: NodeId) => void] {
   return [clerks.find((id) => id === last.chosen) ?? clerks[0] ?? '', (chosen) => setLast({ picked, chosen })];
 }
 
-export default memo(function RequestForm({ clerks, box, unit }: Props): ReactNode {
+export default memo(function RequestForm({ clerks }: Props): ReactNode {
   const [clerk, setClerk] = useSender(clerks);
   const [text, setText] = useState('');
   const [mistake, setMistake] = useState('');
@@ -89,15 +85,6 @@ export default memo(function RequestForm({ clerks, box, unit }: Props): ReactNod
     <form
       className="request-form"
       aria-label={t`Send a request`}
-      style={
-        {
-          left: box.x * unit,
-          width: box.width * unit,
-          top: box.y * unit,
-          height: box.height * unit,
-          '--room-above': `${box.y * unit}px`,
-        } as CSSProperties
-      }
       onSubmit={(event) => {
         event.preventDefault();
         void submit();

@@ -2,23 +2,20 @@
 
 import { t } from '../../../../translations/translate.ts';
 import { ClusterDrawing, type ClusterDrawingProps, type JobDrawingParts } from '../ClusterDrawing.tsx';
-import type { StageLayout } from '../layout/layoutTypes.ts';
 import { JobCards } from './JobCards.tsx';
 import { jobLinkShapes } from './jobCurves.ts';
 import { layoutJob } from './layoutJob.ts';
 
-const JOB: JobDrawingParts = { layout: layoutJob, wires: jobLinkShapes, Marks: JobCards, Legend: JobLegend };
+const JOB: JobDrawingParts = { layout: layoutJob, wires: jobLinkShapes, Marks: JobCards };
 
 export default function JobStage(props: ClusterDrawingProps) {
   return <ClusterDrawing {...props} job={JOB} />;
 }
 
-/** Explains the job's colours, below the caption of a wide stage. Renders nothing if that space isn't free. */
-export function JobLegend({ layout, unit }: { readonly layout: StageLayout; readonly unit: number }) {
-  const { narrow, cards, size } = layout;
-  if (narrow || size.height < 300 || cards.some(({ x }) => x < LEGEND_LEFT + LEGEND_WIDTH)) return null;
+/** Explains the job's colours, at the end of the caption. */
+export function JobLegend() {
   return (
-    <dl className="job-legend" style={{ left: LEGEND_LEFT * unit, width: LEGEND_WIDTH * unit }}>
+    <dl className="job-legend">
       <dt>
         <i className="map" />
       </dt>
@@ -36,6 +33,3 @@ export function JobLegend({ layout, unit }: { readonly layout: StageLayout; read
     </dl>
   );
 }
-
-/** The legend's position and width, in stage units. */
-const [LEGEND_LEFT, LEGEND_WIDTH] = [22, 330];

@@ -59,34 +59,9 @@ describe('the stage of a job', () => {
     );
   });
 
-  it('keeps clear of the caption: beside them, or under them when the whole width is needed', () => {
-    for (const workers of [1, 3, 6, 12, 30]) {
-      for (const [width, height] of [
-        [946, 334],
-        [1180, 480],
-        [1400, 560],
-      ] as const) {
-        const { cards, caption } = jobOf(workers, width, height);
-        expect(caption.width).toBeGreaterThan(300);
-        expect(caption.height).toBeGreaterThan(150);
-        for (const card of cards) {
-          expect(
-            card.x < caption.x + caption.width && card.y < caption.y + caption.height,
-            `${card.id} of ${workers} at ${width}`,
-          ).toBe(false);
-        }
-      }
-    }
-  });
-
   it('has roomy cards for a few workers and small ones for many', () => {
     expect(cardOf(jobOf(3, 946, 334), 'w1').width).toBeGreaterThan(150);
-    expect(cardOf(jobOf(24, 946, 334), 'w1').width).toBeLessThan(100);
-  });
-
-  it('on a narrow stage leaves room for the caption above everything', () => {
-    const { cards } = jobOf(3, 390, 380);
-    expect(Math.min(...cards.map(({ y }) => y))).toBeGreaterThanOrEqual(84);
+    expect(cardOf(jobOf(24, 624, 334), 'w1').width).toBeLessThan(100);
   });
 
   it('has the replicas of the coordinator where the coordinator would be', () => {
@@ -100,7 +75,7 @@ describe('the stage of a job', () => {
     const layout = jobOf(3, 1280, 520, { servers: ids('n', 3), clerks: ['c1', 'c2'] });
     const m1 = cardOf(layout, 'm1');
     for (const { centre, radius } of layout.servers) expect(centre.x + radius).toBeLessThan(m1.x);
-    expect(bottom(cardOf(layout, 'c1'))).toBeLessThan(cardOf(layout, 'c2').y);
+    expect(right(cardOf(layout, 'c1'))).toBeLessThan(cardOf(layout, 'c2').x);
   });
 
   it('has workers that a finger can hit on a phone on its side, also below a ring', () => {

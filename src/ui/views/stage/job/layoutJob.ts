@@ -2,17 +2,9 @@
 // Lengths are in stage units.
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { MAIN_GROUP } from '../../../../model/scenario/setup.ts';
-import {
-  type Box,
-  bottomEdge,
-  clamp,
-  type Point,
-  pointOnEllipse,
-  rightEdge,
-  type Size,
-} from '../../../figures/geometry.ts';
+import { clamp, type Point, pointOnEllipse, type Size } from '../../../figures/geometry.ts';
 import { serverExtent } from '../layout/footprint.ts';
-import { captionBox } from '../layout/layoutStage.ts';
+import { isNarrowForPanels } from '../layout/layoutStage.ts';
 import type {
   CardPlace,
   GroupRing,
@@ -32,7 +24,6 @@ export interface JobProcesses {
   readonly clerks: readonly NodeId[];
 }
 
-const NARROW_WIDTH = 620;
 const MARGIN = 16;
 /** The space above the coordinator on a wide stage. */
 const TOP_PADDING = 24;
@@ -49,7 +40,7 @@ const WORKER_CARDS = [
   { width: 40, height: 18, gap: 9 },
   { width: 30, height: 15, gap: 7 },
 ] as const;
-/** With less height than this below the caption, the ring is flattened to leave space for the workers. */
+/** With less height than this, the ring is flattened to leave space for the workers. */
 const LOW_HEIGHT = 240;
 /** The vertical gaps above and below the workers. Messages need these gaps to be visible. */
 const [ROOMY_GAP, MIN_GAP, CRAMPED_GAP] = [44, 30, 14];
@@ -60,32 +51,28 @@ interface Span {
 }
 
 export function layoutJob(processes: JobProcesses, size: StageSize): StageLayout {
-  const narrow = size.width < NARROW_WIDTH;
+  const narrow = isNarrowForPanels(size);
   const whole: Span = { left: MARGIN, right: size.width - MARGIN };
-  const caption = captionBox(size, narrow);
-  const beside: Span = narrow ? whole : { left: Math.min(size.width / 2, rightEdge(caption) + 8), right: whole.right };
-  const top = narrow ? Math.max(bottomEdge(caption) + 4, MARGIN / 2) : MARGIN + TOP_PADDING;
-  const isLow = narrow && size.height - top < LOW_HEIGHT;
+  const top = narrow || !size.isSilent ? MARGIN / 2 : MARGIN + TOP_PADDING;
+  const isLow = (narrow || !size.isSilent) && size.height - top < LOW_HEIGHT;
   const ringHeight = processes.servers.length === 0 ? 0 : isLow ? 54 : clamp(size.height * 0.3, 84, 190);
   const storeHeight = processes.store === null ? 0 : isLow ? LOW_STORE : STORE;
   const bandHeight = Math.max(processes.coordinator === null ? 0 : COORDINATOR.height, ringHeight);
-  const clerkRow = narrow && processes.clerks.length > 0 ? CLERK.height + CLERK.gap : 0;
+  const clerkRow = processes.clerks.length > 0 ? CLERK.height + CLERK.gap : 0;
   const floor = size.height - (isLow && clerkRow === 0 ? MARGIN / 4 : MARGIN) - clerkRow - storeHeight;
-  const rows = workerRows(processes.workers.length, { whole, beside, narrow, caption, top: top + bandHeight, floor });
+  const rows = workerRows(processes.workers.length, { whole, top: top + bandHeight, floor });
   const middle = (rows.span.left + rows.span.right) / 2;
-  // The coordinator stays clear of the caption, even when the workers take the whole width.
-  const above = narrow ? middle : Math.max(middle, (beside.left + beside.right) / 2);
-  const coordinators = coordinatorCard(processes, { x: above, y: top + bandHeight / 2 }, beside);
-  const ring = ringOf(processes.servers, ringSpan(beside, coordinators[0]), top, bandHeight);
+  const coordinators = coordinatorCard(processes, { x: middle, y: top + bandHeight / 2 }, whole);
+  const ring = ringOf(processes.servers, ringSpan(whole, coordinators[0]), top, bandHeight);
   const cards: CardPlace[] = [
     ...coordinators,
     ...processes.workers.map((id, i) => ({ id, kind: 'worker' as const, ...place(rows, i) })),
     ...storeCard(processes.store, rows.span, floor, storeHeight),
-    ...clerkCards(processes.clerks, size, narrow),
+    ...clerkCards(processes.clerks, size),
   ];
   return {
     size,
-    caption,
+    areCardsBelow: true,
     isJob: true,
     narrow,
     dense: false,
@@ -109,25 +96,19 @@ interface Rows {
 
 interface WorkerArea {
   readonly whole: Span;
-  readonly beside: Span;
-  readonly narrow: boolean;
-  readonly caption: Box;
   /** The top and bottom edges of the space for the workers. */
   readonly top: number;
   readonly floor: number;
 }
 
-/** Uses the largest cards that fit: beside the caption if possible, or else below it in the whole width. */
-function workerRows(count: number, { whole, beside, narrow, caption, top, floor }: WorkerArea): Rows {
+/** Uses the largest cards that fit. */
+function workerRows(count: number, { whole, top, floor }: WorkerArea): Rows {
   for (const card of WORKER_CARDS) {
     // A few workers give up the gaps before their names get too small to read.
     const smallGap = count <= FEW_WORKERS && card.height <= WORKER_CARDS[3].height ? CRAMPED_GAP : MIN_GAP;
     const gap = card === WORKER_CARDS[0] || card === WORKER_CARDS[1] ? ROOMY_GAP : smallGap;
-    for (const span of narrow ? [whole] : [beside, whole]) {
-      const from = span === whole && !narrow ? Math.max(top + gap, bottomEdge(caption) + 8) : top + gap;
-      const rows = tryRows(count, card, span, from, floor - gap);
-      if (rows) return rows;
-    }
+    const rows = tryRows(count, card, whole, top + gap, floor - gap);
+    if (rows) return rows;
   }
   return squeezed(count, whole, top + CRAMPED_GAP, Math.max(top + CRAMPED_GAP + 4, floor - CRAMPED_GAP));
 }
@@ -236,16 +217,14 @@ function storeCard(store: NodeId | null, { left, right }: Span, y: number, heigh
   return store === null ? [] : [{ id: store, kind: 'store', x: left, y, width: right - left, height }];
 }
 
-/** Places the clerks in a column at the lower left, or in a row at the bottom of a narrow stage. */
-function clerkCards(clerks: readonly NodeId[], size: Size, narrow: boolean): CardPlace[] {
-  const width = narrow
-    ? Math.min(CLERK.width, (size.width - 2 * MARGIN + CLERK.gap) / clerks.length - CLERK.gap)
-    : CLERK.width;
+/** Places the clerks in a row at the bottom. */
+function clerkCards(clerks: readonly NodeId[], size: Size): CardPlace[] {
+  const width = Math.min(CLERK.width, (size.width - 2 * MARGIN + CLERK.gap) / clerks.length - CLERK.gap);
   return clerks.map((id, i) => ({
     id,
     kind: 'clerk',
-    x: MARGIN + 6 + (narrow ? i * (width + CLERK.gap) : 0),
-    y: size.height - MARGIN - CLERK.height - (narrow ? 0 : (clerks.length - 1 - i) * (CLERK.height + CLERK.gap)),
+    x: MARGIN + 6 + i * (width + CLERK.gap),
+    y: size.height - MARGIN - CLERK.height,
     width,
     height: CLERK.height,
   }));

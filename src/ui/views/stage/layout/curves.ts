@@ -167,25 +167,17 @@ const BENDS_IN_PARTITION: readonly Bend[] = [
 /** The clearance of a curve that crosses a wall. This is worse than any other collision. */
 const WALL_PENALTY = -1000;
 
-/** Whether the cards are below the servers. */
-const isBelow = ({ narrow, columns }: StageLayout): boolean => narrow || columns.length > 0;
-
 /**
  * Returns the curve from a card to a server. It avoids other servers and stays on the stage. If possible, it also avoids the
- * names and the caption.
+ * names.
  */
 function cardToServer(layout: StageLayout, card: CardPlace, server: ServerPlace, aside: number): CubicCurve {
   const { width, height } = layout.size;
   const others = layout.servers.filter(({ id }) => id !== server.id);
-  const caption = [
-    ...serverLabelBoxes(layout).map((box) => expandBox(box, MESSAGE_RADIUS)),
-    ...groupHeaderBoxes(layout),
-    layout.caption,
-    ...(layout.requestForm ? [layout.requestForm] : []),
-  ];
+  const texts = [...serverLabelBoxes(layout).map((box) => expandBox(box, MESSAGE_RADIUS)), ...groupHeaderBoxes(layout)];
   const lane = Math.abs(aside);
   let [best, max] = [BENDS[0] as Bend, Number.NEGATIVE_INFINITY];
-  const bends = layout.walls.length > 0 ? BENDS_IN_PARTITION : isBelow(layout) ? BENDS_AT_DOORS : BENDS;
+  const bends = layout.walls.length > 0 ? BENDS_IN_PARTITION : layout.areCardsBelow ? BENDS_AT_DOORS : BENDS;
   // The curve goes around a partition wall, unless the wall reaches down between the card and the server.
   const walls = layout.walls.filter(({ x, bottom }) => bottom < card.y || server.centre.x < x === card.x < x);
   for (const bend of bends) {
@@ -194,7 +186,7 @@ function cardToServer(layout: StageLayout, card: CardPlace, server: ServerPlace,
     for (let i = 1, at = curve.a; i <= 20 && room > max; i++) {
       const before = at;
       at = pointOnCubic(curve, i / 20);
-      if (caption.some((box) => distanceToBox(at, box) === 0)) clear -= TEXT_PENALTY;
+      if (texts.some((box) => distanceToBox(at, box) === 0)) clear -= TEXT_PENALTY;
       room = Math.min(room, at.x - lane, at.y - lane, width - at.x - lane, height - at.y - lane);
       for (const { centre, radius } of others) room = Math.min(room, distance(at, centre) - radius - lane);
       for (const { x, bottom } of walls) {
@@ -237,16 +229,16 @@ const CARD_INSET = 8;
  * the middle as possible, to pass between the names.
  */
 function bowed(layout: StageLayout, card: CardPlace, server: ServerPlace, aside: number, bend: Bend): CubicCurve {
-  const isSplit = layout.columns.length > 0;
+  const isSplit = layout.columns.length > 0 || (layout.rings.length > 1 && !layout.narrow);
   const preferredX =
     bend.door === undefined ? (isSplit ? server.centre.x : layout.size.width / 2) : card.x + bend.door * card.width;
-  const door = isBelow(layout)
+  const door = layout.areCardsBelow
     ? {
         x: clamp(preferredX, card.x + CARD_INSET, card.x + card.width - CARD_INSET) + aside,
         y: card.y,
       }
     : { x: card.x + card.width, y: card.y + card.height / 2 + aside };
-  const pull = isBelow(layout) ? { x: 0, y: -1 } : { x: 1, y: 0 };
+  const pull = layout.areCardsBelow ? { x: 0, y: -1 } : { x: 1, y: 0 };
   const reach = Math.hypot(server.centre.x - door.x, server.centre.y - door.y);
   const b =
     bend.turn === undefined

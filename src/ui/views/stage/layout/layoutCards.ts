@@ -1,6 +1,6 @@
 // Places the clerks' cards: at the lower left of a wide stage, or else along the bottom. Lengths are in stage units.
 import type { NodeId } from '../../../../model/base/ids.ts';
-import { type Box, bottomEdge, clamp, rightEdge } from '../../../figures/geometry.ts';
+import { bottomEdge, clamp, rightEdge } from '../../../figures/geometry.ts';
 import type {
   Bounds,
   CardPlace,
@@ -12,17 +12,15 @@ import type {
 } from './layoutTypes.ts';
 
 const MARGIN = 16;
-/** The height that the cards leave for the caption on a wide stage. */
-const MIN_CAPTION_HEIGHT = 160;
 /** On a stage lower than this, the cards below the servers have only one line. */
-const MIN_HEIGHT_FOR_FULL_CARDS = { silent: 330, usual: 400 };
+const MIN_HEIGHT_FOR_FULL_CARDS = 330;
 /** `min` is the minimum width, used when it lets one more card fit in a row. */
 export const CLERK_CARD_SIZE = { width: 156, min: 130, height: 44, gap: 8 };
 export const SMALL_CLERK_CARD_SIZE = { width: 120, min: 98, height: 24, gap: 6 };
 /** The size of a card that shows only the clerk's name. */
 const NAME_CARD_SIZE = { width: 60, min: 60, height: 24, gap: 6 };
 /** Users' own keys and values are longer than those of the lessons. */
-const WIDTH_FOR_TYPED_REQUESTS = 190;
+const WIDTH_FOR_TYPED_REQUESTS = 310;
 
 interface Cards {
   readonly places: readonly CardPlace[];
@@ -33,13 +31,13 @@ interface Cards {
 /** Places the cards in columns at the lower left, with the first clerk on top. */
 export function layoutCardsAtLeft(clerks: readonly NodeId[], size: StageSize): Cards {
   if (clerks.length === 0) return { places: [], taken: MARGIN };
-  const tall = Math.max(60, size.height - (size.isSilent ? MARGIN : MIN_CAPTION_HEIGHT) - MARGIN);
+  const tall = Math.max(60, size.height - 2 * MARGIN);
   const rowsOf = (card: typeof CLERK_CARD_SIZE) =>
     Math.max(1, Math.floor((tall + card.gap) / (card.height + card.gap)));
   const card = clerks.length <= rowsOf(CLERK_CARD_SIZE) ? CLERK_CARD_SIZE : SMALL_CLERK_CARD_SIZE;
   const columns = Math.ceil(clerks.length / rowsOf(card));
   const rows = Math.ceil(clerks.length / columns);
-  const top = size.height - MARGIN - 4 - rows * (card.height + card.gap) + card.gap;
+  const top = size.height - (size.isSilent ? MARGIN + 4 : MARGIN / 2) - rows * (card.height + card.gap) + card.gap;
   const places = clerks.map((id, i) => ({
     id,
     kind: 'clerk' as const,
@@ -51,40 +49,18 @@ export function layoutCardsAtLeft(clerks: readonly NodeId[], size: StageSize): C
   return { places, taken: MARGIN + 6 + columns * (card.width + card.gap) + MARGIN };
 }
 
-/** A card that is as wide as the request line has its request and its status side by side. */
-const ROW_CARD_SIZE = { height: 26, gap: 4 };
-
-/** Places the cards directly above the request line: one in each row, or several if the caption needs the height. */
-export function layoutCardsAbove(clerks: readonly NodeId[], form: Box): Cards {
-  const { height, gap } = ROW_CARD_SIZE;
-  const freeRows = Math.max(2, Math.floor((form.y - MIN_CAPTION_HEIGHT) / (height + gap)));
-  const maxColumns = Math.max(1, Math.floor(form.width / NAME_CARD_SIZE.min));
-  const columns = Math.min(maxColumns, Math.ceil(clerks.length / freeRows));
-  const rows = Math.ceil(clerks.length / columns);
-  const width = (form.width + gap) / columns - gap;
-  const places = clerks.map((id, i) => ({
-    id,
-    kind: 'clerk' as const,
-    x: form.x + Math.floor(i / rows) * (width + gap),
-    y: form.y - 2 - (rows - (i % rows)) * (height + gap),
-    width,
-    height,
-  }));
-  return { places, taken: rightEdge(form) + MARGIN };
-}
-
 /** Places the cards in rows along the bottom. `flat` forces one-line cards, to save space. */
 export function layoutCardsAtBottom(clerks: readonly NodeId[], size: StageSize, flat: boolean): Cards {
   if (clerks.length === 0) return { places: [], taken: 0 };
-  const max =
-    flat || size.height < (size.isSilent ? MIN_HEIGHT_FOR_FULL_CARDS.silent : MIN_HEIGHT_FOR_FULL_CARDS.usual) ? 0 : 4;
-  const card =
-    clerks.length <= max ? CLERK_CARD_SIZE : clerks.length <= max + 3 ? SMALL_CLERK_CARD_SIZE : NAME_CARD_SIZE;
+  const max = flat || size.height < MIN_HEIGHT_FOR_FULL_CARDS ? 0 : 4;
   const wide = size.width - 2 * MARGIN;
+  const maxSmall = Math.max(max + 3, size.isSilent ? 0 : Math.floor(wide / SMALL_CLERK_CARD_SIZE.width));
+  const card =
+    clerks.length <= max ? CLERK_CARD_SIZE : clerks.length <= maxSmall ? SMALL_CLERK_CARD_SIZE : NAME_CARD_SIZE;
   const perRow = clamp(Math.floor((wide + card.gap) / (card.min + card.gap)), 1, clerks.length);
   const rows = Math.ceil(clerks.length / perRow);
   const width = Math.min(
-    size.takesRequests && card !== NAME_CARD_SIZE
+    !size.isSilent && card !== NAME_CARD_SIZE
       ? WIDTH_FOR_TYPED_REQUESTS
       : card === SMALL_CLERK_CARD_SIZE && !flat
         ? CLERK_CARD_SIZE.width
@@ -130,10 +106,7 @@ export function layoutCardsInPartition(
   const bandHeight = below.taken + padding.top + padding.bottom;
   const sides = columns.map(({ ids, centre }, i) => {
     const own = clerks.filter((id) => !shared.includes(id) && reached(id).some((server) => ids.includes(server)));
-    const [left, right] = [
-      walls[i - 1]?.x ?? (size.takesRequests ? room.left - MARGIN / 2 : 0),
-      walls[i]?.x ?? size.width,
-    ];
+    const [left, right] = [walls[i - 1]?.x ?? 0, walls[i]?.x ?? size.width];
     return layoutCardsBetween(own, { left: left + MARGIN / 2, right: right - MARGIN / 2 }, centre.x, size, bandHeight);
   });
   const [top, bottom] = [size.height - MARGIN / 2 - bandHeight, size.height - MARGIN / 2];

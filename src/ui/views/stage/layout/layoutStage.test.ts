@@ -72,61 +72,31 @@ describe('the ring', () => {
       const [left, right] = [ids.slice(0, count), ids.slice(count)];
       for (const c2 of [['n1'], ['n5'], ['n1', 'n5']]) {
         const split = { sides: [left, right], clerks: { c1: ['n1'], c2 } };
-        const { servers } = layoutStage([{ group: 1, ids }], ['c1', 'c2'], { width: 390, height: 479 }, null, split);
+        const { servers } = layoutStage([{ group: 1, ids }], ['c1', 'c2'], { width: 390, height: 290 }, null, split);
         expect(Math.min(...servers.map(({ radius }) => 2 * radius))).toBeGreaterThanOrEqual(36);
       }
     }
   });
 
-  it('keeps clear of the clerks’ cards', () => {
-    for (const [servers, clerks] of [
-      [5, 1],
-      [5, 6],
-      [9, 3],
-      [3, 20],
-    ] as const) {
-      const layout = stageOf(servers, clerks, 964, 400);
-      const right = Math.max(...layout.cards.map((card) => card.x + card.width));
-      for (const { centre, radius } of layout.servers) expect(centre.x - radius).toBeGreaterThan(right);
-    }
-  });
-
-  it('stands beside the caption, labels included, and they stand above the cards', () => {
+  it('stands in the middle, and fills the height above the cards', () => {
     for (const [width, height] of [
-      [559, 263],
-      [757, 321],
-      [946, 367],
-      [1194, 488],
-    ] as const) {
-      for (const clerks of [0, 1, 3]) {
-        const layout = stageOf(5, clerks, width, height);
-        const { caption, cards } = layout;
-        expect(boundsOf(layout).left).toBeGreaterThan(caption.x + caption.width);
-        for (const card of cards) expect(caption.y + caption.height).toBeLessThan(card.y);
-      }
-    }
-  });
-
-  it('stands in the middle between the caption and the edge, and fills the height', () => {
-    for (const [width, height] of [
-      [946, 367],
-      [1194, 488],
+      [657, 289],
+      [788, 488],
     ] as const) {
       const layout = stageOf(5, 1, width, height);
       const { left, right, top, bottom } = boundsOf(layout);
-      const free = layout.caption.x + layout.caption.width;
-      expect(Math.abs(left - free - (width - right))).toBeLessThan(10);
-      expect([Math.round(top), Math.round(height - bottom)]).toEqual([8, 8]);
+      expect(Math.abs(left - (width - right))).toBeLessThan(10);
+      expect(Math.round(top)).toBe(8);
+      expect(round(layout.cards[0]!.y - bottom)).toBeLessThanOrEqual(8);
       expect(layout.radius).toBeGreaterThan(height * 0.09);
     }
   });
 
-  it('stands beside the caption on a low stage, and below it on a high one or on a phone', () => {
-    expect([stageOf(5, 1, 559, 263).narrow, stageOf(5, 1, 559, 400).narrow]).toEqual([false, true]);
-    const onItsSide = stageOf(5, 1, 352, 260);
-    expect([onItsSide.narrow, onItsSide.radius >= 18]).toEqual([true, true]);
-    const phone = stageOf(5, 1, 390, 357);
-    expect(round(boundsOf(phone).top)).toBeGreaterThanOrEqual(phone.caption.y + phone.caption.height);
+  it('keeps its form and servers of 36 px in a phone’s Details', () => {
+    const { servers, radius } = stageOf(5, 2, 390, 208);
+    const ys = servers.map(({ centre }) => centre.y);
+    expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThanOrEqual(80);
+    expect(2 * radius).toBeGreaterThanOrEqual(36);
   });
 
   it('on a narrow stage has the clerks below and the labels above and below', () => {
@@ -147,7 +117,7 @@ describe('the ring', () => {
   });
 
   it('keeps many servers evenly apart', () => {
-    const { servers } = stageOf(25, 1, 946, 367);
+    const { servers } = stageOf(25, 1, 624, 367);
     const gaps = servers.map(({ centre }, i) => distance(centre, servers[(i + 1) % 25]?.centre ?? centre));
     expect(Math.max(...gaps) - Math.min(...gaps)).toBeLessThan(1);
     expect(servers[0]?.radius).toBeGreaterThan(14);
@@ -278,6 +248,8 @@ describe('the way of a message', () => {
 
   it('leads from a client to each server on the stage, without touching another one', () => {
     for (const [width, height] of [
+      [657, 289],
+      [657, 249],
       [946, 355],
       [946, 300],
       [1194, 488],
@@ -331,8 +303,8 @@ describe('the way of a message', () => {
   it('between a clerk and a server leaves the card and comes back to it', () => {
     const [out, back] = [messageCurve(layout, 'c1', 'n2'), messageCurve(layout, 'n2', 'c1')];
     const card = layout.cards[0];
-    expect(out?.a.x).toBe(card && card.x + card.width);
-    expect(back?.d.x).toBe(card && card.x + card.width);
+    expect(out?.a.y).toBe(card?.y);
+    expect(back?.d.y).toBe(card?.y);
     expect(distance(out?.a ?? { x: 0, y: 0 }, back?.d ?? { x: 0, y: 0 })).toBeGreaterThan(0);
   });
 
@@ -342,7 +314,7 @@ describe('the way of a message', () => {
   });
 });
 
-it('keeps the request line clear of the caption, the clients and the servers', () => {
+it('keeps the clients clear of the servers', () => {
   const between = (min: number, max: number) => fc.integer({ min, max });
   fc.assert(
     fc.property(
@@ -355,16 +327,11 @@ it('keeps the request line clear of the caption, the clients and the servers', (
         const setup = { ...DEFAULT_SETUP, servers: count, clerks: clients };
         const [ids, clerks] = [serverIds(setup), idsOfKind(processesOf(setup), 'clerk')];
         const split = isSplit ? { sides: [ids.slice(0, 1), ids.slice(1)], clerks: { c1: ['n1'] } } : null;
-        const { requestForm, caption, cards, servers } = layoutStage(
-          [{ group: 1, ids }],
-          clerks,
-          { width, height, takesRequests: true },
-          null,
-          split,
+        const { cards, servers } = layoutStage([{ group: 1, ids }], clerks, { width, height }, null, split);
+        const covered = servers.filter(({ centre, radius }) =>
+          cards.some((card) => distanceToBox(centre, card) < radius),
         );
-        fc.pre(requestForm !== undefined);
-        expect([caption, ...cards].filter((box) => boxesOverlap(box, requestForm))).toEqual([]);
-        expect(servers.filter(({ centre, radius }) => distanceToBox(centre, requestForm) < radius)).toEqual([]);
+        expect(covered).toEqual([]);
       },
     ),
     { seed: 1, numRuns: 100 },

@@ -1,18 +1,10 @@
-// Places everything on the stage: the servers on one ellipse per group, the clerks' cards and the caption. Lengths are in stage
+// Places everything in the drawing: the servers on one ellipse per group, and the clerks' cards. Lengths are in stage
 // units. One unit is one CSS px on a stage of the default size.
 import type { GroupId, NodeId } from '../../../../model/base/ids.ts';
-import {
-  type Box,
-  bottomEdge,
-  clamp,
-  type Point,
-  pointOnEllipse,
-  rightEdge,
-  round,
-} from '../../../figures/geometry.ts';
+import { clamp, type Point, pointOnEllipse, round } from '../../../figures/geometry.ts';
 import { isNarrowPanel, layoutGroups, layoutGroupsWithFocus, SIDE_LABEL_MIN_SINE } from '../shards/layoutGroups.ts';
 import { labelSide } from './footprint.ts';
-import { layoutCardsAbove, layoutCardsAtBottom, layoutCardsAtLeft, layoutCardsInPartition } from './layoutCards.ts';
+import { layoutCardsAtBottom, layoutCardsAtLeft, layoutCardsInPartition } from './layoutCards.ts';
 import { layoutPartition } from './layoutPartition.ts';
 import { layoutDenseRing, layoutRing, preferredServerRadius } from './layoutRing.ts';
 import type {
@@ -31,9 +23,9 @@ const NARROW_WIDTH = 620;
 const LOW_HEIGHT = 300;
 const LOW_ASPECT_RATIO = 0.6;
 const MARGIN = 16;
-/** The gap between the ring and the caption or the cards. */
-const GAP = 12;
-/** A stage narrower than this has a smaller font, and no room for a caption beside the ring. */
+/** In Play, a lower drawing needs all its height for the ring, so the cards are at its left. */
+const MIN_HEIGHT_FOR_CARDS_BELOW = 265;
+/** A stage narrower than this has a smaller font. */
 const SMALL_FONT_WIDTH = 480;
 /** With more servers than this, the servers are drawn small. */
 const MAX_FULL_SIZE_SERVERS = 9;
@@ -43,8 +35,6 @@ export const MANY_SERVERS = 6;
 const LEGIBLE_RADIUS = 20;
 /** In a narrower panel, the servers' names would overlap. */
 const MIN_WIDTH_FOR_NAMES = 64;
-/** The minimum width of the shard controller's panel. */
-const MIN_CONTROLLER_WIDTH = 168;
 
 /** Messages have their default size at this server radius, and grow with larger servers. */
 const DEFAULT_RADIUS = 30;
@@ -64,28 +54,19 @@ export function layoutStage(
   split: NetworkPartition | null = null,
 ): StageLayout {
   const several = groups.length > 1;
-  const narrow = several ? size.width < NARROW_WIDTH : isNarrow(size);
+  const narrow = several ? isNarrowForPanels(size) : isNarrow(size);
   // In a partition the cards go below the servers, so that each clerk can be near the side that it reaches.
-  const isBelow = narrow || (split !== null && !several);
-  const areMany = several || groups.some(({ ids }) => ids.length > MANY_SERVERS);
-  const hasRoom = !narrow || size.height >= MIN_HEIGHT_FOR_REQUESTS[areMany ? 'many' : 'few'];
-  const requestForm = size.takesRequests && hasRoom ? requestFormBox(size, narrow) : undefined;
-  const drawn = requestForm && narrow ? { ...size, height: requestForm.y + 4 } : size;
-  const cards = isBelow
-    ? layoutCardsAtBottom(clerks, drawn, several)
-    : requestForm
-      ? layoutCardsAbove(clerks, requestForm)
-      : layoutCardsAtLeft(clerks, size);
-  const captionEnd = Math.min(cards.places[0]?.y ?? size.height, requestForm?.y ?? size.height) - GAP;
-  const caption = captionBox(size, narrow, several && !requestForm ? undefined : captionEnd);
-  const context = { size: drawn, caption, narrow, isBelow, cards, focus };
+  const isSplit = split !== null && !several;
+  const needsWidth = !size.isSilent && (several || size.height >= MIN_HEIGHT_FOR_CARDS_BELOW);
+  const isBelow = narrow || isSplit || needsWidth;
+  const cards = isBelow ? layoutCardsAtBottom(clerks, size, several) : layoutCardsAtLeft(clerks, size);
+  const context = { size, narrow, isBelow, cards, focus };
   const placement = several
     ? placeGroups(groups, context)
     : placeCluster(groups[0] ?? { group: 0, ids: [] }, split, context);
   return {
     size,
-    caption,
-    ...(requestForm && { requestForm }),
+    areCardsBelow: isBelow,
     isJob: false,
     narrow,
     ...placement,
@@ -95,16 +76,9 @@ export function layoutStage(
   };
 }
 
-/** The request line's height. A narrow stage is usually touched. */
-const REQUEST_FORM_HEIGHT = { wide: 32, narrow: 42 };
-/** A lower narrow stage needs all its height for the servers, and has no request line. */
-const MIN_HEIGHT_FOR_REQUESTS = { few: 230, many: 390 };
-
-/** Returns the area of the request line: at the bottom of the stage, and as wide as the caption. */
-function requestFormBox(size: StageSize, narrow: boolean): Box {
-  const { x, width } = captionBox(size, narrow);
-  const [height, margin] = narrow ? [REQUEST_FORM_HEIGHT.narrow, 3] : [REQUEST_FORM_HEIGHT.wide, GAP];
-  return { x, y: size.height - margin - height, width, height };
+/** Whether a sharded store or a job is laid out as on a phone. */
+export function isNarrowForPanels({ width, isSilent }: StageSize): boolean {
+  return width < (isSilent ? NARROW_WIDTH : SMALL_FONT_WIDTH);
 }
 
 function isNarrow({ width, height }: StageSize): boolean {
@@ -112,7 +86,7 @@ function isNarrow({ width, height }: StageSize): boolean {
 }
 
 /** The inputs for placing the rings. `isBelow`: the cards are below the rings. */
-interface LayoutContext extends Pick<StageLayout, 'caption' | 'narrow'> {
+interface LayoutContext extends Pick<StageLayout, 'narrow'> {
   readonly size: StageSize;
   readonly isBelow: boolean;
   readonly cards: ReturnType<typeof layoutCardsAtBottom>;
@@ -126,14 +100,14 @@ function fontSizeOf({ width, isSilent }: StageSize, areMany: boolean): number {
   return width < SMALL_FONT_WIDTH || (areMany && !isSilent) ? 12 : 14;
 }
 
-/** Places a single cluster: beside the caption, or between the caption and the cards. */
+/** Places a single cluster in the room that the cards leave. */
 function placeCluster({ group, ids }: GroupServers, split: NetworkPartition | null, context: LayoutContext): Placement {
-  const { size, caption, narrow, isBelow, cards } = context;
+  const { size, narrow, isBelow, cards } = context;
   const edge = narrow ? MARGIN / 2 : MARGIN;
   const room = {
-    left: narrow ? edge : Math.max(isBelow ? edge : cards.taken, rightEdge(caption) + GAP),
+    left: isBelow ? edge : cards.taken,
     right: size.width - edge,
-    top: narrow ? Math.max(bottomEdge(caption), MARGIN / 2) : MARGIN / 2,
+    top: narrow && !size.isSilent ? 0 : MARGIN / 2,
     bottom: size.height - MARGIN / 2 - (isBelow ? cards.taken : 0),
   };
   const dense = ids.length > MAX_FULL_SIZE_SERVERS;
@@ -163,10 +137,7 @@ function placeCluster({ group, ids }: GroupServers, split: NetworkPartition | nu
   return { radius, rings, servers, cards: places, columns, ...network };
 }
 
-/**
- * Places several groups to the right of the caption, with the shard controller below the caption. On a narrow stage, all groups
- * are between the caption and the cards.
- */
+/** Places several groups, each in a panel. */
 function placeGroups(groups: readonly GroupServers[], context: LayoutContext): Placement {
   const { rings, radius } = placePanels(groups, context);
   const fontSize = fontSizeOf(context.size, true);
@@ -186,29 +157,23 @@ function placeGroups(groups: readonly GroupServers[], context: LayoutContext): P
 
 function placePanels(
   groups: readonly GroupServers[],
-  { size: { width, height, isSilent, takesRequests }, caption, narrow, cards: { taken }, focus }: LayoutContext,
+  { size: { width, height, isSilent }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
 ) {
   const hasLargeShards = isSilent === true;
   if (narrow) {
     const bottom = height - taken - MARGIN / 2 - 2;
-    const room = { left: 4, right: width - 4, top: bottomEdge(caption) + 4, bottom, hasLargeShards };
+    const room = { left: 4, right: width - 4, top: 4, bottom, hasLargeShards };
     const alike = layoutGroups(groups, room);
     return focus === null || alike.radius >= LEGIBLE_RADIUS ? alike : layoutGroupsWithFocus(groups, focus, room);
   }
-  const [store, controller] = [groups.slice(0, -1), groups.slice(-1)];
   const room = {
-    left: taken - MARGIN / 2,
+    left: isBelow ? MARGIN : taken - MARGIN / 2,
     right: width - MARGIN / 2,
     top: MARGIN / 2,
-    bottom: height - MARGIN / 2,
+    bottom: height - MARGIN / 2 - (isBelow ? taken : 0),
     hasLargeShards,
   };
-  // Without a caption, or with the request line below it, the controller's panel is arranged like the other panels.
-  if (caption.height === 0 || takesRequests) return layoutGroups(groups, room);
-  const left = Math.max(rightEdge(caption) + GAP - 4, taken + MIN_CONTROLLER_WIDTH);
-  const rings = layoutGroups(store, { ...room, left });
-  const controllerRing = layoutGroups(controller, { ...room, right: left, top: bottomEdge(caption) });
-  return { radius: rings.radius, rings: [...rings.rings, ...controllerRing.rings] };
+  return layoutGroups(groups, room);
 }
 
 /** Returns a server's position, or undefined if `id` isn't a server. */
@@ -244,34 +209,4 @@ export function hasSpaceForMessageLabels({
   radius,
 }: Pick<StageLayout, 'dense' | 'narrow' | 'radius'>): boolean {
   return !dense && (!narrow || radius >= MIN_RADIUS_FOR_LABELS);
-}
-
-const CAPTION_MARGIN = 16;
-/** The caption's maximum width on a wide stage. */
-const MAX_CAPTION_WIDTH = 352;
-const MAX_CAPTION_FRACTION = 0.4;
-/** The caption's bottom edge when something is below it. It fits an alarm, a two-line heading and four lines of text. */
-const CAPTION_BOTTOM = 176;
-/** The caption's bottom edge on a narrow stage. It fits an alarm and three lines of text. */
-const NARROW_CAPTION_BOTTOM = 90;
-/** A narrow stage that is lower than this has a caption of one line, so that the servers keep their size. */
-export const ONE_LINE_CAPTION_BELOW = 340;
-const ONE_LINE_CAPTION_BOTTOM = 34;
-
-/** Returns the area reserved for the caption: the upper left of a wide stage, or the top of a narrow stage. */
-export function captionBox({ width, height, isSilent }: StageSize, narrow: boolean, bottom = CAPTION_BOTTOM): Box {
-  if (isSilent) return { x: 0, y: 0, width: 0, height: 0 };
-  if (narrow)
-    return {
-      x: CAPTION_MARGIN,
-      y: CAPTION_MARGIN / 2,
-      width: Math.max(1, width - 2 * CAPTION_MARGIN),
-      height: (height < ONE_LINE_CAPTION_BELOW ? ONE_LINE_CAPTION_BOTTOM : NARROW_CAPTION_BOTTOM) - CAPTION_MARGIN / 2,
-    };
-  return {
-    x: CAPTION_MARGIN + 4,
-    y: CAPTION_MARGIN,
-    width: Math.min(MAX_CAPTION_WIDTH, width * MAX_CAPTION_FRACTION),
-    height: Math.max(1, bottom - CAPTION_MARGIN),
-  };
 }

@@ -111,13 +111,11 @@ export interface CardPlace {
 /** The positions of everything on the stage. */
 export interface StageLayout {
   readonly size: StageSize;
-  /** The area reserved for the caption and the alarms. */
-  readonly caption: Box;
-  /** The area of the line to type requests in. */
-  readonly requestForm?: Box;
+  /** The clerks' cards are below the servers, and not at their left. */
+  readonly areCardsBelow: boolean;
   /** The stage shows a MapReduce job (layoutJob.ts). */
   readonly isJob: boolean;
-  /** The stage is narrow, so the caption is above the ring and the clerks are below it. */
+  /** The stage is narrow, so the labels are above and below the servers. */
   readonly narrow: boolean;
   /** The stage has many servers. They are small, their labels have no role, and only faulty links are drawn. */
   readonly dense: boolean;
@@ -152,8 +150,6 @@ export interface Bounds {
 /** The stage's size. `isSilent`: the stage has no caption, because another part of the page explains what happens. */
 export interface StageSize extends Size {
   readonly isSilent?: boolean;
-  /** The stage has a line to type requests in. */
-  readonly takesRequests?: boolean;
 }
 
 /** The drawn link between two processes. */

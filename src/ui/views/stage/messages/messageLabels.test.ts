@@ -49,7 +49,7 @@ function scene(servers: number, clerks: number, [width, height]: readonly [numbe
 
 describe('the words beside messages', () => {
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
-    it('cover no name, no card, no caption and no other words, and are nearest to their own message', suite, () => {
+    it('cover no name, no card and no other words, and are nearest to their own message', suite, () => {
       const sizes = [
         [940, 366],
         [1130, 420],
@@ -83,7 +83,7 @@ describe('the words beside messages', () => {
               const box = serverLabelBox(place);
               return box ? [{ ...box, x: x + box.x, y: y + box.y }] : [];
             });
-            const still = [...names, ...layout.cards, layout.caption];
+            const still = [...names, ...layout.cards];
             const covered = boxes.filter((box, i) =>
               [...still, ...boxes.slice(i + 1)].some((b) => boxesOverlap(box, b)),
             );

@@ -100,7 +100,7 @@ const beyond = ({ width, height }: Size): readonly Box[] => [
   { x: -OFFSTAGE_SIZE, y: height, width: 2 * OFFSTAGE_SIZE, height: OFFSTAGE_SIZE },
 ];
 
-/** Returns the boxes that message labels must not cover: names, servers, cards, the caption, and all outside the stage. */
+/** Returns the boxes that message labels must not cover: names, servers, cards, and all outside the stage. */
 export function labelObstacles(layout: StageLayout): readonly Box[] {
   const found = cache.get(layout);
   if (found) return found;
@@ -113,8 +113,6 @@ export function labelObstacles(layout: StageLayout): readonly Box[] {
     ...headings,
     ...walls,
     ...layout.cards,
-    layout.caption,
-    ...(layout.requestForm ? [layout.requestForm] : []),
     ...beyond(layout.size),
   ];
   cache.set(layout, boxes);

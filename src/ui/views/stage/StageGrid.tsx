@@ -1,0 +1,41 @@
+// The cells of Play's stage: the caption, the buttons of a shared run, the request line and the drawing.
+import type { ReactNode } from 'react';
+import { t } from '../../../translations/translate.ts';
+import { selectAnnotations, selectArea, selectIsRecording } from '../../store/selectors.ts';
+import { isNote, selectShared } from '../../store/shared.ts';
+import { type PageState, usePage } from '../../store/store.ts';
+import { lazyView } from '../../widgets/lazyView.ts';
+import { TourButtons } from '../../widgets/recap/Notes.tsx';
+import { Caption } from './Caption.tsx';
+import './stageGrid.css';
+
+// Lessons have no request line.
+const RequestCell = lazyView(() => import('./clients/RequestCell.tsx'));
+
+function selectTakesRequests(state: PageState): boolean {
+  const { job, clerks } = state.scenario.setup;
+  return selectArea(state) === 'play' && !selectIsRecording(state) && job === null && clerks > 0;
+}
+
+const selectHasNotes = (state: PageState): boolean => selectAnnotations(state).some(isNote);
+
+/** `children` is the drawing. No cell's size depends on the moment shown, so the drawing stays still while the run plays. */
+export function StageGrid({ children }: { readonly children: ReactNode }): ReactNode {
+  const shared = usePage(selectShared);
+  const hasNotes = usePage(selectHasNotes);
+  const takesRequests = usePage(selectTakesRequests);
+  return (
+    <section className="stage-frame" aria-label={t`The cluster`}>
+      <div className={hasNotes ? 'stage-grid with-notes' : 'stage-grid'}>
+        <Caption />
+        {shared && (
+          <div className="tour-cell">
+            <TourButtons shared={shared} />
+          </div>
+        )}
+        {children}
+        {takesRequests && <RequestCell fallback={<div className="request-cell" />} />}
+      </div>
+    </section>
+  );
+}
