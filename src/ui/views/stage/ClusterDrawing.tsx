@@ -38,6 +38,7 @@ import { MessagesInFlight } from './messages/Messages.tsx';
 import { Partition } from './network/Partition.tsx';
 import { isMostOfShardedStore, networkPartitionOf } from './network/sides.ts';
 import { LinkLines, RequestLine, SideArea } from './network/Wires.tsx';
+import { KeyNote, layoutKeyNote } from './servers/KeyNote.tsx';
 import { ProcessHighlights } from './servers/ProcessHighlights.tsx';
 import { RingOutlines } from './servers/RingOutlines.tsx';
 import { ServerMark } from './servers/ServerMark.tsx';
@@ -112,6 +113,10 @@ export function ClusterDrawing({
 
   const named = [...selectedKeys(world, selection), ...possibleKeysInStop(isLesson ? world.director.stop : null)];
   const keys = new Map(ids.groups.map(({ group }) => [group, shownKey(world, group, named)]));
+  // A lesson's servers have room for the key. A ring of many servers names it in its middle.
+  const notedKey =
+    mode === 'play' && !layout.dense && !missing.includes('applied') ? (keys.get(MAIN_GROUP) ?? null) : null;
+  const keyNote = useMemo(() => (notedKey === null ? null : layoutKeyNote(layout, notedKey)), [layout, notedKey]);
   const leaders = leadersOf(world);
   const servers = serversOf(world);
   const parts = membershipByServer(world, servers);
@@ -155,13 +160,15 @@ export function ClusterDrawing({
           ))}
         </g>
         {layout.dense && <RingOutlines layout={layout} keys={keys} />}
+        {keyNote && <KeyNote {...keyNote} />}
         <ProcessHighlights layout={layout} pointed={highlightedProcesses(about, world).join(' ')} />
         <LinkLines
           wiring={wiring}
           layout={layout}
           sides={sides}
           wires={job?.wires}
-          selected={selection?.kind === 'link' ? `${selection.from}>${selection.to}` : highlightedLinks(about)}
+          selected={selection?.kind === 'link' ? `${selection.from}>${selection.to}` : ''}
+          pointed={highlightedLinks(about)}
         />
         <EventEffects layout={layout} />
         {openRequests(world).map(({ from, to }) => (
@@ -195,6 +202,7 @@ export function ClusterDrawing({
                   place={place}
                   setup={world.setup}
                   dataKey={keys.get(server.group) ?? null}
+                  namesKey={keyNote === null}
                   badge={termBadgeText(server, place, leaders)}
                   stale={stale.has(server.id)}
                   missing={withoutRaft?.includes(server.group) ? NO_STATE : missing}
@@ -236,6 +244,7 @@ export function ClusterDrawing({
             world={world}
             layout={layout}
             hasTerms={!hides.includes('terms')}
+            keyNote={keyNote?.box}
             onPlaced={setVerdictBoxes}
           />
         )}
@@ -245,7 +254,7 @@ export function ClusterDrawing({
           wiring={wiring}
           layout={layout}
           focused={focus.message}
-          taken={verdictBoxes}
+          taken={keyNote ? [...verdictBoxes, keyNote.box] : verdictBoxes}
         />
         <GestureLines gesture={gesture} layout={layout} wiring={wiring} />
       </svg>

@@ -43,12 +43,14 @@ interface LinksProps {
   readonly sides: readonly PartitionSide[];
   /** Computes the links of a MapReduce job. Undefined if the run has no job. */
   readonly wires: typeof jobLinkShapes | undefined;
-  /** The links that the user selected or a lesson highlights, as `n1>n2 n1>n3`. */
+  /** The link that the user selected, as `n1>n2`. */
   readonly selected: string;
+  /** The links that a lesson highlights, as `n1>n2 n1>n3`. */
+  readonly pointed: string;
 }
 
 /** The lines between the servers, and between the processes of a job. */
-export const LinkLines = memo(function LinkLines({ wiring, layout, sides, wires, selected }: LinksProps) {
+export const LinkLines = memo(function LinkLines({ wiring, layout, sides, wires, selected, pointed }: LinksProps) {
   const shapes = useMemo(
     () => [...linkShapes(wiring, layout, sides), ...(wires?.(wiring, layout) ?? [])],
     [wiring, layout, sides, wires],
@@ -56,7 +58,12 @@ export const LinkLines = memo(function LinkLines({ wiring, layout, sides, wires,
   return (
     <g className={layout.servers.length > MANY_SERVERS ? 'links many' : 'links'}>
       {shapes.map((shape) => (
-        <LinkLine key={`${shape.a}>${shape.b}`} shape={shape} selected={isPair(selected, shape)} />
+        <LinkLine
+          key={`${shape.a}>${shape.b}`}
+          shape={shape}
+          selected={isPair(selected, shape)}
+          pointed={isPair(pointed, shape)}
+        />
       ))}
     </g>
   );
@@ -66,11 +73,12 @@ function isPair(selected: string, { a, b }: LinkShape): boolean {
   return selected.split(' ').some((pair) => pair === `${a}>${b}` || pair === `${b}>${a}`);
 }
 
-function LinkLine({ shape, selected }: { shape: LinkShape; selected: boolean }) {
+function LinkLine({ shape, selected, pointed }: { shape: LinkShape; selected: boolean; pointed: boolean }) {
   const { kind, path, cutPath, mark, arrow, a, b } = shape;
   const [from, to] = shape.cutFrom === b ? [b, a] : [a, b];
   return (
     <g className={`link ${kind}${selected ? ' selected' : ''}`} data-link={`${from}>${to}`}>
+      {pointed && <path className="pointer" d={path} />}
       <path className="link-hit" d={path} />
       <path className="line" d={path} />
       {cutPath && <path className="line broken" d={cutPath} />}

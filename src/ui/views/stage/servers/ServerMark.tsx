@@ -22,7 +22,7 @@ import { CODE_LETTER_EM, textWidth } from '../../../figures/textWidth.ts';
 import { termColors } from '../../../theme/termColor.ts';
 import { badgeHeight, badgePosition, outlineRadius } from '../layout/footprint.ts';
 import type { ServerPlace } from '../layout/layoutTypes.ts';
-import { fitServerData, type ServerData, serverDataOf } from './serverData.ts';
+import { fitServerData, fitValue, type ServerData, serverDataOf } from './serverData.ts';
 import { serverAriaLabel, slowText } from './serverTexts.ts';
 import { DiskWriteRing, LeaseArc, TimerArc } from './TimerArc.tsx';
 import { isArcPaintedOnCanvas, timerArcOf } from './timers.ts';
@@ -35,6 +35,8 @@ interface Props {
   readonly setup: Setup;
   /** The key whose value all servers of the group show. */
   readonly dataKey: string | null;
+  /** False if a note names the key for all servers. */
+  readonly namesKey: boolean;
   /** The text of the term badge, or null for no badge. */
   readonly badge: string | null;
   /** The server is the leader of an old term. */
@@ -107,7 +109,12 @@ export const ServerMark = memo(function ServerMark(props: Props) {
         <ServerBody shape={shape} radius={radius} part={part} />
         {arc?.isLease && <LeaseArc arc={arc} />}
         {data && !isBare && (
-          <Data data={data} radius={radius * (part === 'learner' ? LEARNER_SCALE : 1)} min={fontSize} />
+          <Data
+            data={data}
+            namesKey={props.namesKey}
+            radius={radius * (part === 'learner' ? LEARNER_SCALE : 1)}
+            min={fontSize}
+          />
         )}
         {props.showsVote && !data && shape === 'follower' && <OwnVote server={server} place={place} />}
         {server.health === 'paused' && <PauseBars radius={radius} />}
@@ -126,19 +133,27 @@ export const ServerMark = memo(function ServerMark(props: Props) {
   );
 });
 
-function Data({ data, radius, min }: { readonly data: ServerData; readonly radius: number; readonly min: number }) {
-  const fitted = fitServerData(data, {
-    width: radius * 1.6,
-    height: radius * 1.15,
-    min,
-    max: radius * (data.value === null ? 0.34 : 0.52),
-  });
+const MIN_FONT_SIZE = 12;
+
+interface DataProps extends Pick<Props, 'namesKey'> {
+  readonly data: ServerData;
+  readonly radius: number;
+  readonly min: number;
+}
+
+function Data({ data, namesKey, radius, min }: DataProps): ReactElement | null {
+  const limits = { height: radius * 1.15, min, max: radius * (data.value === null ? 0.34 : 0.52) };
+  const fitted = namesKey
+    ? fitServerData(data, { ...limits, width: radius * 1.6 })
+    : fitValue(data.value, { ...limits, width: radius * 1.7, min: MIN_FONT_SIZE, max: radius * 0.66 });
   if (!fitted) return null;
-  const { lines, fontSize, space } = fitted;
+  const { lines, fontSize, space, length } = fitted;
   return (
     <text
       className={`data${data.value === null ? ' missing' : ''}`}
       fontSize={fontSize}
+      textLength={length}
+      lengthAdjust="spacingAndGlyphs"
       wordSpacing={round((space - CODE_LETTER_EM) * fontSize)}
       data-key={data.key ?? undefined}
       data-value={data.value ?? undefined}

@@ -9,7 +9,7 @@ import { serversOf, type World } from '../../../../model/world.ts';
 import { clerk, entry, logOf, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { read } from '../../../session/page.fixture.ts';
 import { clerksInLesson, highlightedProcesses } from '../lessonFocus.ts';
-import { fitServerData, possibleKeysInStop, selectedKeys, serverDataOf, shownKey } from './serverData.ts';
+import { fitServerData, fitValue, possibleKeysInStop, selectedKeys, serverDataOf, shownKey } from './serverData.ts';
 
 const holding = (id: string, data: Record<string, string>) =>
   server(id, {}, { machine: { kind: 'kv', data, sessions: {} } });
@@ -112,6 +112,15 @@ describe('the data of a server', () => {
     expect(fitted?.lines).toEqual(lines);
     expect(fitted?.fontSize ?? 12).toBeGreaterThanOrEqual(12);
   });
+});
+
+it.each([
+  ['250000', 33, 20, ['250000']],
+  [null, 33, 20, ['–']],
+  ['Alexandria', 46, 30, ['Alexa', 'ndria']],
+  ['a;b;c;d;e;f;', 33, 20, ['…;e;f;']],
+])('the value %j alone, in %i x %i, is %j', (value, width, height, lines) => {
+  expect(fitValue(value, { width, height, min: 12, max: 20 }).lines).toEqual(lines);
 });
 
 describe('a lesson', () => {

@@ -138,6 +138,8 @@ export interface FittedDataText {
   readonly lines: readonly string[];
   readonly fontSize: number;
   readonly space: number;
+  /** The width that the text is condensed to, if it would be a little too wide. */
+  readonly length?: number;
 }
 
 const SPACE_EM = 0.3;
@@ -193,4 +195,24 @@ export function fitServerData(data: ServerData, { width, height, min, max }: Dat
   // Nobody recognises a word by its last two letters.
   const shorten = room < 4 * CODE_LETTER_EM && /^[a-z]+$/i.test(held) ? head : tail;
   return sized([shorten(held, room)], SPACE_EM);
+}
+
+/** The code font stays legible at this share of its width. */
+const MIN_CONDENSED = 0.7;
+/** A text grows only until it takes this share of the width. */
+const MAX_FILL = 0.85;
+
+/** Fits a value without its key. Tries one line, then a condensed one, then two lines. A longer value loses its start. */
+export function fitValue(value: string | null, { width, height, min, max }: DataTextLimits): FittedDataText {
+  const text = value === null ? '–' : keyOrValueText(value);
+  const [needed, room, space] = [widthOf(text, SPACE_EM), width / min, SPACE_EM];
+  if (needed <= room)
+    return { lines: [text], space, fontSize: Math.max(min, Math.floor(Math.min(max, (MAX_FILL * width) / needed))) };
+  if (needed * MIN_CONDENSED <= room || height < 2 * min)
+    return { lines: [tail(text, room / MIN_CONDENSED)], space, fontSize: min, length: width };
+  // Two lines are off the middle, where a round server is narrower.
+  const letters = [...tail(text, 2 * (room - CODE_LETTER_EM))];
+  const half = widthOf(letters.join(''), space) / 2;
+  const end = letters.findIndex((_, i) => widthOf(letters.slice(0, i + 1).join(''), space) >= half) + 1;
+  return { lines: [letters.slice(0, end).join(''), letters.slice(end).join('')], space, fontSize: min };
 }

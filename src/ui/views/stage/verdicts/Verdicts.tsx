@@ -11,7 +11,8 @@ import { type Disc, messageSpace } from '../messages/messageSpace.ts';
 import { membershipByServer, oldLeaders, roleLabel, serverRemarkText } from '../servers/serverTexts.ts';
 import { useStable } from '../useStable.ts';
 import { VerdictNotes } from '../VerdictNotes.tsx';
-import { type LongLabels, layoutVerdicts } from './layoutVerdicts.ts';
+import type { LongLabels } from './cardObstacles.ts';
+import { layoutVerdicts } from './layoutVerdicts.ts';
 import { type RingVerdict, ringVerdicts, withoutTerms } from './ringVerdicts.ts';
 import './verdicts.css';
 
@@ -19,6 +20,8 @@ interface Props {
   readonly layout: StageLayout;
   /** A lesson or an answer speaks of the verdicts, so they aren't shortened for a message. */
   readonly keepsWords: boolean;
+  /** The note that names the servers' key, if there is one. */
+  readonly keyNote: Box | undefined;
   /** Gets the boxes of the verdicts, so that the labels of messages can avoid them. */
   readonly onPlaced: (boxes: readonly Box[]) => void;
 }
@@ -54,6 +57,7 @@ function longLabelsOf(world: World): LongLabels {
 
 const Cards = memo(function Cards({
   keepsWords,
+  keyNote,
   messages,
   verdicts,
   longLabels,
@@ -65,8 +69,8 @@ const Cards = memo(function Cards({
   readonly longLabels: LongLabels;
 }) {
   const placed = useMemo(
-    () => layoutVerdicts(verdicts, layout, longLabels, messages, keepsWords),
-    [verdicts, layout, longLabels, messages, keepsWords],
+    () => layoutVerdicts(verdicts, layout, longLabels, messages, keepsWords, keyNote && [keyNote]),
+    [verdicts, layout, longLabels, messages, keepsWords, keyNote],
   );
   useLayoutEffect(() => {
     onPlaced(placed.map(({ box }) => box));

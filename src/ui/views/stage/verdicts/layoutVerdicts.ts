@@ -18,12 +18,11 @@ import {
   translateBox,
 } from '../../../figures/geometry.ts';
 import { box, line, type Shape, type Word, wordsAt, wordsWidth } from '../../../figures/shapes.ts';
-import { outlineRadius, serverFigureBox, serverLabelBox, serverTextBoxes } from '../layout/footprint.ts';
-import { labelSpace, layoutServerLabel } from '../layout/labelSpace.ts';
+import { outlineRadius, serverFigureBox, serverTextBoxes } from '../layout/footprint.ts';
 import { serverPlace } from '../layout/layoutStage.ts';
 import type { ServerPlace, StageLayout } from '../layout/layoutTypes.ts';
-import { labelObstacles } from '../messages/messageLabels.ts';
 import { type Disc, serverRouteSpace } from '../messages/messageSpace.ts';
+import { cardObstacles, type LongLabels } from './cardObstacles.ts';
 import type { RingVerdict } from './ringVerdicts.ts';
 
 export interface PlacedVerdict {
@@ -33,9 +32,6 @@ export interface PlacedVerdict {
   /** False if the card has lost its reasons. */
   readonly isWhole: boolean;
 }
-
-/** The role and remark of each server that has a remark. They make its label much wider. */
-export type LongLabels = Readonly<Record<NodeId, readonly string[]>>;
 
 type Lines = readonly (readonly Word[])[];
 
@@ -49,10 +45,6 @@ const GAPS = [8, 12, 16, 28, 44, 64, 90];
 const DIRECTIONS = 24;
 /** The limit for a card's distance to its own server, divided by that to any other. It can exceed 1 because a line joins the two. */
 const MAX_DISTANCE_RATIO = 2;
-/** The button that enlarges the panel is in this corner. */
-const CORNER = 44;
-/** A label above or below a server can be wider than its box, by about this many font sizes on each side. */
-const LABEL_OVERHANG_EM = 2;
 
 /** What a card must keep clear of, besides texts. `maxRatio` is as in `MAX_DISTANCE_RATIO`. */
 interface Limits {
@@ -70,9 +62,10 @@ export function layoutVerdicts(
   longLabels: LongLabels = {},
   messages: readonly Disc[] = [],
   keepsWords = false,
+  notes: readonly Box[] = [],
 ): readonly PlacedVerdict[] {
   if (verdicts.length === 0) return [];
-  const taken = obstaclesOf(layout, longLabels);
+  const taken = [...cardObstacles(layout, longLabels), ...notes];
   const earlier: JoinedCard[] = [];
   const clear: readonly Limits[] = [
     { discs: [...messages, ...serverRouteSpace(layout)], maxRatio: 1 },
@@ -97,25 +90,6 @@ export function layoutVerdicts(
     }
     return [];
   });
-}
-
-function obstaclesOf(layout: StageLayout, longLabels: LongLabels): Box[] {
-  const wideLabels = layout.servers.flatMap((place) => {
-    const label = place.label === 'above' || place.label === 'below' ? serverLabelBox(place) : null;
-    if (!label) return [];
-    const texts = longLabels[place.id];
-    const { middle, width } = texts
-      ? layoutServerLabel(labelSpace(layout, place), place.id, texts, place.fontSize)
-      : { middle: 0, width: label.width + 2 * LABEL_OVERHANG_EM * place.fontSize };
-    return [translateBox({ ...label, x: middle - width / 2, width }, place.centre)];
-  });
-  const corner = { x: layout.size.width - CORNER, y: 0, width: CORNER, height: CORNER };
-  return [
-    ...labelObstacles(layout),
-    ...wideLabels,
-    ...(layout.size.isSilent ? [] : [corner]),
-    ...(layout.band ? [layout.band.box] : []),
-  ];
 }
 
 /** Returns the ways to write a verdict, first those with all its words. */
