@@ -13,6 +13,7 @@ import type { VotingLists } from './raft/members.ts';
 import type { Entry, LogEnd } from './raft/raft.ts';
 import type { ReadWait } from './raft/reads.ts';
 import type { RuleId } from './raft/rule.ts';
+import type { SnapshotEventBody } from './raft/snapshotEvent.ts';
 import type { RecordedFinding } from './recordedRun.ts';
 import type { ScriptEventBody } from './scenario/scriptEvent.ts';
 import type { WrongDecision } from './wrongDecision.ts';
@@ -378,37 +379,7 @@ export type EventBody =
       /** The entry is a configuration that counts only now, as in etcd. */
       readonly changesMembers?: true;
     }
-  // snapshots
-  | {
-      readonly type: 'SnapshotTaken';
-      readonly node: NodeId;
-      readonly rule: RuleId;
-      readonly lastIncludedIndex: LogIndex;
-      readonly lastIncludedTerm: Term;
-      /** The persisted bytes before and after the snapshot. Absent in a recording, whose program has its own encoding. */
-      readonly before?: number;
-      readonly after?: number;
-    }
-  | {
-      readonly type: 'SnapshotInstalled';
-      readonly node: NodeId;
-      readonly rule: RuleId;
-      readonly leader: NodeId;
-      readonly lastIncludedIndex: LogIndex;
-      readonly lastIncludedTerm: Term /** The number of entries kept after the snapshot. */;
-      readonly kept: number;
-      /** The log before: its last index, and its term at lastIncludedIndex, if it had that entry. A recording lacks this. */
-      readonly own?: { readonly lastIndex: LogIndex; readonly term: Term | null };
-    }
-  | {
-      readonly type: 'SnapshotIgnored';
-      readonly node: NodeId;
-      readonly rule: RuleId;
-      readonly leader: NodeId;
-      readonly lastIncludedIndex: LogIndex;
-      readonly commitIndex: LogIndex;
-      readonly reason: 'old-term' | 'behind';
-    }
+  | SnapshotEventBody
   // clerks
   | {
       readonly type: 'OperationCalled';
