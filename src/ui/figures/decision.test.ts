@@ -13,7 +13,7 @@ import { processesOf } from '../../model/scenario/processes.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { randomMoments } from '../../wording/inRuns/randomMoments.fixture.ts';
 import { read } from '../session/page.fixture.ts';
-import { tableGrid } from '../views/logs/grids.ts';
+import { tableGrid as axisGrid } from '../views/logs/grids.ts';
 import { visiblePart } from '../views/logs/visiblePart.ts';
 import { type Decision, type DecisionFocus, decisionAt, NO_DECISION } from './decision.ts';
 import { decisionShapes } from './decisionShapes.ts';
@@ -43,6 +43,12 @@ function* momentsOf(text: string, maxSteps = 3000): Generator<Moment> {
 
 const decisionOf = ({ world, events }: Omit<Moment, 'fresh'>, focus: Partial<DecisionFocus> = {}) =>
   decisionAt(world, events, { servers: serversOf(world), nodes: [], message: null, isRecording: false, ...focus });
+
+/** A table whose columns have one width. */
+function tableGrid(servers: ReturnType<typeof serversOf>, height: number, width: number, x: LogGrid['x']): LogGrid {
+  const column: LogGrid['column'] = (index) => ({ from: (index - 1) * width + 3, to: index * width - 3 });
+  return { ...axisGrid(servers, height, [], x.to), x, column };
+}
 
 /** A table with room for everything. */
 function gridOf(world: World): LogGrid {

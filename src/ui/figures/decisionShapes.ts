@@ -158,7 +158,9 @@ function closeRowShapes(
   const lastIndex = Math.max(1, rows[request.from]?.lastIndex ?? 0, rows[request.to]?.lastIndex ?? 0);
   const x = wirePlace(false, column(lastIndex), way, grid);
   if (!hasArrived) return [...requestShapes(exchange, way, x, progress(request), font), ...words(x + font)];
-  const landed = box('ring', grown(cardColumns(exchange, grid), 2), grown(way.receiver, 2));
+  // An outline would look like the user's selection.
+  const { from, to } = cardColumns(exchange, grid);
+  const landed = line('wire', `M${from + 2} ${way.receiver.to + 1.5}H${to - 2}`);
   const wire = answerShapes(exchange, way, x, progress, font);
   const label = words(x + font / 2);
   // The answer carries its own sign, so a second one would say nothing.
@@ -184,7 +186,7 @@ function requestShapes(
     return [...wire, line('arrow', `M${x} ${y + sign * 5}l5 ${-sign * 9}h-10z`)];
   const count: Word = { text: `+${card.entries.length}`, look: 'strong' };
   const width = wordsWidth([count], font) + font * 0.7;
-  return [...wire, box('card', around(x, width), around(y, font * 1.4), undefined, 4), text(count, x, y, font)];
+  return [...wire, box('card', around(x, width), around(y, font * 1.4), undefined, font * 0.7), text(count, x, y, font)];
 }
 
 /** Returns the left end of a label that is centred on `centre`, as far as the sides allow. */
@@ -334,10 +336,7 @@ function atRowEnd(id: NodeId, word: Word | null, reason: readonly Word[], grid: 
   const row = rows[id];
   if (!word || !row) return [];
   const end = row.lastIndex > 0 ? column(row.lastIndex).to : column(1).from;
-  // A log that is scrolled out of view has this note at the start of its row.
-  const note: Word[] =
-    row.lastIndex > 0 && end <= room.from ? [{ text: t`← ends at ${row.lastIndex}`, look: 'strong' }] : [];
-  const left = Math.max(room.from + wordsWidth(note, font * 1.2), minLeft, end) + font * 0.7;
+  const left = Math.max(room.from, minLeft, end) + font * 0.7;
   const sign = isPill(word.look) ? [[{ ...word, text: word.text.slice(0, 1) }]] : [];
   const choices = [[word, ...reason], [word], ...sign];
   const words = choices.find((one) => left + wordsWidth(one, font) <= rowEnd);

@@ -22,6 +22,8 @@ import './decisions.css';
 
 interface Props {
   readonly grid: LogGrid;
+  /** The ring has the words, and in a row they would look like entries. So only entries on their way are drawn. */
+  readonly isWordless?: boolean;
   /** The servers that a lesson's stop names. */
   readonly named?: readonly NodeId[];
   /** Set if a lesson's stop doesn't speak of messages: the index that it is about, or null. */
@@ -36,7 +38,7 @@ export default function Decisions(props: Props) {
   return usePage(selectIsTooFast) ? null : <Current {...props} />;
 }
 
-function Current({ grid, named, onlyIndex }: Props) {
+function Current({ grid, named, onlyIndex, isWordless }: Props) {
   const world = usePage(selectWorld);
   const events = usePage(selectEvents);
   const selection = usePage(selectSelection);
@@ -48,7 +50,8 @@ function Current({ grid, named, onlyIndex }: Props) {
     const servers = serversOf(world).filter(({ id }) => id in grid.rows);
     return shownDecision(world, events, { servers, named: named ?? [], selection, isRecording, onlyIndex });
   }, [world, events, selection, isRecording, grid, named, onlyIndex]);
-  return decision && <Moving decision={decision} grid={{ ...grid, isEvidence, isPaused }} />;
+  if (!decision || (isWordless && (!decision.exchange || decision.exchange.card.kind === 'vote'))) return null;
+  return <Moving decision={decision} grid={{ ...grid, isEvidence, isPaused, rowEnd: isWordless ? 0 : grid.rowEnd }} />;
 }
 
 function Moving({ decision, grid }: { readonly decision: Decision; readonly grid: LogGrid }) {

@@ -2,15 +2,19 @@
 
 import { later, t, type Untranslated, verbatim } from '../../../translations/translate.ts';
 import { type EntryAppearance, EntrySample } from '../../figures/EntryFigure.tsx';
+import { mayLoseWrites } from '../../../model/raft/onDisk.ts';
+import type { ServerNode } from '../../../model/world.ts';
 import './legend.css';
 
 interface Props {
   readonly looks: readonly EntryAppearance[];
   /** The table shows a leader's matchIndex and nextIndex. */
   readonly led?: boolean;
+  /** Cells may have a bare number, which is their term. */
+  readonly hasTerms?: boolean;
   /** The servers have different entries at some index. */
   readonly hasConflicts?: boolean;
-  /** A store is amber, and its row has no room to say why. */
+  /** A store is amber. */
   readonly isBehind?: boolean;
   /** The logs are inferred from a recording's messages. */
   readonly isImplied?: boolean;
@@ -22,15 +26,21 @@ const WORDS: Readonly<Record<EntryAppearance, Untranslated>> = {
   committed: later`committed`,
   applied: later`applied`,
   skipped: later`skipped [as entry]`,
-  failed: later`changed nothing [as entry]`,
+  failed: later`changed nothing`,
 };
 
+/** Returns the usual states, and the rare ones that are `drawn`. */
+export function legendLooks(servers: readonly ServerNode[], drawn: readonly EntryAppearance[]): readonly EntryAppearance[] {
+  const rare = (['skipped', 'failed'] as const).filter((look) => drawn.includes(look));
+  const looks = ['stored', 'committed', 'applied', ...rare] as const;
+  return servers.some(mayLoseWrites) ? ['memory', ...looks] : looks;
+}
+
 /** The legend is hidden from screen readers, because each cell's label says the same. */
-export function Legend({ looks, led, hasConflicts, isBehind, isImplied }: Props) {
+export function Legend({ looks, led, hasTerms, hasConflicts, isBehind, isImplied }: Props) {
   return (
     <div className="log-legend" aria-hidden="true">
       {isImplied && <b>{t`Implied by the messages`}</b>}
-      {isBehind && <b className="log-behind">{t`store is behind`}</b>}
       {looks.map((look) => (
         <span key={look}>
           <EntrySample look={look} term={0} /> {t(WORDS[look])}
@@ -51,6 +61,8 @@ export function Legend({ looks, led, hasConflicts, isBehind, isImplied }: Props)
           <b>≠</b> {t`servers have different entries`}
         </span>
       )}
+      {isBehind && <b className="log-behind">{t`store is behind`}</b>}
+      {hasTerms && !led && <span>{t`A cell’s number is its term`}</span>}
     </div>
   );
 }

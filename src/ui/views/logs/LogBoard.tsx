@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { CONTROLLER_GROUP } from '../../../model/kv/shard.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
-import type { EntryAppearance } from '../../figures/EntryFigure.tsx';
+import { type EntryAppearance, EntryFigure } from '../../figures/EntryFigure.tsx';
 import type { Size } from '../../figures/geometry.ts';
 import { areVerdictsHidden, isHiddenByTest } from '../../figures/hiddenVerdicts.ts';
 import { RoleGlyph } from '../../figures/RoleGlyph.tsx';
@@ -21,15 +21,16 @@ import { setHover } from '../../store/view.ts';
 import { termColor } from '../../theme/termColor.ts';
 import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { isSplitAbove, replicaCountText, roleText, sortByPartitionSide } from './boardFacts.ts';
-import { type BoardCell, boardTable } from './boardTable.ts';
+import { boardTable } from './boardTable.ts';
 import { type CellPosition, findCellElement, tableHandlers } from './cellNavigation.ts';
 import { cellAriaLabel, entryAt } from './cells.ts';
-import { lastIndexOf } from './columns.ts';
+import { isSingle, rangeText } from './columns.ts';
+import { foldLabel, type RowCell } from './rowCells.ts';
+import { TermBox } from './TermBox.tsx';
+import { rem } from './logAxis.ts';
 import { boardGrid } from './grids.ts';
 import { Legend } from './Legend.tsx';
-import { LogEntry } from './LogEntry.tsx';
 import {
-  type BoardColumn,
   type BoardLayout,
   CELL_PADDING_EM,
   laneMargins,
@@ -72,9 +73,7 @@ export default function LogBoard({ world, scene, isCramped = false, isInert = fa
   );
 }
 
-const LOOKS: readonly EntryAppearance[] = ['memory', 'stored', 'committed', 'applied', 'skipped'];
-
-const rem = (units: number) => `${units / 16}rem`;
+const LOOKS: readonly EntryAppearance[] = ['memory', 'stored', 'committed', 'applied', 'skipped', 'failed'];
 
 interface BoardProps extends Props {
   readonly group: LogGroup;
@@ -95,6 +94,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const isAsking = usePage(({ events }) => areVerdictsHidden(world, events));
   const hidesOld = usePage(({ events }) => isHiddenByTest('old leader', world, events));
   const hidesApplied = usePage(({ events }) => isHiddenByTest('applied', world, events));
+  const selected = usePage(({ selection }) => (selection?.kind === 'entry' ? selection.index : null));
   const { variable } = scene;
   const splits = servers.filter((_, i) => isAlone && isSplitAbove(world, servers, i));
   const unit = rootFontScale();
@@ -106,6 +106,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
       servers,
       splits: splits.length,
       pointed: pointed?.index ?? null,
+      selected,
       keepsSessions,
       replaced,
       isAsking,
@@ -117,9 +118,9 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   );
   const { columns, isTall, isNarrow } = layout;
   const scrolls = (isCramped || isUnfolded) && tableWidth(layout) + PACKED_MARGIN > size.width / unit + 1;
-  const unfolded = columns.filter(({ isFolded }) => !isFolded).map(({ first }) => first);
+  const unfolded = columns.filter(isSingle).map(({ first }) => first);
   const looks = rows
-    .flatMap(({ entries }) => entries.filter(({ index }) => unfolded.includes(index)))
+    .flatMap(({ cells }) => cells.filter(({ column }) => column.kind !== 'mixed'))
     .map(({ unsafe, state }) => (unsafe ? 'memory' : state));
   // If all rows are highlighted, no row gets a frame.
   const highlighted = about?.kind === 'log' || (isAlone && about?.kind === 'nodes') ? pointedRows(about, servers) : [];
@@ -169,7 +170,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
             </th>
             {columns.map(({ first, last }) => (
               <th key={first} scope="col" className="board-index">
-                {first === last ? first : `${first}–${last}`}
+                {rangeText({ first, last })}
               </th>
             ))}
             {layout.data > 0 && (
@@ -180,7 +181,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ server, snapshot, entries, data, isBehind }, i) => (
+          {rows.map(({ server, snapshot, entries, cells, data, isBehind }, i) => (
             <tr
               key={server.id}
               data-row={server.id}
@@ -203,14 +204,15 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
                 />
               )}
               {columns
-                .filter(({ first }) => first > server.raft.log.base)
+                .filter(({ last }) => last > server.raft.log.base)
                 .map((column) =>
-                  column.isFolded ? (
-                    <FoldCell key={column.first} server={server} column={column} onUnfold={focusEntry} />
+                  !isSingle(column) ? (
+                    <FoldCell key={column.first} node={server.id} cell={cells.find((one) => one.column === column)} hasTerm={hasTerms} />
                   ) : (
                     <EntryCell
                       key={column.first}
-                      cell={entries.find(({ index }) => index === column.first)}
+                      cell={cells.find((one) => one.column === column)}
+command={entries.find(({ index }) => index === column.first)?.text ?? ''}
                       node={server.id}
                       hasTerm={hasTerms}
                       isTall={isTall}
@@ -267,27 +269,14 @@ function pointedRows(about: Extract<About, { kind: 'log' | 'nodes' }>, servers: 
   return rows.length < servers.length ? rows : [];
 }
 
-interface FoldCellProps {
-  readonly server: ServerNode;
-  readonly column: BoardColumn;
-  readonly onUnfold: (cell: CellPosition) => void;
-}
-
-/** Shows `…`, or `… 4` if the log ends inside the column. It's no Tab stop, because the arrow keys unfold it, too. */
-function FoldCell({ server, column, onUnfold }: FoldCellProps): ReactNode {
-  const index = Math.min(lastIndexOf(server), column.last);
-  const label = t`Show the entries up to index ${index}`;
+/** It's no Tab stop, because the arrow keys unfold it, too. */
+function FoldCell({ node, cell, hasTerm }: Pick<EntryCellProps, 'node' | 'cell' | 'hasTerm'>): ReactNode {
+  const label = cell && foldLabel(cell, hasTerm);
   return (
     <td className="board-fold">
-      {index >= column.first && (
-        <button
-          type="button"
-          tabIndex={-1}
-          aria-label={label}
-          title={label}
-          onClick={() => onUnfold({ node: server.id, index })}
-        >
-          {index < column.last ? `… ${index}` : '…'}
+      {cell && (
+        <button type="button" tabIndex={-1} aria-label={label} title={label} data-fold={`${node}@${cell.index}`}>
+          <TermBox cell={cell} hasTerms={hasTerm} />
         </button>
       )}
     </td>
@@ -344,7 +333,7 @@ interface SnapshotCellProps {
 }
 
 function SnapshotCell({ node, snapshot, layout, isHome }: SnapshotCellProps): ReactNode {
-  const replaced = layout.columns.filter(({ first }) => first <= snapshot.base);
+  const replaced = layout.columns.filter(({ last }) => last <= snapshot.base);
   if (replaced.length === 0) return null;
   const width = replaced.reduce((sum, column) => sum + column.width, -2 * CELL_PADDING_EM * layout.font);
   return (
@@ -362,7 +351,8 @@ function SnapshotCell({ node, snapshot, layout, isHome }: SnapshotCellProps): Re
 }
 
 interface EntryCellProps {
-  readonly cell: BoardCell | undefined;
+  readonly cell: RowCell | undefined;
+  readonly command: string;
   readonly node: string;
   readonly hasTerm: boolean;
   readonly isTall: boolean;
@@ -372,21 +362,19 @@ interface EntryCellProps {
   readonly isHome: boolean;
 }
 
-function EntryCell({ cell, node, hasTerm, isTall, frame, isHome }: EntryCellProps) {
+function EntryCell({ cell, command, node, hasTerm, isTall, frame, isHome }: EntryCellProps) {
   const pointing = useHighlight({ kind: 'entry', node, index: cell?.index ?? 0 });
   if (!cell) return <td className={frame} aria-label={t`no entry`} />;
-  const figure = { hasTerm, isTall, op: cell.text };
+  const isFull = cell.column.kind === 'full' && command !== '';
   return (
     <td className={frame}>
-      <LogEntry
-        node={node}
-        cell={cell}
-        figure={figure}
+<button type="button" data-entry={`${node}@${cell.index}`} title={isFull ? undefined : command}
         className="board-entry"
         aria-label={cellAriaLabel(cell, hasTerm)}
         tabIndex={isHome ? 0 : -1}
-        {...pointing}
-      />
+{...pointing}>
+{isFull ? <EntryFigure term={cell.entry.term} state={cell.state} isInMemory={cell.unsafe} op={command} {...{ hasTerm, isTall }} /> : <TermBox cell={cell} hasTerms={hasTerm} />}
+</button>
     </td>
   );
 }

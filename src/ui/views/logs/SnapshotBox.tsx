@@ -39,7 +39,7 @@ export function SnapshotBox({ node, snapshot, room, labels, isTall, ...attribute
       onClick={() => inspectSelection({ kind: 'snapshot', node })}
       {...attributes}
     >
-      <span>{labels.find((label) => lettersBeside(label) >= used) ?? shortest}</span>
+      <span>{labels.find((label) => lettersBeside(label) >= used) ?? (lettersBeside(shortest) > -1 && shortest)}</span>
       {pairs.length > 0 && <code translate="no">{pairs.join(' '.repeat(PAIR_GAP))}</code>}
     </button>
   );

@@ -1,5 +1,5 @@
-// The end of a row in Play's table, which stays in place while the entries scroll: the log's size, and the store.
-// biome-ignore-all lint/a11y/useSemanticElements: these are cells of the windowed table in Logs.tsx
+// The end of a row in Play's table: the log's size, and the store.
+// biome-ignore-all lint/a11y/useSemanticElements: these are cells of the grid in LogTable.tsx
 // biome-ignore-all lint/a11y/useFocusableInteractive: only the cells that open something take the focus
 import type { ComponentProps, ReactNode } from 'react';
 import type { NodeId } from '../../../model/base/ids.ts';
@@ -69,6 +69,8 @@ interface Props {
   readonly store: Store;
   readonly columns: StoreColumns;
   readonly markedKey: string | null;
+  /** The selection, if it's a part of this server. */
+  readonly selection: Selection | null;
   /** The Tab key focuses this row's first cell, and the arrow keys move on from it. */
   readonly isHome: boolean;
 }
@@ -89,12 +91,14 @@ function cellProps(target: Selection, label: string, isHome: boolean): Component
   };
 }
 
-export function StoreCells({ node, store, columns, markedKey, isHome }: Props): ReactNode {
+export function StoreCells({ node, store, columns, markedKey, selection, isHome }: Props): ReactNode {
   const { data, differing } = store;
   const status = storeStatusText(store);
   // Without values, the status takes the whole width.
   const keys = hasData(store) ? columns.keys : [];
-  const text = hasData(store) && keys.length === 0 ? t`empty [as store]` : status;
+  const isBehind = store.status === 'behind';
+  const progress = isBehind ? storeStatusText({ ...store, status: 'current' }) : status;
+  const text = hasData(store) && keys.length === 0 ? t`empty [as store]` : progress;
   const hasStatus = columns.status > 0 || keys.length === 0;
   // Only the keys that have a column, so a large store costs no more than a small one.
   const pairs = keys.map(({ key }) =>
@@ -110,7 +114,7 @@ export function StoreCells({ node, store, columns, markedKey, isHome }: Props): 
           type="button"
           className="store-status"
           style={widthStyle(keys.length === 0 ? columns.width : columns.status)}
-          {...cellProps({ kind: 'store', node }, joinWithCommas(t`Store of ${node}`, text, ...pairs, rest), isHome)}
+          {...cellProps({ kind: 'store', node }, joinWithCommas(t`Store of ${node}`, text, isBehind && status, ...pairs, rest), isHome)}
         >
           {text}
         </button>
@@ -125,6 +129,7 @@ export function StoreCells({ node, store, columns, markedKey, isHome }: Props): 
             type="button"
             translate="no"
             className={differs ? 'store-value differs' : 'store-value'}
+            data-selected={(selection?.kind === 'store' && selection.key === key) || undefined}
             data-marked={key === markedKey || undefined}
             style={widthStyle(width)}
             {...cellProps({ kind: 'store', node, key }, label, isHome && !hasStatus && i === 0)}

@@ -3,6 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { logOf, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { firstConflict, indexesByImportance, replicaCountText, sortByPartitionSide } from './boardFacts.ts';
 import { layoutBoard } from './layoutBoard.ts';
+import { type LogShape, logShape } from './logShape.ts';
+
+const shapeOf = (length: number, base = 0): LogShape => logShape([server('n1', { log: { ...logOf(...Array(length).fill(1)), base } })]);
 
 describe('the logs of a lesson', () => {
   it('fit their room, have every index once, and never fold the most important one', () => {
@@ -14,7 +17,7 @@ describe('the logs of a lesson', () => {
           indexes: wanted.map((index) => ({ index, letters: 1 + (index % 8) })),
           rows: 5,
           splits: 0,
-          newest: 40,
+          shape: shapeOf(40),
           snapshotEnds: [],
           dataLetters: 5,
           isAlone,
@@ -22,7 +25,7 @@ describe('the logs of a lesson', () => {
         });
         expect(columns.reduce((sum, { width }) => sum + width, head + spare + data)).toBeLessThanOrEqual(size.width);
         expect([...columns.map(({ first }) => first), 41]).toEqual([1, ...columns.map(({ last }) => last + 1)]);
-        expect(columns.find(({ first }) => first === wanted[0])?.isFolded).toBe(false);
+        expect(columns.find(({ first }) => first === wanted[0])?.kind).toBe('full');
         expect(font).toBeGreaterThanOrEqual(12);
       }),
       { seed: 1 },
@@ -34,7 +37,7 @@ describe('the logs of a lesson', () => {
     ['a projector', 306, true, 26],
   ])('have three writes beside a fold on %s', (_, width, isPacked, fold) => {
     const indexes = [5, 4, 3, 2].map((index) => ({ index, letters: index === 5 ? 4 : 5 }));
-    const content = { rows: 3, splits: 0, newest: 5, dataLetters: 0, isAlone: false, hasTerms: true, snapshotEnds: [] };
+    const content = { rows: 3, splits: 0, shape: shapeOf(5), dataLetters: 0, isAlone: false, hasTerms: true, snapshotEnds: [] };
     const layout = layoutBoard({ width, height: 100 }, { ...content, indexes });
     expect(layout.isPacked).toBe(isPacked);
     expect(layout.columns.map(({ last }) => last)).toEqual([2, 3, 4, 5]);
@@ -58,7 +61,7 @@ describe('the logs of a lesson', () => {
   });
 
   it('tell a shorter snapshot from a longer one', () => {
-    const content = { rows: 3, splits: 0, newest: 13, dataLetters: 0, isAlone: true, hasTerms: false };
+    const content = { rows: 3, splits: 0, shape: shapeOf(1, 12), dataLetters: 0, isAlone: true, hasTerms: false };
     const indexes = [{ index: 13, letters: 5 }];
     const { columns } = layoutBoard({ width: 800, height: 600 }, { ...content, indexes, snapshotEnds: [12, 12, 6] });
     expect(columns.map(({ last }) => last)).toEqual([6, 12, 13]);

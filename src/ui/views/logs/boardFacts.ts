@@ -10,14 +10,13 @@ import { sameEntry } from '../../../model/raft/sameEntry.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import { isCut, type ServerNode, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
-import { fitOpText } from '../../../wording/text/fitOp.ts';
 import { MEMBERSHIP_LABELS } from '../../../wording/text/membershipLabels.ts';
 import { keyOrValueText, truncate } from '../../../wording/text/op.ts';
 import { plural } from '../../../wording/text/richText.ts';
 import { downLabel, roleName } from '../../figures/names.ts';
-import { widthInLetters } from '../../figures/textWidth.ts';
 import type { MentionTarget } from '../../lessons/mentions.ts';
-import { conflictingIndexes, entryAt, type LogCell, logCells, membersChange, newestIndex } from './cells.ts';
+import { commandText, entryAt, type LogCell, logCells } from './cells.ts';
+import { logChanges } from './logChanges.ts';
 import { lastIndexOf } from './columns.ts';
 import { keysByImportance, PAIR_GAP, pairText } from './storeTexts.ts';
 
@@ -27,8 +26,7 @@ const MAX_KEYS = 3;
 const RECENT_ENTRIES = 16;
 
 export function cellText(server: ServerNode, cell: LogCell, setup: Setup): string {
-  const change = membersChange(server, cell, setup)?.find((text) => widthInLetters(text, 'code') <= MAX_LETTERS);
-  return change ?? fitOpText(cell.entry.op, MAX_LETTERS);
+  return commandText(server, cell.entry, setup, MAX_LETTERS);
 }
 
 /** Returns the indexes that have an entry on some server: first the indexes that the lesson names, then newest to oldest. */
@@ -48,10 +46,9 @@ export function indexesByImportance(
   return [...all].filter((index) => servers.some((server) => entryAt(server, index)));
 }
 
-/** Names the first of the recent indexes at which the logs differ, or nothing if they agree. */
+/** Names the first index at which the logs differ, or nothing if they agree. */
 export function firstConflict(servers: readonly ServerNode[]): readonly MentionTarget[] {
-  const last = newestIndex(servers);
-  const [index] = conflictingIndexes(servers, { first: Math.max(1, last - RECENT_ENTRIES), last });
+  const [index] = logChanges(servers).conflicts;
   return index === undefined ? [] : [{ kind: 'index', index, of: null }];
 }
 
@@ -132,7 +129,7 @@ export function replicaCountText(
     })),
   );
   const [first] = framed;
-  if (!first || framed.some(({ entry }) => !sameEntry(entry, first.entry))) return null;
+  if (!first?.text || framed.some(({ entry }) => !sameEntry(entry, first.entry))) return null;
   const counts = (one: ServerNode) =>
     memberKindsOf(world, one.group).get(one.id) === 'voter' && one.raft.log.base < index;
   if (!servers.every(counts)) return null;

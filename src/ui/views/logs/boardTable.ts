@@ -7,7 +7,10 @@ import type { Size } from '../../figures/geometry.ts';
 import type { LessonSceneSpec } from '../../lessons/scene.ts';
 import type { ReplacedEntries } from '../../store/replacedEntries.ts';
 import { cellText, firstConflict, indexesByImportance, lessonKeys, storeText } from './boardFacts.ts';
-import { type LogCell, newestIndex } from './cells.ts';
+import type { LogCell } from './cells.ts';
+import { ineffectiveEntries } from './ineffective.ts';
+import { logShape } from './logShape.ts';
+import { drawnIndexes, type RowCell, rowCells } from './rowCells.ts';
 import { type BoardContent, type BoardLayout, layoutBoard } from './layoutBoard.ts';
 import { type RowSnapshot, serverRow } from './serverRow.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from './storeTexts.ts';
@@ -20,7 +23,9 @@ export interface BoardCell extends LogCell {
 export interface BoardRow {
   readonly server: ServerNode;
   readonly snapshot: RowSnapshot | null;
+  /** The entries whose commands could be shown. */
   readonly entries: readonly BoardCell[];
+  readonly cells: readonly RowCell[];
   /** The text of the store, or of the scene's variable. */
   readonly data: string;
   readonly isBehind: boolean;
@@ -38,6 +43,7 @@ interface BoardSource {
   readonly servers: readonly ServerNode[];
   readonly splits: number;
   readonly pointed: LogIndex | null;
+  readonly selected?: LogIndex | null;
   readonly keepsSessions: boolean;
   readonly replaced?: ReplacedEntries | undefined;
   /** A question is open, or comes next. A snapshot's contents, further keys and "behind" could give away its answer. */
@@ -50,6 +56,7 @@ interface BoardSource {
   readonly isCramped?: boolean;
 }
 
+const FEW_ENTRIES = 6;
 const MAX_SNAPSHOT_LETTERS = 32;
 /** Of each log. The table draws all its cells, also those that are scrolled out of sight. */
 const MAX_UNFOLDED_ENTRIES = 200;
@@ -70,11 +77,12 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
   const named = isAlone || scene.named.length > 0 ? scene.named : firstConflict(servers);
   const indexes = indexesByImportance(
     servers,
-    named,
+    source.selected ? [{ kind: 'index', index: source.selected, of: null }, ...named] : named,
     source.pointed,
     source.isUnfolded ? MAX_UNFOLDED_ENTRIES : undefined,
   );
   const stores = groupStores(world, source.group);
+  const asShown = (cell: LogCell): LogCell => hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
   const whole = servers.map((server) => {
     const { snapshot, entries, store } = serverRow(server, { world, stores, indexes, keepsSessions, replaced });
     return {
@@ -82,8 +90,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       store,
       snapshot: snapshot && isAsking ? { ...snapshot, data: null } : snapshot,
       entries: entries.map((cell) => ({
-        ...cell,
-        state: hidesApplied && cell.state === 'applied' ? 'committed' : cell.state,
+...asShown(cell),
         text: cellText(server, cell, setup),
       })),
     };
@@ -97,7 +104,9 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       index,
       letters: Math.max(...cells.map((cell) => (cell.index === index ? lettersOf(cell.text) : 0))),
     })),
-    newest: newestIndex(servers),
+    // A lesson's text or question may depend on any command. In other runs, the logs' shape comes first.
+    required: world.director.stop || scene.named.length > 0 || source.isUnfolded || indexes.length <= FEW_ENTRIES ? undefined : 2,
+    shape: logShape(servers, hidesApplied ? [] : ineffectiveEntries(servers, world.ghost, replaced)),
     snapshotEnds: servers.map(({ raft }) => raft.log.base).filter((base) => base > 0),
     snapshotLetters: Math.max(...contents.map((pairs) => lettersOf(pairs.join(' '.repeat(PAIR_GAP))))),
     hasTerms: !scene.hides.includes('terms'),
@@ -112,16 +121,18 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       isBehind: !isAsking && store?.status === 'behind' && shown.some((key) => store.differing.includes(key)),
     }));
     const letters = rows.map(({ data }) => (data ? Math.max(lettersOf(data), 'x = 1'.length) : 0));
-    return {
-      rows,
-      layout: layoutBoard(size, { ...content, dataLetters: Math.max(variable?.length ?? 0, ...letters) }),
+    const layout = layoutBoard(size, { ...content, dataLetters: Math.max(variable?.length ?? 0, ...letters) });
+    const cellsOf = (server: ServerNode): readonly RowCell[] => {
+      const drawn = serverRow(server, { ...source, stores, indexes: drawnIndexes(server, layout.columns) });
+      return rowCells(server, layout.columns, drawn.entries.map(asShown));
     };
+    return { rows: rows.map((row) => ({ ...row, cells: cellsOf(row.server) })), layout };
   };
   const keys = stores && !variable && !hidesApplied ? lessonKeys(world, servers, stores, scene.named) : [];
   // The ring shows one key. Beside it, a store is only worth its room if it has more.
   const plain = tableWith(keys.slice(0, isAlone ? 1 : 0));
   if (isAsking || plain.layout.isNarrow) return plain;
-  const unfolded = ({ layout }: BoardTable): number => layout.columns.filter(({ isFolded }) => !isFolded).length;
+  const unfolded = ({ layout }: BoardTable): number => layout.columns.filter(({ kind }) => kind === 'full').length;
   for (let count = keys.length; count > 1; count--) {
     const table = tableWith(keys.slice(0, count));
     if (table.layout.font === plain.layout.font && unfolded(table) === unfolded(plain)) return table;

@@ -9,12 +9,6 @@ export interface CellPosition {
   readonly index: LogIndex;
 }
 
-/** Returns the cell that the Tab key focuses first: the newest entry of the first server that has entries. */
-export function defaultFocusCell(servers: readonly ServerNode[]): CellPosition | null {
-  const server = servers.find(({ raft }) => raft.log.entries.size > 0);
-  return server ? { node: server.id, index: server.raft.log.base + server.raft.log.entries.size } : null;
-}
-
 /** Returns the cell that an arrow, Home or End key moves to. Returns null for other keys, or if there is no such cell. */
 export function cellAfterKeyPress(
   servers: readonly ServerNode[],
@@ -47,10 +41,10 @@ export function cellAfterKeyPress(
   }
 }
 
-/** Returns the position of the cell that contains a DOM element, or null. */
-export function cellPositionOf(target: EventTarget | null): CellPosition | null {
-  const marked = target instanceof Element ? target.closest<HTMLElement>('[data-entry]') : null;
-  const [node, index] = marked?.dataset.entry?.split('@') ?? [];
+/** Returns the position of the cell that contains a DOM element, or null. That of a fold is its last entry. */
+export function cellPositionOf(target: EventTarget | null, kind: 'entry' | 'fold' = 'entry'): CellPosition | null {
+  const marked = target instanceof Element ? target.closest<HTMLElement>(`[data-${kind}]`) : null;
+  const [node, index] = marked?.dataset[kind]?.split('@') ?? [];
   return node && index ? { node, index: Number(index) } : null;
 }
 
@@ -79,20 +73,23 @@ function buttonAfterKeyPress({ target, currentTarget, key }: KeyboardEvent): HTM
   return next[Math.min(next.length - 1, (rows[row]?.indexOf(target) ?? 0) + step[1])] ?? target;
 }
 
-/** A click or Enter selects an entry. For the arrow keys, `moveTo` has to focus the next one. */
+/** A click or Enter selects an entry. For a fold and for the arrow keys, `moveTo` has to unfold an entry and focus it. */
 export function tableHandlers(servers: readonly ServerNode[], moveTo: (cell: CellPosition) => void) {
   return {
     onClick({ target }: MouseEvent): void {
       const cell = cellPositionOf(target);
       const head = target instanceof Element ? target.closest('.log-server') : null;
       const id = head?.closest<HTMLElement>('[data-row]')?.dataset.row;
-      if (cell) setSelection({ kind: 'entry', ...cell });
+      const fold = cellPositionOf(target, 'fold');
+      if (fold) moveTo(fold);
+      else if (cell) setSelection({ kind: 'entry', ...cell });
       else if (id) setSelection({ kind: 'node', id });
     },
     onKeyDown(event: KeyboardEvent): void {
-      const here = cellPositionOf(event.target);
+      const fold = cellPositionOf(event.target, 'fold');
+      const here = fold ?? cellPositionOf(event.target);
       if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-      const next = here && cellAfterKeyPress(servers, here, event.key);
+      const next = event.key === 'Enter' ? fold : here && cellAfterKeyPress(servers, here, event.key);
       const button = buttonAfterKeyPress(event);
       if (next) moveTo(next);
       else if (button) button.focus();

@@ -4,7 +4,8 @@ import type { LogIndex, NodeId, Term } from '../../../model/base/ids.ts';
 import { at } from '../../../model/base/list.ts';
 import { lastIndexOnDisk, mayLoseWrites } from '../../../model/raft/onDisk.ts';
 import { type Entry, followerProgress, snapshotEnd } from '../../../model/raft/raft.ts';
-import { sameEntry } from '../../../model/raft/sameEntry.ts';
+import { fitOpText } from '../../../wording/text/fitOp.ts';
+import { widthInLetters } from '../../figures/textWidth.ts';
 import { initialMemberIds, processesOf } from '../../../model/scenario/processes.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
@@ -12,7 +13,6 @@ import { later, t, type Untranslated } from '../../../translations/translate.ts'
 import { membersChangeTexts, opText } from '../../../wording/text/op.ts';
 import { joinWithCommas } from '../../../wording/text/richText.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
-import { type ColumnRange, lastIndexOf } from './columns.ts';
 
 export const entryAt = ({ raft: { log } }: ServerNode, index: LogIndex): Entry | undefined =>
   at(log.entries, index - log.base - 1);
@@ -29,13 +29,13 @@ export interface LogCell {
 }
 
 /**
- * `skipped`: the indexes of the entries that the state machine has skipped.
+ * `effectOf` says what an applied entry did.
  * `replaced`: the indexes at which the server has applied another entry than it has now.
  */
 export function logCells(
   server: ServerNode,
   indexes: readonly LogIndex[],
-  skipped: readonly LogIndex[] = [],
+  effectOf: (entry: Entry) => EntryState = () => 'applied',
   replaced: readonly LogIndex[] = [],
 ): readonly LogCell[] {
   const { commitIndex, lastApplied } = server.raft;
@@ -44,8 +44,7 @@ export function logCells(
   for (const index of indexes) {
     const entry = entryAt(server, index);
     if (!entry) continue;
-    const applied = skipped.includes(index) ? 'skipped' : 'applied';
-    const state = index <= lastApplied ? applied : index <= commitIndex ? 'committed' : 'stored';
+    const state = index <= lastApplied ? effectOf(entry) : index <= commitIndex ? 'committed' : 'stored';
     const covered = index <= snapshotEnd(server.raft);
     cells.push({ index, entry, state: replaced.includes(index) ? 'stored' : state, unsafe: index > durable, covered });
   }
@@ -55,7 +54,7 @@ export function logCells(
 /** Returns texts that describe the change of a configuration entry, or undefined for any other entry. */
 export function membersChange(
   server: ServerNode,
-  { entry, index }: LogCell,
+  { entry, index }: Pick<LogCell, 'entry' | 'index'>,
   setup: Setup,
 ): readonly string[] | undefined {
   const { log, snapshot } = server.raft;
@@ -66,6 +65,16 @@ export function membersChange(
   }
   const first = { voters: initialMemberIds(processesOf(setup), server.group) };
   return membersChangeTexts(snapshot?.members ?? first, entry.op);
+}
+
+/** Drawn logs have no commands, so playHistory.ts makes some up. */
+export const isMadeUp = ({ op, term, index }: Entry): boolean => op.type === 'value' && op.value === `t${term}i${index}`;
+
+/** Returns an entry's command in at most `maxLetters` letters. It's empty for an entry of drawn logs. */
+export function commandText(server: ServerNode, entry: Entry, setup: Setup, maxLetters: number): string {
+  if (isMadeUp(entry)) return '';
+  const changes = membersChange(server, { entry, index: entry.index }, setup);
+  return changes?.find((text) => widthInLetters(text, 'code') <= maxLetters) ?? fitOpText(entry.op, maxLetters);
 }
 
 /** One leader's nextIndex and matchIndex for a follower. */
@@ -87,22 +96,6 @@ export function leaderIndexesFor(id: NodeId, servers: readonly ServerNode[]): re
     .sort((a, b) => b.term - a.term);
 }
 
-/** Returns the visible indexes at which two servers have different entries. */
-export function conflictingIndexes(servers: readonly ServerNode[], columns: ColumnRange): readonly LogIndex[] {
-  const found: LogIndex[] = [];
-  for (let index = columns.first; index <= columns.last; index++) {
-    const entries = servers.flatMap((server) => entryAt(server, index) ?? []);
-    const [first] = entries;
-    if (first && entries.some((entry) => !sameEntry(entry, first))) found.push(index);
-  }
-  return found;
-}
-
-/** The last index of the longest log. */
-export function newestIndex(servers: readonly ServerNode[]): LogIndex {
-  return servers.reduce((last, server) => Math.max(last, lastIndexOf(server)), 0);
-}
-
 const STATE_WORDS: Readonly<Record<EntryState, Untranslated>> = {
   stored: later`not known to be committed`,
   committed: later`committed`,
@@ -114,7 +107,7 @@ const STATE_WORDS: Readonly<Record<EntryState, Untranslated>> = {
 /** Returns a cell's screen reader text: `index 4, term 2, put x 1, committed and applied`. */
 export function cellAriaLabel(cell: LogCell, hasTerm = true): string {
   const { index, entry } = cell;
-  return joinWithCommas(t`index ${index}`, hasTerm && t`term ${entry.term}`, opText(entry.op), cellStateText(cell));
+  return joinWithCommas(t`index ${index}`, hasTerm && t`term ${entry.term}`, !isMadeUp(entry) && opText(entry.op), cellStateText(cell));
 }
 
 export function cellStateText({ entry, state, unsafe, covered }: LogCell): string {

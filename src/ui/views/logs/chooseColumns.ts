@@ -15,6 +15,8 @@ export interface ColumnRequest {
   readonly wanted?: readonly LogIndex[];
   /** These entries come before the newest ones in getting their commands. */
   readonly preferred?: readonly LogIndex[];
+  /** The entry with the keyboard focus keeps its own column. */
+  readonly focused?: LogIndex | undefined;
   /** A fold that the user has opened. As much of its end as fits is unfolded. */
   readonly opened?: ColumnRange | null;
   /** The widths that a snapshot at the start would like: for its name, and for its contents. */
@@ -61,10 +63,10 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
     while (index >= opened.first && index > opened.last - count && shape.hasEntry(index) && unfold(index)) index--;
   };
 
-  required.slice(0, 1).every(show);
+  for (const index of required.slice(0, 1)) if (!show(index)) unfold(index);
   requiredEnds.every(cut);
   required.every(show);
-  for (const index of named) unfold(index);
+  for (const index of [request.focused ?? 0, ...named]) unfold(index);
   unfoldOpened(MIN_OPENED);
 
   for (const end of shape.ends) cut(end);

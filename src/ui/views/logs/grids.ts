@@ -2,7 +2,8 @@
 import type { LogIndex } from '../../../model/base/ids.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import type { LogGrid, Span } from '../../figures/shapes.ts';
-import { CELL_PADDING, lastIndexOf } from './columns.ts';
+import { lastIndexOf } from './columns.ts';
+import { type AxisColumn, spanOf } from './logAxis.ts';
 import {
   type BoardLayout,
   CELL_PADDING_EM,
@@ -50,22 +51,22 @@ export function boardGrid(
 }
 
 /** The gap between two rows, which shrinks before a row gets lower than its minimum (logs.css). */
-const ROW_GAP = 5;
+const ROW_GAP = 3;
 const MIN_ROW_HEIGHT = 16;
 
-/** The origin is the top left corner of the first row's first column. `seen` is the part that is scrolled into view. */
-export function tableGrid(servers: readonly ServerNode[], height: number, columnWidth: number, seen: Span): LogGrid {
+/** The origin is the top left corner of the first row's first column. */
+export function tableGrid(servers: readonly ServerNode[], height: number, columns: readonly AxisColumn[], width: number): LogGrid {
   const pitch = height / servers.length;
   const rowHeight = Math.max(MIN_ROW_HEIGHT, pitch - ROW_GAP);
   const rows = servers.map(
     (server, i) => [server.id, { from: i * pitch, to: i * pitch + rowHeight, lastIndex: lastIndexOf(server) }] as const,
   );
   return {
-    x: { from: seen.from - CELL_PADDING, to: seen.to },
-    rowEnd: seen.to,
+    x: { from: 0, to: width },
+    rowEnd: width,
     y: { from: -ROW_GAP, to: height },
     rows: Object.fromEntries(rows),
-    column: (index) => ({ from: (index - 1) * columnWidth + CELL_PADDING, to: index * columnWidth - CELL_PADDING }),
+    column: (index) => spanOf(columns, index),
     lane: 0,
     font: 12,
     hasTerms: true,

@@ -2,7 +2,9 @@
 import type { LogIndex } from '../../../model/base/ids.ts';
 import { clamp, type Size } from '../../figures/geometry.ts';
 import { CODE_LETTER_EM } from '../../figures/textWidth.ts';
-import type { ColumnRange } from './columns.ts';
+import { type ColumnRequest, chooseColumns } from './chooseColumns.ts';
+import { type Column, isSingle, rangeText, totalWidth } from './columns.ts';
+import type { LogShape } from './logShape.ts';
 
 /** The content that a lesson's log table must fit. */
 export interface BoardContent {
@@ -11,7 +13,9 @@ export interface BoardContent {
   readonly splits: number;
   /** The indexes that could be shown, most important first, each with the length of its longest operation text. */
   readonly indexes: readonly { readonly index: LogIndex; readonly letters: number }[];
-  readonly newest: LogIndex;
+  /** The commands of this many of `indexes` matter more than the logs' shape. By default, all do. */
+  readonly required?: number | undefined;
+  readonly shape: LogShape;
   /** The last index of each server's snapshot. */
   readonly snapshotEnds: readonly LogIndex[];
   /** The length of the longest text of a snapshot's contents. It gets only room that is left over. */
@@ -23,12 +27,6 @@ export interface BoardContent {
   readonly isAlone: boolean;
   /** How much wider than its room the table may get before columns are folded. It then scrolls sideways. */
   readonly overflow?: number;
-}
-
-/** A column for one log index, or for several indexes folded together. */
-export interface BoardColumn extends ColumnRange {
-  readonly isFolded: boolean;
-  readonly width: number;
 }
 
 export interface BoardLayout {
@@ -43,7 +41,7 @@ export interface BoardLayout {
   /** The table is narrower than on a phone, as below a projector's text. It starts at the left, and wastes no room. */
   readonly isPacked: boolean;
   readonly head: number;
-  readonly columns: readonly BoardColumn[];
+  readonly columns: readonly Column[];
   /** The width of the empty space for future entries. */
   readonly spare: number;
   readonly data: number;
@@ -72,6 +70,8 @@ const PREFERRED = { width: 4.4, columns: 3 };
 /** The free space on each side of an entry or a snapshot (board.css). */
 export const CELL_PADDING_EM = 0.27;
 const PADDING_EM = { tall: 1.6, low: 2.9 };
+/** The width of a column whose entries show only their terms. */
+const BARE_WIDTH_EM = 2.3;
 const TERM_WIDTH = { tall: 62, narrow: 50, low: 22 };
 /** The share of the unused width that a snapshot may take to show its contents. */
 const SNAPSHOT_SHARE = 0.6;
@@ -100,35 +100,49 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
   const lowPaddingEm = isPacked ? PACKED.paddingEm : PADDING_EM[lanes ? 'tall' : 'low'];
   const minFont = smallFontSize(isNarrow);
 
-  const layout = (font: number, count: number): BoardLayout => {
-    const widthOf = (letters: number) =>
-      isTall
-        ? Math.max(
-            (Math.max(3, letters) * CODE_LETTER_EM + PADDING_EM.tall) * font,
-            hasTerms ? TERM_WIDTH[isNarrow ? 'narrow' : 'tall'] : 0,
-          )
-        : (Math.max(2, letters) * CODE_LETTER_EM + lowPaddingEm) * font + (hasTerms ? TERM_WIDTH.low : 0);
-    const shown = indexes.slice(0, count).map(({ index, letters }) => ({ index, width: Math.ceil(widthOf(letters)) }));
+  const lettersAt = new Map(indexes.map(({ index, letters }) => [index, letters]));
+  const fullWidth = (letters: number, font: number): number => {
+    if (letters === 0) return BARE_WIDTH_EM * font;
+    if (!isTall) return (Math.max(2, letters) * CODE_LETTER_EM + lowPaddingEm) * font + (hasTerms ? TERM_WIDTH.low : 0);
+    const term = hasTerms ? TERM_WIDTH[isNarrow ? 'narrow' : 'tall'] : 0;
+    return Math.max((Math.max(3, letters) * CODE_LETTER_EM + PADDING_EM.tall) * font, term);
+  };
+  const layout = (font: number, beyond: number): BoardLayout => {
+    const widthOf: ColumnRequest['widthOf'] = (kind, range) => {
+      // Only `indexes` have texts.
+      if (kind === 'full') return Math.ceil(fullWidth(lettersAt.get(range.first) ?? Infinity, font));
+      if (range.first === 1 && content.snapshotEnds.length > 0) return FOLD_WIDTH.snapshot;
+      const least = isPacked ? PACKED.fold : kind === 'small' ? BARE_WIDTH_EM * font : FOLD_WIDTH.entries;
+      return Math.ceil(Math.max(least, rangeText(range).length * CODE_LETTER_EM * minFont + 4));
+    };
     const data =
       dataLetters === 0
         ? 0
         : Math.ceil((dataLetters * CODE_LETTER_EM + 1.5) * Math.max(minFont, DATA_FONT_SCALE * font));
-    const columns = withFolds(shown, content, isPacked ? PACKED.fold : FOLD_WIDTH.entries);
+    const widths = indexes.map(({ letters }) => Math.ceil(fullWidth(letters, font)));
+    // However much the table may overflow, it needs no more than this.
+    const ample = widths.reduce((sum, one) => sum + one, 2 * rows * FOLD_WIDTH.snapshot);
+    const columns = chooseColumns(content.shape, {
+      room: room - data + Math.min(beyond, ample),
+      widthOf,
+      required: indexes.slice(0, content.required).map(({ index }) => index),
+      requiredEnds: content.snapshotEnds,
+    });
     return { font, pitch, lane, isTall, isNarrow, isPacked, head, data, spare: 0, columns };
   };
-  const leftOver = ({ columns, data }: BoardLayout) => room - columns.reduce((sum, one) => sum + one.width, data);
+  const leftOver = ({ columns, data }: BoardLayout): number => room - data - totalWidth(columns);
+  const hasAll = (one: BoardLayout): boolean =>
+    leftOver(one) >= 0 && one.columns.filter(({ kind }) => kind === 'full').length === indexes.length;
 
   let font = Math.max(minFont, Math.min(MAX_FONT_SIZE, Math.round(pitch * (isTall ? 0.36 : 0.48))));
-  let count = indexes.length;
-  while (font > minFont && leftOver(layout(font, count)) < 0) font--;
-  while (count > 1 && leftOver(layout(font, count)) < -overflow) count--;
+  while (font > minFont && !hasAll(layout(font, 0))) font--;
 
-  const fitted = layout(font, count);
+  const fitted = layout(font, font > minFont ? 0 : overflow);
   const contents = ((content.snapshotLetters ?? 0) * CODE_LETTER_EM + 1.5) * minFont + font;
   const wanted = content.snapshotLetters && !isPacked ? contents - (isTall ? FOLD_WIDTH.snapshot : 0) : 0;
   const extra = Math.max(0, Math.floor(Math.min(wanted, leftOver(fitted) * SNAPSHOT_SHARE)));
   // The first column that is folded into a snapshot grows.
-  const grown = fitted.columns.find(({ isFolded, last }) => isFolded && content.snapshotEnds.includes(last));
+  const grown = fitted.columns.find((one) => !isSingle(one) && content.snapshotEnds.includes(one.last));
   const tight = {
     ...fitted,
     columns: fitted.columns.map((one) => (one === grown ? { ...one, width: one.width + extra } : one)),
@@ -139,7 +153,7 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
   const roomy = Math.max(lanes ? WITH_LANES.column : 0, Math.floor(PREFERRED.width * font));
   const more = Math.max(0, Math.floor(leftOver(tight) / Math.max(PREFERRED.columns, tight.columns.length)));
   const columns = tight.columns.map((one) =>
-    one.isFolded && !hasSnapshots ? one : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
+    one.kind !== 'full' && !hasSnapshots ? one : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
   );
   const toCome = isAlone && !isNarrow ? (PREFERRED.columns - columns.length) * roomy : 0;
   // A small font gets low rows.
@@ -156,26 +170,4 @@ function rowsWithLanes(room: number, rows: number): { readonly pitch: number; re
   const pitch = clamp(Math.floor(room / (rows + (rows - 1) * lanePerPitch)), minPitch, maxPitch);
   const lane = Math.min(maxLane, Math.floor((room - rows * pitch) / (rows - 1)));
   return rows > 1 && lane >= minLane ? { pitch, lane } : null;
-}
-
-/** Sorts the columns and adds a folded column for each range of omitted indexes. A range is split where a snapshot ends. */
-function withFolds(
-  shown: readonly { readonly index: LogIndex; readonly width: number }[],
-  { newest, snapshotEnds }: BoardContent,
-  foldWidth: number,
-): readonly BoardColumn[] {
-  const columns: BoardColumn[] = [];
-  const foldThrough = (end: LogIndex) => {
-    for (const last of [...snapshotEnds.filter((one) => one < end).sort((a, b) => a - b), end]) {
-      const first = (columns.at(-1)?.last ?? 0) + 1;
-      const width = first === 1 && snapshotEnds.length > 0 ? FOLD_WIDTH.snapshot : foldWidth;
-      if (first <= last) columns.push({ first, last, isFolded: true, width });
-    }
-  };
-  for (const { index, width } of shown.toSorted((a, b) => a.index - b.index)) {
-    foldThrough(index - 1);
-    columns.push({ first: index, last: index, isFolded: false, width });
-  }
-  foldThrough(newest);
-  return columns;
 }

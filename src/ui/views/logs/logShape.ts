@@ -27,6 +27,7 @@ export function logShape(servers: readonly ServerNode[], exceptions: readonly (r
   const ends = [...new Set([...logEnds, ...bases])];
   const stateStarts = [...ends, ...servers.flatMap(stateEnds)].map((end) => end + 1).sort((a, b) => a - b);
   const lists = exceptions.filter((list) => list.length > 0);
+  const hasEntry = (index: LogIndex): boolean => servers.some((server) => index > server.raft.log.base && index <= lastIndexOf(server));
   return {
     newest: logEnds[0] ?? 0,
     ends,
@@ -36,10 +37,10 @@ export function logShape(servers: readonly ServerNode[], exceptions: readonly (r
         1,
         lastUpTo(starts, index),
         lastUpTo(stateStarts, index),
-        ...lists.map((list) => Math.min(index, lastUpTo(list, index) + 1)),
+        ...(hasEntry(index) ? lists : []).map((list) => Math.min(index, lastUpTo(list, index) + 1)),
       ),
     hasConflict: ({ first, last }) => lastUpTo(conflicts, last) >= Math.max(1, lastUpTo(starts, first)),
-    hasEntry: (index) => servers.some((server) => index > server.raft.log.base && index <= lastIndexOf(server)),
+    hasEntry,
   };
 }
 

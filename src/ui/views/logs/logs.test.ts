@@ -1,31 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listOf, toArray } from '../../../model/base/list.ts';
-import type { Op } from '../../../model/kv/kv.ts';
 import { DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
 import { fitOpText } from '../../../wording/text/fitOp.ts';
 import { membersChangeTexts } from '../../../wording/text/op.ts';
 import { sampleKvOp } from '../../../wording/text/sampleMessages.fixture.ts';
 import { entry, logOf, put, server, worldOf } from '../../sampleWorld.fixture.ts';
-import { cellAriaLabel, conflictingIndexes, leaderIndexesFor, logCells, membersChange, newestIndex } from './cells.ts';
-import {
-  columnCount,
-  columnLeft,
-  columnWidthOf,
-  fitMembersChangeText,
-  indexesIn,
-  isScrolledToEnd,
-  maxLettersInCell,
-  minColumnWidth,
-  tableMetricsFor,
-  visibleColumns,
-} from './columns.ts';
+import { cellAriaLabel, leaderIndexesFor, logCells, membersChange } from './cells.ts';
+import { indexesIn } from './columns.ts';
+import { logChanges } from './logChanges.ts';
 import { logGroups } from './logGroups.ts';
 import { serverRow } from './serverRow.ts';
 import { variableTexts } from './variableTexts.ts';
 
 const EVERY = indexesIn({ first: 1, last: 99 });
-const ALL = { first: 1, last: 99 };
 const peer = (id: string, nextIndex: number, matchIndex: number) => ({
   id,
   nextIndex,
@@ -111,11 +99,11 @@ describe('what leaders believe', () => {
 describe('a cell', () => {
   const VALUES = ['1', '2', '12', 'one', 'none', 'north', 'nothing'];
 
-  it('shows what differs between two ops on the same key, however narrow it is', () => {
-    for (const width of [112, 124, 148]) {
+  it('shows what differs between two ops on the same key, also on a phone', () => {
+    for (const letters of [12, 22]) {
       for (const type of ['put', 'append', 'cas'] as const) {
-        const shown = VALUES.map((value) => fitOpText(sampleKvOp(type, 'x', value), maxLettersInCell(width, 12)));
-        expect(new Set(shown).size, `${type} in ${width}: ${shown.join(' | ')}`).toBe(VALUES.length);
+        const shown = VALUES.map((value) => fitOpText(sampleKvOp(type, 'x', value), letters));
+        expect(new Set(shown).size, `${type} in ${letters}: ${shown.join(' | ')}`).toBe(VALUES.length);
       }
     }
   });
@@ -132,10 +120,6 @@ describe('a cell', () => {
     expect(change(three, { voters: four, witnesses: ['n4'] })).toEqual(['n4 witness', 'witness']);
     expect(change(three, joint)).toEqual(['+n4 +n5 −n2 −n3', '→ n1 n4 n5', '+2 −2']);
     expect(change(joint, { voters: joint.voters })).toEqual(['n1 n4 n5', '3 voters', 'final']);
-    expect(fitMembersChangeText(['n4 learner', 'learner'], 124, 3)).toBe('n4 learner');
-    expect(fitMembersChangeText(['n4 learner', 'learner'], 112, 3)).toBe('learner');
-    const texts = change(three, joint);
-    expect([168, 124, 88].map((width) => fitMembersChangeText(texts, width, 3))).toEqual(texts);
   });
 
   it('compares a configuration entry with the one before it, and the first one with the servers of the setup', () => {
@@ -149,23 +133,18 @@ describe('a cell', () => {
       ['−n3', '−1'],
     ]);
   });
-
-  it('has room for a short put as a whole', () => {
-    expect(fitOpText(sampleKvOp('put', 'x', 'one'), maxLettersInCell(124, 3))).toBe('x = one');
-  });
 });
 
 describe('disagreement', () => {
   it('is where two servers store entries of different terms, not where one stores nothing', () => {
     const servers = [server('n1', { log: logOf(1, 1, 2, 2) }), server('n2', { log: logOf(1, 1, 3) }), server('n3')];
-    expect(conflictingIndexes(servers, ALL)).toEqual([3]);
-    expect(newestIndex(servers)).toBe(4);
+    expect(logChanges(servers).conflicts).toEqual([3]);
   });
 
   it('is also between two entries of one term, if two clusters or a bug have made them', () => {
     const logWith = (value: string) => ({ ...logOf(1), entries: listOf([entry(1, 1, put('x', value, 1))]) });
     const servers = [server('n1', { log: logWith('1') }), server('n2', { log: logWith('2') })];
-    expect(conflictingIndexes(servers, ALL)).toEqual([1]);
+    expect(logChanges(servers).conflicts).toEqual([1]);
   });
 });
 
@@ -190,65 +169,10 @@ describe('the tables', () => {
       ['Shard controller', 'no leader', ['s1']],
     ]);
     // Entries of different terms at one index are no disagreement where they are entries of different logs.
-    expect(groups.flatMap(({ servers }) => conflictingIndexes(servers, ALL))).toEqual([]);
+    expect(groups.flatMap(({ servers }) => logChanges(servers).conflicts)).toEqual([]);
   });
 
   it('are one without a name of a cluster', () => {
     expect(logGroups(worldOf()).map(({ name }) => name)).toEqual([null]);
-  });
-});
-
-describe('columns', () => {
-  it('are as wide as wished, or a little wider to fill the view', () => {
-    expect([columnWidthOf(900, 100), columnWidthOf(950, 100), columnWidthOf(80, 100)]).toEqual([100, 105, 80]);
-  });
-
-  it('fill the view, and leave room for what comes next', () => {
-    expect(columnCount(0, 900, 100)).toBe(9);
-    expect(columnCount(50, 900, 100)).toBe(52);
-    expect(columnCount(3, 318, 104, 1), 'on a phone').toBe(4);
-  });
-
-  it('on a phone are as narrow as their ops allow', () => {
-    const look = tableMetricsFor(390);
-    const seen = (op: Op) => {
-      const log = { ...logOf(1), entries: listOf([{ index: 1, term: 1, op, bytes: 0 }]) };
-      const width = columnWidthOf(390 - look.header, minColumnWidth(look, [server('n1', { log })]));
-      return [Math.floor((390 - look.header) / width), fitOpText(op, maxLettersInCell(width, 1, look))];
-    };
-    expect([seen({ type: 'value', value: 'c' }), seen({ type: 'noop' })]).toEqual([
-      [5, 'c'],
-      [4, 'no-op'],
-    ]);
-  });
-
-  it('end where the newest entry is still in sight, however few are', () => {
-    for (const inView of [1, 2, 3, 9]) {
-      const firstSeen = columnCount(50, inView * 100, 100, 1) - inView + 1;
-      expect(firstSeen, `${inView} in view`).toBeLessThanOrEqual(50);
-    }
-  });
-
-  it('are painted where they are seen, with a margin, and never outside the table', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 0, max: 400_000 }), fc.integer({ min: 1, max: 4000 }), (scrolled, newest) => {
-        const count = columnCount(newest, 900, 100);
-        const most = Math.max(0, count * 100 - 900);
-        const at = Math.min(scrolled, most);
-        const { first, last } = visibleColumns(at, 900, 100, count);
-        expect(first).toBeGreaterThanOrEqual(1);
-        expect(last).toBeLessThanOrEqual(count);
-        expect(columnLeft(first, 100)).toBeLessThanOrEqual(at);
-        expect(columnLeft(last, 100) + 100).toBeGreaterThanOrEqual(Math.min(at + 900, count * 100));
-        expect(last - first).toBeLessThan(20);
-      }),
-      { seed: 1 },
-    );
-  });
-
-  it('follow the newest entry until the reader scrolls back', () => {
-    expect(isScrolledToEnd(4300, 900, 5200, 100)).toBe(true);
-    expect(isScrolledToEnd(4270, 900, 5200, 100)).toBe(true);
-    expect(isScrolledToEnd(4200, 900, 5200, 100)).toBe(false);
   });
 });

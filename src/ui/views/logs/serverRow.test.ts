@@ -132,7 +132,7 @@ it.each([390, 997])('of 1,000 keys on 25 servers, the one that differs has a col
   );
   const world = worldOf(servers);
   const stores = groupStores(world, server('n1').group);
-  const { storeColumns, tail } = layoutTable({ world, servers, stores, markedKey: null }, width, 1);
+  const { storeColumns, tail } = layoutTable({ world, servers, stores, markedKey: null }, width);
   expect(storeColumns?.keys.map(({ key }) => key)).toContain('k700');
   expect(tail).toBeLessThan(width / 2);
 });

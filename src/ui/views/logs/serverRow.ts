@@ -6,7 +6,7 @@ import { persistedBytes, snapshotEnd } from '../../../model/raft/raft.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import type { ReplacedEntries } from '../../store/replacedEntries.ts';
 import { type LogCell, logCells } from './cells.ts';
-import { skippedIndexes } from './skipped.ts';
+import { appliedState } from '../../store/appliedState.ts';
 
 export interface RowSnapshot {
   readonly index: LogIndex;
@@ -43,7 +43,7 @@ export function serverRow(
   const term = snapshot?.lastIncludedTerm ?? log.baseTerm;
   return {
     snapshot: index > 0 ? { index, term, base: log.base, data: snapshot && snapshotData(snapshot, setup) } : null,
-    entries: logCells(server, indexes, keepsSessions ? skippedIndexes(server, ghost) : [], replaced?.[server.id]),
+    entries: logCells(server, indexes, (entry) => appliedState(server, entry, ghost, keepsSessions), replaced?.[server.id]),
     logBytes: persistedBytes(log),
     store: stores?.byServer.get(server.id) ?? null,
   };

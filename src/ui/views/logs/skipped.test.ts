@@ -12,7 +12,7 @@ import { selectReplacedEntries } from '../../store/replacedEntries.ts';
 import { logCells } from './cells.ts';
 import { indexesIn } from './columns.ts';
 import { serverRow } from './serverRow.ts';
-import { skippedIndexes } from './skipped.ts';
+import { ineffectiveEntries } from './ineffective.ts';
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -48,7 +48,7 @@ it.each(['wait 1', 'snapshot n1'])('marks the entries that the engine skipped, a
       event.type === 'EntryApplied' && event.node === server.id && event.repeated ? event.entry.index : [],
     );
     expect(repeated.length).toBeGreaterThan(0);
-    expect(skippedIndexes(server, world.ghost)).toEqual(repeated);
+    expect(ineffectiveEntries([server], world.ghost).flat()).toEqual(repeated);
     const struckOut = (keepsSessions: boolean) =>
       serverRow(server, {
         world,
@@ -58,7 +58,6 @@ it.each(['wait 1', 'snapshot n1'])('marks the entries that the engine skipped, a
       }).entries.filter(({ state }) => state === 'skipped');
     expect(struckOut(true).map(({ index }) => index)).toEqual(repeated);
     expect(struckOut(false)).toEqual([]);
-    expect(skippedIndexes({ ...server, raft: { ...server.raft, lastApplied: 0 } }, world.ghost)).toEqual([]);
   }
 });
 
@@ -135,7 +134,7 @@ it('does not tick an entry that has replaced an applied one', async () => {
     call c1 put x 1; await value x=1 on n1; restart n3; timeout n3; wait 200`);
   const replaced = selectReplacedEntries(state);
   const states = (state.world ? serversOf(state.world) : []).map((one) =>
-    logCells(one, [1, 2], [], replaced[one.id]).map((cell) => cell.state),
+    logCells(one, [1, 2], undefined, replaced[one.id]).map((cell) => cell.state),
   );
   expect([states[0], states[2]]).toEqual([
     ['applied', 'stored'],

@@ -1,0 +1,212 @@
+// Play's table for the servers of one group: an index axis, and a row for each with its snapshot, entries and store.
+// biome-ignore-all lint/a11y/useSemanticElements: the cells are placed on an axis, which those of a <table> cannot be
+// biome-ignore-all lint/a11y/useFocusableInteractive: only the entries take the focus
+import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { GroupId, LogIndex } from '../../../model/base/ids.ts';
+import { groupStores } from '../../../model/kv/stores.ts';
+import type { ServerNode, World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
+import { selectKeepsSessions } from '../../store/keepsSessions.ts';
+import { selectProblem } from '../../store/problem.ts';
+import { selectReplacedEntries } from '../../store/replacedEntries.ts';
+import { selectHasImpliedLogs, selectLessonFocus, selectSelectedNode, selectSelection } from '../../store/selectors.ts';
+import { type PageState, usePage } from '../../store/store.ts';
+import { useThrottled } from '../../store/throttle.ts';
+import { rootFontScale, useSize } from '../../widgets/useSize.ts';
+import { type CellPosition, cellPositionOf, findCellElement, tableHandlers } from './cellNavigation.ts';
+import { leaderIndexesFor } from './cells.ts';
+import { type ColumnRange, columnAt, isSingle } from './columns.ts';
+import { tableGrid } from './grids.ts';
+import { IndexHeadings } from './IndexHeadings.tsx';
+import { Legend, legendLooks } from './Legend.tsx';
+import { LogRow } from './LogRow.tsx';
+import { layoutTable, type TableContent, tableRow } from './layoutTable.ts';
+import { Decisions } from './lazyDecisions.ts';
+import { rem } from './logAxis.ts';
+import { indexOfRequest, pickedKey, pickedRequest } from './picked.ts';
+import { StoreHead } from './StoreCells.tsx';
+import { serverFaults } from './serverFaults.ts';
+import { useHeldColumns } from './useHeldColumns.ts';
+import './logs.css';
+
+interface Props {
+  readonly world: World;
+  readonly group: GroupId;
+  /** All servers of the group, or some. */
+  readonly servers: readonly ServerNode[];
+  /** The group's name. It's null for the only group, whose table has the legend. */
+  readonly name: string | null;
+  /** The available width in px, including any scrollbar. */
+  readonly room: number;
+}
+
+/** The leaders' matchIndex and nextIndex are marked while a server is selected. */
+export const selectIsMarked = (state: PageState): boolean => selectSelectedNode(state)?.kind === 'server';
+
+/** The index that a recording's problem, a broken guarantee or a scenario's caption names. */
+function selectNamedIndex(state: PageState): LogIndex | null {
+  const problem = selectProblem(state);
+  if (problem?.step === state.step) return problem.index ?? null;
+  const about = selectLessonFocus(state);
+  if (about?.kind === 'entry') return about.index;
+  const violation = state.world?.ghost.violations.at(-1);
+  return violation && violation.at === state.world?.now ? violation.index : null;
+}
+
+/** Up to this many rows, all have their cells. Of more, only those in sight do, and `ROWS_BEYOND` on each side. */
+const FEW_ROWS = 9;
+const ROWS_BEYOND = 2;
+
+export function LogTable({ world, group, servers, name, room }: Props): ReactNode {
+  const selection = usePage(selectSelection);
+  const named = useThrottled('tab', selectNamedIndex);
+  const isMarked = usePage(selectIsMarked);
+  const isImplied = usePage(selectHasImpliedLogs);
+  const [scroller, inner] = useSize<HTMLDivElement>();
+  const [overlay, body] = useSize<HTMLDivElement>();
+  const [topRow, setTopRow] = useState(0);
+  const [focus, setFocus] = useState<CellPosition | null>(null);
+  const [opened, setOpened] = useState<ColumnRange | null>(null);
+  const { held, hold, release } = useHeldColumns();
+
+  const unit = rootFontScale();
+  const request = pickedRequest(world, selection);
+  const selected = selection?.kind === 'entry' && servers.some(({ id }) => id === selection.node) ? selection : null;
+  const content: TableContent = {
+    world,
+    servers,
+    stores: useMemo(() => groupStores(world, group), [world, group]),
+    markedKey: pickedKey(world, selection),
+    keepsSessions: useThrottled('tab', selectKeepsSessions),
+    replaced: useThrottled('tab', selectReplacedEntries),
+    required: named === null ? [] : [named],
+    wanted: [selected?.index ?? indexOfRequest(servers, request) ?? []].flat(),
+    focused: focus?.index,
+    opened,
+    held,
+  };
+  const layout = layoutTable(content, (inner.width || room) / unit);
+  const { columns, storeColumns, isNarrow, leader } = layout;
+  if (opened && !layout.shape.hasEntry(opened.last)) setOpened(null);
+
+  const pitch = body.height / servers.length;
+  const isDrawn = (server: ServerNode, i: number): boolean =>
+    servers.length <= FEW_ROWS ||
+    server === leader ||
+    server.id === focus?.node ||
+    (i >= topRow - ROWS_BEYOND && (i - topRow - ROWS_BEYOND) * pitch < inner.height);
+  const rows = servers.map((server, i) => (isDrawn(server, i) ? tableRow(server, content, layout) : null));
+  const faults = serverFaults(world, servers, false);
+  const storeOwner = (leader ?? servers.find(({ health }) => health !== 'down') ?? servers[0])?.id;
+  const homes = {
+    entry: rows.findIndex((row) => row?.cells.length),
+    snapshot: rows.findIndex((row) => row?.snapshotWidth),
+    store: rows.findIndex(Boolean),
+  };
+  const homeIndex = (i: number): LogIndex | undefined => {
+    if (focus) return focus.node === servers[i]?.id ? focus.index : undefined;
+    return i === homes.entry ? rows[i]?.cells.at(-1)?.index : undefined;
+  };
+  // A browser sends no blur event for a cell that is removed.
+  if (focus && !rows.some((row, i) => row?.cells.some(({ index }) => index === homeIndex(i)))) setFocus(null);
+
+  // A link can select a part of a row that is below the pane's edge.
+  const owner = selection && 'node' in selection ? selection.node : null;
+  useLayoutEffect(() => {
+    if (inner.height > 0)
+      scroller.current?.querySelector(`[data-row="${owner}"] .log-server`)?.scrollIntoView({ block: 'nearest' });
+  }, [scroller, owner, inner.height]);
+
+  /** Focuses an entry, and opens the fold that has it. */
+  function reveal(place: CellPosition): void {
+    const column = columnAt(columns, place.index);
+    flushSync(() => {
+      release();
+      setFocus(place);
+      if (column && !isSingle(column)) setOpened({ first: column.first, last: place.index });
+    });
+    findCellElement(scroller.current, place)?.focus();
+  }
+  const handlers = tableHandlers(servers, reveal);
+
+  return (
+    <div
+      className={isNarrow ? 'log-scroller narrow' : 'log-scroller'}
+      ref={scroller}
+      role="grid"
+      aria-label={name === null ? t`Logs of the servers` : t`Logs, ${name}`}
+      aria-rowcount={servers.length + 1}
+      aria-colcount={-1}
+      tabIndex={homes.entry < 0 ? 0 : -1}
+      {...handlers}
+      onScroll={({ currentTarget }) => setTopRow(Math.floor(currentTarget.scrollTop / pitch))}
+      onFocus={({ target }) => setFocus(cellPositionOf(target))}
+      onBlur={() => setFocus(null)}
+      onPointerMove={(event) => hold(event, layout)}
+      onPointerLeave={release}
+      style={{ '--log-server': rem(layout.names), '--log-tail': rem(layout.tail), '--rows': servers.length }}
+    >
+      <div role="row" aria-rowindex={1} className="log-head">
+        <div role="columnheader" className="log-server corner">
+          <span className="unseen">{t`server`}</span>
+          {opened && (
+            <button type="button" className="text-button" onClick={() => setOpened(null)}>
+              {t`Fold [as entries]`}
+            </button>
+          )}
+        </div>
+        <div className="log-cells" role="presentation">
+          <IndexHeadings layout={layout} />
+        </div>
+        <div className="log-tail" role="presentation">
+          {world.setup.snapshot > 0 && (
+            <div role="columnheader" className="log-gauge">
+              <span className={isNarrow ? 'unseen' : undefined}>{t`log size`}</span>
+            </div>
+          )}
+          {storeColumns && storeOwner && <StoreHead columns={storeColumns} node={storeOwner} />}
+        </div>
+      </div>
+      <div className="log-body" role="presentation">
+        <div className="log-background" aria-hidden="true">
+          {columns.map(
+            ({ first, left, width, hasConflict }) =>
+              hasConflict && <span key={first} style={{ left: rem(left), width: rem(width) }} />,
+          )}
+        </div>
+        {servers.map((server, i) => (
+          <LogRow
+            key={server.id}
+            server={server}
+            row={rows[i] ?? null}
+            rowIndex={i + 2}
+            snapshotLimit={world.setup.snapshot}
+            marks={faults[i]}
+            beliefs={isMarked ? { columns, indexes: leaderIndexesFor(server.id, servers) } : null}
+            storeColumns={rows[i] ? storeColumns : null}
+            request={request}
+            markedKey={content.markedKey}
+            named={named}
+            selection={(selection?.kind === 'node' ? selection.id : owner) === server.id ? selection : null}
+            isPinned={server === leader && name === null && body.height > inner.height - pitch}
+            home={{ index: homeIndex(i), isSnapshot: i === homes.snapshot, isStore: i === homes.store }}
+          />
+        ))}
+        <div className="log-overlay" ref={overlay}>
+          <Decisions grid={tableGrid(servers, body.height / unit, columns, layout.axis)} isWordless />
+        </div>
+      </div>
+      {name === null && (
+        <Legend
+          looks={legendLooks(servers, rows.flatMap((row) => row?.cells.map(({ state }) => state) ?? []))}
+          led={isMarked && leader !== undefined}
+          isImplied={isImplied}
+          hasTerms={!isNarrow && columns.length > 0}
+          hasConflicts={layout.shape.firstConflict !== undefined}
+          isBehind={storeColumns !== null && rows.some((row) => row?.store?.status === 'behind')}
+        />
+      )}
+    </div>
+  );
+}
