@@ -9,7 +9,7 @@ import { decisionShapes } from '../../ui/figures/decisionShapes.ts';
 import { decisionLines } from '../../ui/figures/decisionTexts.ts';
 import { type Exchange, exchangesOf } from '../../ui/figures/exchange.ts';
 import { around } from '../../ui/figures/shapes.ts';
-import { tableGrid } from '../../ui/views/logs/grids.ts';
+import { evenGrid } from '../../ui/views/logs/evenGrid.fixture.ts';
 import { openRecordingText, type RawTraceLine, smallCorrectTrace, toNdjson } from '../importers/traceSteps.fixture.ts';
 import { recordedRun } from '../replay/recordedRun.ts';
 
@@ -63,7 +63,7 @@ describe('the logs of a recording', () => {
   it('keep every entry clear while they are the evidence for a problem', () => {
     const covers = (isEvidence: boolean) =>
       recordedMoments(lines).some((moment) => {
-        const grid = { ...tableGrid(serversOf(moment.world), 90, 120, { from: 0, to: 900 }), isEvidence };
+        const grid = { ...evenGrid(serversOf(moment.world), 90, 120, { from: 0, to: 900 }), isEvidence };
         return decisionShapes(recorded(moment), grid, moment.world.now).some((shape) => {
           if (shape.kind === 'line') return true;
           const [x, y] = shape.kind === 'box' ? [shape.x, shape.y] : [around(shape.x, 1), around(shape.y, 1)];

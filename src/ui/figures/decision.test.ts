@@ -13,7 +13,7 @@ import { processesOf } from '../../model/scenario/processes.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { randomMoments } from '../../wording/inRuns/randomMoments.fixture.ts';
 import { read } from '../session/page.fixture.ts';
-import { tableGrid as axisGrid } from '../views/logs/grids.ts';
+import { evenGrid } from '../views/logs/evenGrid.fixture.ts';
 import { visiblePart } from '../views/logs/visiblePart.ts';
 import { type Decision, type DecisionFocus, decisionAt, NO_DECISION } from './decision.ts';
 import { decisionShapes } from './decisionShapes.ts';
@@ -44,16 +44,10 @@ function* momentsOf(text: string, maxSteps = 3000): Generator<Moment> {
 const decisionOf = ({ world, events }: Omit<Moment, 'fresh'>, focus: Partial<DecisionFocus> = {}) =>
   decisionAt(world, events, { servers: serversOf(world), nodes: [], message: null, isRecording: false, ...focus });
 
-/** A table whose columns have one width. */
-function tableGrid(servers: ReturnType<typeof serversOf>, height: number, width: number, x: LogGrid['x']): LogGrid {
-  const column: LogGrid['column'] = (index) => ({ from: (index - 1) * width + 3, to: index * width - 3 });
-  return { ...axisGrid(servers, height, [], x.to), x, column };
-}
-
 /** A table with room for everything. */
 function gridOf(world: World): LogGrid {
   const servers = serversOf(world);
-  const grid = tableGrid(servers, 140 * servers.length, 120, { from: -400, to: 1e6 });
+  const grid = evenGrid(servers, 140 * servers.length, 120, { from: -400, to: 1e6 });
   const rows = Object.entries(grid.rows).map(([id, row]) => [id, { ...row, to: row.from + 50 }]);
   return { ...grid, rows: Object.fromEntries(rows), lane: 90 };
 }
@@ -228,7 +222,7 @@ end
   it('don’t let a card reach the row of a server that is cut off', () => {
     const text = 'raft 1\nnodes 3\ntimeout n1\nawait leader n1\nwait 100\ncut n1 <> n3\nstart n1 a\nwait 5\nend\n';
     const { world, events } = [...momentsOf(text)].at(-1) as Moment;
-    const grid = tableGrid(serversOf(world), 90, 120, { from: 0, to: 900 });
+    const grid = evenGrid(serversOf(world), 90, 120, { from: 0, to: 900 });
     const hasCard = (id: string) => {
       const decision = decisionOf({ world, events }, { nodes: [id] });
       expect(decision.exchange?.request.to).toBe(id);
@@ -282,7 +276,7 @@ start n1 a
 start n1 b
 await committed b on 3
 `;
-  const closeGrid = (world: World, width = 900) => tableGrid(serversOf(world), 72, 142, { from: 0, to: width });
+  const closeGrid = (world: World, width = 900) => evenGrid(serversOf(world), 72, 142, { from: 0, to: width });
   const closeTexts = (moment: Moment, width?: number) =>
     decisionShapes(decisionOf(moment), closeGrid(moment.world, width), moment.world.now).flatMap((shape) =>
       shape.kind === 'text' ? [shape.text] : [],

@@ -186,7 +186,11 @@ function requestShapes(
     return [...wire, line('arrow', `M${x} ${y + sign * 5}l5 ${-sign * 9}h-10z`)];
   const count: Word = { text: `+${card.entries.length}`, look: 'strong' };
   const width = wordsWidth([count], font) + font * 0.7;
-  return [...wire, box('card', around(x, width), around(y, font * 1.4), undefined, font * 0.7), text(count, x, y, font)];
+  return [
+    ...wire,
+    box('card', around(x, width), around(y, font * 1.4), undefined, font * 0.7),
+    text(count, x, y, font),
+  ];
 }
 
 /** Returns the left end of a label that is centred on `centre`, as far as the sides allow. */

@@ -34,7 +34,7 @@ export function appliedState(server: ServerNode, entry: Entry, ghost: Ghost, kee
 const cache = new WeakMap<Log, ReadonlySet<LogIndex>>();
 
 /** Returns the indexes of writes whose client has the same or a later request earlier in the log or in the snapshot. */
-function repeatsIn(raft: RaftState): ReadonlySet<LogIndex> {
+export function repeatsIn(raft: RaftState): ReadonlySet<LogIndex> {
   const { log, snapshot } = raft;
   const cached = cache.get(log);
   if (cached) return cached;

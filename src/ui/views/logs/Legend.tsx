@@ -1,9 +1,9 @@
 // The legend below the log table.
 
-import { later, t, type Untranslated, verbatim } from '../../../translations/translate.ts';
-import { type EntryAppearance, EntrySample } from '../../figures/EntryFigure.tsx';
 import { mayLoseWrites } from '../../../model/raft/onDisk.ts';
 import type { ServerNode } from '../../../model/world.ts';
+import { later, t, type Untranslated, verbatim } from '../../../translations/translate.ts';
+import { type EntryAppearance, EntrySample } from '../../figures/EntryFigure.tsx';
 import './legend.css';
 
 interface Props {
@@ -30,7 +30,10 @@ const WORDS: Readonly<Record<EntryAppearance, Untranslated>> = {
 };
 
 /** Returns the usual states, and the rare ones that are `drawn`. */
-export function legendLooks(servers: readonly ServerNode[], drawn: readonly EntryAppearance[]): readonly EntryAppearance[] {
+export function legendLooks(
+  servers: readonly ServerNode[],
+  drawn: readonly EntryAppearance[],
+): readonly EntryAppearance[] {
   const rare = (['skipped', 'failed'] as const).filter((look) => drawn.includes(look));
   const looks = ['stored', 'committed', 'applied', ...rare] as const;
   return servers.some(mayLoseWrites) ? ['memory', ...looks] : looks;

@@ -25,9 +25,6 @@ import { boardTable } from './boardTable.ts';
 import { type CellPosition, findCellElement, tableHandlers } from './cellNavigation.ts';
 import { cellAriaLabel, entryAt } from './cells.ts';
 import { isSingle, rangeText } from './columns.ts';
-import { foldLabel, type RowCell } from './rowCells.ts';
-import { TermBox } from './TermBox.tsx';
-import { rem } from './logAxis.ts';
 import { boardGrid } from './grids.ts';
 import { Legend } from './Legend.tsx';
 import {
@@ -39,11 +36,14 @@ import {
   tableWidth,
 } from './layoutBoard.ts';
 import { Decisions } from './lazyDecisions.ts';
+import { rem } from './logAxis.ts';
 import { type LogGroup, logGroups } from './logGroups.ts';
 import { RowMarks } from './RowMarks.tsx';
+import { foldLabel, type RowCell } from './rowCells.ts';
 import { SnapshotBox } from './SnapshotBox.tsx';
 import { serverFaults } from './serverFaults.ts';
 import type { RowSnapshot } from './serverRow.ts';
+import { TermBox } from './TermBox.tsx';
 import './board.css';
 
 interface Props {
@@ -207,12 +207,17 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
                 .filter(({ last }) => last > server.raft.log.base)
                 .map((column) =>
                   !isSingle(column) ? (
-                    <FoldCell key={column.first} node={server.id} cell={cells.find((one) => one.column === column)} hasTerm={hasTerms} />
+                    <FoldCell
+                      key={column.first}
+                      node={server.id}
+                      cell={cells.find((one) => one.column === column)}
+                      hasTerm={hasTerms}
+                    />
                   ) : (
                     <EntryCell
                       key={column.first}
                       cell={cells.find((one) => one.column === column)}
-command={entries.find(({ index }) => index === column.first)?.text ?? ''}
+                      command={entries.find(({ index }) => index === column.first)?.text ?? ''}
                       node={server.id}
                       hasTerm={hasTerms}
                       isTall={isTall}
@@ -368,13 +373,27 @@ function EntryCell({ cell, command, node, hasTerm, isTall, frame, isHome }: Entr
   const isFull = cell.column.kind === 'full' && command !== '';
   return (
     <td className={frame}>
-<button type="button" data-entry={`${node}@${cell.index}`} title={isFull ? undefined : command}
+      <button
+        type="button"
+        data-entry={`${node}@${cell.index}`}
+        title={isFull ? undefined : command}
         className="board-entry"
         aria-label={cellAriaLabel(cell, hasTerm)}
         tabIndex={isHome ? 0 : -1}
-{...pointing}>
-{isFull ? <EntryFigure term={cell.entry.term} state={cell.state} isInMemory={cell.unsafe} op={command} {...{ hasTerm, isTall }} /> : <TermBox cell={cell} hasTerms={hasTerm} />}
-</button>
+        {...pointing}
+      >
+        {isFull ? (
+          <EntryFigure
+            term={cell.entry.term}
+            state={cell.state}
+            isInMemory={cell.unsafe}
+            op={command}
+            {...{ hasTerm, isTall }}
+          />
+        ) : (
+          <TermBox cell={cell} hasTerms={hasTerm} />
+        )}
+      </button>
     </td>
   );
 }

@@ -117,7 +117,14 @@ export const LogRow = memo(function LogRow(props: Props) {
         <div className="log-tail" role="presentation">
           {snapshotLimit > 0 && <Gauge bytes={row.logBytes} limit={snapshotLimit} />}
           {row.store && storeColumns && (
-            <StoreCells node={id} store={row.store} columns={storeColumns} markedKey={markedKey} selection={selection} isHome={home.isStore} />
+            <StoreCells
+              node={id}
+              store={row.store}
+              columns={storeColumns}
+              markedKey={markedKey}
+              selection={selection}
+              isHome={home.isStore}
+            />
           )}
         </div>
       )}
@@ -176,7 +183,14 @@ const Cell = memo(function Cell({ node, cell, isSelected, isMarked, isHome }: Ce
       {...attributes}
     >
       {command ? (
-        <EntryFigure term={entry.term} state={cell.state} isInMemory={cell.unsafe} hasTerm op={command} isConfigEntry={entry.op.type === 'config'} />
+        <EntryFigure
+          term={entry.term}
+          state={cell.state}
+          isInMemory={cell.unsafe}
+          hasTerm
+          op={command}
+          isConfigEntry={entry.op.type === 'config'}
+        />
       ) : (
         <TermBox cell={cell} />
       )}
@@ -199,16 +213,16 @@ function ProgressMarks({ belief, columns, offset }: ProgressMarksProps) {
   const color = termColor(term);
   return (
     <>
-        <span
-          className="match-index"
-          style={{ left: rem(spanOf(columns, matchIndex).to - aside), color }}
-          title={t`${leader}'s matchIndex: ${matchIndex}`}
-        />
-        <span
-          className="next-index"
-          style={{ left: rem((next.from + next.to) / 2 + aside), color }}
-          title={t`${leader}'s nextIndex: ${nextIndex}`}
-        />
+      <span
+        className="match-index"
+        style={{ left: rem(spanOf(columns, matchIndex).to - aside), color }}
+        title={t`${leader}'s matchIndex: ${matchIndex}`}
+      />
+      <span
+        className="next-index"
+        style={{ left: rem((next.from + next.to) / 2 + aside), color }}
+        title={t`${leader}'s nextIndex: ${nextIndex}`}
+      />
     </>
   );
 }

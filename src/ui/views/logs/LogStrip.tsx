@@ -65,7 +65,11 @@ function Strip({ world }: { readonly world: World }): ReactNode {
                 </span>
               )}
               {cells.map((cell) => (
-                <span key={cell.first} className="entry" style={{ left: rem(cell.column.left), width: rem(cell.column.width) }}>
+                <span
+                  key={cell.first}
+                  className="entry"
+                  style={{ left: rem(cell.column.left), width: rem(cell.column.width) }}
+                >
                   <TermBox cell={cell} />
                 </span>
               ))}

@@ -142,7 +142,7 @@ export function LogTable({ world, group, servers, name, room }: Props): ReactNod
       {...handlers}
       onScroll={({ currentTarget }) => setTopRow(Math.floor(currentTarget.scrollTop / pitch))}
       onFocus={({ target }) => setFocus(cellPositionOf(target))}
-      onBlur={() => setFocus(null)}
+      onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || setFocus(null)}
       onPointerMove={(event) => hold(event, layout)}
       onPointerLeave={release}
       style={{ '--log-server': rem(layout.names), '--log-tail': rem(layout.tail), '--rows': servers.length }}
@@ -199,7 +199,10 @@ export function LogTable({ world, group, servers, name, room }: Props): ReactNod
       </div>
       {name === null && (
         <Legend
-          looks={legendLooks(servers, rows.flatMap((row) => row?.cells.map(({ state }) => state) ?? []))}
+          looks={legendLooks(
+            servers,
+            rows.flatMap((row) => row?.cells.map(({ state }) => state) ?? []),
+          )}
           led={isMarked && leader !== undefined}
           isImplied={isImplied}
           hasTerms={!isNarrow && columns.length > 0}

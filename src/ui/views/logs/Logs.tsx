@@ -31,15 +31,23 @@ export default function Logs() {
   }, [container, place]);
   return (
     <div className={groups.length > 1 ? 'logs several more-below' : 'logs'} ref={container}>
-{world && groups.map(({ group, name, remark, servers }) => {
-const table = <LogTable key={group} {...{ world, group, name, servers }} room={size.width} />;
-return name === null ? table : (
-<section key={group} className="log-group" aria-label={name}>
-<h3>{name} <span>{remark}</span></h3>
-{table}
-</section>);
-})}
-{world && groups.length > 1 && <Legend looks={legendLooks(serversOf(world), ['skipped', 'failed'])} led={isMarked} />}
+      {world &&
+        groups.map(({ group, name, remark, servers }) => {
+          const table = <LogTable key={group} {...{ world, group, name, servers }} room={size.width} />;
+          return name === null ? (
+            table
+          ) : (
+            <section key={group} className="log-group" aria-label={name}>
+              <h3>
+                {name} <span>{remark}</span>
+              </h3>
+              {table}
+            </section>
+          );
+        })}
+      {world && groups.length > 1 && (
+        <Legend looks={legendLooks(serversOf(world), ['skipped', 'failed'])} led={isMarked} />
+      )}
     </div>
   );
 }

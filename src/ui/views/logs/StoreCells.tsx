@@ -114,7 +114,11 @@ export function StoreCells({ node, store, columns, markedKey, selection, isHome 
           type="button"
           className="store-status"
           style={widthStyle(keys.length === 0 ? columns.width : columns.status)}
-          {...cellProps({ kind: 'store', node }, joinWithCommas(t`Store of ${node}`, text, isBehind && status, ...pairs, rest), isHome)}
+          {...cellProps(
+            { kind: 'store', node },
+            joinWithCommas(t`Store of ${node}`, text, isBehind && status, ...pairs, rest),
+            isHome,
+          )}
         >
           {text}
         </button>

@@ -5,7 +5,8 @@ import { firstConflict, indexesByImportance, replicaCountText, sortByPartitionSi
 import { layoutBoard } from './layoutBoard.ts';
 import { type LogShape, logShape } from './logShape.ts';
 
-const shapeOf = (length: number, base = 0): LogShape => logShape([server('n1', { log: { ...logOf(...Array(length).fill(1)), base } })]);
+const shapeOf = (length: number, base = 0): LogShape =>
+  logShape([server('n1', { log: { ...logOf(...Array(length).fill(1)), base } })]);
 
 describe('the logs of a lesson', () => {
   it('fit their room, have every index once, and never fold the most important one', () => {
@@ -37,7 +38,15 @@ describe('the logs of a lesson', () => {
     ['a projector', 306, true, 26],
   ])('have three writes beside a fold on %s', (_, width, isPacked, fold) => {
     const indexes = [5, 4, 3, 2].map((index) => ({ index, letters: index === 5 ? 4 : 5 }));
-    const content = { rows: 3, splits: 0, shape: shapeOf(5), dataLetters: 0, isAlone: false, hasTerms: true, snapshotEnds: [] };
+    const content = {
+      rows: 3,
+      splits: 0,
+      shape: shapeOf(5),
+      dataLetters: 0,
+      isAlone: false,
+      hasTerms: true,
+      snapshotEnds: [],
+    };
     const layout = layoutBoard({ width, height: 100 }, { ...content, indexes });
     expect(layout.isPacked).toBe(isPacked);
     expect(layout.columns.map(({ last }) => last)).toEqual([2, 3, 4, 5]);

@@ -16,8 +16,8 @@ import { plural } from '../../../wording/text/richText.ts';
 import { downLabel, roleName } from '../../figures/names.ts';
 import type { MentionTarget } from '../../lessons/mentions.ts';
 import { commandText, entryAt, type LogCell, logCells } from './cells.ts';
-import { logChanges } from './logChanges.ts';
 import { lastIndexOf } from './columns.ts';
+import { logChanges } from './logChanges.ts';
 import { keysByImportance, PAIR_GAP, pairText } from './storeTexts.ts';
 
 /** The longest text of an operation or a value. */

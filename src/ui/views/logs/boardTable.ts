@@ -9,9 +9,9 @@ import type { ReplacedEntries } from '../../store/replacedEntries.ts';
 import { cellText, firstConflict, indexesByImportance, lessonKeys, storeText } from './boardFacts.ts';
 import type { LogCell } from './cells.ts';
 import { ineffectiveEntries } from './ineffective.ts';
+import { type BoardContent, type BoardLayout, layoutBoard } from './layoutBoard.ts';
 import { logShape } from './logShape.ts';
 import { drawnIndexes, type RowCell, rowCells } from './rowCells.ts';
-import { type BoardContent, type BoardLayout, layoutBoard } from './layoutBoard.ts';
 import { type RowSnapshot, serverRow } from './serverRow.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from './storeTexts.ts';
 import { variableTexts } from './variableTexts.ts';
@@ -82,7 +82,8 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
     source.isUnfolded ? MAX_UNFOLDED_ENTRIES : undefined,
   );
   const stores = groupStores(world, source.group);
-  const asShown = (cell: LogCell): LogCell => hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
+  const asShown = (cell: LogCell): LogCell =>
+    hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
   const whole = servers.map((server) => {
     const { snapshot, entries, store } = serverRow(server, { world, stores, indexes, keepsSessions, replaced });
     return {
@@ -90,7 +91,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       store,
       snapshot: snapshot && isAsking ? { ...snapshot, data: null } : snapshot,
       entries: entries.map((cell) => ({
-...asShown(cell),
+        ...asShown(cell),
         text: cellText(server, cell, setup),
       })),
     };
@@ -105,7 +106,10 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       letters: Math.max(...cells.map((cell) => (cell.index === index ? lettersOf(cell.text) : 0))),
     })),
     // A lesson's text or question may depend on any command. In other runs, the logs' shape comes first.
-    required: world.director.stop || scene.named.length > 0 || source.isUnfolded || indexes.length <= FEW_ENTRIES ? undefined : 2,
+    required:
+      world.director.stop || scene.named.length > 0 || source.isUnfolded || indexes.length <= FEW_ENTRIES
+        ? undefined
+        : 2,
     shape: logShape(servers, hidesApplied ? [] : ineffectiveEntries(servers, world.ghost, replaced)),
     snapshotEnds: servers.map(({ raft }) => raft.log.base).filter((base) => base > 0),
     snapshotLetters: Math.max(...contents.map((pairs) => lettersOf(pairs.join(' '.repeat(PAIR_GAP))))),

@@ -4,15 +4,15 @@ import type { LogIndex, NodeId, Term } from '../../../model/base/ids.ts';
 import { at } from '../../../model/base/list.ts';
 import { lastIndexOnDisk, mayLoseWrites } from '../../../model/raft/onDisk.ts';
 import { type Entry, followerProgress, snapshotEnd } from '../../../model/raft/raft.ts';
-import { fitOpText } from '../../../wording/text/fitOp.ts';
-import { widthInLetters } from '../../figures/textWidth.ts';
 import { initialMemberIds, processesOf } from '../../../model/scenario/processes.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
+import { fitOpText } from '../../../wording/text/fitOp.ts';
 import { membersChangeTexts, opText } from '../../../wording/text/op.ts';
 import { joinWithCommas } from '../../../wording/text/richText.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
+import { widthInLetters } from '../../figures/textWidth.ts';
 
 export const entryAt = ({ raft: { log } }: ServerNode, index: LogIndex): Entry | undefined =>
   at(log.entries, index - log.base - 1);
@@ -68,7 +68,8 @@ export function membersChange(
 }
 
 /** Drawn logs have no commands, so playHistory.ts makes some up. */
-export const isMadeUp = ({ op, term, index }: Entry): boolean => op.type === 'value' && op.value === `t${term}i${index}`;
+export const isMadeUp = ({ op, term, index }: Entry): boolean =>
+  op.type === 'value' && op.value === `t${term}i${index}`;
 
 /** Returns an entry's command in at most `maxLetters` letters. It's empty for an entry of drawn logs. */
 export function commandText(server: ServerNode, entry: Entry, setup: Setup, maxLetters: number): string {
@@ -107,7 +108,12 @@ const STATE_WORDS: Readonly<Record<EntryState, Untranslated>> = {
 /** Returns a cell's screen reader text: `index 4, term 2, put x 1, committed and applied`. */
 export function cellAriaLabel(cell: LogCell, hasTerm = true): string {
   const { index, entry } = cell;
-  return joinWithCommas(t`index ${index}`, hasTerm && t`term ${entry.term}`, !isMadeUp(entry) && opText(entry.op), cellStateText(cell));
+  return joinWithCommas(
+    t`index ${index}`,
+    hasTerm && t`term ${entry.term}`,
+    !isMadeUp(entry) && opText(entry.op),
+    cellStateText(cell),
+  );
 }
 
 export function cellStateText({ entry, state, unsafe, covered }: LogCell): string {

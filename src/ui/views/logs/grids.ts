@@ -3,7 +3,6 @@ import type { LogIndex } from '../../../model/base/ids.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import type { LogGrid, Span } from '../../figures/shapes.ts';
 import { lastIndexOf } from './columns.ts';
-import { type AxisColumn, spanOf } from './logAxis.ts';
 import {
   type BoardLayout,
   CELL_PADDING_EM,
@@ -12,6 +11,7 @@ import {
   PARTITION_GAP,
   tableWidth,
 } from './layoutBoard.ts';
+import { type AxisColumn, spanOf } from './logAxis.ts';
 
 /** The origin is the top left corner of the table's body. `splits` are the rows below a partition. */
 export function boardGrid(
@@ -55,7 +55,12 @@ const ROW_GAP = 3;
 const MIN_ROW_HEIGHT = 16;
 
 /** The origin is the top left corner of the first row's first column. */
-export function tableGrid(servers: readonly ServerNode[], height: number, columns: readonly AxisColumn[], width: number): LogGrid {
+export function tableGrid(
+  servers: readonly ServerNode[],
+  height: number,
+  columns: readonly AxisColumn[],
+  width: number,
+): LogGrid {
   const pitch = height / servers.length;
   const rowHeight = Math.max(MIN_ROW_HEIGHT, pitch - ROW_GAP);
   const rows = servers.map(

@@ -153,7 +153,9 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
   const roomy = Math.max(lanes ? WITH_LANES.column : 0, Math.floor(PREFERRED.width * font));
   const more = Math.max(0, Math.floor(leftOver(tight) / Math.max(PREFERRED.columns, tight.columns.length)));
   const columns = tight.columns.map((one) =>
-    one.kind !== 'full' && !hasSnapshots ? one : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
+    one.kind !== 'full' && !hasSnapshots
+      ? one
+      : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
   );
   const toCome = isAlone && !isNarrow ? (PREFERRED.columns - columns.length) * roomy : 0;
   // A small font gets low rows.

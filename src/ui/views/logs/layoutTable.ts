@@ -104,7 +104,8 @@ export function tableRow(server: ServerNode, content: TableContent, layout: Tabl
   const { entries, store, ...row } = serverRow(server, { world, stores, indexes, keepsSessions, replaced });
   const cells = rowCells(server, columns, entries).map((cell) => ({
     ...cell,
-    command: cell.column.kind === 'full' && maxLetters > 0 ? commandText(server, cell.entry, world.setup, maxLetters) : '',
+    command:
+      cell.column.kind === 'full' && maxLetters > 0 ? commandText(server, cell.entry, world.setup, maxLetters) : '',
   }));
   const lastCovered = columns.findLast(({ first }) => first <= server.raft.log.base);
   const isOnTime = store?.status === 'behind' && awaitsHeartbeat(world, server, leader);

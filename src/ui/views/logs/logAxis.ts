@@ -2,8 +2,8 @@
 import type { LogIndex } from '../../../model/base/ids.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import type { ServerNode } from '../../../model/world.ts';
-import { CODE_LETTER_EM } from '../../figures/textWidth.ts';
 import type { Span } from '../../figures/shapes.ts';
+import { CODE_LETTER_EM } from '../../figures/textWidth.ts';
 import { commandText, entryAt } from './cells.ts';
 import type { ColumnRequest } from './chooseColumns.ts';
 import { type Column, type ColumnRange, columnAt, LETTER_WIDTH, lastIndexOf, rangeText } from './columns.ts';
@@ -31,7 +31,8 @@ export const rem = (units: number): string => `${units / 16}rem`;
 
 /** Each run of columns with a conflict has one ≠, in its first heading. A mixed fold may hide the start of another run. */
 export const beginsConflict = (shape: LogShape, range: ColumnRange, kind: Column['kind']): boolean =>
-  shape.hasConflict(range) && (kind === 'mixed' || !shape.hasConflict({ first: range.first - 1, last: range.first - 1 }));
+  shape.hasConflict(range) &&
+  (kind === 'mixed' || !shape.hasConflict({ first: range.first - 1, last: range.first - 1 }));
 
 /** Commands are shortened to `maxLetters`. With 0, no column has commands. */
 export function columnWidths(

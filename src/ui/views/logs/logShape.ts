@@ -27,7 +27,8 @@ export function logShape(servers: readonly ServerNode[], exceptions: readonly (r
   const ends = [...new Set([...logEnds, ...bases])];
   const stateStarts = [...ends, ...servers.flatMap(stateEnds)].map((end) => end + 1).sort((a, b) => a - b);
   const lists = exceptions.filter((list) => list.length > 0);
-  const hasEntry = (index: LogIndex): boolean => servers.some((server) => index > server.raft.log.base && index <= lastIndexOf(server));
+  const hasEntry = (index: LogIndex): boolean =>
+    servers.some((server) => index > server.raft.log.base && index <= lastIndexOf(server));
   return {
     newest: logEnds[0] ?? 0,
     ends,

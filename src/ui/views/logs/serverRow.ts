@@ -4,9 +4,9 @@ import type { LogIndex, Term } from '../../../model/base/ids.ts';
 import { type GroupStores, type Store, type StoreData, snapshotData } from '../../../model/kv/stores.ts';
 import { persistedBytes, snapshotEnd } from '../../../model/raft/raft.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
+import { appliedState } from '../../store/appliedState.ts';
 import type { ReplacedEntries } from '../../store/replacedEntries.ts';
 import { type LogCell, logCells } from './cells.ts';
-import { appliedState } from '../../store/appliedState.ts';
 
 export interface RowSnapshot {
   readonly index: LogIndex;
@@ -43,7 +43,12 @@ export function serverRow(
   const term = snapshot?.lastIncludedTerm ?? log.baseTerm;
   return {
     snapshot: index > 0 ? { index, term, base: log.base, data: snapshot && snapshotData(snapshot, setup) } : null,
-    entries: logCells(server, indexes, (entry) => appliedState(server, entry, ghost, keepsSessions), replaced?.[server.id]),
+    entries: logCells(
+      server,
+      indexes,
+      (entry) => appliedState(server, entry, ghost, keepsSessions),
+      replaced?.[server.id],
+    ),
     logBytes: persistedBytes(log),
     store: stores?.byServer.get(server.id) ?? null,
   };

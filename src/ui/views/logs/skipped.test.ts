@@ -11,8 +11,8 @@ import { selectKeepsSessions } from '../../store/keepsSessions.ts';
 import { selectReplacedEntries } from '../../store/replacedEntries.ts';
 import { logCells } from './cells.ts';
 import { indexesIn } from './columns.ts';
-import { serverRow } from './serverRow.ts';
 import { ineffectiveEntries } from './ineffective.ts';
+import { serverRow } from './serverRow.ts';
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);

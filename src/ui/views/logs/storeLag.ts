@@ -1,7 +1,10 @@
 // Tells a store that is really behind from one that only waits for the next heartbeat.
-import { type ServerNode, linkRule, type World } from '../../../model/world.ts';
+import { linkRule, type ServerNode, type World } from '../../../model/world.ts';
 import { entryAt } from './cells.ts';
 import { lastIndexOf } from './columns.ts';
+
+/** A link’s loss is in thousandths. */
+const ALL_LOST = 1000;
 
 const termAt = (server: ServerNode, index: number): number | undefined =>
   index === server.raft.log.base ? server.raft.log.baseTerm : entryAt(server, index)?.term;
@@ -14,7 +17,8 @@ export function awaitsHeartbeat(world: World, server: ServerNode, leader: Server
   const { commitIndex } = leader.raft;
   // A new leader may not know yet what is committed, and a heartbeat doesn't help a server that applies slowly.
   const isKnown = commitIndex >= (world.ghost.groups[server.group]?.committed.size ?? 0);
-  if (cut || loss >= 1 || !isKnown || raft.lastApplied < raft.commitIndex || raft.commitIndex >= commitIndex) return false;
+  if (cut || loss >= ALL_LOST || !isKnown || raft.lastApplied < raft.commitIndex || raft.commitIndex >= commitIndex)
+    return false;
   const shared = Math.min(commitIndex, lastIndexOf(server));
   if (shared < commitIndex && linkRule(world, server.id, leader.id).cut) return false;
   return termAt(server, shared) === termAt(leader, shared) && commitIndex - shared <= world.setup.batch;
