@@ -215,7 +215,12 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
   );
   const call: fc.Arbitrary<ClientCall> = fc.oneof(
     ...controlCalls(setup),
-    record({ type: fc.constant('get' as const), key: word, value: fc.constant(''), expected: fc.constant(null) }),
+    record({
+      type: fc.constantFrom('get' as const, 'delete' as const),
+      key: word,
+      value: fc.constant(''),
+      expected: fc.constant(null),
+    }),
     record({
       type: fc.constantFrom('put' as const, 'append' as const),
       key: word,
@@ -238,7 +243,7 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
     mix: fc.oneof(
       fc.constant(DEFAULT_WORKLOAD.mix),
       record({ get: share, put: share, append: share, cas: share }),
-      record({ get: share, put: share, append: share, cas: share, vput: share }),
+      record({ get: share, put: share, append: share, cas: share, vput: share, delete: share }),
     ),
     until: orNull(ticks()),
   }).filter(({ mix }) => Object.values(mix).some((share) => share > 0));

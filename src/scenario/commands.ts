@@ -1,5 +1,6 @@
 // Parses commands, such as `crash n3`. The first word selects the parsing function.
 
+import { KV_OP_TYPES } from '../model/kv/kv.ts';
 import { MAX_RULE_CODE_CHARS, USER_RULE_IDS } from '../model/raft/userRule.ts';
 import {
   type ClientCall,
@@ -29,6 +30,7 @@ import {
   isNext,
   type ParseError,
   peek,
+  peekValue,
   type Reader,
   readOneOf,
   readString,
@@ -101,7 +103,7 @@ const COMMAND_READERS: { readonly [T in CommandType]: (reader: Reader) => Comman
 export const COMMAND_WORDS = Object.keys(COMMAND_READERS) as readonly CommandType[];
 
 /** The operations of the key/value store. */
-const KV_WORDS = ['get', 'put', 'append', 'cas', 'vput'] as const;
+const KV_WORDS = [...KV_OP_TYPES, 'del'] as const;
 
 export function readCommand(reader: Reader): Command {
   const misplaced = missingClientError(reader);
@@ -139,27 +141,27 @@ function readClientCall(reader: Reader): ClientCall {
 }
 
 function readKvCall(reader: Reader): KvCall {
-  const type = readOneOf(reader, KV_WORDS, 'request');
+  const word = readOneOf(reader, KV_WORDS, 'request');
+  const type = word === 'del' ? 'delete' : word;
   const key = readString(reader, 'key');
-  if (type === 'get') return { type, key, value: '', expected: null };
-  if (type === 'vput') {
-    return {
-      type,
-      key,
-      value: readString(reader, 'value'),
-      expected: null,
-      version: readIntegerOrVariable(reader, 'version', SYNTAX_LIMITS.version),
-    };
-  }
-  if (type !== 'cas') return { type, key, value: readString(reader, 'value'), expected: null };
-  const expected = readStringOrNone(reader, 'old-value');
-  return { type, key, value: readString(reader, 'new-value'), expected };
+  if (type === 'get' || type === 'delete') return { type, key, value: '', expected: null };
+  if (type === 'put' || type === 'vput') skipEqualsSign(reader);
+  const expected = type === 'cas' ? readStringOrNone(reader, 'old-value') : null;
+  const value = readString(reader, type === 'cas' ? 'new-value' : 'value');
+  const isLiteral = value.endsWith('*') && (acceptWord(reader, 'literal') || reader.isRequestLine);
+  const call: KvCall = { type, key, value, expected, ...(isLiteral && { isLiteral }) };
+  return type === 'vput' ? { ...call, version: readIntegerOrVariable(reader, 'version', SYNTAX_LIMITS.version) } : call;
+}
+
+/** Skips the sign in `put x=1`. It looks at the next value, because a full-width `＝` is part of one. */
+function skipEqualsSign(reader: Reader): void {
+  if (peekValue(reader).kind === 'mark') acceptSymbol(reader, '=');
 }
 
 function readWorkload(reader: Reader): Command {
   const clerks: SelectorList = readOptionalSelection(reader) ?? [{ kind: 'clerks' }];
   if (acceptWord(reader, 'off')) return { type: 'workload', clerks, load: null };
-  const words = ['keys', 'gap', 'get', 'put', 'append', 'cas', 'vput', 'until'] as const;
+  const words = ['keys', 'gap', ...KV_OP_TYPES, 'until'] as const;
   let load: Workload = DEFAULT_WORKLOAD;
   let mixAt = peek(reader);
   while (!isAtEnd(reader)) {
@@ -177,8 +179,7 @@ function readWorkload(reader: Reader): Command {
       };
     }
   }
-  const { get, put, append, cas, vput = 0 } = load.mix;
-  if (get + put + append + cas + vput === 0) throw errorAt(reader, mixAt, { code: 'no-shares' });
+  if (Object.values(load.mix).every((share) => share === 0)) throw errorAt(reader, mixAt, { code: 'no-shares' });
   return { type: 'workload', clerks, load };
 }
 

@@ -1,6 +1,7 @@
 // Prints single commands. print.ts prints whole scenarios, and also depends on the parser of the setup.
 
 import type { MessageId } from '../model/base/ids.ts';
+import { KV_OP_TYPES } from '../model/kv/kv.ts';
 import type {
   ClientCall,
   Command,
@@ -118,13 +119,14 @@ export function printCommand(command: Command): string {
 function printCall(call: ClientCall): string {
   if (!('key' in call)) return printControlCall(call);
   const key = quoteIfNeeded(call.key);
-  if (call.type === 'get') return `get ${key}`;
+  if (call.type === 'get' || call.type === 'delete') return `${call.type} ${key}`;
+  const value = joinWords(quoteIfNeeded(call.value), call.isLiteral ? 'literal' : '');
   if (call.type === 'vput') {
     const { version = 0 } = call;
-    return `vput ${key} ${quoteIfNeeded(call.value)} ${typeof version === 'number' ? version : `$${version}`}`;
+    return `vput ${key} ${value} ${typeof version === 'number' ? version : `$${version}`}`;
   }
-  if (call.type === 'cas') return `cas ${key} ${quoteOrNone(call.expected)} ${quoteIfNeeded(call.value)}`;
-  return `${call.type} ${key} ${quoteIfNeeded(call.value)}`;
+  if (call.type === 'cas') return `cas ${key} ${quoteOrNone(call.expected)} ${value}`;
+  return `${call.type} ${key} ${value}`;
 }
 
 /** Prints a call to the shard controller: `join 100, 101`, `move 3 to 100`, `query`. */
@@ -147,11 +149,12 @@ function printControlCall(call: ControllerCall): string {
 
 function printLoad(load: Workload | null): string {
   if (load === null) return 'off';
-  const kinds = ['get', 'put', 'append', 'cas', 'vput'] as const;
   return joinWords(
     load.keys === DEFAULT_WORKLOAD.keys ? '' : `keys ${load.keys}`,
     printRange(load.gap) === printRange(DEFAULT_WORKLOAD.gap) ? '' : `gap ${printRange(load.gap)}`,
-    ...kinds.map((kind) => (load.mix[kind] === DEFAULT_WORKLOAD.mix[kind] ? '' : `${kind} ${load.mix[kind] ?? 0}`)),
+    ...KV_OP_TYPES.map((kind) =>
+      load.mix[kind] === DEFAULT_WORKLOAD.mix[kind] ? '' : `${kind} ${load.mix[kind] ?? 0}`,
+    ),
     load.until === null ? '' : `until ${load.until}`,
   );
 }

@@ -7,7 +7,7 @@ import type { LookalikeCharacter, ScenarioError, SyntaxProblem } from './errors.
 import type { ExpectedName, ExpectedSyntax, FreeTextKind } from './expected.ts';
 import { findIgnoringCase, normalizeCharacters } from './spelling.ts';
 import { suggestWords } from './synonyms.ts';
-import { captionTokenAt, type Token, tokenAt, valueTokenAt } from './tokens.ts';
+import { captionTokenAt, exactTokenAt, type Token, tokenAt, valueTokenAt } from './tokens.ts';
 
 /** How many processes of each kind, groups and shards a setup has. The parser checks ids against these counts. */
 export interface SetupCounts {
@@ -80,6 +80,8 @@ export interface Reader {
   ahead: Token | null;
   /** The last key or value that was read; null if it was quoted. */
   lastValue: Token | null;
+  /** Whether the text is one typed request, in which a value has no comment, symbol or wildcard. */
+  isRequestLine: boolean;
   /** The words that can start a statement. */
   readonly firstWords: readonly string[];
   /** The line numbers at which the open blocks start. */
@@ -110,7 +112,7 @@ export function createReader(
   firstWords: readonly string[],
   completions: Set<string> | null = null,
 ): Reader {
-  const place = { source, offset: 0, line: 1, lineStart: 0, ahead: null, lastValue: null };
+  const place = { source, offset: 0, line: 1, lineStart: 0, ahead: null, lastValue: null, isRequestLine: false };
   return { ...place, blocks: [], counts, names: new Set(), errors: [], parts: [], firstWords, lastWords: completions };
 }
 
@@ -135,13 +137,14 @@ export function peekName(reader: Reader): string {
 }
 
 /** Returns the next token as a key or value, without consuming it. */
-export function peekValue({ source, offset, firstWords }: Reader): Token {
+export function peekValue({ source, offset, firstWords, isRequestLine }: Reader, what?: ExpectedName): Token {
+  if (isRequestLine) return exactTokenAt(source, offset, what === 'key');
   return valueTokenAt(source, offset, (word) => firstWords.includes(word) || /^[@+]\d/.test(word));
 }
 
 /** Reads a bare word or a quoted string of any length, without normalizing it. */
 export function takeValue(reader: Reader, what: ExpectedName): Token {
-  const token = peekValue(reader);
+  const token = peekValue(reader, what);
   if (token.kind !== 'word' && token.kind !== 'text') throw unexpectedToken(reader, what);
   moveTo(reader, token.offset + token.length);
   reader.lastValue = token.kind === 'word' ? token : null;

@@ -66,6 +66,17 @@ export function valueTokenAt(source: string, from: number, startsStatement: (wor
   return { kind: 'word', text, offset, length: word.length };
 }
 
+/**
+ * Returns the next key or value of the request line. A bare word has every character up to the next space, but a key ends at `=`.
+ * That sign is a symbol only if it's alone or follows a word directly, so `put face =)` keeps its value.
+ */
+export function exactTokenAt(source: string, from: number, isKey: boolean): Token {
+  const offset = from + matchAt(/\s*/y, source, from).length;
+  const text = matchAt(isKey ? /[^\s=]+/y : /\S+/y, source, offset);
+  if (text === '' || text === '=' || source[from] === '=') return tokenAt(source, offset);
+  return quotedAt(source, offset) ?? { kind: 'word', text, offset, length: text.length };
+}
+
 function endOfLine(source: string, offset: number): number {
   const end = source.indexOf('\n', offset);
   return end < 0 ? source.length : end;

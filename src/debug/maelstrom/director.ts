@@ -1,7 +1,7 @@
 // Runs a scenario's script on a user's cluster. unsupportedFeatures.ts has already rejected unsupported lines.
 import { randomInRange } from '../../engine/base/rand.ts';
 import type { NodeId, Tick } from '../../model/base/ids.ts';
-import { type Command, expandWildcard } from '../../model/scenario/command.ts';
+import { type Command, valueOfCall } from '../../model/scenario/command.ts';
 import type { Condition, Statement } from '../../model/scenario/scenario.ts';
 import { createClusterActor } from './actor.ts';
 import type { ProgramCluster } from './cluster.ts';
@@ -45,7 +45,7 @@ export function* runScriptOnCluster(cluster: ProgramCluster, script: readonly St
     } else if (command.type === 'call' && 'value' in command.call)
       act({
         ...command,
-        call: { ...command.call, value: expandWildcard(command.call.value, cluster.commands.length + 1) },
+        call: { ...command.call, value: valueOfCall(command.call, cluster.commands.length + 1) },
       });
     else act(command);
   }

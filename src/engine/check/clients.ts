@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../model/base/ids.ts';
 import { append, at, replaceAt } from '../../model/base/list.ts';
+import { ownValue, withKey } from '../../model/base/ownKeys.ts';
 import type { Event } from '../../model/event.ts';
 import { type AckedWrite, type ClientGhost, type Ghost, makeGhost } from '../../model/ghost.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
@@ -32,7 +33,7 @@ export function recordClientHistory(ghost: Ghost, before: World, world: World, e
 
 function withCall({ acked, reads: known, tries: earlier }: ClientGhost, { clerk, op }: Operation): ClientGhost {
   const tries = append(earlier, 1);
-  const newest = op.type === 'get' ? acked[op.key] : undefined;
+  const newest = op.type === 'get' ? ownValue(acked, op.key) : undefined;
   if (!newest) return { acked, reads: known, tries };
   const reads: Record<NodeId, ClientGhost['reads'][NodeId]> = { ...known };
   reads[clerk] = { requestId: op.requestId, newest };
@@ -55,10 +56,9 @@ function withWrite(clients: ClientGhost, ghost: Ghost, world: World, operation: 
   const node = nodeOf(world, server);
   if (node?.kind !== 'server') return clients;
   const index = indexOf(ghost, node.group, clerk, op.requestId);
-  const known = clients.acked[op.key];
+  const known = ownValue(clients.acked, op.key);
   if (index === null || (known?.group === node.group && known.index >= index)) return clients;
-  const acked: Record<string, AckedWrite> = { ...clients.acked };
-  acked[op.key] = { group: node.group, index };
+  const acked = withKey(clients.acked, op.key, { group: node.group, index });
   return { acked, reads: clients.reads, tries: clients.tries };
 }
 

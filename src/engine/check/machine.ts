@@ -2,6 +2,7 @@
 
 import { at } from '../../model/base/list.ts';
 import type { EventBody } from '../../model/event.ts';
+import { isSessionWrite, requestName } from '../../model/kv/kv.ts';
 import { initialMachine } from '../machine/machine.ts';
 import { machineDigest } from './machineDigest.ts';
 import { reportViolation, type ServerChange } from './serverChange.ts';
@@ -55,8 +56,8 @@ export function checkLastApplied(change: ServerChange): void {
 export function checkExecutedOnce(change: ServerChange, { entry, result, repeated }: EntryAppliedEvent): void {
   const { is } = change;
   const { op } = entry;
-  if (repeated || (op.type !== 'put' && op.type !== 'append' && !(op.type === 'cas' && result?.ok))) return;
-  reportViolation(change, 'I32', `${op.clientId}.${op.requestId}`, [is.id], entry.index, () => ({
+  if (repeated || !isSessionWrite(op) || (op.type === 'cas' && !result?.ok)) return;
+  reportViolation(change, 'I32', requestName(op), [is.id], entry.index, () => ({
     code: 'executed-twice',
     node: is.id,
     clerk: op.clientId,

@@ -4,7 +4,7 @@
 
 import type { GroupId, ShardId } from '../../model/base/ids.ts';
 import type { ShardedStoreGhost } from '../../model/ghost.ts';
-import { isKvOp, type KvOp } from '../../model/kv/kv.ts';
+import { isSessionWrite, requestName } from '../../model/kv/kv.ts';
 import {
   CONTROLLER_GROUP,
   NEXT_CONFIG_KEY,
@@ -67,12 +67,12 @@ function checkRunOnce(
   { config }: ShardKvState,
 ): void {
   const { op } = entry;
-  if (!isKvOp(op) || repeated || !result?.ok || result.refusal || !isSessioned(op)) return;
+  if (!isSessionWrite(op) || repeated || !result?.ok || result.refusal) return;
   const shard = shardOf(op.key, config.shards.length);
   const { ran } = change.store;
   const ofShard = ran[shard];
   if ((ofShard?.[op.clientId] ?? 0) >= op.requestId) {
-    reportViolation(change, 'I32', `${op.clientId}.${op.requestId}`, [change.is.id], entry.index, () => ({
+    reportViolation(change, 'I32', requestName(op), [change.is.id], entry.index, () => ({
       code: 'group-executed-again',
       group: change.is.group,
       clerk: op.clientId,
@@ -83,10 +83,6 @@ function checkRunOnce(
     const next = { ...ran, [shard]: { ...ofShard, [op.clientId]: op.requestId } };
     change.store = { furthest: change.store.furthest, ran: next };
   }
-}
-
-function isSessioned({ type }: KvOp): boolean {
-  return type === 'put' || type === 'append' || type === 'cas';
 }
 
 function remember(change: ServerChange, machine: ShardKvState): void {

@@ -7,9 +7,12 @@ import { versionedKeyModel } from './versionedModel.ts';
 
 const REFUSED = -1;
 
+/** Whether the op's effect and reply are the same for any value. A delete is a put of "no value". */
+const overwrites = (op: KvOp | undefined): boolean => op?.type === 'put' || op?.type === 'delete';
+
 /**
  * Builds the model of one key for these calls. `start` is the initial value, or undefined for any value. Replies to get, append
- * and cas usually show the previous value; replies to put don't. An unanswered call takes effect only if some reply can show it.
+ * and cas usually show the previous value; replies to put and delete don't. An unanswered call takes effect only if some reply can show it.
  * Keys with versioned puts use `versionedKeyModel`.
  */
 export function keyModel(calls: readonly HistoryCall[], start: ModelValue, withHints = true): SequentialModel {
@@ -25,10 +28,12 @@ export function keyModel(calls: readonly HistoryCall[], start: ModelValue, withH
   const mayObserveUnseen = ops.some((op, i) => op.type === 'cas' && blind[i]);
   const seen = ops.map((op, i) => {
     const answer = answers[i] ?? null;
-    return answer === null || op.type === 'put' || blind[i] ? -1 : values.intern(answer.value);
+    return answer === null || overwrites(op) || blind[i] ? -1 : values.intern(answer.value);
   });
   // Computed once, because the search tries each call many times.
-  const written = ops.map(({ type, value }) => (type === 'get' || type === 'append' ? -1 : values.intern(value)));
+  const written = ops.map(({ type, value }) =>
+    type === 'get' || type === 'append' ? -1 : values.intern(type === 'delete' ? null : value),
+  );
   const isObserved = observed(ops, seen, values);
   const appended = new Map<number, number>();
 
@@ -55,7 +60,7 @@ export function keyModel(calls: readonly HistoryCall[], start: ModelValue, withH
   }
 
   function answered(state: number, call: number, op: KvOp, result: OpResult): number {
-    if (op.type === 'put') return stateAfterWrite(written[call] as number);
+    if (overwrites(op)) return stateAfterWrite(written[call] as number);
     if (blind[call] && op.type === 'append') return append(state, call, op.value);
     if (blind[call]) return values.at(state) === op.expected ? REFUSED : state;
     const from = matchReply(state, call);
@@ -84,12 +89,12 @@ export function keyModel(calls: readonly HistoryCall[], start: ModelValue, withH
 
   function hints(): ModelHints {
     const once = start === undefined ? null : writtenOnce(ops, [values.intern(start), ...written], values);
-    const open = ops.map((_, call) => call).filter((call) => answers[call] === null && ops[call]?.type !== 'put');
+    const open = ops.map((_, call) => call).filter((call) => answers[call] === null && !overwrites(ops[call]));
     return {
       seen: (call) => seen[call] as number,
       isOnce: (state) => once?.(state) ?? false,
       isRead: (call) => ops[call]?.type === 'get' || (ops[call]?.type === 'cas' && answers[call]?.ok === false),
-      isUnseen: (call) => ops[call]?.type === 'put' && answers[call] !== null && step(UNSEEN, call) === UNSEEN,
+      isUnseen: (call) => overwrites(ops[call]) && answers[call] !== null && step(UNSEEN, call) === UNSEEN,
       isSpent: (state) => state !== UNKNOWN && !isAnyBlind && open.every((call) => step(state, call) < 0),
     };
   }
@@ -114,7 +119,8 @@ function writtenOnce(ops: readonly KvOp[], written: readonly number[], values: V
   return (state) => {
     const value = values.at(state) ?? null;
     let sources = writes.get(state) ?? 0;
-    if (value !== null) for (const length of lengths) sources += appended.get(value.slice(-length)) ?? 0;
+    if (value !== null)
+      for (const length of lengths) sources += appended.get(value.slice(Math.max(0, value.length - length))) ?? 0;
     return sources <= 1;
   };
 }

@@ -48,6 +48,7 @@ const read = (value: string | null): OpResult => ({ ok: value !== null, value })
 function apply(state: string | null, op: KvOp): { state: string | null; result: OpResult } {
   if (op.type === 'get') return { state, result: read(state) };
   if (op.type === 'put') return { state: op.value, result: { ok: true, value: null } };
+  if (op.type === 'delete') return { state: null, result: { ok: true, value: null } };
   if (op.type === 'append') return { state: (state ?? '') + op.value, result: { ok: true, value: state } };
   const ok = state === op.expected;
   return { state: ok ? op.value : state, result: { ok, value: state } };
@@ -61,7 +62,7 @@ function bruteForce(left: readonly StoreOperation[], state: string | null = null
     if (!isFirst) return false;
     const next = apply(state, o.op);
     const { result } = o;
-    if (o.returnedStep !== null && o.op.type !== 'put') {
+    if (o.returnedStep !== null && o.op.type !== 'put' && o.op.type !== 'delete') {
       if (result?.ok !== next.result.ok) return false;
       if (result.value !== next.result.value && (o.op.type === 'get' || result.lacks !== 'value')) return false;
     }
@@ -77,8 +78,8 @@ const smallHistory = fc
   .array(
     fc.record({
       clerk: fc.constantFrom('c1', 'c2', 'c3'),
-      type: fc.constantFrom('get' as const, 'put' as const, 'append' as const, 'cas' as const),
-      value: fc.constantFrom('a', 'b'),
+      type: fc.constantFrom('get' as const, 'put' as const, 'append' as const, 'cas' as const, 'delete' as const),
+      value: fc.constantFrom('a', 'b', ''),
       expected: fc.constantFrom(null, 'a', 'b', 'ab'),
       called: fc.nat(9),
       length: fc.integer({ min: 1, max: 8 }),
@@ -95,7 +96,7 @@ const smallHistory = fc
       const op: KvOp = {
         type: d.type,
         key: 'x',
-        value: d.type === 'get' ? '' : d.value,
+        value: d.type === 'get' || d.type === 'delete' ? '' : d.value,
         expected: d.type === 'cas' ? d.expected : null,
         clientId: d.clerk,
         requestId: i,
@@ -248,7 +249,8 @@ describe('linearizability', () => {
             }
             const next = apply(state, o.op);
             state = next.state;
-            if (o.returnedStep !== null && o.op.type !== 'put') expect(o.result).toEqual(next.result);
+            if (o.returnedStep !== null && o.op.type !== 'put' && o.op.type !== 'delete')
+              expect(o.result).toEqual(next.result);
           });
           for (const o of operations) if (o.returnedStep !== null) expect(order).toContain(o);
         }),

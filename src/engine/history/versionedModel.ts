@@ -1,5 +1,5 @@
 // The sequential model of a key with versioned puts (6.5840, 2025). A put writes only if it names the current version, and then
-// increments the version.
+// increments the version. A deleted key keeps its version.
 import type { KvOp } from '../../model/kv/kv.ts';
 import type { OpResult } from '../../model/kv/kvState.ts';
 import { type HistoryCall, NEVER_RETURNED, type SequentialModel } from './linearize.ts';
@@ -35,7 +35,8 @@ export function versionedKeyModel(calls: readonly HistoryCall[], start: ModelVal
       seen: () => -1,
       isOnce: () => false,
       isRead: (call) =>
-        ops[call]?.type === 'get' || answers[call]?.value === 'version' || answers[call]?.value === 'nokey',
+        ops[call]?.type === 'get' ||
+        (ops[call]?.type === 'vput' && (answers[call]?.value === 'version' || answers[call]?.value === 'nokey')),
       isUnseen: () => false,
       isSpent: () => false,
     },
@@ -47,6 +48,7 @@ function next(state: State, op: KvOp, answer: OpResult | null): State | null {
   const { value, version } = state;
   if (op.type === 'vput') return putVersion(state, op, answer);
   if (op.type === 'put') return { value: op.value, version };
+  if (op.type === 'delete') return { value: null, version };
   const isBlind = op.type !== 'get' && answer?.lacks === 'value';
   if (isBlind && op.type === 'cas') return value === op.expected ? null : state;
   const observed = answer === null || isBlind ? value : answer.value;
@@ -64,11 +66,12 @@ function next(state: State, op: KvOp, answer: OpResult | null): State | null {
 function putVersion(state: State, op: KvOp, answer: OpResult | null): State | null {
   const { value, version } = state;
   const { version: asked = 0 } = op;
-  const canWrite = (version === undefined || version === asked) && !(value === null && asked > 0);
+  const canWrite = version === undefined || version === asked;
   const canMiss = version === undefined || version !== asked;
   const written = { value: op.value, version: asked + 1 };
   if (answer === null || answer.ok) return canWrite ? written : null;
-  if (answer.value === 'nokey') return asked > 0 && (value ?? null) === null ? { value: null, version: 0 } : null;
+  if (answer.value === 'nokey')
+    return asked > 0 && (value ?? null) === null && (version ?? 0) === 0 ? { value: null, version: 0 } : null;
   if (answer.value === 'version') return canMiss ? state : null;
   if (version === undefined) return { value: undefined, version: undefined }; // the put may or may not have written
   return canWrite ? written : state;

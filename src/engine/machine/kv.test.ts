@@ -60,12 +60,12 @@ describe('the key/value machine', () => {
     expect(answer(withPut, 'c1.4 vput x c 2')).toEqual({ ok: true, value: null });
   });
 
-  it('remembers no client of versioned puts, and needs not: a second run finds another version', () => {
+  it('keeps no session for versioned puts: a second run finds another version', () => {
     const state = stateAfter('c1.1 vput x a 0');
     expect(state.sessions).toEqual({});
     expect(applyKv(state, op('c1.1 vput x a 0'))).toEqual({
       state,
-      result: { ok: false, value: 'version' },
+      result: { ok: false, value: 'version', isCopy: true },
       repeated: false,
     });
   });

@@ -113,7 +113,7 @@ describe('a request to a group of the sharded store', () => {
     ['is on its way from here', IN_1],
     ['is elsewhere', IN_3],
   ])('is refused when its shard %s', (_, key) => {
-    for (const type of ['get', 'put', 'append', 'cas', 'vput']) {
+    for (const type of ['get', 'put', 'append', 'cas', 'vput', 'delete']) {
       expect(apply(state, `c1.5 ${type} ${key} b`)).toEqual({ state, result: WRONG_GROUP, repeated: false });
     }
   });

@@ -268,9 +268,9 @@ function moveOn(node: ClerkNode, ctx: ProcessContext): void {
   } else scheduleWorkloadOp(node, ctx);
 }
 
-/** Turns a versioned put's version error into `maybe` if an earlier try may have succeeded (6.5840 of 2025). */
+/** Turns a versioned put's version error into `maybe` if an earlier try or duplicate may have succeeded (6.5840 of 2025). */
 function markUncertainPut({ op, mayHaveRun }: PendingOp, result: OpResult): OpResult {
-  const isMaybe = op.type === 'vput' && result.value === 'version' && mayHaveRun;
+  const isMaybe = op.type === 'vput' && result.value === 'version' && (mayHaveRun || result.isCopy);
   return isMaybe ? { ok: false, value: 'maybe' } : result;
 }
 

@@ -28,8 +28,9 @@ export function nextWorkloadCall(node: ClerkNode, ctx: ProcessContext): Resolved
   const { seed } = ctx.setup;
   const id = node.nextRequestId;
   const key = keys === 'own' ? node.id : keyName(randomInRange(rand(seed, 'load key', node.id, id), 0, keys - 1));
-  const { vput = 0 } = mix;
-  let pick = rand(seed, 'load op', node.id, id) % Math.max(1, mix.get + mix.put + mix.append + mix.cas + vput);
+  const { vput = 0, delete: deletes = 0 } = mix;
+  let pick =
+    rand(seed, 'load op', node.id, id) % Math.max(1, mix.get + mix.put + mix.append + mix.cas + vput + deletes);
   const value = `${node.id}.${id}`;
   pick -= mix.get;
   if (pick < 0) return { type: 'get', key, value: '', expected: null };
@@ -39,6 +40,8 @@ export function nextWorkloadCall(node: ClerkNode, ctx: ProcessContext): Resolved
   if (pick < 0) return { type: 'append', key, value: `${value};`, expected: null };
   pick -= mix.cas;
   if (pick < 0) return { type: 'cas', key, value, expected: null };
+  pick -= deletes;
+  if (pick < 0) return { type: 'delete', key, value: '', expected: null };
   return { type: 'vput', key, value, expected: null, version: likelyVersion(ctx.world.operations, key) };
 }
 

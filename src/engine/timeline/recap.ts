@@ -3,7 +3,7 @@ import { NEVER } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
-import { type Command, type CommandType, expandWildcard, type Selector } from '../../model/scenario/command.ts';
+import { type Command, type CommandType, type Selector, valueOfCall } from '../../model/scenario/command.ts';
 import { withTargets } from '../../model/scenario/commandTargets.ts';
 import type { Director } from '../../model/scenario/director.ts';
 import { compareMoments, type Moment, type RecapCommand, type RecapItem } from '../../model/scenario/recap.ts';
@@ -79,7 +79,7 @@ function commandOf(event: Event, before: World): RecapCommand | null {
   let command = withLeadersNamed(event.command, before);
   if (LISTS_TARGETS.includes(command.type)) command = withTargets(command, event.nodes);
   if (command.type === 'call' && 'value' in command.call)
-    command = { ...command, call: { ...command.call, value: expandWildcard(command.call.value, event.step) } };
+    command = { ...command, call: { ...command.call, value: valueOfCall(command.call, event.step) } };
   return { ...given, command, outcome: 'message' in command ? 'waiting' : 'done' };
 }
 

@@ -3,8 +3,9 @@ import type { Operation } from '../../model/kv/operation.ts';
 import { conditionMismatchLine } from '../../wording/problemLine.ts';
 import { findWrongAppend } from './appends.ts';
 
-function wrongIn(...history: Parameters<typeof findWrongAppend>): string | null {
-  const wrong = findWrongAppend(...history);
+/** Judges a value that no log explains. */
+function wrongIn(operations: readonly Operation[], stored: Record<string, string>): string | null {
+  const wrong = findWrongAppend(operations, stored, []);
   return wrong && conditionMismatchLine(wrong);
 }
 

@@ -1,62 +1,89 @@
-// The append check of MIT's labs: every acknowledged append is in the value exactly once, in each clerk's order.
+// The condition `appends once`: every confirmed append has run exactly once, in its client's order, and the stored value shows it.
+
+import { groupBy } from '../../model/base/groupBy.ts';
 import type { NodeId } from '../../model/base/ids.ts';
-import type { Operation } from '../../model/kv/operation.ts';
+import { ownValue } from '../../model/base/ownKeys.ts';
+import { type KvOp, requestName } from '../../model/kv/kv.ts';
+import type { KvState } from '../../model/kv/kvState.ts';
+import { isStoreOperation, type Operation, type StoreOperation } from '../../model/kv/operation.ts';
 import type { ClientMismatch } from '../../model/problems/mismatch.ts';
 
-/** One append to a key: its clerk, its index in the history, and whether it was acknowledged. */
-interface Piece {
-  readonly clerk: NodeId;
-  readonly call: number;
-  readonly isAnswered: boolean;
-}
+/** An empty append leaves nothing in the value to check. */
+const addsText = ({ type, value }: KvOp): boolean => type === 'append' && value !== '';
 
-/**
- * Returns the first append that is missing, duplicated or out of order in `values`, or null. Each append must have a unique text.
- * Values are split by longest match, so `y1` is not found in `y12`.
- */
+/** Returns the first append that is duplicated, missing or out of order, or null. `executed` has the writes that ran, in order. */
 export function findWrongAppend(
   operations: readonly Operation[],
-  values: Readonly<Record<string, string>>,
+  stored: KvState['data'],
+  executed: readonly KvOp[],
 ): ClientMismatch | null {
-  for (const [key, pieces] of piecesByKey(operations)) {
-    const found = new Set<string>();
-    const lastCall = new Map<NodeId, number>();
-    for (const text of readPieces(Object.hasOwn(values, key) ? (values[key] as string) : '', pieces)) {
-      const { clerk, call } = pieces.get(text) as Piece;
-      if (found.has(text)) return { code: 'appended-twice', key, piece: text };
-      if (call < (lastCall.get(clerk) ?? -1)) return { code: 'appended-out-of-order', node: clerk, key, piece: text };
-      found.add(text);
-      lastCall.set(clerk, call);
-    }
-    for (const [text, { clerk, isAnswered }] of pieces) {
-      if (isAnswered && !found.has(text)) return { code: 'append-missing', node: clerk, key, piece: text };
-    }
+  const appends = operations.filter(isStoreOperation).filter(({ op }) => addsText(op));
+  const writesByKey = groupBy(executed, ({ key }) => key);
+  for (const [key, calls] of groupBy(appends, ({ op }) => op.key)) {
+    const wrong = firstMistake(key, calls, appendRuns(calls, writesByKey.get(key) ?? [], ownValue(stored, key) ?? ''));
+    if (wrong) return wrong;
   }
   return null;
 }
 
-function piecesByKey(operations: readonly Operation[]): Map<string, Map<string, Piece>> {
-  const keys = new Map<string, Map<string, Piece>>();
-  operations.forEach(({ op, clerk, returnedAt }, call) => {
-    if (op.type !== 'append' || op.value === '') return;
-    let pieces = keys.get(op.key);
-    if (!pieces) {
-      pieces = new Map();
-      keys.set(op.key, pieces);
-    }
-    pieces.set(op.value, { clerk, call, isAnswered: returnedAt !== null });
-  });
-  return keys;
+/** The runs of a key's appends, in order: those that a later write has replaced, and those that are in the value. */
+interface AppendRuns {
+  readonly replaced: readonly KvOp[];
+  readonly inValue: readonly KvOp[];
 }
 
-/** Splits a value into the appended pieces, in order. Other text is skipped. */
-function readPieces(value: string, pieces: ReadonlyMap<string, Piece>): string[] {
-  const lengths = [...new Set([...pieces.keys()].map((text) => text.length))].sort((a, b) => b - a);
-  const read: string[] = [];
-  for (let from = 0; from < value.length; ) {
-    const length = lengths.find((n) => pieces.has(value.slice(from, from + n)));
-    if (length !== undefined) read.push(value.slice(from, from + length));
-    from += length ?? 1;
+function appendRuns(calls: readonly StoreOperation[], writes: readonly KvOp[], value: string): AppendRuns {
+  const lastReplacing = writes.findLastIndex((op) => op.type !== 'append' && value.startsWith(op.value));
+  const replaced = writes.slice(0, lastReplacing + 1).filter(addsText);
+  const later = writes.slice(lastReplacing + 1).filter(addsText);
+  const appended = value.slice(writes[lastReplacing]?.value.length ?? 0);
+  if (appended === later.map((op) => op.value).join('')) return { replaced, inValue: later };
+  // The value isn't what the log gives, for example after a wrong snapshot. So only its text can tell what became of the appends.
+  const ran = new Set(writes.map(requestName));
+  const others = calls.map(({ op }) => op).filter((op) => !ran.has(requestName(op)));
+  return { replaced, inValue: readAppends(appended, [...later, ...others, ...replaced]) };
+}
+
+/**
+ * Splits a text into appends by longest match, so `y1` is not found in `y12`, and skips other text. Candidates with the same text
+ * are used in turn, and the last one again if there are too few.
+ */
+function readAppends(text: string, candidates: readonly KvOp[]): KvOp[] {
+  const byText = groupBy(candidates, ({ value }) => value);
+  const lengths = [...new Set(candidates.map(({ value }) => value.length))].sort((a, b) => b - a);
+  const read: KvOp[] = [];
+  for (let from = 0; from < text.length; ) {
+    const matching = lengths.map((length) => byText.get(text.slice(from, from + length))).find(Boolean) ?? [];
+    const op = matching.length > 1 ? matching.shift() : matching[0];
+    if (op) read.push(op);
+    from += op?.value.length ?? 1;
   }
   return read;
+}
+
+function firstMistake(
+  key: string,
+  calls: readonly StoreOperation[],
+  { replaced, inValue }: AppendRuns,
+): ClientMismatch | null {
+  const runs = [...replaced, ...inValue];
+  const places = new Map<string, number>();
+  for (const [place, op] of runs.entries()) {
+    const first = places.get(requestName(op));
+    if (first !== undefined) {
+      return first < replaced.length
+        ? { code: 'append-ran-twice', node: op.clientId, key, piece: op.value }
+        : { code: 'appended-twice', key, piece: op.value };
+    }
+    places.set(requestName(op), place);
+  }
+  const lost = calls.find(({ op, returnedAt }) => returnedAt !== null && !places.has(requestName(op)));
+  if (lost) return { code: 'append-missing', node: lost.clerk, key, piece: lost.op.value };
+  const lastRequests = new Map<NodeId, number>();
+  for (const [place, { clientId: node, requestId, value: piece }] of runs.entries()) {
+    if (requestId < (lastRequests.get(node) ?? 0))
+      return { code: place < replaced.length ? 'append-ran-late' : 'appended-out-of-order', node, key, piece };
+    lastRequests.set(node, requestId);
+  }
+  return null;
 }

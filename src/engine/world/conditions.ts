@@ -26,14 +26,8 @@ import { findWrongAppend } from './appends.ts';
 import { CONDITION_MET, type ConditionResult, conditionUnmet, judgeEach } from './conditionResult.ts';
 import { findHarm } from './harms.ts';
 import { evaluateJobCondition } from './jobConditions.ts';
-import {
-  comparisonHolds,
-  evaluateAmount,
-  readServerField,
-  selectedServers,
-  selectorScopeOf,
-  storedData,
-} from './measure.ts';
+import { executedWrites, storedData } from './keyHistories.ts';
+import { comparisonHolds, evaluateAmount, readServerField, selectedServers, selectorScopeOf } from './measure.ts';
 import { membersInList } from './selectorResolver.ts';
 import { findLeaderNode, resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
 import { evaluateShardCondition } from './shards.ts';
@@ -97,7 +91,7 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     case 'joint':
       return membersInUse(world, MAIN_GROUP).outgoing ? CONDITION_MET : conditionUnmet({ code: 'not-joint' });
     case 'appends once': {
-      const wrong = findWrongAppend(toArray(world.operations), storedData(world));
+      const wrong = findWrongAppend(toArray(world.operations), storedData(world), executedWrites(world));
       return wrong ? conditionUnmet(wrong) : CONDITION_MET;
     }
     case 'answered': {

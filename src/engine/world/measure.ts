@@ -2,22 +2,18 @@
 import type { NodeId } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { countCompleted, jobTable } from '../../model/jobs/jobTable.ts';
-import { configNumber, machineData } from '../../model/kv/kv.ts';
-import type { KvState } from '../../model/kv/kvState.ts';
-import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
+import { configNumber } from '../../model/kv/kv.ts';
 import { NO_TRAFFIC } from '../../model/nodeBase.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { memberKindOf } from '../../model/raft/members.ts';
 import { followerProgress, persistedBytes } from '../../model/raft/raft.ts';
 import type { Selector } from '../../model/scenario/command.ts';
-import { groupIds } from '../../model/scenario/processes.ts';
 import type { Amount, ComparisonOperator, Quantity, ServerField } from '../../model/scenario/scenario.ts';
 import { type Node, nodeOf, type ServerNode, serversOf, totalsOf, type World } from '../../model/world.ts';
 import { verbatim } from '../../translations/translate.ts';
 import { lastIndex } from '../raft/log.ts';
 import { resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
 import { evaluateShardQuantity } from './shards.ts';
-import { survivingMachine } from './survivingMachine.ts';
 
 type JobQuantity = Extract<Quantity, { kind: 'attempts' | 'completed' | 'parallel' | 'running' | 'tasks' | 'exits' }>;
 
@@ -58,18 +54,6 @@ export function readServerField(server: ServerNode, field: ServerField): number 
     default:
       return raft[field];
   }
-}
-
-/** Returns all keys and values of all groups, as a client that reads every key would see them. */
-export function storedData(world: World): KvState['data'] {
-  const data: Record<string, string> = {};
-  for (const gid of groupIds(world.processes)) {
-    const machine = gid === CONTROLLER_GROUP ? undefined : survivingMachine(world, gid);
-    if (machine?.kind === 'kv') Object.assign(data, machineData(machine));
-    if (machine?.kind !== 'shardKv') continue;
-    for (const { phase, kv } of Object.values(machine.shards)) if (phase === 'serving') Object.assign(data, kv.data);
-  }
-  return data;
 }
 
 /** Returns a sum of quantities, or null if one doesn't exist now (an unknown server or name, or servers that disagree). */

@@ -8,7 +8,13 @@ import { idleApplier } from '../../model/raft/applier.ts';
 import { whyNotCampaign } from '../../model/raft/members.ts';
 import { snapshotEnd } from '../../model/raft/raft.ts';
 import { hasCheckQuorum } from '../../model/raft/reads.ts';
-import { type ClientCall, type Command, expandWildcard, type SelectorList } from '../../model/scenario/command.ts';
+import {
+  type ClientCall,
+  type Command,
+  expandWildcard,
+  type SelectorList,
+  valueOfCall,
+} from '../../model/scenario/command.ts';
 import { resolveVariables } from '../../model/scenario/commandTargets.ts';
 import { countStops, isGoalOpen, openPuzzle, stopScript } from '../../model/scenario/director.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
@@ -267,8 +273,8 @@ function resolveCall(asked: ClientCall, draft: WorldDraft): ResolvedCall | null 
     return { type: 'join', groups: Object.fromEntries(groups) };
   }
   if (!('key' in asked)) return asked;
-  const { version, ...call } = asked;
-  const value = expandWildcard(call.value, draft.step);
+  const { version, isLiteral: _isLiteral, ...call } = asked;
+  const value = valueOfCall(asked, draft.step);
   if (version === undefined) return { ...call, value };
   const kept = typeof version === 'number' ? version : draft.world.director.names[version];
   return typeof kept === 'number' && kept >= 0 ? { ...call, value, version: kept } : null;

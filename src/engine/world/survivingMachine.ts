@@ -2,7 +2,7 @@
 import type { GroupId, LogIndex } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
 import type { Entry } from '../../model/raft/raft.ts';
-import { newestMachine, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { applyOp } from '../machine/machine.ts';
 import { entryAt, termAt } from '../raft/log.ts';
 import { rulesOfServer } from '../raft/rulesOf.ts';
@@ -12,17 +12,24 @@ import { rulesOfServer } from '../raft/rulesOf.ts';
  * count as applied. The ghost's machine won't do: it has no bugs and loses no disk, so it would hide what a check is looking for.
  */
 export function survivingMachine(world: World, group: GroupId): ServerNode['machine'] | undefined {
-  const servers = serversOf(world).filter((server) => server.group === group);
-  const hasCrashed = servers.some(({ health, incarnation }) => health === 'down' || incarnation > 1);
-  if (!hasCrashed) return newestMachine(world, group);
-  const { server, last } = servers
-    .map((server) => ({ server, last: lastCommittedIn(world, server) }))
-    .reduce((a, b) => ((b.last - a.last || b.server.raft.lastApplied - a.server.raft.lastApplied) > 0 ? b : a));
+  const furthest = furthestServer(world, group);
+  if (!furthest) return undefined;
+  const { server, last } = furthest;
   const rules = rulesOfServer(server, world.setup.profile);
   let { machine } = server;
   for (let index = server.raft.lastApplied + 1; index <= last; index++)
     machine = applyOp(machine, (entryAt(server.raft.log, index) as Entry).op, rules).state;
   return machine;
+}
+
+/** Returns the server with the group's newest state, and the last index that counts as applied there. */
+export function furthestServer(world: World, group: GroupId): { server: ServerNode; last: LogIndex } | undefined {
+  const servers = serversOf(world).filter((server) => server.group === group);
+  if (servers.length === 0) return undefined;
+  const hasCrashed = servers.some(({ health, incarnation }) => health === 'down' || incarnation > 1);
+  return servers
+    .map((server) => ({ server, last: hasCrashed ? lastCommittedIn(world, server) : server.raft.lastApplied }))
+    .reduce((a, b) => ((b.last - a.last || b.server.raft.lastApplied - a.server.raft.lastApplied) > 0 ? b : a));
 }
 
 /** Returns up to which index a server has applied the committed entries, or could. */

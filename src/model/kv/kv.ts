@@ -15,14 +15,16 @@ import {
 } from './shard.ts';
 import type { ShardConfig } from './shardConfig.ts';
 
+export const KV_OP_TYPES = ['get', 'put', 'append', 'cas', 'vput', 'delete'] as const;
+
 /**
  * A key/value operation in a log entry (the labs' Op, the paper's "command"). `clientId` and `requestId` make a retried request
  * run only once (dissertation §6.3). `requestId` starts at 1 for each clerk.
  */
 export interface KvOp {
-  readonly type: 'get' | 'put' | 'append' | 'cas' | 'vput';
+  readonly type: (typeof KV_OP_TYPES)[number];
   readonly key: string;
-  /** The value to write or append; '' for get. */
+  /** The value to write or append; '' for get and delete. */
   readonly value: string;
   /** For cas: the value that the key must have, or null if the key must not exist. Always null for other types. */
   readonly expected: string | null;
@@ -79,7 +81,7 @@ export type MachineState = KvState | ShardControllerState | ShardKvState | JobSt
 export function machineData(machine: MachineState): KvState['data'] {
   if (machine.kind === 'kv') return machine.data;
   if (machine.kind !== 'shardKv') return NO_DATA;
-  return Object.assign({}, ...Object.values(machine.shards).map(({ kv }) => kv.data));
+  return Object.fromEntries(Object.values(machine.shards).flatMap(({ kv }) => Object.entries(kv.data)));
 }
 
 const NO_DATA: KvState['data'] = {};
@@ -91,10 +93,23 @@ export function isKvOp(op: Op): op is KvOp {
     case 'append':
     case 'cas':
     case 'vput':
+    case 'delete':
       return true;
     default:
       return false;
   }
+}
+
+/** A write that its client's session keeps from running twice. A vput relies on the key's version instead. */
+export type SessionWrite = KvOp & { readonly type: 'put' | 'append' | 'cas' | 'delete' };
+
+export function isSessionWrite(op: Op): op is SessionWrite {
+  return op.type === 'put' || op.type === 'append' || op.type === 'cas' || op.type === 'delete';
+}
+
+/** Identifies a request: `c1.3` is the third request of c1. */
+export function requestName({ clientId, requestId }: Pick<KvOp, 'clientId' | 'requestId'>): string {
+  return `${clientId}.${requestId}`;
 }
 
 /** Returns the key of a key/value operation; null for other operations. */

@@ -4,7 +4,7 @@ import type { JobResult } from '../jobs/jobOps.ts';
 import type { ShardConfig } from './shardConfig.ts';
 
 /**
- * The state machine's answer. get: `ok` if the key exists. put: `value` is null. append: `value` is the old value. cas: `ok` if
+ * The state machine's answer. get: `ok` if the key exists. put, delete: `value` is null. append: `value` is the old value. cas: `ok` if
  * swapped, and `value` is the old value. vput: `ok` if written, or else `value` is a `VersionedPutError`. query: see `config`.
  */
 export interface OpResult {
@@ -12,6 +12,8 @@ export interface OpResult {
   readonly value: string | null;
   /** Set if the group doesn't serve the key's shard. The operation wasn't executed. */
   readonly refusal?: 'wrong-group';
+  /** Set if a vput is refused because an earlier copy of the same request was applied. */
+  readonly isCopy?: true;
   readonly config?: ShardConfig;
   /** The answer of a replicated MapReduce coordinator. */
   readonly job?: JobResult;
@@ -31,8 +33,8 @@ export interface OpResult {
 export const isUnanswered = ({ lacks }: OpResult): boolean => lacks === 'answer' || lacks === 'outcome';
 
 /**
- * Why a versioned put failed (MIT 6.5840, 2025): wrong version, or no such key. The clerk reports `maybe` if a retry finds the
- * wrong version, because its own earlier try may have succeeded.
+ * Why a versioned put failed (MIT 6.5840, 2025): wrong version, or no such key. The clerk reports `maybe` if a retry or a
+ * duplicate finds the wrong version, because an earlier copy may have succeeded.
  */
 export type VersionedPutError = 'version' | 'nokey' | 'maybe';
 
@@ -45,11 +47,31 @@ export interface ClientSession {
   readonly result: OpResult;
 }
 
+/**
+ * What a store needs, beside versions, to answer a second copy of a vput. The store of MIT's labs does without it: its network
+ * never duplicates, and its clients only name versions that they have read. So it doesn't count towards the simulated size.
+ */
+export interface PastVputs {
+  /** For each client, its highest request that has written. */
+  readonly written: Readonly<Record<NodeId, number>>;
+  /** The requests refused for a version that their key had yet to reach. Each is kept until the key is past that version. */
+  readonly tooEarly: readonly {
+    readonly op: {
+      readonly clientId: NodeId;
+      readonly requestId: number;
+      readonly key: string;
+      readonly version: number;
+    };
+    readonly result: OpResult;
+  }[];
+}
+
 /** The whole state of the key/value state machine. A snapshot contains exactly this. */
 export interface KvState {
   readonly kind: 'kv';
   readonly data: Readonly<Record<string, string>>;
-  /** The version of each key, which is the number of successful vputs. Other writes don't change it. */
+  /** The version of each key, which is the number of successful vputs. Other writes, even delete, don't change it. */
   readonly versions?: Readonly<Record<string, number>>;
+  readonly pastVputs?: PastVputs;
   readonly sessions: Readonly<Record<NodeId, ClientSession>>;
 }

@@ -58,6 +58,9 @@ export type ClientMismatch = CodedUnion<{
   'too-many-orders': { key: string; budget: number };
   'appended-twice': { key: string; piece: string };
   'appended-out-of-order': AtNode & { key: string; piece: string };
+  /** Like the two above, if a later write has replaced the value. */
+  'append-ran-twice': AtNode & { key: string; piece: string };
+  'append-ran-late': AtNode & { key: string; piece: string };
   'append-missing': AtNode & { key: string; piece: string };
 }>;
 

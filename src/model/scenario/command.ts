@@ -1,6 +1,7 @@
 // Commands: the things that the user or a scenario can do to the simulation, such as `crash n3`.
 
 import type { GroupId, MessageId, NodeId, ShardId, Tick } from '../base/ids.ts';
+import type { KvOp } from '../kv/kv.ts';
 import type { ConfigQuery } from '../kv/shard.ts';
 import type { RaftMessage } from '../raft/raft.ts';
 import type { UserRuleId } from '../raft/userRule.ts';
@@ -58,10 +59,12 @@ export type SelectorList = readonly Selector[];
  * uses `expected`; null means that the key must not exist.
  */
 export interface KvCall {
-  readonly type: 'get' | 'put' | 'append' | 'cas' | 'vput';
+  readonly type: KvOp['type'];
   readonly key: string;
   readonly value: string;
   readonly expected: string | null;
+  /** Set if the `*` at the end of `value` stays as it is. */
+  readonly isLiteral?: true;
   /** Only for vput: the version that the key must have, or the name of a variable that holds it. */
   readonly version?: number | string;
 }
@@ -88,13 +91,14 @@ export interface Workload {
   readonly keys: number | 'own';
   /** The range of the pause between an answer and the next request, in ms. */
   readonly gap: readonly [Tick, Tick];
-  /** The integer weight of each operation type. A missing `vput` means 0. */
+  /** The integer weight of each operation type. A missing one means 0. */
   readonly mix: {
     readonly get: number;
     readonly put: number;
     readonly append: number;
     readonly cas: number;
     readonly vput?: number;
+    readonly delete?: number;
   };
   /** No request starts at or after this time. null: the workload never ends. */
   readonly until: Tick | null;
@@ -258,6 +262,11 @@ export type CommandType = Command['type'];
 
 /** A command that acts on one message. */
 export type MessageCommand = Extract<Command, { readonly message: unknown }>;
+
+/** Returns the value that a call writes if it's made at this step. */
+export function valueOfCall({ value, isLiteral }: KvCall, step: number): string {
+  return isLiteral ? value : expandWildcard(value, step);
+}
 
 /** Replaces a `*` at the end of a value with the step number. */
 export function expandWildcard(value: string, step: number): string {

@@ -104,6 +104,8 @@ const CLIENTS: TextsByCode<ClientMismatch> = {
     t`The requests for ${key} can be ordered in too many ways (the search stopped after ${budget} steps).`,
   'appended-twice': ({ key, piece }) => t`${key} has "${piece}" twice.`,
   'appended-out-of-order': ({ node, key, piece }) => t`${key} has "${piece}" after a later append by ${node}.`,
+  'append-ran-twice': ({ node, key, piece }) => t`One request of ${node} appended "${piece}" to ${key} twice.`,
+  'append-ran-late': ({ node, key, piece }) => t`"${piece}" was appended to ${key} after a later append by ${node}.`,
   'append-missing': ({ node, key, piece }) =>
     t`"${piece}" is missing from ${key}, although ${node} was told it was appended.`,
 };

@@ -1,6 +1,7 @@
 // Words a command: as an instruction for menus and transcripts (`Crash n3`), and as an event for the timeline (`n3 crashes`).
 
 import type { NodeId } from '../../model/base/ids.ts';
+import { KV_OP_TYPES } from '../../model/kv/kv.ts';
 import type {
   Command,
   DiskHealth,
@@ -290,7 +291,7 @@ function compactPercentText(thousandths: number): string {
 }
 
 export function workloadText(load: Workload): string {
-  const kinds = (['get', 'put', 'append', 'cas', 'vput'] as const).filter((kind) => (load.mix[kind] ?? 0) > 0);
+  const kinds = KV_OP_TYPES.filter((kind) => (load.mix[kind] ?? 0) > 0);
   const keys = load.keys === 'own' ? t`own keys` : plural(load.keys, t`1 key`, t`${load.keys} keys`);
   return load.until === null
     ? t`${andList(kinds)} on ${keys}, every ${msRangeText(load.gap)}`

@@ -142,7 +142,7 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
     t`A group of a sharded store can’t be recovered by force. To let a client finish a change of the shards, write "call c1 recover".`,
   'recover-without-shards': () =>
     t`"recover" needs a sharded store. Add the setup line "shards 10" to get one. To recover a cluster by force, name its survivors: "recover n1".`,
-  'no-shares': () => t`At least one of get, put, append, cas and vput needs a share above 0.`,
+  'no-shares': () => t`At least one of get, put, append, cas, vput and delete needs a share above 0.`,
   'listed-twice': ({ word }) => t`"${word}" is in this list twice.`,
   'bug-without-on': ({ word }) => t`To switch a bug on during the run, write "bug on ${word}".`,
 

@@ -117,8 +117,8 @@ const NAMED: Readonly<Record<ExpectedName, (found: string, words: string) => Sen
     t`Next comes "{" and the choices, such as 20% { crash leader }.`,
   ],
   request: (found) => [
-    t`Expected a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query), but found "${found}".`,
-    t`Next comes a request (get, put, append, cas or vput, and with shards join, leave, move, recover or query).`,
+    t`Expected a request (get, put, append, cas, vput or delete, and with shards join, leave, move, recover or query), but found "${found}".`,
+    t`Next comes a request (get, put, append, cas, vput or delete, and with shards join, leave, move, recover or query).`,
   ],
   direction: (found) => [
     t`Expected ">" (one direction) or "<>" (both), but found "${found}".`,

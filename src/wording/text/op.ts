@@ -110,7 +110,8 @@ function scenarioOpText(op: OpOrCall): string {
     case 'giveUpTask':
       return jobOpText(op);
     case 'get':
-      return `get ${keyOrValueText(op.key)}`;
+    case 'delete':
+      return `${op.type} ${keyOrValueText(op.key)}`;
     case 'put':
     case 'append':
       return `${op.type} ${keyOrValueText(op.key)} ${writtenText(op.value)}`;
@@ -216,6 +217,8 @@ export function opCellText(op: Op): string {
       return `${keyOrValueText(op.key)} += ${/^-?[\d.]+$/.test(op.value) ? `"${op.value}"` : keyOrValueText(op.value)}`; // quotes keep an appended number from looking like a sum
     case 'cas':
       return `${keyOrValueText(op.key)} = ${keyOrValueText(op.value)} if ${op.expected === null ? 'none' : keyOrValueText(op.expected)}`;
+    case 'delete':
+      return `del ${keyOrValueText(op.key)}`;
     case 'vput': {
       const config = parseShardConfig(op.value);
       return config

@@ -40,7 +40,7 @@ function isChange({ type }: Pick<Op, 'type'>): boolean {
 const REFUSALS: { readonly [R in VersionedPutError]: Untranslated } = {
   version: later`changes nothing, because the key has a different version`,
   nokey: later`changes nothing, because there is no such key`,
-  maybe: later`may have been executed: an earlier attempt got no answer`,
+  maybe: later`may have been executed: the client can’t tell whether an earlier copy of the request succeeded`,
 };
 
 /**
@@ -59,6 +59,7 @@ export function opOutcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (op.type === 'get') return valueText === null ? t`finds no such key` : t`returns ${valueText}`;
   if (result.ok) return t`is done`;
   if (isShardOp(op) || isChange(op)) return t`changes nothing`;
+  if (result.isCopy) return t`changes nothing, because it repeats an earlier request`;
   if (op.type === 'vput') return t(REFUSALS[result.value as VersionedPutError]);
   return valueText === null ? t(REFUSALS.nokey) : t`changes nothing, because the value is ${valueText}`;
 }

@@ -141,6 +141,8 @@ function valueAfter({ op, result }: Operation, before: string | null): string | 
       return before;
     case 'put':
       return op.value;
+    case 'delete':
+      return null;
     case 'append':
       return (before ?? '') + op.value;
     case 'cas':

@@ -1,7 +1,9 @@
 // Reads a typed text as a command or a condition of the scenario language.
 
 import { hasChinese } from '../../../faq/terms.ts';
+import { machineData } from '../../../model/kv/kv.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
+import { serversOf } from '../../../model/world.ts';
 import { parseCommand } from '../../../scenario/parse.ts';
 import { printCommand } from '../../../scenario/printCommand.ts';
 import { parseTrigger } from '../../../scenario/triggers.ts';
@@ -39,7 +41,13 @@ function typedRequest(typed: string, setup: Setup): ReturnType<typeof parseReque
   if (setup.clerks === 0 || NO_REQUEST.test(typed)) return null;
   const state = pageStore.getState();
   const picked = selectSelectedNode(state);
-  return parseRequest(typed, (picked?.kind === 'clerk' ? picked : freeClerk(state.world))?.id ?? 'c1', setup);
+  const request = parseRequest(typed, (picked?.kind === 'clerk' ? picked : freeClerk(state.world))?.id ?? 'c1', setup);
+  if (typeof request === 'string' || request.call.type !== 'delete') return request;
+  // `delete server` and `delete entries` are searches, unless there is such a key.
+  const { key } = request.call;
+  const isStored =
+    state.world && serversOf(state.world).some(({ machine }) => Object.hasOwn(machineData(machine), key));
+  return isStored ? request : null;
 }
 
 export function typedCommand(typed: string, setup: Setup): Result[] {

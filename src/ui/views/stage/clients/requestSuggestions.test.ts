@@ -32,7 +32,10 @@ it.each([
   ['cas color red', /Example: cas color red blue$/],
   ['set color red', /put.*Example: put color red$/],
   ['put color dark red', /Put quotes/],
-  ['put color #f00', /Put quotes/],
+  ['put color red #f00', /Put quotes/],
+  ['get a=b', /Put quotes/],
+  ['append x=1', /Put quotes/],
+  ['get x from n3', /write “to n3”/],
   [`put color ${'v'.repeat(1001)}`, /1,?000/],
 ])('explains a mistake (%#)', (typed, message) => {
   expect(parseRequest(typed, 'c1', worldAfter('').setup)).toMatch(message);

@@ -15,6 +15,7 @@ const STORE_OPERATIONS: Readonly<Record<string, readonly Argument[]>> = {
   get: ['key', 'server'],
   append: ['key', 'value', 'server'],
   cas: ['key', 'old', 'value', 'server'],
+  delete: ['key', 'server'],
 };
 const CONTROLLER_OPERATIONS: typeof STORE_OPERATIONS = {
   join: ['group'],
@@ -23,7 +24,7 @@ const CONTROLLER_OPERATIONS: typeof STORE_OPERATIONS = {
   query: [],
 };
 
-const MAX_SUGGESTIONS = 9;
+const MAX_SUGGESTIONS = 10;
 /** A quoted text, which may be unfinished, or a bare word. */
 const WORD = /"(?:\\.|[^"\\])*"?|\S+/g;
 
@@ -54,7 +55,7 @@ function wordsAfter([operation, ...given]: readonly string[], world: World): rea
   const servers = serversOf(world).filter(({ group }) => group !== CONTROLLER_GROUP);
   const groups = groupIds(world.processes).filter((group) => group !== CONTROLLER_GROUP);
   const stores = [...new Set(servers.map(({ machine }) => machine))].map(machineData);
-  switch (operations[operation.toLowerCase()]?.[given.length]) {
+  switch (operations[operation.toLowerCase().replace(/^del$/, 'delete')]?.[given.length]) {
     case 'key':
       return [...new Set(stores.flatMap(Object.keys)), 'color', 'x'].map(quoteIfNeeded);
     case 'old': {
