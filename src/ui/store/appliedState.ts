@@ -3,6 +3,7 @@
 import type { LogIndex, NodeId } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { committedAt, type Ghost } from '../../model/ghost.ts';
+import { isSessionWrite } from '../../model/kv/kv.ts';
 import { type Entry, type Log, type RaftState, snapshotEnd } from '../../model/raft/raft.ts';
 import { sameEntry } from '../../model/raft/sameEntry.ts';
 import type { ServerNode } from '../../model/world.ts';
@@ -42,7 +43,7 @@ export function repeatsIn(raft: RaftState): ReadonlySet<LogIndex> {
   const last = new Map<NodeId, number>();
   const repeats = new Set<LogIndex>();
   for (const { index, op } of toArray(log.entries)) {
-    if (op.type !== 'put' && op.type !== 'append' && op.type !== 'cas') continue;
+    if (!isSessionWrite(op)) continue;
     const inSnapshot = index > snapshotEnd(raft) ? saved.get(op.clientId)?.requestId : undefined;
     if (op.requestId <= Math.max(last.get(op.clientId) ?? 0, inSnapshot ?? 0)) repeats.add(index);
     else last.set(op.clientId, op.requestId);
