@@ -16,6 +16,7 @@ const MODULES = {
   search: () => import('./search.ts'),
   faq: () => import('./faq.ts'),
   drawing: () => import('./drawing.ts'),
+  captions: () => import('./captions.ts'),
   frame: () => import('./frame.ts'),
   busy: () => import('./busy.ts'),
   spacetime: () => import('./spacetime.ts'),

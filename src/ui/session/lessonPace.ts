@@ -44,14 +44,8 @@ function isRoutine(message: Message): boolean {
   return message.type === 'ClerkReply' ? message.result === null : isHeartbeat(message);
 }
 
-/** Gives the factor for the reader's speed. It's called for each frame, with the virtual time that is shown. */
-export type LessonPace = (world: World, shownAt: number) => number;
-
-/** Creates the pace for playback that begins at this virtual time. An answer's clip has no steps that only prepare. */
-export function createLessonPace(start: number, isClip = false): LessonPace {
-  let last = { shownAt: start, pace: 1 };
-  let playedMs = 0;
-  let quietSince = start;
+/** Creates a function that gives the highest factor for the default speed at which these messages can be followed. */
+export function createMessagePace(): (world: World, messages: readonly Envelope[]) => number {
   /** When each round of a kind of message ends. A round is what was sent before its first message arrived. */
   const rounds = new Map<string, Tick[]>();
   const wantedMs = ({ message, sentAt, deliverAt }: Envelope): number => {
@@ -60,16 +54,29 @@ export function createLessonPace(start: number, isClip = false): LessonPace {
     if (ends.every((end) => end <= sentAt)) rounds.set(kind, [...ends, deliverAt].slice(0, MESSAGE_MS.length));
     return MESSAGE_MS[ends.filter((end) => end <= sentAt).length + Number(isRoutine(message))] ?? 0;
   };
+  return (world, messages) => {
+    const usual = speedFor(world.setup);
+    const watched = messages.filter((one) => matters(world, one));
+    return Math.min(...watched.map((one) => Math.max(1, one.deliverAt - one.sentAt) / (usual * wantedMs(one))));
+  };
+}
+
+/** Gives the factor for the reader's speed. It's called for each frame, with the virtual time that is shown. */
+export type LessonPace = (world: World, shownAt: number) => number;
+
+/** Creates the pace for playback that begins at this virtual time. An answer's clip has no steps that only prepare. */
+export function createLessonPace(start: number, isClip = false): LessonPace {
+  let last = { shownAt: start, pace: 1 };
+  let playedMs = 0;
+  let quietSince = start;
+  const messagePace = createMessagePace();
   return (world, shownAt) => {
     const usual = speedFor(world.setup);
     playedMs += (shownAt - last.shownAt) / (usual * last.pace);
     const share = playedMs > LONG_WAY.afterMs ? LONG_WAY.share : 1;
     // The steps before the first stop only prepare the cluster, and a job's tasks take much longer than its messages.
     const maySlow = (isClip || world.director.stop !== null) && world.setup.job === null;
-    const watched = maySlow ? world.bus.filter((one) => matters(world, one)) : [];
-    const pace = Math.min(
-      ...watched.map((one) => Math.max(1, one.deliverAt - one.sentAt) / (usual * share * wantedMs(one))),
-    );
+    const pace = messagePace(world, maySlow ? world.bus : []) / share;
     if (pace <= 1) quietSince = shownAt;
     const isWaiting = (shownAt - quietSince) / usual > QUIET_MS && !isGoalOpen(world.director);
     last = { shownAt, pace: Math.min(isWaiting ? SPEEDUP : 1, pace) };

@@ -14,6 +14,7 @@ import * as notices from './notices.ts';
 import type { ActiveBreakpoint } from './parsedBreakpoints.ts';
 import { firstStopBetween, playbackStops } from './playbackStops.ts';
 import { createPlayer, reachedTime } from './player.ts';
+import { createRequestPace } from './requestPace.ts';
 import { type EngineRequests, PLAYBACK_BUDGET_MS } from './requests.ts';
 import { clampSpeed } from './speed.ts';
 
@@ -50,6 +51,7 @@ export function createPlayback(
   let stopAt: readonly MilestoneKind[] = [];
 
   let lessonPace = createLessonPace(0);
+  let requestPace = createRequestPace();
 
   let tour: Tour | null = null;
   let leg: TourLeg | null = null;
@@ -60,7 +62,7 @@ export function createPlayback(
       if (leg && selectShared(getState()) === null) leg = null;
       if (leg && world)
         return { shownAt, nextAt: Math.min(nextAt, leg.end.tick), speed: speed * leg.pace(world, shownAt) };
-      const pace = world && selectIsLesson(getState()) ? lessonPace(world, shownAt) : 1;
+      const pace = world && selectIsLesson(getState()) ? lessonPace(world, shownAt) : requestPace(getState());
       return { shownAt, nextAt, speed: speed * pace };
     },
     isIdle: remote.isIdle,
@@ -75,6 +77,7 @@ export function createPlayback(
       return notify(selectIsRecording(getState()) ? notices.recordingEndNotice() : notices.nothingLeftNotice());
     requests.begin();
     lessonPace = createLessonPace(getState().shownAt);
+    requestPace = createRequestPace();
     leg = tour?.() ?? null;
     setState({ playing: true });
     player.start();

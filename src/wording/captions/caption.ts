@@ -72,12 +72,8 @@ function isNextCaptionDue(director: Director, script: readonly Statement[], now:
  * are left out if the detail would exceed `maxSentences`.
  */
 export function worldCaption(world: World, at: Tick, maxSentences = Number.POSITIVE_INFINITY): CaptionText {
-  const urgentCaption = violationCaption(world) ?? failureCaption(world) ?? (world.job && jobCaption(world, at));
-  if (urgentCaption) return urgentCaption;
-  // With shards, clients retry often and each group has its own indexes, so the remarks below are skipped.
-  const { services } = world.ghost;
-  if (world.setup.shards > 0) return services ? recordedShardCaption(world) : shardCaption(world);
-  if (services?.withoutRaft.length) return { title: t`This service runs without Raft.`, detail: '' };
+  const special = specialCaption(world, at);
+  if (special) return special;
   const caption = clusterCaption(world, at);
   let detail = sentences(forcedRecoveryCaptionText(world), caption.detail, ...progressWarnings(world));
   for (const remark of [stuckRequestText(world, at), repeatedRequestText(world), committedText(world)]) {
@@ -87,11 +83,22 @@ export function worldCaption(world: World, at: Tick, maxSentences = Number.POSIT
   return { title: caption.title, detail };
 }
 
+/** Describes a violation, a failed line, a job or a service. Null if the caption is about the state of one Raft cluster. */
+export function specialCaption(world: World, at: Tick): CaptionText | null {
+  const urgentCaption = violationCaption(world) ?? failureCaption(world) ?? (world.job && jobCaption(world, at));
+  if (urgentCaption) return urgentCaption;
+  // With shards, clients retry often and each group has its own indexes, so there are no remarks about either.
+  const { services } = world.ghost;
+  if (world.setup.shards > 0) return services ? recordedShardCaption(world) : shardCaption(world);
+  return services?.withoutRaft.length ? { title: t`This service runs without Raft.`, detail: '' } : null;
+}
+
 function clusterCaption(world: World, at: Tick): CaptionText {
   const summary = summarizeCluster(world);
   const { leader } = summary;
   return (
     noMajority(summary) ??
+    twoLeaders(summary) ??
     staleLeader(summary) ??
     electionCaption(summary, at, () => nextTimeoutText(world, at)) ??
     (leader ? leaderCaption(summary, leader, at) : noLeaderCaption(summary, at))
@@ -161,7 +168,7 @@ function othersText([first, ...more]: readonly string[]): string {
     : t`Another ${more.length + 1} guarantees are broken, too.`;
 }
 
-function noMajority({ world, servers, lists, leader }: ClusterSummary): CaptionText | null {
+export function noMajority({ world, servers, lists, leader }: ClusterSummary): CaptionText | null {
   const up = servers.filter((s) => s.health === 'up');
   if (formQuorum(lists, up)) return null;
   const [only, ...others] = serversOf(world);
@@ -201,7 +208,7 @@ function noMajority({ world, servers, lists, leader }: ClusterSummary): CaptionT
   };
 }
 
-function staleLeader(summary: ClusterSummary): CaptionText | null {
+export function twoLeaders(summary: ClusterSummary): CaptionText | null {
   const { leader, stale } = summary;
   const [old] = stale;
   if (!leader || !old) return null;
@@ -217,6 +224,13 @@ function staleLeader(summary: ClusterSummary): CaptionText | null {
       detail: t`Each of them has a majority of its own, which Raft should never allow.`,
     };
   }
+  return null;
+}
+
+function staleLeader(summary: ClusterSummary): CaptionText | null {
+  const { leader, stale } = summary;
+  const [old] = stale;
+  if (!leader || !old) return null;
   // If the new leader can't commit either, the caption explains that problem instead.
   if (!formQuorum(summary.lists, reachableVoters(summary.world, leader))) return null;
   return {
@@ -245,7 +259,8 @@ function misledText(world: World, leader: ServerNode, old: ServerNode): string {
   return plural(misled.length, t`${who} hasn’t found ${leader.id} yet.`, t`${who} haven’t found ${leader.id} yet.`);
 }
 
-const stillThinks = (old: ServerNode) => t`${old.id} still thinks it’s the leader (term ${currentTermOf(old)}).`;
+export const stillThinks = (old: ServerNode): string =>
+  t`${old.id} still thinks it’s the leader (term ${currentTermOf(old)}).`;
 
 /** Names the servers that are in a later term than the old leader. */
 function laterTermText({ servers, lists }: ClusterSummary, old: ServerNode): string {

@@ -48,19 +48,22 @@ export function leaderCaption(summary: ClusterSummary, leader: ServerNode, at: T
     stoppedServersText(world),
     !ownEntryWaitText(leader) && commitWaitText(world, leader, at),
   );
-  const next = raft.role.kind === 'leader' ? raft.role.transferTo : undefined;
-  if (next !== undefined) {
-    return {
-      title: t`${id} leads term ${currentTermOf(leader)} and is handing over to ${next}.`,
-      detail: sentences(t`Meanwhile, it takes no new requests.`, leaving, detail),
-    };
-  }
+  const title = leaderTitle(leader);
+  if (raft.role.kind === 'leader' && raft.role.transferTo !== undefined)
+    return { title, detail: sentences(t`Meanwhile, it takes no new requests.`, leaving, detail) };
   if (need?.isSent && !isLeaving)
     return { title: t`${id} leads term ${currentTermOf(leader)} and sends ${need.follower} its snapshot.`, detail };
-  const title = isLeaving
+  return { title, detail };
+}
+
+/** The headline for a running leader that has a majority. */
+export function leaderTitle(leader: ServerNode): string {
+  const { id, raft } = leader;
+  const next = raft.role.kind === 'leader' ? raft.role.transferTo : undefined;
+  if (next !== undefined) return t`${id} leads term ${currentTermOf(leader)} and is handing over to ${next}.`;
+  return memberKindOf(raft.members, id) === 'none'
     ? t`${id} leads term ${currentTermOf(leader)} until its removal is committed.`
     : t`${id} leads term ${currentTermOf(leader)}.`;
-  return { title, detail };
 }
 
 /** Describes a leader that can reach only the servers in `reach`, which are not a majority. */

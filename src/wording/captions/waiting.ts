@@ -241,6 +241,13 @@ export function stuckRequestText(world: World, at: Tick): string {
   return '';
 }
 
+/** Says what holds up the first client that waits for its timeout. A refusal is over too soon to be told. '' if there is none. */
+export function lastingObstacleText(world: World): string {
+  if (world.ghost.services) return '';
+  const waiting = clerksOf(world).filter(({ pending }) => !pending?.backingOff);
+  return waiting.map((clerk) => obstacleText(world, clerk)).find(Boolean) ?? '';
+}
+
 /** Explains why a leader's log has a waiting client's request several times. Returns '' if no log has a duplicate. */
 export function repeatedRequestText(world: World): string {
   for (const { id, pending } of clerksOf(world)) {

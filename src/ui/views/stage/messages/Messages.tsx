@@ -13,6 +13,7 @@ import { messageAppearance, messageAriaLabel, messageLabel } from '../../../figu
 import { messageColors } from '../../../figures/messageShape.ts';
 import { flightProgress } from '../../../figures/motion.ts';
 import { heldTime, moveMotion } from '../../../lessons/heldMessages.ts';
+import { followedRequestOf } from '../../../store/followedRequest.ts';
 import { isHovered } from '../../../store/hover.ts';
 import {
   selectHover,
@@ -29,6 +30,7 @@ import { type PlacedMessage, placeMessage, routesOf } from '../layout/routes.ts'
 import type { StageFocus } from '../lessonFocus.ts';
 import type { NetworkState } from '../network/sides.ts';
 import { paintsMessage, useCanvasShare } from './canvasShare.ts';
+import { FollowedLabels } from './FollowedLabels.tsx';
 import { isOfPickedRequest, isSelectedOrHovered } from './MessageCanvas.tsx';
 import {
   type Figure,
@@ -65,7 +67,9 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
   const world = usePage((state) => (state.selection?.kind === 'operation' ? state.world : null));
   const share = useCanvasShare();
   const routeOf = useMemo(() => routesOf(layout), [layout]);
-  const few = hasSpaceForMessageLabels(layout) && bus.length <= (playing ? MAX_LABELS_PLAYING : MAX_LABELS_PAUSED);
+  const followed = usePage((state) => followedRequestOf(state)?.clerk.pending?.op);
+  const few =
+    !followed && hasSpaceForMessageLabels(layout) && bus.length <= (playing ? MAX_LABELS_PLAYING : MAX_LABELS_PAUSED);
   const labelKeys = useMemo(() => (few ? labelKeysOf(bus, playing) : NO_LABELS), [bus, few, playing]);
   const tabbed = useMemo(
     () =>
@@ -159,6 +163,7 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
           tabIndex={envelope === tabbed ? 0 : -1}
         />
       ))}
+      {followed && <FollowedLabels op={followed} layout={layout} />}
     </g>
   );
 }

@@ -1,0 +1,99 @@
+// Finds the request that playback follows: the one that the user has just sent, if it's alone and nothing is in its way.
+import type { NodeId, Tick } from '../base/ids.ts';
+import { at, slice } from '../base/list.ts';
+import { actingLeaders, formQuorum, serversInGroup } from '../raft/group.ts';
+import { votingLists } from '../raft/members.ts';
+import type { Entry } from '../raft/raft.ts';
+import type { Milestone } from '../timeline.ts';
+import { type ClerkNode, clerksOf, hasActiveWorkload, isCut, nodeOf, type ServerNode, type World } from '../world.ts';
+import { isStoreOperation, type StoreOperation } from './operation.ts';
+import { isSameRequest } from './requestTrail.ts';
+
+export interface FollowedRequest {
+  readonly operation: StoreOperation;
+  readonly clerk: ClerkNode;
+  /** The leader of the group that the client asks, or that has answered. */
+  readonly leader: ServerNode;
+}
+
+/** How long a request is still followed after its answer, in virtual ms. By default, the followers apply it in this time. */
+const AFTER_ANSWER_MS: Tick = 60;
+
+export function followedRequest(world: World, milestones: readonly Milestone[], now: Tick): FollowedRequest | null {
+  const operation = at(world.operations, world.operations.size - 1);
+  if (!operation || !isStoreOperation(operation) || world.director.handStep === null) return null;
+  const { calledStep, returnedAt } = operation;
+  if (returnedAt !== null && now > returnedAt + AFTER_ANSWER_MS) return null;
+  const clerk = nodeOf(world, operation.clerk);
+  if (clerk?.kind !== 'clerk' || clerk.health !== 'up' || isInBurst(world, clerk, operation)) return null;
+  if (!milestones.some(({ step, kind, by }) => step === calledStep && kind === 'call' && by === 'hand')) return null;
+  const asked = clerk.pending?.server ?? operation.server;
+  const leader = asked === null ? null : leaderBehind(world, clerk, asked);
+  return leader && { operation, clerk, leader };
+}
+
+/** Whether other requests are under way. One that is stuck, or older than a retry timeout, doesn't count. */
+function isInBurst(world: World, clerk: ClerkNode, { calledAt }: StoreOperation): boolean {
+  if (clerk.queue.length > 0 || clerksOf(world).some((one) => hasActiveWorkload(one, world.now))) return true;
+  const previous = at(world.operations, world.operations.size - 2);
+  if (!previous || calledAt - previous.calledAt >= world.setup.retry) return false;
+  const endedAt = previous.returnedAt ?? previous.givenUpAt;
+  if (endedAt !== undefined) return endedAt > calledAt;
+  const other = nodeOf(world, previous.clerk);
+  return other?.kind === 'clerk' && other.pending !== null && leaderBehind(world, other, other.pending.server) !== null;
+}
+
+/** Returns the leader that a client gets to by asking this server. Null if there is none, or it can't commit. */
+function leaderBehind(world: World, clerk: ClerkNode, askedId: NodeId): ServerNode | null {
+  const asked = nodeOf(world, askedId);
+  if (asked?.kind !== 'server') return null;
+  const [leader] = actingLeaders(world, asked.group);
+  if (leader?.health !== 'up' || isCut(world, clerk.id, asked.id) || isCut(world, clerk.id, leader.id)) return null;
+  const mayAnswer = asked === leader || (world.setup.followerReads && clerk.pending?.op.type === 'get');
+  if (!mayAnswer && (clerk.pending?.via || asked.raft.role.kind === 'leader')) return null;
+  const reached = serversInGroup(world, asked.group).filter(
+    (one) => one === leader || (one.health === 'up' && !isCut(world, leader.id, one.id)),
+  );
+  return reached.includes(asked) && formQuorum(votingLists(leader.raft.members), reached) ? leader : null;
+}
+
+/** How far a request has got. Each fact is looked up by itself, because a bug can change their order. */
+export interface RequestProgress {
+  readonly isAtLeader: boolean;
+  readonly isOnMajority: boolean;
+  readonly isCommitted: boolean;
+  /** The leader has applied it. */
+  readonly isApplied: boolean;
+  readonly isAnswered: boolean;
+}
+
+export function requestProgress(world: World, request: FollowedRequest): RequestProgress {
+  const { operation, leader } = request;
+  const { log, members, commitIndex, lastApplied } = leader.raft;
+  const committed = committedEntry(world, request);
+  const open = slice(log.entries, Math.max(0, commitIndex - log.base), log.entries.size);
+  const entry = committed ?? open.find(({ op }) => isSameRequest(op, operation.op));
+  const holders = serversInGroup(world, leader.group).filter(
+    ({ raft: { log: own } }) =>
+      entry && (entry.index <= own.base || at(own.entries, entry.index - own.base - 1)?.term === entry.term),
+  );
+  return {
+    isAtLeader: holders.includes(leader),
+    isOnMajority: formQuorum(votingLists(members), holders),
+    isCommitted: committed !== undefined,
+    isApplied: entry !== undefined && holders.includes(leader) && lastApplied >= entry.index,
+    isAnswered: operation.returnedAt !== null,
+  };
+}
+
+/** Returns the first committed entry of the request. A retry can add more. */
+function committedEntry({ ghost }: World, { operation, leader }: FollowedRequest): Entry | undefined {
+  const committed = ghost.groups[leader.group]?.committed;
+  let first: Entry | undefined;
+  for (let offset = (committed?.size ?? 0) - 1; committed && offset >= 0; offset--) {
+    const known = at(committed, offset);
+    if (!known || known.step < operation.calledStep) break;
+    if (isSameRequest(known.entry.op, operation.op)) first = known.entry;
+  }
+  return first;
+}

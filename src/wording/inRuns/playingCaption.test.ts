@@ -1,0 +1,98 @@
+// The caption of a run that plays is short and true, and tells of every leader.
+import { expect, it } from 'vitest';
+import { longUnless } from '../../../scripts/suites.ts';
+import { milestonesOf } from '../../engine/timeline/milestones.ts';
+import { toArray } from '../../model/base/list.ts';
+import type { Milestone } from '../../model/timeline.ts';
+import { linkRule, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { splitSentences } from '../../translations/spacing.ts';
+import { freePlay, openPage, playFrames } from '../../ui/session/freePlay.fixture.ts';
+import { playingCaption } from '../captions/playingCaption.ts';
+import { claimsIn } from './claims.fixture.ts';
+import type { Moment } from './pageTexts.fixture.ts';
+import { randomMoments } from './randomMoments.fixture.ts';
+
+const leads = ({ health, raft }: ServerNode): boolean => health !== 'down' && raft.role.kind === 'leader';
+
+/** Returns the false claims of a caption. Majorities are counted only if the members have never changed. */
+function falseClaims(moment: Moment, milestones: readonly Milestone[]): string[] {
+  const { world } = moment;
+  const { title, detail, steps = [] } = playingCaption(world, milestones, world.now);
+  const text = [title, detail, ...steps.map((step) => `${step.text}${step.isDone ? '✓' : ''}`)]
+    .filter(Boolean)
+    .join(' ');
+  const servers = serversOf(world);
+  const named = servers.find(({ id }) => id === /n\d+/.exec(text)?.[0]) as ServerNode;
+  const isFixed = servers.every(({ raft }) => raft.members.index <= 0 && raft.members.voters.length === servers.length);
+  const isMinority = (counts: (one: ServerNode) => boolean) =>
+    !isFixed || 2 * servers.filter((one) => one.health === 'up' && counts(one)).length <= servers.length;
+  const reaches = (from: ServerNode, to: ServerNode) => from === to || !linkRule(world, from.id, to.id).cut;
+  const isAlone = (one: ServerNode) => isMinority((other) => reaches(one, other) && reaches(other, one));
+  const rules: Record<string, () => boolean> = {
+    'No leader yet': () => !milestones.some(({ kind }) => kind === 'leader'),
+    'The last leader': () => named.health === 'down',
+    'no longer leads': () => !leads(named),
+    'eader n': () => leads(named),
+    'can’t reach a majority': () => isMinority((one) => reaches(named, one)),
+    'No majority can answer': () => isAlone(named),
+    'No majority can exchange': () => servers.every((one) => one.health !== 'up' || isAlone(one)),
+    'Commit✓': () => isLastRequestCommitted(world),
+    'Commit ': () => !isLastRequestCommitted(world),
+    ' ms': () => false,
+  };
+  return [
+    ...Object.entries(rules).flatMap(([words, holds]) => (text.includes(words) && !holds() ? words : [])),
+    ...claimsIn(`headline: ${text}`).flatMap(({ rule, holdsAt }) => (holdsAt(moment) ? [] : rule)),
+    ...(splitSentences(detail).length > 1 ? ['one reason'] : []),
+  ].map((rule) => `step ${world.step}, ${rule}: ${text}`);
+}
+
+function isLastRequestCommitted({ operations, ghost }: World): boolean {
+  const request = JSON.stringify(toArray(operations).at(-1)?.op);
+  return Object.values(ghost.groups).some(({ committed }) =>
+    toArray(committed).some(({ entry }) => JSON.stringify(entry.op) === request),
+  );
+}
+
+const OPTIONS = ['', 'prevote on  check-quorum on', 'nodes 3  loss 15%', 'nodes 4  disk 5..30  apply 20'];
+
+for (let seed = 0; seed < 12; seed++)
+  it(`is true in free play, and names each new leader at once (seed ${seed})`, longUnless(seed < 2), () => {
+    const wrong: string[] = [];
+    let told = 0;
+    for (const { world, milestones, events } of freePlay(seed, () => 2, OPTIONS[seed % OPTIONS.length])) {
+      wrong.push(...falseClaims({ world, events, nextEvents: [] }, milestones));
+      const leaders = milestones.filter(({ kind }) => kind === 'leader');
+      for (const { node } of leaders.slice(told))
+        expect(playingCaption(world, milestones, world.now).title).toContain(node);
+      told = leaders.length;
+    }
+    expect(wrong.slice(0, 5)).toEqual([]);
+    expect(told).toBeGreaterThan(1);
+  });
+
+for (let first = 0; first < 60; first += 10)
+  it(`is true under all kinds of faults (seeds from ${first})`, longUnless(first === 0), () => {
+    // These seeds start with the run's first step, so no milestone is missing.
+    for (const seed of [first + 2, first + 3, first + 4]) {
+      const milestones: Milestone[] = [];
+      for (const moment of randomMoments(seed)) {
+        expect(falseClaims(moment, milestones), `seed ${seed}`).toEqual([]);
+        milestones.push(...milestonesOf(moment.nextEvents, moment.world.processes));
+      }
+    }
+  });
+
+it.each([
+  ['crash leader', 'The last leader, n2, has crashed. Winning an election takes 3 votes.'],
+  ['restart leader', 'n2 no longer leads. Winning an election takes 3 votes.'],
+  ['partition leader | rest', 'Leader n2 can’t reach a majority. It can’t commit new entries.'],
+  ['pause leader', 'Leader n2 is paused. It sends no heartbeats now.'],
+])('has one text for the whole election after “%s”', (command, text) => {
+  const frames = [...playFrames(openPage(`seed 1\nby hand\n@1000 ${command}`), 1000, 1800, () => 2)];
+  const texts = frames.map(({ world, milestones, shownAt }) => {
+    const { title, detail } = playingCaption(world, milestones, shownAt);
+    return `${title} ${detail}`;
+  });
+  expect([...new Set(texts)]).toEqual([text, expect.stringMatching(/^n\d leads term/)]);
+});
