@@ -30,7 +30,7 @@ export const readable: Benchmark = {
   budget: 80,
   unit: '%',
   isGain: true,
-  run: () => ({
+  run: async () => ({
     value: readablePercent(playingCaption, createRequestPace),
     detail: `${readablePercent(pausedCaption, () => () => 1).toFixed(1)} % with the full text at a constant speed`,
   }),

@@ -14,7 +14,8 @@ function play(lines: string, seed = 1, pace = createRequestPace()): PlayedFrame[
   return [...playFrames(openPage(`clerks 2  seed ${seed}\n${lines}`), 1000, 1250, pace)];
 }
 
-const captionOf = ({ world, milestones, shownAt }: PlayedFrame) => playingCaption(world, milestones, shownAt);
+const captionOf = ({ world, milestones, shownAt }: PlayedFrame) =>
+  playingCaption(world, milestones, Math.floor(shownAt));
 
 it.each([1, 2, 3, 4, 5, 6])(
   'a write has one caption, a second for each hop, and labels that stay on (seed %i)',

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { createStore } from 'zustand/vanilla';
 import type { Node } from '../../model/world.ts';
+import { followedRequestOf } from './followedRequest.ts';
 import { selectIsTooFast } from './selectors.ts';
 import { type PageState, pageStore } from './store.ts';
 import { isStepTab } from './tabs.ts';
@@ -76,6 +77,17 @@ function hasNewRows({ world }: PageState, { world: old }: PageState): boolean {
 
 const showsLogs = ({ tab }: PageState): boolean => tab === 'logs' || isStepTab(tab);
 
+/** The caption must not contradict the picture after a change of roles or links, or a step of the request that it follows. */
+function hasNewCaption(state: PageState, before: PageState): boolean {
+  if (state.world === before.world || selectIsTooFast(state)) return false;
+  return hasNewRoles(state, before) || state.world?.links !== before.world?.links || followedRequestOf(state) !== null;
+}
+
+function updateNow(view: ThrottledView, state: PageState): void {
+  THROTTLED_STORES[view].setState(state, true);
+  waiting = waiting.filter((store) => store !== THROTTLED_STORES[view]); // `shown` may be older
+}
+
 pageStore.subscribe((state, before) => {
   if (needsImmediateUpdate(state, before)) {
     shown = state;
@@ -89,10 +101,8 @@ pageStore.subscribe((state, before) => {
     startedAt = now;
     waiting = Object.values(THROTTLED_STORES);
   }
-  if (showsLogs(state) && !selectIsTooFast(state) && hasNewRows(state, before)) {
-    THROTTLED_STORES.tab.setState(state, true);
-    waiting = waiting.filter((store) => store !== THROTTLED_STORES.tab); // `shown` may be older
-  }
+  if (showsLogs(state) && !selectIsTooFast(state) && hasNewRows(state, before)) updateNow('tab', state);
+  if (hasNewCaption(state, before)) updateNow('caption', state);
   const [next, ...others] = waiting;
   waiting = others;
   next?.setState(shown, true);

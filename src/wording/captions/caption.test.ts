@@ -404,10 +404,10 @@ describe('a caption in Chinese', () => {
   } as const;
   const { world } = startSampleRun({ servers: 3, election: [150, 150] });
 
-  it('leaves out the remarks that have no room, although its sentences end without a space', () => {
-    const detail = (most: number) => withTranslation(chinese, () => worldCaption(world, 0, most).detail);
-    expect(detail(2)).toBe('n1 离超时最近：还剩 150 ms。还没有提交任何条目。');
-    expect(detail(1)).toBe('n1 离超时最近：还剩 150 ms。');
+  it('has no space between its sentences', () => {
+    expect(withTranslation(chinese, () => worldCaption(world, 0).detail)).toBe(
+      'n1 离超时最近：还剩 150 ms。还没有提交任何条目。',
+    );
   });
 
   it('is no longer the scenario’s note after a line has failed', () => {

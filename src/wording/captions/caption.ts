@@ -10,7 +10,6 @@ import type { ScriptAction, Statement } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
-import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { violationText } from '../breaches/violation.ts';
 import { forcedRecoveryCaptionText } from '../events/recovery.ts';
@@ -67,19 +66,19 @@ function isNextCaptionDue(director: Director, script: readonly Statement[], now:
   return coming[next]?.action.do === 'note' && coming.slice(1, next + 1).every(({ when }) => when === null);
 }
 
-/**
- * Describes the most important fact about the world at `at` (virtual ms, at least `world.now`). Remarks about clients and commits
- * are left out if the detail would exceed `maxSentences`.
- */
-export function worldCaption(world: World, at: Tick, maxSentences = Number.POSITIVE_INFINITY): CaptionText {
+/** Describes the most important fact about the world at `at` (virtual ms, at least `world.now`). */
+export function worldCaption(world: World, at: Tick): CaptionText {
   const special = specialCaption(world, at);
   if (special) return special;
   const caption = clusterCaption(world, at);
-  let detail = sentences(forcedRecoveryCaptionText(world), caption.detail, ...progressWarnings(world));
-  for (const remark of [stuckRequestText(world, at), repeatedRequestText(world), committedText(world)]) {
-    const longer = sentences(detail, remark);
-    if (splitSentences(longer).length <= maxSentences) detail = longer;
-  }
+  const detail = sentences(
+    forcedRecoveryCaptionText(world),
+    caption.detail,
+    ...progressWarnings(world),
+    stuckRequestText(world, at),
+    repeatedRequestText(world),
+    committedText(world),
+  );
   return { title: caption.title, detail };
 }
 

@@ -10,6 +10,7 @@ import {
 } from '../../engine/world/sample.fixture.ts';
 import { clerksOf, serversOf } from '../../model/world.ts';
 import { worldCaption } from './caption.ts';
+import { playingCaption } from './playingCaption.ts';
 import { requestWaitText } from './waiting.ts';
 
 /** The headline with its detail, at an instant that has been reached. */
@@ -33,7 +34,7 @@ function led(disk: readonly [number, number] = [0, 0]): SampleRun {
 }
 
 describe('a standstill explains itself:', () => {
-  it('in few sentences if asked, by leaving out whole remarks', () => {
+  it('with only one reason while the run plays', () => {
     const run = startSampleRun({ servers: 3, latency: [10, 10], election: [5000, 6000] });
     performNow(run, { type: 'timeout', nodes: idSelectors('n1') });
     runToTick(run, 100);
@@ -41,8 +42,8 @@ describe('a standstill explains itself:', () => {
     callNow(run, 'c1', 'put', 'x', '1');
     runToTick(run, 150);
     expect(seen(run)).toContain('c1 has no answer yet.');
-    expect(worldCaption(run.world, run.world.now, 2).detail).toBe(
-      'It takes 2 servers to elect a leader or commit an entry. 1 entry committed.',
+    expect(playingCaption(run.world, [], run.world.now).detail).toBe(
+      'It takes 2 servers to elect a leader or commit an entry.',
     );
   });
 

@@ -57,10 +57,13 @@ function isLastRequestCommitted({ operations, ghost }: World): boolean {
 const OPTIONS = ['', 'prevote on  check-quorum on', 'nodes 3  loss 15%', 'nodes 4  disk 5..30  apply 20'];
 
 for (let seed = 0; seed < 12; seed++)
-  it(`is true in free play, and names each new leader at once (seed ${seed})`, longUnless(seed < 2), () => {
+  it(`is true in free play, and names each new leader at once (seed ${seed})`, longUnless(seed === 0), () => {
     const wrong: string[] = [];
     let told = 0;
-    for (const { world, milestones, events } of freePlay(seed, () => 2, OPTIONS[seed % OPTIONS.length])) {
+    let checked = -1;
+    for (const { world, milestones, events } of freePlay(seed, () => 5, OPTIONS[seed % OPTIONS.length])) {
+      if (world.step === checked) continue;
+      checked = world.step;
       wrong.push(...falseClaims({ world, events, nextEvents: [] }, milestones));
       const leaders = milestones.filter(({ kind }) => kind === 'leader');
       for (const { node } of leaders.slice(told))

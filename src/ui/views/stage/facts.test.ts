@@ -7,11 +7,11 @@ import { splitSentences } from '../../../translations/spacing.ts';
 import { fitCallText } from '../../../wording/text/fitOp.ts';
 import { serverShapeOf } from '../../figures/ServerFigure.tsx';
 import { clerk, envelope, logOf, put, server } from '../../sampleWorld.fixture.ts';
-import { splitCaption } from './Caption.tsx';
 import { clerkCardContent, clerkCardTextLayout, lastOperations, STATUS_FONT_SIZE } from './clients/ClerkCard.tsx';
 import { joinToFit } from './layout/joinToFit.ts';
 import { CLERK_CARD_SIZE, SMALL_CLERK_CARD_SIZE } from './layout/layoutCards.ts';
 import { oldLeaders, replacedRules, roleLabel, serverAriaLabel, serverRemarkText } from './servers/serverTexts.ts';
+import { splitCaption } from './useHeadline.ts';
 
 const leading = { role: { kind: 'leader', peers: [] } } as const;
 

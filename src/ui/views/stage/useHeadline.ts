@@ -1,0 +1,41 @@
+// Chooses the text of the stage's caption: the scenario's own, a short one while the run plays, or the full one in a pause.
+import { useMemo } from 'react';
+import type { World } from '../../../model/world.ts';
+import { splitSentences } from '../../../translations/spacing.ts';
+import { t } from '../../../translations/translate.ts';
+import { scriptCaption } from '../../../wording/captions/caption.ts';
+import type { CaptionText } from '../../../wording/captions/captionText.ts';
+import { pausedCaption } from '../../../wording/captions/pausedCaption.ts';
+import { playingCaption } from '../../../wording/captions/playingCaption.ts';
+import { widthInLetters } from '../../figures/textWidth.ts';
+import { selectLacksServerState, selectMilestones, selectPlaying, selectShownTick } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { useThrottled } from '../../store/throttle.ts';
+
+/** The caption for a recording that has no server state, only printed lines or test actions. */
+const noState = (): CaptionText => ({
+  title: t`This file doesn’t show the servers’ state.`,
+  detail: t`It has no terms, roles or logs. What it does have is in the events.`,
+});
+
+export function useHeadline(world: World): CaptionText {
+  const tick = useThrottled('caption', selectShownTick);
+  const milestones = useThrottled('caption', selectMilestones);
+  const playing = useThrottled('caption', selectPlaying);
+  const isStateless = usePage(selectLacksServerState);
+  const caption = scriptCaption(world);
+  return useMemo(() => {
+    if (isStateless) return noState();
+    if (caption !== null) return splitCaption(caption);
+    return (playing ? playingCaption : pausedCaption)(world, milestones, tick);
+  }, [world, tick, caption, milestones, playing, isStateless]);
+}
+
+const MAX_HEADING_LETTERS = 110;
+
+/** Splits a caption into a title (the first sentence) and detail. If the sentence is too long, all of it is detail. */
+export function splitCaption(text: string): CaptionText {
+  const [first = '', ...rest] = splitSentences(text);
+  const title = first.trimEnd();
+  return widthInLetters(title) > MAX_HEADING_LETTERS ? { title: '', detail: text } : { title, detail: rest.join('') };
+}
