@@ -29,7 +29,8 @@ for (const [id, byHand, tick] of RUNS) {
     const look = async (mode: string, ...screens: readonly ViewportSize[]): Promise<void> => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
-        await expect(page.locator('[data-node]').first()).toBeVisible();
+        // On a phone, the ring gives way to more than five logs.
+        await expect(page.locator('[data-node], [data-taller=view] [data-view]').first()).toBeVisible();
         await playground.frames(8);
         await expectCleanLayout(page, `${id} ${mode}`);
       }

@@ -4,6 +4,7 @@ import { findPresetOrLesson } from '../../src/content/presets/presets.ts';
 import { momentAfter } from '../support/engine.ts';
 import { delayRequest, expect, type Playground, test } from '../support/fixtures.ts';
 import { SCREENS } from '../support/screens.ts';
+import { findUnseen } from '../support/unseen.ts';
 
 /** How far the page is wider than the window, in px. */
 const tooWide = ({ page }: Playground) =>
@@ -94,14 +95,16 @@ test('a long caption keeps clear of the clerks, and can be read whole', { tag: '
   await playground.open(`raft 1\nnote ${caption}\nawait leader\nwait 1000\n`);
   await playground.showDetails();
   await playground.transport('One step forward').click();
-  const text = page.locator('.caption-text');
+  const text = page.locator('.caption');
   const card = await playground.node('c1').boundingBox();
   const words = await text.boundingBox();
   expect((words?.y ?? 0) + (words?.height ?? 0)).toBeLessThan(card?.y ?? 0);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Less', exact: true })).toBeVisible();
-  await text.evaluate((element) => element.scrollTo(0, element.scrollHeight));
   await expect(text).toContainText('to its end');
+  expect(await findUnseen(page)).toEqual([]);
+  const step = await playground.step();
+  await text.press('ArrowDown');
+  await expect.poll(() => text.evaluate((cell) => cell.scrollTop)).toBeGreaterThan(0);
+  expect(await playground.step()).toBe(step);
 });
 
 test('what is said of a broken rule is never cut, however many clients there are', { tag: '@phone' }, async ({
@@ -114,29 +117,12 @@ test('what is said of a broken rule is never cut, however many clients there are
     const caption = page.locator('.caption');
     await expect(caption.getByRole('button', { name: 'Show' })).toBeInViewport({ ratio: 1 });
     await expect(caption).toContainText('had it on disk (n');
-    const words = caption.locator('.caption-text');
-    expect(await words.evaluate((box) => box.scrollHeight - box.clientHeight)).toBeLessThanOrEqual(1);
+    const words = caption.getByRole('paragraph');
+    await expect(words).toBeInViewport({ ratio: 0.99 });
     const foot = await words.boundingBox();
     expect((foot?.y ?? 0) + (foot?.height ?? 0)).toBeLessThan((await playground.node('c1').boundingBox())?.y ?? 0);
     await expect(words).toHaveText(/\.\s*$/);
   }
-});
-
-test('a text that was unfolded covers nothing after the phone has been turned', { tag: '@phone-only' }, async ({
-  playground,
-}) => {
-  const { page } = playground;
-  await page.setViewportSize({ width: 667, height: 320 });
-  await playground.open(momentAfter(findPresetOrLesson('stale-read')!.text, 'violation').link);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Less', exact: true })).toBeVisible();
-  await page.setViewportSize(SCREENS.phone);
-  await expect(page.getByRole('button', { name: 'Less', exact: true })).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'More', exact: true })).toHaveCount(0);
-  const text = page.locator('.caption-text');
-  expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBeLessThanOrEqual(1);
-  const words = await text.boundingBox();
-  expect((words?.y ?? 0) + (words?.height ?? 0)).toBeLessThan((await playground.node('n1').boundingBox())?.y ?? 0);
 });
 
 test('a notice leaves the buttons of a lesson free', { tag: '@phone-only' }, async ({ playground }) => {
@@ -170,11 +156,7 @@ test('the marks in the logs of five servers are explained in sight on a laptop',
 
 test('the legend of the logs of six servers is not cut in half', async ({ playground }) => {
   await playground.open('raft 1\nnodes 6\nawait leader\n');
-  const sample = playground.page.locator('.log-legend > span').first();
-  await expect(sample).toBeAttached();
-  await expect(sample).not.toBeInViewport();
-  await sample.scrollIntoViewIfNeeded();
-  await expect(sample).toBeInViewport({ ratio: 0.9 });
+  await expect(playground.page.locator('.log-legend > span').first()).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a request and its answer stand whole on their bar in the history', async ({ playground }) => {

@@ -4,7 +4,7 @@ import { expect, offeredLink, test } from '../support/fixtures.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const field = (page: Page) => page.getByRole('textbox', { name: 'What should they notice?' });
-const recap = (page: Page) => page.getByRole('region', { name: 'What was done' });
+const recap = (page: Page) => page.getByLabel('What was done', { exact: true }).or(button(page, 'What was done'));
 const START = '#v=1&t=raft+1%0Aseed+7&at=0.0';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -18,7 +18,7 @@ async function copyWithNote(page: Page, note: string) {
   return new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 }
 
-test('a question and its answer become a tour', { tag: '@phone' }, async ({ playground }) => {
+test('a question and its answer become a tour', { tag: '@phone' }, async ({ playground, isMobile }) => {
   const { page } = playground;
   const question = '"Why" <b>n4</b>? #1; 为什么 🤔 https://example.org';
   const headline = page.getByRole('blockquote');
@@ -31,7 +31,9 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
 
   await page.goto('about:blank');
   await playground.open(asked);
+  if (isMobile) await button(page, 'What was done').tap();
   await expect(button(page, 'Crashed n4.')).toBeInViewport();
+  if (isMobile) await button(page, 'Close').tap();
   await expect(headline).toHaveText(question);
   await expect(headline.locator('a, b')).toHaveCount(0);
   await page.reload();
@@ -46,6 +48,7 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
   await expect(headline).toHaveText(question);
   await button(page, 'Keep watching').click();
   await expect(headline).toHaveText('It is back.');
+  if (isMobile) await button(page, 'What was done').tap();
   await button(page, 'Hide what was done').click();
   await expect(recap(page)).toBeHidden();
   await expect(page.locator('body')).not.toBeFocused();

@@ -1,5 +1,6 @@
 // Finds layout faults: texts that overlap, are too small, or are cut off.
 import { expect, type Page, test } from '@playwright/test';
+import { findUnseen } from './unseen.ts';
 
 /** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
 export function findOverlaps(page: Page): Promise<string[]> {
@@ -12,7 +13,7 @@ export function findOverlaps(page: Page): Promise<string[]> {
     // A menu, a field's suggestions, a dialog or a lesson's inspector lies above the page on purpose. So do the headings that a picture of causes scrolls under.
     const layerOf = (element: Element) =>
       element.closest(
-        '.menu, .request-help, .lesson-selected, [role=dialog], dialog, .caption.open, .tooltip, .why-offer, .why-lanes, .why-futures h3',
+        '.menu, .request-help, .lesson-selected, [role=dialog], dialog, .tooltip, .why-offer, .why-lanes, .why-futures h3',
       );
     const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
     const rooms = new Map<Element, DOMRect>();
@@ -124,7 +125,7 @@ export function findCrossedTexts(page: Page): Promise<string[]> {
         const text = new DOMRect(x, y + height * 0.2, width, height * 0.6);
         const meets = (line: DOMRect): boolean =>
           line.left < text.right - 1 && line.right > text.left + 1 && line.top < text.bottom && line.bottom > text.top;
-        // A verdict has a background, which hides the line. A caption's hidden lines lie on the picture.
+        // A verdict has a background, which hides the line. The lines that a caption has scrolled away lie on the picture.
         if (!element.closest('.ring-verdict, .caption') && lines.some(meets)) crossed.push(`on a line: ${textContent}`);
         if (isClipped(element, text, 'X') || isClipped(element, text, 'Y')) crossed.push(`cut: ${textContent}`);
       }
@@ -136,19 +137,23 @@ export function findCrossedTexts(page: Page): Promise<string[]> {
 /** A view may have to be loaded and measured before it has its layout. */
 const SETTLE_TIMEOUT_MS = Number(process.env.LAYOUT_TIMEOUT_MS ?? 5000);
 
-/** The check of a screen: no text is tiny, cut, crossed by a line, or on another text. Saves a picture of a fault, and goes on. */
+/**
+ * The check of a screen: no text is tiny, cut, crossed by a line, or on another text, and nothing on Play's stage is hidden. Saves a
+ * picture of a fault, and goes on.
+ */
 export async function expectCleanLayout(page: Page, name: string): Promise<void> {
   const deadline = Date.now() + SETTLE_TIMEOUT_MS;
   let faults: string[];
   do {
     await page.evaluate(() => new Promise(requestAnimationFrame));
-    const [overlaps, crossed, { small, cut }] = await Promise.all([
+    const [overlaps, crossed, { small, cut }, unseen] = await Promise.all([
       findOverlaps(page),
       findCrossedTexts(page),
       findUnreadableTexts(page),
+      findUnseen(page),
     ]);
     // The number on a shard is as small as its square.
-    faults = [...overlaps, ...crossed, ...small.filter((text) => !/^\d+:/.test(text)), ...cut];
+    faults = [...overlaps, ...crossed, ...small.filter((text) => !/^\d+:/.test(text)), ...cut, ...unseen];
   } while (faults.length > 0 && Date.now() < deadline);
   if (faults.length === 0) return;
   const place = `${name} at ${page.viewportSize()?.width}`;

@@ -219,7 +219,7 @@ test('captions end when the run goes another way, and a button leads back', asyn
     momentAfter(findPresetOrLesson('high-term')!.text.replace('nodes 3', 'nodes 3  prevote on'), 'failure', 'failure')
       .link,
   );
-  await expect(page.locator('.caption-area')).toContainText('The captions have ended: they need “n3.currentTerm >= 2”');
+  await expect(page.locator('.caption')).toContainText('The captions have ended: they need “n3.currentTerm >= 2”');
   await expect(page.locator('.caption')).not.toContainText('n3 is');
   await page.keyboard.press('Shift+F');
   await expect(page.locator('.lesson-body')).toContainText('The captions have ended');

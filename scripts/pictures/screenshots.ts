@@ -50,10 +50,10 @@ const BEHIND_LINK = momentOf(FALLING_BEHIND, 535);
 
 /** In the order of the legend in docs/learn/stage.md. */
 const PARTS_OF_PLAY: readonly NumberPlace[] = [
-  ['.caption-text', 0.6, 0.1],
+  ['.caption', 0.5, 0.75],
   ['.server.leader .body', -0.3, 0.5],
   ['.partition .wall', 0.5, 0.85],
-  ['.clerk .card', -0.1, 0.5],
+  ['.clerk .card', 0.6, 0.5],
   ['.request-form', 0.5, -0.3],
   ['.log-head .log-snapshot', 0.6, 0.3],
   ['.log-index:text-is("10")', 0.2, 0.3],

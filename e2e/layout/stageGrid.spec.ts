@@ -1,0 +1,112 @@
+// The frame of Play's screen: all prose can be read, the drawing stays still, and each view gets the height that it needs.
+import type { Locator, Page } from '@playwright/test';
+import { ELECTED, momentUntil } from '../support/engine.ts';
+import { expect, test } from '../support/fixtures.ts';
+import { expectCleanLayout } from '../support/looks.ts';
+import { SCREENS } from '../support/screens.ts';
+import { findUnseen } from '../support/unseen.ts';
+
+const CRASH = `raft 1
+nodes 5  clerks 2  snapshot 350
+by hand
+@400 call c1 put color red
+@600 crash leader
+@620 call c1 put color blue
+`;
+const linkTo = (text: string): string => `#v=1&at=97.700&t=${encodeURIComponent(text)}`;
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const heightOf = async (part: Locator): Promise<number> => Math.round((await part.boundingBox())?.height ?? 0);
+
+test('a shared link shows its whole caption, and the headline is the largest text', async ({ playground, page }) => {
+  await playground.open(linkTo(CRASH));
+  await expect(button(page, 'Crashed n2.')).toBeInViewport();
+  await expect(page.locator('.caption-text')).toContainText('The request went to n2, which has crashed.');
+  await expect(page.locator('.caption-text')).toBeInViewport({ ratio: 0.99 });
+  const largest = (parts: Element[]): number =>
+    Math.max(...parts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
+  const others = await page.locator('.page :not(.caption h2, .unseen, .unseen *)').evaluateAll(largest);
+  expect(await page.locator('.caption h2').evaluateAll(largest)).toBeGreaterThan(others + 2);
+});
+
+test('a link’s note and buttons are in sight on each screen, and all else can be reached', async ({
+  playground,
+  page,
+}) => {
+  await playground.open(linkTo(`${CRASH}@700 note Why does c1 get no answer?\n`));
+  for (const screen of Object.values(SCREENS)) {
+    await page.setViewportSize(screen);
+    await playground.frames(8);
+    await expect(page.getByRole('blockquote')).toBeInViewport({ ratio: 0.99 });
+    await expect(button(page, 'Watch from the start')).toBeInViewport({ ratio: 0.99 });
+    await expectCleanLayout(page, 'a shared link');
+  }
+});
+
+test('the check notices a hidden text, a clipped one, and a box over the cluster', async ({ playground, page }) => {
+  await playground.open(linkTo(CRASH));
+  await expect(button(page, 'Watch from the start')).toBeVisible();
+  await expectCleanLayout(page, 'a shared link');
+  await page.locator('.stage-grid').evaluate((grid) => {
+    grid.appendChild(document.createElement('div')).id = 'box';
+  });
+  for (const [rule, fault] of [
+    ['.caption p { display: none }', /^hidden: .*The request went to n2/],
+    ['.caption p { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
+    ['.caption { height: 3rem; overflow: hidden !important }', /^out of sight: .*The request went to n2/],
+    ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
+  ] as const) {
+    await page.evaluate((text) => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(text);
+      document.adoptedStyleSheets = [sheet];
+    }, rule);
+    expect(await findUnseen(page), rule).toContainEqual(expect.stringMatching(fault));
+  }
+});
+
+test('neither the drawing nor the tour’s button moves when the text changes @phone', async ({ playground, page }) => {
+  await playground.open(linkTo(`${CRASH}@700 note ${'Why is that? '.repeat(20)}\n`));
+  await expect(button(page, 'Watch from the start')).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const places = () => Promise.all(['.stage', '.tour-buttons'].map((part) => page.locator(part).boundingBox()));
+  const before = await places();
+  await button(page, 'Watch from the start').click();
+  await button(page, 'Wait here').click();
+  await expect(page.getByRole('blockquote')).toBeHidden();
+  expect(await places()).toEqual(before);
+});
+
+test('the space-time diagram gets more height than the logs, until the user drags', async ({ playground, page }) => {
+  await playground.open(ELECTED.link);
+  const height = (): Promise<number> => heightOf(page.locator('[data-pane=view]'));
+  const ofLogs = await height();
+  await playground.show('Space-time');
+  await expect.poll(height).toBeGreaterThan(ofLogs * 1.4);
+  const byDefault = await height();
+  await page.getByRole('separator', { name: /^Resize the stage/ }).press('ArrowDown');
+  await expect.poll(height).toBeLessThan(byDefault);
+  const dragged = await height();
+  await playground.show('Logs');
+  await expect.poll(height).toBe(ofLogs);
+  await playground.show('Space-time');
+  await expect.poll(height).toBe(dragged);
+});
+
+test('the ring keeps its form, and the request line opens from a button @phone-only', async ({ playground, page }) => {
+  await playground.open(momentUntil('raft 1\nclerks 2\n', 'now >= 600').link);
+  await playground.showDetails();
+  await playground.frames(5);
+  const middles = await page
+    .locator('.ring .server .hit')
+    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y));
+  expect(Math.max(...middles) - Math.min(...middles)).toBeGreaterThanOrEqual(80);
+  const request = page.getByRole('textbox', { name: 'Request' });
+  await expect(request).toBeHidden();
+  await button(page, 'Type a request').tap();
+  await expect(request).toBeFocused();
+  await request.fill('put color red');
+  await button(page, 'Send').tap();
+  await expect(playground.node('c1')).toHaveAccessibleName(/put color red/);
+  await button(page, 'Type a request').tap();
+  await expect(request).toBeHidden();
+});
