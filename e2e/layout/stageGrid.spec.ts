@@ -95,6 +95,7 @@ test('the space-time diagram gets more height than the logs, until the user drag
 test('the ring keeps its form, and the request line opens from a button @phone-only', async ({ playground, page }) => {
   await playground.open(momentUntil('raft 1\nclerks 2\n', 'now >= 600').link);
   await playground.showDetails();
+  await expect(playground.node('n1')).toBeVisible();
   await playground.frames(5);
   const middles = await page
     .locator('.ring .server .hit')

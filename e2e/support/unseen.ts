@@ -6,8 +6,7 @@ export function findUnseen(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     // These put the whole stage out of reach, on purpose.
     if (document.querySelector('dialog[open], .why-main, [data-large=view], [data-large=side]')) return [];
-    const LAYERS =
-      '.menu, .request-help, [role=dialog], .tooltip, .notices, .pane-size, .skip';
+    const LAYERS = '.menu, .request-help, [role=dialog], .tooltip, .notices, .pane-size, .skip';
     const isOpaque = (element: Element): boolean => {
       const [, alpha = '1'] = /(?:rgba.*,|\/) ([\d.]+)\)/.exec(getComputedStyle(element).backgroundColor) ?? [];
       return Number(alpha) > 0.5 && element.checkVisibility({ opacityProperty: true });

@@ -155,7 +155,7 @@ function RecapList({ shared, lines, bugTitle, onPick }: Props & Content & { read
     return where === '*' ? t`Started with the bug “${title}”.` : t`Started ${where} with the bug “${title}”.`;
   });
   if (settings) remarks.push(t`Settings: ${settings}.`);
-  if (lines.length === 0) remarks.push(t`No command was given up to the shared moment.`);
+  if (lines.length === 0) remarks.push(t`There are no commands before the shared moment.`);
   return (
     <ol className="recap-lines more-below" ref={list}>
       {remarks.map((remark) => (

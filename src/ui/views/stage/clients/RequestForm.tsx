@@ -105,7 +105,9 @@ export default memo(function RequestForm({ clerks }: Props): ReactNode {
         onChange={({ target }) => setClerk(target.value)}
       >
         {clerks.map((id) => (
-          <option key={id}>{id}</option>
+          <option key={id} value={id}>
+            {id}
+          </option>
         ))}
       </select>
       <input
