@@ -117,7 +117,7 @@ export function layoutSketch(sketch: ClusterSketch): SketchLayout {
   // A member's id is users' text, so it isn't used as a key of the layout.
   const ids = sketch.servers.map((_, i) => `n${i + 1}`);
   const size: Size = { width: WIDTH, height: HEIGHTS[ids.length - 1] ?? MAX_HEIGHT };
-  const layout = layoutStage([{ group: 0, ids }], [], { ...size, isSilent: true });
+  const layout = layoutStage([{ group: 0, ids }], [], { ...size, isAlone: true });
   const servers = layout.servers.flatMap((place, i) => {
     const server = sketch.servers[i];
     return server ? placeServer(layout, place, server) : [];

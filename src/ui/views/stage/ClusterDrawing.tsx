@@ -99,7 +99,7 @@ export function ClusterDrawing({
   const sides = split?.sides ?? NO_SIDES;
   const layout = useLayoutTransition(
     useMemo(() => {
-      const size = { width: width / unit, height: height / unit, isSilent: isAlone };
+      const size = { width: width / unit, height: height / unit, isAlone };
       return job ? job.layout({ ...ids, clerks }, size) : layoutStage(ids.groups, clerks, size, focusedGroup, split);
     }, [ids, clerks, split, width, height, unit, job, focusedGroup, isAlone]),
   );

@@ -53,8 +53,8 @@ interface Span {
 export function layoutJob(processes: JobProcesses, size: StageSize): StageLayout {
   const narrow = isNarrowForPanels(size);
   const whole: Span = { left: MARGIN, right: size.width - MARGIN };
-  const top = narrow || !size.isSilent ? MARGIN / 2 : MARGIN + TOP_PADDING;
-  const isLow = (narrow || !size.isSilent) && size.height - top < LOW_HEIGHT;
+  const top = narrow || !size.isAlone ? MARGIN / 2 : MARGIN + TOP_PADDING;
+  const isLow = (narrow || !size.isAlone) && size.height - top < LOW_HEIGHT;
   const ringHeight = processes.servers.length === 0 ? 0 : isLow ? 54 : clamp(size.height * 0.3, 84, 190);
   const storeHeight = processes.store === null ? 0 : isLow ? LOW_STORE : STORE;
   const bandHeight = Math.max(processes.coordinator === null ? 0 : COORDINATOR.height, ringHeight);

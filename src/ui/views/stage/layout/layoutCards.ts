@@ -37,7 +37,7 @@ export function layoutCardsAtLeft(clerks: readonly NodeId[], size: StageSize): C
   const card = clerks.length <= rowsOf(CLERK_CARD_SIZE) ? CLERK_CARD_SIZE : SMALL_CLERK_CARD_SIZE;
   const columns = Math.ceil(clerks.length / rowsOf(card));
   const rows = Math.ceil(clerks.length / columns);
-  const top = size.height - (size.isSilent ? MARGIN + 4 : MARGIN / 2) - rows * (card.height + card.gap) + card.gap;
+  const top = size.height - (size.isAlone ? MARGIN + 4 : MARGIN / 2) - rows * (card.height + card.gap) + card.gap;
   const places = clerks.map((id, i) => ({
     id,
     kind: 'clerk' as const,
@@ -54,13 +54,13 @@ export function layoutCardsAtBottom(clerks: readonly NodeId[], size: StageSize, 
   if (clerks.length === 0) return { places: [], taken: 0 };
   const max = flat || size.height < MIN_HEIGHT_FOR_FULL_CARDS ? 0 : 4;
   const wide = size.width - 2 * MARGIN;
-  const maxSmall = Math.max(max + 3, size.isSilent ? 0 : Math.floor(wide / SMALL_CLERK_CARD_SIZE.width));
+  const maxSmall = Math.max(max + 3, size.isAlone ? 0 : Math.floor(wide / SMALL_CLERK_CARD_SIZE.width));
   const card =
     clerks.length <= max ? CLERK_CARD_SIZE : clerks.length <= maxSmall ? SMALL_CLERK_CARD_SIZE : NAME_CARD_SIZE;
   const perRow = clamp(Math.floor((wide + card.gap) / (card.min + card.gap)), 1, clerks.length);
   const rows = Math.ceil(clerks.length / perRow);
   const width = Math.min(
-    !size.isSilent && card !== NAME_CARD_SIZE
+    !size.isAlone && card !== NAME_CARD_SIZE
       ? WIDTH_FOR_TYPED_REQUESTS
       : card === SMALL_CLERK_CARD_SIZE && !flat
         ? CLERK_CARD_SIZE.width

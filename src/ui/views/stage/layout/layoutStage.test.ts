@@ -153,7 +153,7 @@ describe('a lesson’s stage, whole or split', () => {
       const sides = text.split('|').map((side) => side.split(' '));
       const split = text === '' ? null : { sides, clerks: { c1: ['n1'] } };
       const clerks = height > 200 ? ['c1'] : [];
-      const layout = layoutStage([{ group: 1, ids: IDS }], clerks, { width, height, isSilent: true }, null, split);
+      const layout = layoutStage([{ group: 1, ids: IDS }], clerks, { width, height, isAlone: true }, null, split);
       return { layout, name: `${text} on ${width} x ${height}`, sides: split?.sides ?? [IDS] };
     }),
   );
@@ -284,7 +284,7 @@ describe('the way of a message', () => {
   it('runs behind no name in a presentation', () => {
     const behind = (servers: number, clerks: number) => {
       const setup = { ...DEFAULT_SETUP, servers, clerks };
-      const size = { width: 345, height: 360, isSilent: true };
+      const size = { width: 345, height: 360, isAlone: true };
       const layout = layoutStage([{ group: 1, ids: serverIds(setup) }], idsOfKind(processesOf(setup), 'clerk'), size);
       return layout.cards.flatMap((card) =>
         layout.servers.flatMap(({ id }) => {

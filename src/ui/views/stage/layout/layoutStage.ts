@@ -57,7 +57,7 @@ export function layoutStage(
   const narrow = several ? isNarrowForPanels(size) : isNarrow(size);
   // In a partition the cards go below the servers, so that each clerk can be near the side that it reaches.
   const isSplit = split !== null && !several;
-  const needsWidth = !size.isSilent && (several || size.height >= MIN_HEIGHT_FOR_CARDS_BELOW);
+  const needsWidth = !size.isAlone && (several || size.height >= MIN_HEIGHT_FOR_CARDS_BELOW);
   const isBelow = narrow || isSplit || needsWidth;
   const cards = isBelow ? layoutCardsAtBottom(clerks, size, several) : layoutCardsAtLeft(clerks, size);
   const context = { size, narrow, isBelow, cards, focus };
@@ -77,8 +77,8 @@ export function layoutStage(
 }
 
 /** Whether a sharded store or a job is laid out as on a phone. */
-export function isNarrowForPanels({ width, isSilent }: StageSize): boolean {
-  return width < (isSilent ? NARROW_WIDTH : SMALL_FONT_WIDTH);
+export function isNarrowForPanels({ width, isAlone }: StageSize): boolean {
+  return width < (isAlone ? NARROW_WIDTH : SMALL_FONT_WIDTH);
 }
 
 function isNarrow({ width, height }: StageSize): boolean {
@@ -96,8 +96,8 @@ interface LayoutContext extends Pick<StageLayout, 'narrow'> {
 type Placement = Pick<StageLayout, 'radius' | 'rings' | 'servers' | 'cards' | 'columns' | 'walls' | 'band'>;
 
 /** The font size is 14, or 12 on a phone and with many servers outside lessons. */
-function fontSizeOf({ width, isSilent }: StageSize, areMany: boolean): number {
-  return width < SMALL_FONT_WIDTH || (areMany && !isSilent) ? 12 : 14;
+function fontSizeOf({ width, isAlone }: StageSize, areMany: boolean): number {
+  return width < SMALL_FONT_WIDTH || (areMany && !isAlone) ? 12 : 14;
 }
 
 /** Places a single cluster in the room that the cards leave. */
@@ -107,7 +107,7 @@ function placeCluster({ group, ids }: GroupServers, split: NetworkPartition | nu
   const room = {
     left: isBelow ? edge : cards.taken,
     right: size.width - edge,
-    top: narrow && !size.isSilent ? 0 : MARGIN / 2,
+    top: narrow && !size.isAlone ? 0 : MARGIN / 2,
     bottom: size.height - MARGIN / 2 - (isBelow ? cards.taken : 0),
   };
   const dense = ids.length > MAX_FULL_SIZE_SERVERS;
@@ -157,9 +157,9 @@ function placeGroups(groups: readonly GroupServers[], context: LayoutContext): P
 
 function placePanels(
   groups: readonly GroupServers[],
-  { size: { width, height, isSilent }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
+  { size: { width, height, isAlone }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
 ) {
-  const hasLargeShards = isSilent === true;
+  const hasLargeShards = isAlone === true;
   if (narrow) {
     const bottom = height - taken - MARGIN / 2 - 2;
     const room = { left: 4, right: width - 4, top: 4, bottom, hasLargeShards };

@@ -147,9 +147,9 @@ export interface Bounds {
   readonly bottom: number;
 }
 
-/** The stage's size. `isSilent`: the stage has no caption, because another part of the page explains what happens. */
+/** The drawing's size. `isAlone`: it has the whole stage, as in a lesson, and isn't a cell of Play's grid. */
 export interface StageSize extends Size {
-  readonly isSilent?: boolean;
+  readonly isAlone?: boolean;
 }
 
 /** The drawn link between two processes. */

@@ -13,7 +13,7 @@ import { messageSpace } from './messageSpace.ts';
 const SIZES = [
   { width: 940, height: 330 },
   { width: 1480, height: 600 },
-  { width: 390, height: 400, isSilent: true },
+  { width: 390, height: 400, isAlone: true },
 ];
 
 for (const seed of [2, 3, 4, 12, 13, 14, 22, 23, 24])

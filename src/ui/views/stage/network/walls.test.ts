@@ -9,9 +9,9 @@ const IDS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const SIZES = [
   { width: 934, height: 382 },
   { width: 390, height: 400 },
-  { width: 824, height: 675, isSilent: true },
-  { width: 824, height: 440, isSilent: true },
-  { width: 390, height: 300, isSilent: true },
+  { width: 824, height: 675, isAlone: true },
+  { width: 824, height: 440, isAlone: true },
+  { width: 390, height: 300, isAlone: true },
 ];
 const SPLITS = ['n1 n4|n2 n3 n5', 'n1|n2 n3 n4 n5', 'n2|n1 n3 n4 n5', 'n1 n2|n3|n4 n5'];
 /** For each client, the number of the side that it reaches, or * for all sides. */

@@ -200,7 +200,7 @@ it('draws no server larger than those of the group in focus, however low a phone
   const processes = processesOf({ ...DEFAULT_SETUP, shards: 6, groups: 2, servers: 3 });
   const groups = groupIds(processes).map((group) => ({ group, ids: memberIds(processes, group) }));
   for (let height = 150; height <= 350; height += 10) {
-    const { rings } = layoutStage(groups, ['c1', 'c2'], { width: 390, height, isSilent: true }, 101);
+    const { rings } = layoutStage(groups, ['c1', 'c2'], { width: 390, height, isAlone: true }, 101);
     expect(Math.max(...rings.map(({ radius }) => radius))).toBe(rings.find(({ group }) => group === 101)?.radius);
   }
 });

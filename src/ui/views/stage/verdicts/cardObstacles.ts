@@ -28,7 +28,7 @@ export function cardObstacles(layout: StageLayout, longLabels: LongLabels): Box[
   return [
     ...labelObstacles(layout),
     ...wideLabels,
-    ...(layout.size.isSilent ? [] : [corner]),
+    ...(layout.size.isAlone ? [] : [corner]),
     ...(layout.band ? [layout.band.box] : []),
   ];
 }

@@ -207,10 +207,10 @@ it.each([
   [940, 330, false],
   [820, 660, true],
   [390, 400, true],
-])('verdicts cover nothing, and are near their own server, on a stage of %i by %i', (width, height, isSilent) => {
+])('verdicts cover nothing, and are near their own server, on a stage of %i by %i', (width, height, isAlone) => {
   for (const moment of [atStop('terms', 5), atStop('two-winners', 3), atStop('replace-servers', 6)]) {
     const ids = serversOf(moment.world).map(({ id }) => id);
-    const layout = layoutStage([{ group: 0, ids }], ['c1'], { width, height, isSilent });
+    const layout = layoutStage([{ group: 0, ids }], ['c1'], { width, height, isAlone });
     const verdicts = verdictsOf(moment);
     const placed = layoutVerdicts(verdicts, layout);
     expect(placed.map(({ node }) => node)).toEqual(verdicts.map(({ node }) => node));
@@ -226,7 +226,7 @@ it.each([
 it('keeps the counts on the small stage of a projector', () => {
   const moment = atStop('replace-servers', 6);
   const ids = serversOf(moment.world).map(({ id }) => id);
-  const layout = layoutStage([{ group: 0, ids }], [], { width: 333, height: 360, isSilent: true });
+  const layout = layoutStage([{ group: 0, ids }], [], { width: 333, height: 360, isAlone: true });
   const shapes = layoutVerdicts(verdictsOf(moment), layout).flatMap((one) => one.shapes);
   const texts = shapes.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : []));
   expect(texts.join(' ')).toBe('✗ Steps down hears 1 of 3 old: no majority hears 3 of 3 new');
