@@ -23,21 +23,23 @@ function refuse(message) {
 }
 
 /**
- * In a clone, npx runs `prepare` only before npm 12. An installed package has no build script.
- * @returns {void}
+ * Builds a clone's tools if they are missing or out of date. An installed package has no build script.
+ * @param {string} file
+ * @returns {Promise<boolean>} whether the tool in `file` is ready to run
  */
-function buildClone() {
+async function ensureBuilt(file) {
   const script = inPackage('scripts/pack.mjs');
-  if (!existsSync(script)) return;
+  if (!existsSync(script)) return existsSync(file);
+  const { isBuildCurrent } = await import('../scripts/sourceStamp.mjs');
+  if (existsSync(file) && isBuildCurrent(inPackage(''))) return true;
   console.error('Building the tools ...');
   // Standard output may be somebody's JSON.
-  spawnSync(process.execPath, [script], { cwd: inPackage(''), stdio: ['ignore', 2, 2] });
+  return spawnSync(process.execPath, [script], { cwd: inPackage(''), stdio: ['ignore', 2, 2] }).status === 0;
 }
 
 async function run(tool, words) {
   const file = inPackage(`dist/cli/${tool}.js`);
-  if (!existsSync(file)) buildClone();
-  if (!existsSync(file)) return refuse(`The tools aren’t built. Run "npm run prepare" in ${inPackage('')}.`);
+  if (!(await ensureBuilt(file))) return refuse(`The tools aren’t built. Run "npm run prepare" in ${inPackage('')}.`);
   // src/cli/shell/program.ts reads both.
   process.env.RAFT_PLAYGROUND_COMMAND = COMMAND;
   process.argv = [process.argv[0], file, ...words];

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { buildTools } from './bundle.mjs';
 import { collectPackages, noticesFor } from './packNotices.mjs';
 import { main, prepare, ROOT } from './setup.mjs';
+import { recordBuild, sourceStamp } from './sourceStamp.mjs';
 
 const DIST = join(ROOT, 'dist');
 
@@ -30,8 +31,11 @@ main(async () => {
   await prepare();
   // Otherwise, the environment of whoever installs the package could choose React's slow build for development.
   process.env.NODE_ENV = 'production';
+  // Taken first, so that an edit during the build causes another one.
+  const stamp = sourceStamp(ROOT);
   const packages = new Set();
   await buildPage(packages);
   await buildTools(join(DIST, 'cli'), [collectPackages(packages)]);
   writeFileSync(join(DIST, 'THIRD-PARTY-NOTICES.txt'), noticesFor(packages));
+  recordBuild(ROOT, stamp);
 });
