@@ -60,6 +60,17 @@ for (const name of Object.keys(HOSTS) as StaticHost['name'][]) {
   });
 }
 
+test('the offline copy opens on a network that never answers', async ({ page }) => {
+  host.name = 'Netlify';
+  await visit(page, '/');
+  await page.goto('about:blank');
+  host.isStalled = true;
+  await page.goto(host.origin);
+  await expect(page.locator('#root [data-node="n1"]')).toBeVisible();
+  await page.goto(`${host.origin}/en/question-split-brain.html`);
+  await expect(page.locator('.answer h2')).toContainText(/split.brain/i);
+});
+
 for (const isEarlierRelease of [false, true]) {
   test(`a new build works offline, in the reader’s language (after an earlier release: ${isEarlierRelease})`, async ({
     page,

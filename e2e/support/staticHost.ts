@@ -32,6 +32,8 @@ export interface StaticHost {
   /** The number of the build in each folder. Two builds share no asset. */
   readonly builds: Record<string, number>;
   editWorker: (code: string) => string;
+  /** The host accepts requests, and never answers them. */
+  isStalled: boolean;
   stop(): void;
 }
 
@@ -65,13 +67,16 @@ export async function startHost(): Promise<StaticHost> {
       .end(contentOf(file, build));
   }
 
-  const server = createServer(({ url = '' }, response) => answer(new URL(url, host.origin), response));
+  const server = createServer(
+    ({ url = '' }, response) => host.isStalled || answer(new URL(url, host.origin), response),
+  );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const host: StaticHost = {
     origin: `http://raft.localhost:${(server.address() as AddressInfo).port}`,
     name: 'GitHub Pages',
     builds: { '/': 1 },
     editWorker: (code) => code,
+    isStalled: false,
     stop: () => server.close().closeAllConnections(),
   };
   return host;

@@ -6,6 +6,12 @@ const PREFIX = 'raft-playground-';
 /** Copies of the page in different folders of one host share the list of caches. */
 const CACHE = `${PREFIX}${VERSION} ${scope}`;
 const LOOSELY = { ignoreSearch: true, ignoreVary: true };
+/** How long a file that has an offline copy waits for the network. Bad Wi-Fi can accept a request and never answer it. */
+const NETWORK_TIMEOUT_MS = 3000;
+/** After a timeout, offline copies are used at once for this long, so that the files of one page don't each wait in turn. */
+const STALL_MS = 10_000;
+
+let stalledUntil = 0;
 
 /**
  * An asset has its content's hash in its name, so it never changes.
@@ -38,16 +44,29 @@ async function replaceOldCaches() {
 
 /**
  * The playground opens a question or lesson without its own page and data, too (src/links/staticPages.ts).
- * @type {(url: URL) => Response}
+ * @type {(url: URL) => Response | null}
  */
 function substituteFor({ pathname, searchParams, hash }) {
   if (/\/data\/[\w-]+\.json$/.test(pathname)) return new Response('{}');
   const [, language, kind, id] = /([\w-]+)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(pathname) ?? [];
-  if (!id) return Response.error();
+  if (!id) return null;
   if (!searchParams.has('lang')) searchParams.set('lang', language);
   return Response.redirect(
     `./?${searchParams}${hash || (kind === 'question' ? `#v=1&q=${id}` : `#v=1&p=${id}&stop=1`)}`,
   );
+}
+
+/**
+ * Returns null if the network fails or stalls.
+ * @type {(request: Request) => Promise<Response | null>}
+ */
+async function fetchInTime(request) {
+  if (Date.now() < stalledUntil) return null;
+  const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, 'stalled'));
+  const result = await Promise.race([fetch(request).catch(() => null), timeout]);
+  if (result !== 'stalled') return result;
+  stalledUntil = Date.now() + STALL_MS;
+  return null;
 }
 
 /**
@@ -59,14 +78,12 @@ async function answer(event) {
   const cache = await caches.open(CACHE);
   const kept = await cache.match(request, LOOSELY);
   if (kept && isAsset(request.url)) return kept;
-  try {
-    const fetched = await fetch(request);
-    if (isAsset(request.url) && fetched.ok) event.waitUntil(cache.put(request, fetched.clone()));
-    return fetched;
-  } catch {
-    // Some hosts redirect `index.html`, and a navigation accepts only a copy of a redirected response.
-    return kept ? new Response(kept.body, kept) : substituteFor(new URL(request.url));
-  }
+  // Some hosts redirect `index.html`, and a navigation accepts only a copy of a redirected response.
+  const offlineCopy = kept ? new Response(kept.body, kept) : substituteFor(new URL(request.url));
+  if (offlineCopy) return (await fetchInTime(request)) ?? offlineCopy;
+  const fetched = await fetch(request).catch(() => Response.error());
+  if (isAsset(request.url) && fetched.ok) event.waitUntil(cache.put(request, fetched.clone()));
+  return fetched;
 }
 
 self.addEventListener('install', (event) => event.waitUntil(precache()));
