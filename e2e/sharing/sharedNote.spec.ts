@@ -54,6 +54,17 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
   await expect(page.locator('body')).not.toBeFocused();
 });
 
+test('a refused note doesn’t follow into another scenario', async ({ playground, page }) => {
+  await playground.open(START);
+  await button(page, 'Share this moment').click();
+  await field(page).fill('x'.repeat(350));
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => location.assign('#v=1&p=figure-8&at=20.100'));
+  await expect(page).toHaveTitle(/Figure 8/);
+  await button(page, 'Share this moment').click();
+  await expect(field(page)).toHaveValue('');
+});
+
 test('a long note is refused and kept, and the URL appears if copying fails', async ({ playground }) => {
   const { page } = playground;
   await playground.open(START);

@@ -1,5 +1,6 @@
 // The link to a moment, with the sender's note. The note becomes a line of the run while it's typed.
 import { type ReactNode, useId, useRef, useState } from 'react';
+import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
@@ -12,8 +13,8 @@ import { CopyLink } from './CopyLink.tsx';
 /** More doesn't work as a headline. */
 const MAX_NOTE_CHARS = 280;
 
-/** A text that is too long isn't in the run, so it waits here when the dialog closes. */
-let refusedText: string | null = null;
+/** A text that is too long isn't in the run, so it waits here when the dialog closes. The script identifies the run. */
+const refusedTexts = new WeakMap<Scenario['script'], string>();
 
 /** A note that came with a link has a line number. It's someone else's, so a new one doesn't replace it. */
 const ownNote = (): Note | undefined => notesAtMoment(pageStore.getState()).find(({ line }) => line === 0);
@@ -21,7 +22,8 @@ const ownNote = (): Note | undefined => notesAtMoment(pageStore.getState()).find
 const asOneLine = (text: string): string => text.trim().replace(/\s*\n\s*/g, ' ');
 
 export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly onSaved: () => void }): ReactNode {
-  const [typed, setTyped] = useState(() => refusedText ?? ownNote()?.action.text ?? '');
+  const { script } = pageStore.getState().scenario;
+  const [typed, setTyped] = useState(() => refusedTexts.get(script) ?? ownNote()?.action.text ?? '');
   const saved = useRef(Promise.resolve());
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
@@ -31,8 +33,8 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
   function change(value: string): void {
     setTyped(value);
     const text = asOneLine(value);
-    refusedText = [...text].length > MAX_NOTE_CHARS ? value : null;
-    if (refusedText !== null) return;
+    if ([...text].length > MAX_NOTE_CHARS) return void refusedTexts.set(script, value);
+    refusedTexts.delete(script);
     saved.current = saved.current
       .then(() => session.annotate(text ? { do: 'note', text } : null, ownNote()))
       .then(onSaved);
