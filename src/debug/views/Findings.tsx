@@ -251,7 +251,9 @@ function FieldMappings({
                   >
                     <option value="">{t`not in the recording`}</option>
                     {row.choices.map((choice) => (
-                      <option key={choice}>{choice}</option>
+                      <option key={choice} value={choice} translate="no">
+                        {choice}
+                      </option>
                     ))}
                   </select>
                 </td>

@@ -30,7 +30,9 @@ export function UserTestRunner({ program }: { readonly program: Program }) {
               <select className="field" value={test} disabled={isRunning} onChange={(e) => setTest(e.target.value)}>
                 <option value="">{t`all ${tests.length} [as tests]`}</option>
                 {tests.map((one) => (
-                  <option key={one}>{one}</option>
+                  <option key={one} value={one} translate="no">
+                    {one}
+                  </option>
                 ))}
               </select>
             </label>

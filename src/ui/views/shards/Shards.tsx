@@ -203,7 +203,7 @@ function Controls({ world, rows, clerk, onClerk }: ControlsProps) {
           onChange={(event) => onClerk(event.target.value)}
         >
           {clerksOf(world).map(({ id, health }) => (
-            <option key={id} disabled={health !== 'up'}>
+            <option key={id} value={id} translate="no" disabled={health !== 'up'}>
               {id}
             </option>
           ))}
