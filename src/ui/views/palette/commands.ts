@@ -36,6 +36,11 @@ const REQUEST_START = /^\s*(c\d+\s+)?(put|get|append|cas|vput)\s/i;
 /** A short text that can hardly be anything but a write. */
 const SHORT_WRITE = /^\s*(put|cas)(\s+\w+){1,3}\s*$/i;
 
+function isStored(key: string): boolean {
+  const { world } = pageStore.getState();
+  return world !== null && serversOf(world).some(({ machine }) => Object.hasOwn(machineData(machine), key));
+}
+
 /** Reads a request such as `put color red`, for the picked client or else a free one. */
 function typedRequest(typed: string, setup: Setup): ReturnType<typeof parseRequest> | null {
   if (setup.clerks === 0 || NO_REQUEST.test(typed)) return null;
@@ -44,10 +49,7 @@ function typedRequest(typed: string, setup: Setup): ReturnType<typeof parseReque
   const request = parseRequest(typed, (picked?.kind === 'clerk' ? picked : freeClerk(state.world))?.id ?? 'c1', setup);
   if (typeof request === 'string' || request.call.type !== 'delete') return request;
   // `delete server` and `delete entries` are searches, unless there is such a key.
-  const { key } = request.call;
-  const isStored =
-    state.world && serversOf(state.world).some(({ machine }) => Object.hasOwn(machineData(machine), key));
-  return isStored ? request : null;
+  return isStored(request.call.key) ? request : null;
 }
 
 export function typedCommand(typed: string, setup: Setup): Result[] {
@@ -55,6 +57,13 @@ export function typedCommand(typed: string, setup: Setup): Result[] {
   const command = read.ok ? read.command : typedRequest(typed, setup);
   if (command === null || typeof command === 'string') return [];
   return [{ id: 'typed', kind: t`Command`, label: printCommand(command), run: () => void session.perform(command) }];
+}
+
+/** Whether a request could as well be a search, like `get link`: it names neither a client nor a key that the store has. */
+export function mayBeSearch(typed: string, setup: Setup): boolean {
+  if (looksLikeCode(typed) || /^\s*c\d+\s/.test(typed) || parseCommand(typed.trim(), setup).ok) return false;
+  const request = typedRequest(typed, setup);
+  return request !== null && typeof request !== 'string' && 'key' in request.call && !isStored(request.call.key);
 }
 
 const readCondition = (typed: string, setup: Setup) =>

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { LONG } from '../../../../scripts/suites.ts';
 import { findQuestion, QUESTIONS } from '../../../content/questions/questions.ts';
 import { ACTION_WORDINGS } from '../../../faq/actionWordings.ts';
@@ -11,7 +11,7 @@ import { languageName } from '../../../translations/languages.ts';
 import { t, withTranslation } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
 import { ACTIONS } from '../../actions/registry.ts';
-import { worldOf } from '../../sampleWorld.fixture.ts';
+import { server, worldOf } from '../../sampleWorld.fixture.ts';
 import { TEST_TABS } from '../../store/areas.ts';
 import { pageStore } from '../../store/store.ts';
 import { availableTabs } from '../../store/tabs.ts';
@@ -162,7 +162,7 @@ describe('the search in Chinese', () => {
 
 it.each([
   ['put color red', 'call c1 put color red'],
-  ['GET name', 'call c1 get name'],
+  ['GET fruit', 'call c1 get fruit'],
   ['put 颜色 “深 红”', 'call c1 put 颜色 "深 红"'],
   ['c1 cas color none red to n3', 'call c1 cas color none red to n3'],
 ])('sends the request "%s" with the first result', (typed, label) => {
@@ -171,4 +171,19 @@ it.each([
 
 it.each(['append entries rpc', 'get started', 'put vs append'])('takes "%s" for a search', (typed) => {
   expect(results(typed).map(({ id }) => id)).not.toContain('typed');
+});
+
+it.each(['append log entry', 'get link', 'get snapshot', 'get name'])(
+  'puts what it finds for "%s" above the request, unless a client is named',
+  (typed) => {
+    expect(labels(typed).indexOf(`call c1 ${typed}`)).toBe(1);
+    expect(labels(`c1 ${typed}`)[0]).toBe(`call c1 ${typed}`);
+  },
+);
+
+it('puts a request first if the store has its key', () => {
+  const machine = { kind: 'kv', data: { link: 'up' }, sessions: {} } as const;
+  pageStore.setState({ world: worldOf(['n1', 'n2', 'n3'].map((id) => server(id, { lastApplied: 1 }, { machine }))) });
+  onTestFinished(() => pageStore.setState({ world: null }));
+  expect(labels('get link')[0]).toBe('call c1 get link');
 });

@@ -3,7 +3,7 @@ import { allEntries } from '../../../faq/entries.ts';
 import type { Faq } from '../../../faq/faq.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import { t } from '../../../translations/translate.ts';
-import { commandMistake, looksLikeCode, typedCommand, typedCondition } from './commands.ts';
+import { commandMistake, looksLikeCode, mayBeSearch, typedCommand, typedCondition } from './commands.ts';
 import type { PaletteItems } from './paletteItems.ts';
 import { type Result, resultOfEntry } from './result.ts';
 
@@ -24,7 +24,7 @@ export function directResults(typed: string, { actions }: PaletteItems, setup: S
   const named = actions.filter((one) => namesOf(one).includes(text));
   const begun = actions.filter((one) => !one.unavailable && namesOf(one).some((name) => name.startsWith(text)));
   return [
-    ...typedCommand(typed, setup),
+    ...(mayBeSearch(typed, setup) ? [] : typedCommand(typed, setup)),
     ...(looksLikeCode(typed) ? typedCondition(typed, setup) : []),
     ...[...new Set([...named, ...begun])].slice(0, MAX_BY_NAME),
   ];
@@ -55,7 +55,8 @@ export function resultsFor(typed: string, items: PaletteItems, setup: Setup, faq
   if (looksLikeCode(typed) && direct.length > 0) return direct;
   const mistake = direct.length === 0 ? commandMistake(typed, setup) : null;
   if (mistake !== null) return mistake;
-  if (faq === null) return direct;
+  const request = mayBeSearch(typed, setup) ? typedCommand(typed, setup) : [];
+  if (faq === null) return [...direct, ...request];
   const offered: readonly Result[] = [...items.actions, ...items.settings];
   const { entries, isSure } = faq.ask(typed, items.entries);
   const ranked = entries.map(
@@ -64,8 +65,8 @@ export function resultsFor(typed: string, items: PaletteItems, setup: Setup, faq
   );
   const mentioned = mentioning(typed, items);
   const found = isSure
-    ? [...ranked, ...without(mentioned, ranked)]
-    : [...mentioned, ...asClosest(without(ranked, [...direct, ...mentioned]))];
+    ? [...ranked.slice(0, 1), ...request, ...ranked.slice(1), ...without(mentioned, ranked)]
+    : [...request, ...mentioned, ...asClosest(without(ranked, [...direct, ...mentioned]))];
   return [
     ...new Set([
       ...direct,
