@@ -6,13 +6,15 @@ import { t } from '../translations/translate.ts';
 import { readingNotes } from '../wording/drawing/drawingError.ts';
 import { impossibleText } from '../wording/drawing/impossible.ts';
 import { askCommand, readAskArguments } from './ask/askArguments.ts';
-import { answerLines, answersJson, warningText } from './ask/askReport.ts';
+import { answerLines, answersJson, warningsAbout } from './ask/askReport.ts';
 import { runTranslatedProgram } from './shell/language.ts';
 
 function main(words: readonly string[]): number {
-  const { reading, warnings, json, show } = readAskArguments(words);
+  const { reading, json, show } = readAskArguments(words);
   const { drawing } = reading;
-  const notes = [...warnings.map((warning) => warningText(warning, drawing)), ...readingNotes(reading)];
+  const warnings = warningsAbout(reading);
+  // The warning already quotes what is left out.
+  const notes = [...warnings.map(({ message }) => message), ...readingNotes({ ...reading, leftOut: [] })];
   const leftOut = reading.leftOut.map(({ text }) => text);
   const answers = answerDrawing(drawing);
   const replay = replayDrawing(drawing, show ?? { kind: 'history' });

@@ -11,12 +11,12 @@ import {
   isTermNumber,
   termsIn,
 } from '../model/drawing/drawing.ts';
-import { doubtsAbout, type PlacedDoubt, unevenRows } from './drawing/doubts.ts';
+import { droppedRows, type PlacedDoubt, unevenRows } from './drawing/doubts.ts';
 import { isOtherTitle, partsOf } from './drawing/parts.ts';
-import { clusterSizeIn } from './drawing/prose.ts';
+import { clusterSizeIn, contradictionIn } from './drawing/prose.ts';
 import { applyRemarks, statesTerm } from './drawing/remarks.ts';
 import { type Row, readRows } from './drawing/rows.ts';
-import { sortRows } from './drawing/servers.ts';
+import { plainName, sortRows } from './drawing/servers.ts';
 import {
   type Doubt,
   type DrawingError,
@@ -44,20 +44,13 @@ export interface Reading {
   readonly hasAssumedServer: boolean;
 }
 
-/** A doubt about a question, a heading or prose around rows that are clear. */
-export interface ReadingWarning {
-  readonly doubt: Doubt;
-  readonly line: number;
-}
-
-/** If the error is a doubt, `readings` has what the text can mean. There are `warnings` only if it has one reading, and no graver doubt. */
+/** If the error is a doubt, `readings` has what the text can mean. */
 export type ReadDrawingResult =
   | ({ readonly ok: true } & Reading)
   | {
       readonly ok: false;
       readonly error: DrawingError;
       readonly readings: readonly Reading[];
-      readonly warnings?: readonly ReadingWarning[];
     };
 
 /** The longest text, in characters. A padded table of the largest drawing has about 1,000. */
@@ -125,15 +118,10 @@ function readEveryWay(text: string, source: Source): ReadDrawingResult {
   const open =
     [...doubts.values()].find(
       ({ doubt }, i) => i === deciding || doubt === 'index-or-term' || doubts.size > MAX_DOUBTS,
-    ) ??
-    unusedDoubts.find(({ isWarning }) => !isWarning) ??
-    unusedDoubts[0];
+    ) ?? unusedDoubts[0];
   if (!open) return { ok: true, ...reading };
   const error = errorAt({ code: 'doubt', doubt: open.doubt, found: '' }, open.place);
-  const result = refusal(quotingText(error, lines), [...readings.values()]);
-  if (!open.isWarning) return result;
-  const warnings = new Map(unusedDoubts.map(({ doubt, place: { line } }) => [`${doubt} ${line}`, { doubt, line }]));
-  return { ...result, warnings: [...warnings.values()] };
+  return refusal(quotingText(error, lines), [...readings.values()]);
 }
 
 /** A message quotes the text as it was written. */
@@ -222,7 +210,7 @@ function readLines(
   const bad = terms.flat().find((term) => !isTermNumber(numberIn(term)));
   if (bad) throw new DrawingFailure({ code: 'bad-term', found: bad.text }, bad);
   const logs = terms.map((log) => log.map(numberIn));
-  const uneven = isPasted ? unevenRows(servers, logs) : [];
+  const rowDoubts = isPasted ? [...unevenRows(servers, logs), ...droppedRows(rows, servers, indexRows)] : [];
   const indexCells = [...indexes, ...indexRows.map(({ entries }) => entries ?? [])];
   const firstIndex = hasDummy ? 1 : firstIndexOf(indexCells, logs);
   // Entries that all servers share decide no election, so any term will do that isn't above those that follow.
@@ -247,11 +235,13 @@ function readLines(
   const indexLabels = indexRows.flatMap(({ part }) => matchesIn(part, INDEX_LABEL));
   const used = [...servers.flatMap((row) => row.used), ...terms.flat(), ...indexCells.flat(), ...indexLabels, ...notes];
   const leftOut = unusedIn(lines, used).map((piece) => (isPasted ? withTitle(piece, lines) : piece));
+  const names = servers.map(plainName).filter((name) => name !== '');
   const unused = (isPasted ? leftOut : []).flatMap((piece) => {
     const place = { text: lines[piece.line - 1] ?? '', line: piece.line, column: 1 };
-    return doubtsAbout(piece, rows, servers, drawing).map((doubt) => ({ ...doubt, place }));
+    const doubt = contradictionIn(piece.text, names, drawing.servers.length);
+    return doubt ? [{ doubt, place }] : [];
   });
-  unused.unshift(...uneven);
+  unused.unshift(...rowDoubts);
   return { drawing, firstIndex, leftOut, labels: servers.flatMap(({ labels }) => labels), hasAssumedServer, unused };
 }
 

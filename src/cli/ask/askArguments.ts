@@ -2,7 +2,7 @@
 import type { ReplayGoal } from '../../model/drawing/answers.ts';
 import { DRAWING_LIMITS, type Drawing, drawingProblem, drawnServerId } from '../../model/drawing/drawing.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
-import { MAX_DRAWING_TEXT, type Reading, type ReadingWarning, readDrawing } from '../../scenario/readDrawing.ts';
+import { MAX_DRAWING_TEXT, type Reading, readDrawing } from '../../scenario/readDrawing.ts';
 import { t } from '../../translations/translate.ts';
 import { drawingErrorText, drawingSyntaxText } from '../../wording/drawing/drawingError.ts';
 import { serverName } from '../../wording/drawing/impossible.ts';
@@ -46,7 +46,6 @@ const INPUT_LIMIT: FileSizeLimit = {
 
 interface AskArguments {
   readonly reading: Reading;
-  readonly warnings: readonly ReadingWarning[];
   readonly json: boolean;
   readonly show: ReplayGoal | null;
 }
@@ -58,9 +57,7 @@ export function readAskArguments(words: readonly string[]): AskArguments {
   const [operand, ...others] = operands;
   if (operand === undefined || others.length > 0)
     throw errorWithHelp(askCommand(), t`Give all logs as one argument, in quotes.`);
-  const { reading: read, warnings } = readLogs(
-    operand === '-' ? readFileText('-', INPUT_LIMIT) : (words[guarded.indexOf(operand)] as string),
-  );
+  const read = readLogs(operand === '-' ? readFileText('-', INPUT_LIMIT) : (words[guarded.indexOf(operand)] as string));
   const down = values.down.flatMap((list) => list.split(',')).map((name) => findServer(read.drawing, name));
   const drawing: Drawing = {
     servers: read.drawing.servers.map((server, i) => (down.includes(i) ? { ...server, isDown: true } : server)),
@@ -70,17 +67,15 @@ export function readAskArguments(words: readonly string[]): AskArguments {
   if (problem) throw new UsageError(drawingSyntaxText(problem));
   return {
     reading: { ...read, drawing },
-    warnings,
     json: values.json,
     show: values.show === null ? null : readGoal(drawing, values.show),
   };
 }
 
 /** The shell can't ask for confirmation, so it answers whenever the rows are clear. */
-function readLogs(text: string): Pick<AskArguments, 'reading' | 'warnings'> {
+function readLogs(text: string): Reading {
   const read = readDrawing(text);
-  if (read.ok) return { reading: read, warnings: [] };
-  if (read.warnings && read.readings[0]) return { reading: read.readings[0], warnings: read.warnings };
+  if (read.ok) return read;
   const readings = read.readings.map((reading) => `  ${printDrawing(reading.drawing)}`);
   const advice = readings.length > 0 ? [t`Ask again with the logs that you mean:`, ...readings] : [];
   throw new UsageError([drawingErrorText(read.error), ...advice].join('\n'));

@@ -1,7 +1,7 @@
 // Prints the answers about a drawing, for people and as JSON.
 import type { DrawingAnswers, DrawingReplay } from '../../model/drawing/answers.ts';
 import { type Drawing, type DrawnCell, drawnServerId, lastTermOf } from '../../model/drawing/drawing.ts';
-import type { ReadingWarning } from '../../scenario/readDrawing.ts';
+import type { Reading } from '../../scenario/readDrawing.ts';
 import { t } from '../../translations/translate.ts';
 import {
   candidacyText,
@@ -12,8 +12,9 @@ import {
   unknownLogsText,
   winnersText,
 } from '../../wording/drawing/answers.ts';
+import { quotedPieces } from '../../wording/drawing/drawingError.ts';
 import { impossibleParagraphs, impossibleText, serverName } from '../../wording/drawing/impossible.ts';
-import { sentences } from '../../wording/text/richText.ts';
+import { andList, count, sentences } from '../../wording/text/richText.ts';
 
 const indent = (line: string) => `  ${line}`;
 
@@ -44,21 +45,26 @@ export function answerLines(drawing: Drawing, answers: DrawingAnswers, notes: re
   ];
 }
 
-/** Says what the answer assumes about a line, and how to change that. */
-export function warningText({ doubt, line }: ReadingWarning, drawing: Drawing): string {
+interface Warning {
+  readonly line: number;
+  readonly message: string;
+}
+
+/** If words were left out, returns one warning that quotes them, and says what the answer is for. */
+export function warningsAbout({ drawing, leftOut }: Reading): Warning[] {
+  if (!leftOut[0]) return [];
+  const pieces = quotedPieces(leftOut);
+  const servers = count(drawing.servers.length, 'server', 'servers');
+  const down = drawing.servers.flatMap(({ isDown }, server) => (isDown ? serverName(drawing, server) : []));
   const term = lastTermOf(drawing);
-  switch (doubt) {
-    case 'unused-down':
-      return t`Warning: This assumes that the words left out of line ${line} take no server down. If one is down, name it with --down.`;
-    case 'unused-term':
-      return t`Warning: Line ${line} names a term. This assumes that no server is past term ${term}. You can change that with --term.`;
-    case 'more-servers':
-      return t`Warning: This assumes that line ${line} adds no server. If it does, give each a row, with ? for an unknown log.`;
-    case 'side-by-side':
-      return t`Warning: Despite line ${line}, this assumes that each row is one log. Give one drawing at a time.`;
-    default:
-      return t`Warning: This assumes that the numbers left out of line ${line} aren’t entries of a log. If they are, write their row like “S1: 1 1 2”.`;
-  }
+  const message = sentences(
+    t`Not read: ${pieces}`,
+    down.length === 0
+      ? t`This answer is for ${servers}, all running, in terms up to ${term}.`
+      : t`This answer is for ${servers}, with ${andList(down)} down, in terms up to ${term}.`,
+    t`To change that, use --down or --term, or add a row.`,
+  );
+  return [{ line: leftOut[0].line, message }];
 }
 
 /** Returns the logs below their indexes. The marked cells are in brackets. */
@@ -88,7 +94,7 @@ export function answersJson(
   answers: DrawingAnswers,
   replay: DrawingReplay | null,
   leftOut: readonly string[],
-  warnings: readonly ReadingWarning[],
+  warnings: readonly Warning[],
 ): object {
   const { term, impossible, candidacies, entries } = answers;
   return {
@@ -102,7 +108,7 @@ export function answersJson(
     possibleInTerm: impossible?.possibleInTerm ?? null,
     possibleWithServers: impossible?.possibleWithServers ?? null,
     leftOut,
-    warnings: warnings.map((warning) => ({ line: warning.line, message: warningText(warning, drawing) })),
+    warnings,
     servers: candidacies.map(({ result, voters, refusers }, server) => ({
       id: drawnServerId(server),
       name: serverName(drawing, server),

@@ -1,110 +1,38 @@
 // Checks a finished reading of a pasted text for signs that the text means other logs.
 
 import type { Term } from '../../model/base/ids.ts';
-import { type Drawing, isTermNumber, lastTermOf } from '../../model/drawing/drawing.ts';
-import {
-  clusterSizeIn,
-  EXPLAINED_NUMBER,
-  mayNameLog,
-  NUMBERED_HEADING,
-  statementsIn,
-  statesAbsence,
-  withoutOtherClusters,
-} from './prose.ts';
+import { clusterSizeIn } from './prose.ts';
 import type { Row } from './rows.ts';
-import { hasLog, plainName, shapeOf } from './servers.ts';
-import { blank, covers, type Doubt, DrawingFailure, goesDown, numbersIn, type Span } from './span.ts';
-import { DOWN, FIELD, HEADING, ID, INDEX, isOnly, MAY_BE_ABSENT, ROLE, SERVER, TERM_NOTE } from './words.ts';
+import { plainName } from './servers.ts';
+import { type Doubt, DrawingFailure, type Span } from './span.ts';
 
 export interface PlacedDoubt {
   readonly doubt: Doubt;
   readonly place: Span;
-  /** The rows are clear, and the doubt is only about a question, a heading or prose around them. */
-  readonly isWarning?: boolean;
 }
 
-/** Returns each reason why the answer could depend on a piece that is left out. */
-export function doubtsAbout(
-  piece: Span,
-  rows: readonly Row[],
-  servers: readonly Row[],
-  drawing: Drawing,
-): PlacedDoubt[] {
-  const row = rows.find(({ part }) => covers(part, piece));
-  const isBesideLog = servers.some(({ part }) => part === row?.part);
-  // An entry's command changes no answer.
-  if (servers.some(({ entries }) => entries?.some((entry) => covers(entry, piece)))) return [];
-  const doubts: PlacedDoubt[] = [];
-  const add = (doubt: Doubt, isWarning: boolean): number => doubts.push({ doubt, place: piece, isWarning });
-  const written = piece.text.normalize('NFKC');
+/** Returns a doubt for each row that wasn't read, although it has the form of a server's row with a remark. */
+export function droppedRows(rows: readonly Row[], servers: readonly Row[], indexRows: readonly Row[]): PlacedDoubt[] {
   const names = servers.map(plainName);
-  const hasName = names.some((name) =>
-    name.length > 2 ? written.toLowerCase().includes(name.toLowerCase()) : wordsIn(written).includes(name),
-  );
-  const isAboutServer = isBesideLog || hasName || NAMES_SERVER.test(written);
-  if (written.match(DOWN) || (isAboutServer && !row?.isDown && MAY_BE_ABSENT.test(written)))
-    add('unused-down', !statesAbsence(written, isBesideLog, hasName));
-  // In `before/after the election`, the words aren't the titles of two columns.
-  if (/before\W+after/i.test(written)) add('side-by-side', /before ?[/&] ?after \w/i.test(written));
-  const hasLaterTerm = (words: string): boolean =>
-    numbersIn(words.match(TERM_NOTE)?.join() ?? '').some((term) => term > lastTermOf(drawing));
-  if (hasLaterTerm(written)) add('unused-term', !isBesideLog || !hasLaterTerm(statementsIn(written)));
-  const { text } = blank({ ...piece, text: written }, TERM_NOTE);
-  const stated = statementsIn(text).replace(EXPLAINED_NUMBER, '');
-  // `commit=2` says what its number is, but `2 uncommitted` and `uncommitted [2]` don't.
-  const isLabelled = (FIELD.test(text) || INDEX.test(text)) && !/^\d|\[\d/.test(text);
-  const isLength = text === `${row?.entries?.length} entries`;
-  if (isBesideLog && !isLabelled && !isLength && NUMBER.test(text)) add('unused-numbers', !NUMBER.test(stated));
-  // `Total 3 3`, in a table of S1 and S2
-  if (row && !row.hasColon && isOnly(FIELD, plainName(row)) && servers.every((one) => ID.test(plainName(one))))
-    return doubts;
-  // `Question 3 (10 points)`
-  const isHeading = row?.entries?.length === 1 && isOnly(HEADING, plainName(row));
-  if (hasRunOfTerms(text) && !isHeading)
-    add('unused-numbers', !hasRunOfTerms(stated) || (isBesideLog ? RAFT_FIELD.test(text) : !mayNameLog(text)));
-  if (row && !isBesideLog && isLikeServer(row, servers)) add('unused-numbers', RAFT_FIELD.test(plainName(row)));
-  // `S3 has nothing`, below the rows of S1 and S2
-  const stemOf = (name: string) => name.replace(/\d+$/, '#');
-  const hasMoreServers = (words: string): boolean =>
-    wordsIn(words).some((word) => !names.includes(word) && names.map(stemOf).includes(stemOf(word))) ||
-    clusterSizeIn(words) > drawing.servers.length;
-  if (hasMoreServers(written))
-    add('more-servers', !hasMoreServers(withoutOtherClusters(written.replace(NUMBERED_HEADING, ''))));
-  return doubts;
+  const read = [...servers, ...indexRows];
+  return rows
+    .filter((row) => /\d/.test(row.entries?.[0]?.text ?? '') && !read.some(({ part }) => part === row.part))
+    .filter((row) => (row.name === null ? names.includes('') && mayBeBareLog(row) : hasNewName(row, names)))
+    .map(({ part }) => ({ doubt: 'server-or-not', place: part }));
 }
 
-const NUMBER = /\b[tx]?\d+\b/i;
-/** A role, `S1`, `Server 1` or `two servers`, whatever the rows are called. */
-const NAMES_SERVER = new RegExp(
-  String.raw`${ROLE.source}|\b[sn]\d|(?:${SERVER.source}) ?\d|(?:\d|one|two|three) (?:${SERVER.source})`,
-  'i',
-);
-/** The numbers after `S1 nextIndex` or `AppendEntries from the leader` are no server's log. */
-const RAFT_FIELD = /(?:commit|next|match|log)[ _]?index|applied|append ?entr/i;
-
-const wordsIn = (text: string): string[] => text.match(/[a-z]+ ?\d+|\p{L}+\d*/giu) ?? [];
-
-const hasRunOfTerms = (text: string): boolean =>
-  (text.match(/\bt?\d+(?:[^\p{L}\d.]+t?\d+)+/giu) ?? [])
-    .map(numbersIn)
-    .some((run) => run.every(isTermNumber) && !goesDown(run));
-
-/** `Follower that voted: 1`, a row with several entries such as `(1,1)`, or `1 was slow` among rows without names. */
-function isLikeServer(row: Row, servers: readonly Row[]): boolean {
-  if (!hasLog(row) && row.marks.length === 0) return false;
-  const name = plainName(row);
-  const isNamed = name.split(' ').some((word) => ID.test(word) || isOnly(ROLE, word) || isOnly(SERVER, word));
-  const pairs = row.entries?.filter(({ text }) => numbersIn(text).length > 1) ?? [];
-  const beginsAlike = servers.some((one) => shapeOf(one) === shapeOf(row) && one.hasColon === row.hasColon);
-  const isExplained =
-    name.includes(' ') ||
-    [HEADING, FIELD, INDEX].some((word) => word.test(name)) ||
-    clusterSizeIn(row.part.text) > 0 ||
-    /\d{3}|\?\s*$/.test(row.part.text);
-  return (
-    (row.hasColon && isNamed) || pairs.length > 1 || (beginsAlike && hasLog(row) && row.tail !== '' && !isExplained)
-  );
+/** `S3 missing 2: 1`, beside S1 and S2 */
+function hasNewName({ part }: Row, names: readonly string[]): boolean {
+  const [, name = '', stem] = /^\s*((\p{L}+)\d+) .*:/u.exec(part.text) ?? [];
+  return !names.includes(name) && names.some((one) => one.replace(/\d+$/, '') === stem);
 }
+
+/** `1 was slow` */
+const mayBeBareLog = ({ tail, isDown, part: { text } }: Row): boolean =>
+  (tail !== '' || isDown) && !NUMBERED_PROSE.test(text) && clusterSizeIn(text) === 0;
+
+/** An item of a list, a year, or a question. */
+const NUMBERED_PROSE = /^\s*\(?\d+[.)]|\d{3}|\p{L} .*\?\s*$/u;
 
 /** What stands before an entry, with the terms on both sides. */
 interface Gap {

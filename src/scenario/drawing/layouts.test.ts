@@ -68,7 +68,7 @@ describe('An entry', () => {
 describe('A row', () => {
   it.each([
     ['S1: 1 1 3\nS2: 1\ncommitIndex: 2', `${S12} ~ commitIndex: 2`],
-    ['S1: 1 1 3\nS2: 1\nwho wins if S2 is gone?', `unused-down: ${S12}`],
+    ['S1: 1 1 3\nS2: 1\nwho wins if S2 is gone?', `${S12} ~ who wins if S2 is gone?`],
     ['Figure 8\nS1: 1 1 3\nS2: 1\nn = 5', `${S12} ~ Figure 8 ~ n = 5`],
     [
       '1. S1 leads in term 3\nS1: 1 1 3\nS2: 1\nS1 is down\nQ: why',
@@ -80,7 +80,7 @@ describe('A row', () => {
     ['{"S1": [1,1,3], "S2": [1]}', S12],
     ['S1: 1 1 | 3\nS2: 1', S12],
     ['S1: 1 1 (new leader) 3\nS2: 1 <- slow', `${S12} ~ new leader ~ slow`],
-    ['S1: 1 1 3\nS2: 1 <- 2 is lost', `unused-numbers: ${S12}`],
+    ['S1: 1 1 3\nS2: 1 <- 2 is lost', `${S12} ~ 2 is lost`],
     ['S1: 1 1 3 commit 2\nS2: 1 (slow)', `${S12} ~ commit 2 ~ slow`],
     ['S1: term=4, log=[1,1,3], commit=2\nS2: term=2, log=[1]', `${S12} | term 4 ~ commit=2 ~ term=2`],
     ['S1:\n- log: [1, 1, 3]\n- commit: 2\nS2:\n- log: [1]', `${S12} ~ commit: 2`],
@@ -179,6 +179,10 @@ describe('A remark', () => {
     'S3 was down',
     'S3 is not down',
     'Question 2b',
+    'Is S3 down?',
+    'If S3 is down',
+    'S3 failed to vote',
+    'Crashed: S2, S3',
   ])('%j is only listed', (remark) => {
     for (const rows of layouts)
       expect(around(rows, remark)).toEqual(Array(3).fill(`${read(rows.join('\n'))} ~ ${remark}`));
@@ -191,22 +195,18 @@ describe('A remark', () => {
       expect(around(rows, heading)).toEqual(Array(3).fill(`${logs} ~ ${heading}`));
   });
 
-  it.each(['Is S3 down?', 'If S3 is down', 'S3 failed to vote', 'S1, S2 crashed', 'Crashed: S2, S3'])(
-    '%j is a doubt',
-    (remark) => {
-      for (const rows of layouts)
-        expect(around(rows, remark)).toEqual(Array(3).fill(`unused-down: ${read(rows.join('\n'))}`));
-    },
-  );
+  it.each(['S1, S2 crashed', 'S3 is cut off'])('%j is a doubt', (remark) => {
+    for (const rows of layouts)
+      expect(around(rows, remark)).toEqual(Array(3).fill(`unused-down: ${read(rows.join('\n'))}`));
+  });
 
   it.each(['S3 is down', 'Server 3 has crashed.', 'S3 宕机', 'down: S3'])(
     '%j is used if a row has that name',
     (remark) => {
       for (const rows of layouts) {
         const logs = read(rows.join('\n'));
-        expect(around(rows, remark)).toEqual(
-          Array(3).fill(rows[0] === '1 2' ? `unused-down: ${logs}` : `${logs} down`),
-        );
+        const withoutNames = remark === 'down: S3' ? `${logs} ~ ${remark}` : `unused-down: ${logs}`;
+        expect(around(rows, remark)).toEqual(Array(3).fill(rows[0] === '1 2' ? withoutNames : `${logs} down`));
       }
     },
   );
@@ -219,7 +219,7 @@ describe('A remark', () => {
     ['S1: 1 1 3\nS2: 1\nS3: has no entries', 'not-a-term@3:5'],
     ['S1: 1 1 3\nS2: 1\nS3 crashed', `server-or-not: ${S12} | S3: - down or ${S12}`],
     ['S1: 1 1 3\nS2: 1\nS3: down', `${S12} | S3: - down`],
-    ['S1: 1 1 3\nS2: 1\nS2 down?', `unused-down: ${S12}`],
+    ['S1: 1 1 3\nS2: 1\nS2 down?', `${S12} ~ S2 down?`],
     ['S1: 1 1 3\nS2: 1\nS2 is down. currentTerm = 4', `${S12} down | term 4`],
     ['S1 1 1 3 | S2 1 | S3 down', `${S12} | S3: - down`],
     ['S1 1 1 3 | S2 1 | S2 is down', `${S12} down`],
@@ -232,39 +232,42 @@ describe('A remark', () => {
     ['S1: 1 1 3\nS2: 1\nleader: 1 2', `${S12} | leader: 1 2`],
     ['S1: 1 1 3 | S2: 1 | leader: 2', `${S12} | leader: 2`],
     ['leader: 2\nS2: 1', 'leader: 2 | S2: 1'],
-    ['1 2\n1\nS3 - down', 'unused-down: 1 2 | 1'],
+    ['1 2\n1\nS3 - down', '1 2 | 1 ~ S3 - down'],
     ['1 2\n1\nS3: - down', '1 2 | 1 | S3: - down'],
     ['1 2 | 1 | S3 - down', '1 2 | 1 | S3: - down'],
     ['A: 1 1 3\nB: 1\nC: - not started yet', `${AB} | C: - ~ not started yet`],
-    ['S1 (stepped down): 1 1 3\nS2: 1', `unused-down: ${S12}`],
+    ['S1 (stepped down): 1 1 3\nS2: 1', `${S12} ~ stepped down`],
     ['S1: 1 1 3\nS2: 1 (old leader, crashed)', `${S12} down ~ old leader`],
-    ['S1 (stepped down):\nlog: [1,1,3]\nS2 (down):\nlog: [1]', `unused-down: ${S12} down`],
-    ['S1: 1 1 3\nS2: 1\nS1 leads in term 4', `unused-term: ${S12}`],
-    ['Name|Term|Log\nS1|4|1 1 3\nS2|4|1', `unused-term: ${S12}`],
-    ['S1: 1 1 3\nS2: 1\nFollower that voted: 1', `unused-numbers: ${S12}`],
-    ['S1: 1 1 3\nS2: 1\nMajority: 1 1', `unused-numbers: ${S12}`],
-    ['S1: 1 1 3\nS2: 1\nS3 has only 1', `more-servers: ${S12}`],
-    ['S1: 1 1 3\nS2: 1 (and S3)', `more-servers: ${S12}`],
+    ['S1 (stepped down):\nlog: [1,1,3]\nS2 (down):\nlog: [1]', `${S12} down ~ stepped down`],
+    ['S1: 1 1 3\nS2: 1\nS1 leads in term 4', `${S12} ~ S1 leads in term 4`],
+    ['Name|Term|Log\nS1|4|1 1 3\nS2|4|1', `${S12} ~ Name|Term|Log ~ Term: 4 ~ Term: 4`],
+    ['S1: 1 1 3\nS2: 1\nFollower that voted: 1', `${S12} ~ Follower that voted: 1`],
+    ['S1: 1 1 3\nS2: 1\nMajority: 1 1', `${S12} ~ Majority: 1 1`],
+    ['S1: 1 1 3\nS2: 1\nS3 has only 1', `${S12} ~ S3 has only 1`],
+    ['S1: 1 1 3\nS2: 1 (and S3)', `${S12} ~ and S3`],
     ['Figure 8 server logs\nS1: 1 1 3\nS2: 1', `${S12} ~ Figure 8 server logs`],
-    ['S1: 1 1 3\nS2: 1 (cut off)', `unused-down: ${S12}`],
-    ['S1 (partitioned): 1 1 3\nS2: 1', `unused-down: ${S12}`],
+    ['S1: 1 1 3\nS2: 1 (cut off)', `${S12} ~ cut off`],
+    ['S1 (partitioned): 1 1 3\nS2: 1', `${S12} ~ partitioned`],
     ['S1: 1 1 3\nS2: 1\nNow the leader dies', `unused-down: ${S12}`],
     ['After a crash\nS1: 1 1 3\nS2: 1', `${S12} ~ After a crash`],
     ['S1: 1 1 3\nS2(已宕机): 1', `${S12} down`],
     ['S1: 1 1 3\nS2: 1 has crashed', `${S12} down`],
     ['S1: 1 1, 3 behind\nS2: 1', `entry-or-remark: ${S12}`],
-    ['1 1 3\n1 was slow\n1', 'unused-numbers: 1 1 3 | 1'],
+    ['1 1 3\n1 was slow\n1', 'server-or-not: 1 1 3 | 1'],
     ['S1: 1 | 1 3\nS2: 1', `side-by-side: ${S12}`],
     ['S1,1,1 3\nS2,1,1', `side-by-side: ${S12} 1`],
-    ['| |Before|After|\n|S1|1|2|\n|S2|1|1|', 'side-by-side: S1: 1 2 | S2: 1 1'],
-    ['(a) Lacks 2 entries: [1]\n(b) Differs at index 2: [1,2]', 'unused-numbers: (a): 1 | (b): 1 2'],
+    ['| |Before|After|\n|S1|1|2|\n|S2|1|1|', 'S1: 1 2 | S2: 1 1 ~ Before|After'],
+    [
+      '(a) Lacks 2 entries: [1]\n(b) Differs at index 2: [1,2]',
+      '(a): 1 | (b): 1 2 ~ Lacks 2 entries ~ Differs at index 2',
+    ],
     ['(a) slow: 1\n(b) extra entry: 1 2', '(a) slow: 1 | (b) extra entry: 1 2'],
     ['S1: [1][2]   [1][2][4]\nS2: [1]', 'two-drawings@1:15'],
     ['S1: [1]   [1][2]\nS2: [1]   [1]', 'two-drawings@1:12'],
     ['|S1|1 2|1 2 4|\n|S2|1|1 3|', 'two-drawings@1:9'],
     ['Figure 8\nS1 1\nS2 3', 'S1: 1 | S2: 3 ~ Figure 8'],
     ['S1: 1 1 3 (3 entries)\nS2: 1', `${S12} ~ 3 entries`],
-    ['S1: 1 1 3 (5 entries)\nS2: 1', `unused-numbers: ${S12}`],
+    ['S1: 1 1 3 (5 entries)\nS2: 1', `${S12} ~ 5 entries`],
     ['S1:\nS2:', 'S1: - | S2: -'],
   ])('in %j is %s', (text, expected) => expect(read(text)).toBe(expected));
 });

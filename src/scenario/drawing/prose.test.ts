@@ -1,64 +1,28 @@
-// Prose around clear rows gets a warning, unless it states a crash or may add a server.
+// Prose around clear rows is left out, unless a sentence only says that a server is down, or states a larger cluster.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readDrawing } from '../readDrawing.ts';
 
 const ROWS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
+const DRAWING = { term: null, servers: [[1, 1, 2], [1, 1], [1]].map((log) => ({ log, isDown: false })) };
 
-it.each([
-  'Who can win in term 4?',
-  'If S1 crashes, who wins? Explain.',
-  'Is S3 down?',
-  'When S1 crashes, who wins?',
-  'My code failed here',
-  'A crashed leader can restart.',
-  'S1 got 2/3 votes',
-  '如果 S1 宕机，谁能当选？',
-  'Write down who can win.',
-  'No server has crashed.',
-  'TestFigure8 failed',
-  'Are entries 1, 2 committed?',
-  'See pages 7-8',
-  'Problem S4',
-  'Break down your answer by server.',
-  'It all comes down to the last term.',
-  'Crash-recovery model, 3 nodes',
-  'Without any crash, can S3 win?',
-  'appendEntry: 4 5 5',
-  'S1 nextIndex: 4 4',
-  'Would this change with 5 servers?',
-])('%j gets a warning', (prose) => {
-  const readings = [{ drawing: { servers: [[1, 1, 2], [1, 1], [1]].map((log) => ({ log, isDown: false })) } }];
-  expect(readDrawing(`${prose}\n${ROWS}`)).toMatchObject({ readings, warnings: [{ line: 1 }] });
-  expect(readDrawing(`${ROWS}\n${prose}`)).toMatchObject({ readings, warnings: [{ line: 4 }] });
+it('a crash is refused as a whole sentence, and left out as a part of one', () => {
+  const subject = fc.constantFrom('S1', 'Server 2', 'The leader', 'S1 and S3');
+  const verb = fc.constantFrom('crashes', 'has crashed', 'failed', 'is cut off', 'has been cut off', '挂了');
+  const longer = fc.constantFrom('# and restarts. Who can win?', 'Who wins if #?', 'Nobody says that #');
+  const property = fc.property(subject, verb, longer, (who, what, form) => {
+    const crash = `${who} ${what}`;
+    expect(readDrawing(`${ROWS}\n${crash}. Who can win?`)).toMatchObject({ error: { doubt: 'unused-down', line: 4 } });
+    const text = form.replace('#', crash);
+    for (const pasted of [`${ROWS}\n${text}`, `${text}\n${ROWS}`])
+      expect(readDrawing(pasted)).toMatchObject({ ok: true, drawing: DRAWING, leftOut: [{ text }] });
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
-it.each([
-  'S1 crashes. Who can win?',
-  'S1 crashes, who can win?',
-  'S1 crashes so who can win?',
-  'Server 1 dies; can S2 win?',
-  'Who can win now that S1 is gone?',
-  'Who wins if S2 is down? S1 crashes.',
-  'S1 挂了，谁能当选？',
-  'The test failed and two are down.',
-  'Can S4 win if S1 is down?',
-  'There are five servers. Who wins in term 4?',
-  'Bob 1 1',
-  'S1 and S2 break down.',
-  'S1 crashes without any warning.',
-  'Problem: S4 has nothing',
-  'Example S4: 1 1, I think',
-  'The first one has crashed.',
-])('%j needs confirmation, even after a warning', (prose) => {
-  const result = readDrawing(`See pages 7-8\n${ROWS}\n${prose}`);
-  expect(result).toMatchObject({ error: { code: 'doubt', line: 5 } });
-  expect(result).not.toHaveProperty('warnings');
-});
-
-it('questions on the line of the logs get a warning', () => {
-  const text = 'S1: 1 2; S2: 1; S3: 1 1. (a) What may S1 commit? (b) If S1 crashes, who can be elected?';
-  expect(readDrawing(text)).toHaveProperty('warnings.0', { doubt: 'unused-down', line: 1 });
+it('a larger cluster is refused if it’s stated, and left out if it’s asked about', () => {
+  expect(readDrawing(`There are five servers. Who wins?\n${ROWS}`)).toHaveProperty('error.doubt', 'more-servers');
+  expect(readDrawing(`${ROWS}\nWould this change with 5 servers?`)).toMatchObject({ ok: true, drawing: DRAWING });
 });
 
 it.each([

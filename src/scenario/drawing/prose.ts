@@ -1,88 +1,34 @@
-// Tells what the prose around pasted logs states from what it only asks or mentions. It never reads a log.
+// The two statements in the prose around pasted logs that contradict the rows: a server is down, or there are more servers. All
+// other prose is listed as left out, and isn't judged.
 
-import { DOWN, FIELD, FILLER, HEADING, INDEX, MAY_BE_ABSENT, ROLE, SERVER } from './words.ts';
+import type { Doubt } from './span.ts';
+import { DOWN, FILLER, isOnly, MAY_BE_ABSENT, ROLE, SERVER } from './words.ts';
 
-const ABSENT = new RegExp(`${DOWN.source}|${MAY_BE_ABSENT.source}`, 'gi');
-/** 谁, 哪, 什么 */
-const QUESTION_WORD = /\b(?:who|what|which|why|how)\b|\u8c01|\u54ea|\u4ec0\u4e48/i;
-/** The start of a question or task, also after `(b)` or `Q2:`, or a condition: 如果, 若. */
-const ASKS =
-  /(?:^|[:)])\W*(?:who|what|which|why|how|can|could|does|did|should|will|would|explain|describe|list)\b|(?:^|[:)])\W*(?:is|are|was|when|after)\b(?= \S+ .*\?)|\b(?:if|whether|unless)\b|\u5982\u679c|\u82e5/i;
-/** What follows these words is a fact, even in a question. */
-const GIVEN = /\b(?:now that|given|since|because)\b/i;
-/** What stands before `down` if a sentence denies it, or only allows it: 未, 没有. */
-const DENIES =
-  /(?:\b(?:not|never|may|might|can|no|nobody|no \w+|without(?: an?y?)?|none(?: of the \w+)?)|n['’]t|\u672a|\u6ca1\u6709?(?:\u8282\u70b9)?) ?(?:(?:is|are|has|have|be|been|ever) )*$/i;
-/** What can fail or be gone, and is no server. */
-const THING = /\b(?:test|run|election|rpc|append|request|check|entr[yi]|heartbeat)\w*/;
-/** `write down`, `fails to commit`, `the failed run`, `AppendEntries from S1 failed` */
-const OTHER_MEANING = new RegExp(
-  [
-    String.raw`\b(?:writ|wrote|note|step|slow|scroll|track|narrow|top)\w*(?: it| them)?[ -]down|(?:come|boil)s? down to|^\W*break (?:it )?down`,
-    String.raw`fail\w+ to (?:commit|vote|win|get|append|replicate|reach agreement)|crash[ -](?:recovery|scenario|example|test|model)|failed ${THING.source}`,
-    String.raw`^\W*(?:an? )?(?:crashed|failed|dead) \w+(?= (?:can|may|keeps?|loses?)\b)|tolerates? \w+ \w+`,
-    String.raw`${THING.source}(?: \d\w?)?(?: (?:from|to|of) \w+)*(?: is| are| has| have)? (?:fail\w+|gone)`,
-  ].join('|'),
-  'gi',
-);
-
-/** What can stand for a server: an id, a number, a role or a pronoun (它, 台, 个). */
-const SUBJECT = new RegExp(
-  String.raw`${ROLE.source}|${SERVER.source}|\d|\b(?:(?<!['’])[b-h]|a(?=\)| is| has| crashe)|it|they|one|two|three|both|all|others?|rest|first|second|third|last|master|m\w+ority|network|(?:every|some)\w+)\b|[\u5b83\u53f0\u4e2a\u4e3b]`,
+/** The end of `S1 has been cut off`. */
+const ABSENCE = new RegExp(
+  String.raw`(?:(?:${FILLER.source}|\b(?:are|was|have|been)\b) ?){0,3}(?:${DOWN.source}|${MAY_BE_ABSENT.source}) ?(?:${FILLER.source})?$`,
   'i',
 );
+/** `the leader`, `S1` or `Server 1`, whatever the rows are called. */
+const ANY_SERVER = new RegExp(String.raw`(?:the )?(?:${ROLE.source})|(?:(?:${SERVER.source}) ?[sn]?|[sn])\d+`);
 
-const sentencesIn = (text: string): string[] => text.split(/(?<=[?!;\u3002]|\.\s)/);
-
-/** Whether the text says that a server is down or cut off. `S1 crashes, who wins?` does, and `Who wins if S1 crashes?` doesn't. */
-export function statesAbsence(text: string, isBesideLog: boolean, hasName: boolean): boolean {
-  // `My code failed` is about no server. A lone `is down` may be about the row above it.
-  const hasOtherSubject = !SUBJECT.test(text) && /\p{L}/u.test(text.replace(ABSENT, '').replace(FILLER, ''));
-  if (hasOtherSubject && !isBesideLog && !hasName) return false;
-  return sentencesIn(isBesideLog ? text : text.replace(OTHER_MEANING, '')).some((sentence) =>
-    [...sentence.matchAll(ABSENT)].some(({ index }) => {
-      const [before, rest] = [sentence.slice(0, index), sentence.slice(index)];
-      const endsQuestion = !isBesideLog && /^[\p{L} ]*\?$/u.test(rest) && !QUESTION_WORD.test(rest);
-      const isAsked = endsQuestion || (ASKS.exec(sentence)?.index ?? index) < index;
-      return !DENIES.test(before) && (GIVEN.test(before) || !isAsked);
-    }),
-  );
+function onlyStatesAbsence(sentence: string, names: readonly string[]): boolean {
+  const subjects = sentence
+    .replace(ABSENCE, '')
+    .replace(FILLER, '')
+    .split(/,? and |,/);
+  return ABSENCE.test(sentence) && subjects.every((one) => names.includes(one.trim()) || isOnly(ANY_SERVER, one));
 }
 
-/** Returns the text without the questions and tasks in it. */
-export const statementsIn = (text: string): string =>
-  sentencesIn(text)
-    .map((sentence) => sentence.split(ASKS)[0])
-    .join(' ');
-
-/** `Would this change with 5 servers?` is about another cluster. */
-export const withoutOtherClusters = (text: string): string =>
-  sentencesIn(text)
-    .filter((sentence) => !(ASKS.test(sentence) && /\b(?:joins?|add(?:ed)?|change|were|instead)\b/i.test(sentence)))
-    .join(' ');
-
-/** In `Problem S4`, S4 is no server. */
-export const NUMBERED_HEADING = new RegExp(String.raw`^\W*(?:${HEADING.source}) [a-z]\d+(?=[.:)]?$)`, 'i');
-
-/** `figure 7`, `missing 3` or `5 points` */
-export const EXPLAINED_NUMBER = new RegExp(
-  String.raw`(?:${HEADING.source}|page|section|missing|lacks) [\d.]+|\d+ (?:points?|pts|marks?)`,
-  'gi',
-);
-
-/** Whether the numbers in a text that is no row could be a log: `Bob 1 1` or `Another one has 1 1`, but not `See pages 7-8`. */
-export function mayNameLog(text: string): boolean {
-  if (/(?:\b(?:has|have|holds?|logs?)\b|\u6709|\u65e5\u5fd7)\D{0,12}\d+[^\p{L}\d]+\d/iu.test(text)) return true;
-  // A range or a fraction
-  if (/\p{L} \d+[-–/]\d+(?: \p{L}|$)/u.test(text) && text.split(' ').length > 2) return false;
-  const label = text.split(/\b\d/)[0] ?? '';
-  if (
-    [FIELD, HEADING, INDEX, /entr[yi]|args|chapter|page|date|section|slide|lecture|\u6761\u76ee|\u9898/i].some((word) =>
-      word.test(label),
-    )
-  )
-    return false;
-  return SERVER.test(label) || ROLE.test(label) || (text.match(/\p{L}{2,}/gu)?.length ?? 0) < 3;
+/** Returns how a text contradicts a drawing with these names and this many servers, or null. A question states nothing. */
+export function contradictionIn(text: string, names: readonly string[], size: number): Doubt | null {
+  const statements = text
+    .normalize('NFKC')
+    .split(/(?<=\?)|[!\u3002]|\.\s/)
+    .map((sentence) => sentence.trim())
+    .filter((sentence) => !sentence.endsWith('?'));
+  if (statements.some((sentence) => onlyStatesAbsence(sentence, names))) return 'unused-down';
+  return statements.some((sentence) => clusterSizeIn(sentence) > size) ? 'more-servers' : null;
 }
 
 /** The words for 2 to 7: 两, 三 and so on. */

@@ -79,7 +79,7 @@ function isPlain(clause: Span): boolean {
   return words.length <= 2 && (isOnly(ROLE, last) || (FIELD.test(clause.text) && /\d/.test(last)));
 }
 
-/** The remark is then left out, which raises a doubt. */
+/** The remark is then listed as left out. */
 function asRunning(row: Row): Row {
   const used = row.used.filter(({ text }) => !isOnly(DOWN_PHRASE, text) && !row.labels.includes(text));
   return {

@@ -24,9 +24,7 @@ export type Doubt =
   | 'entry-or-remark'
   | 'side-by-side'
   | 'more-servers'
-  | 'unused-down'
-  | 'unused-term'
-  | 'unused-numbers';
+  | 'unused-down';
 
 /** Reports a doubt, and returns whether to take its second reading. */
 export type IsSecondReading = (doubt: Doubt, place: Span) => boolean;

@@ -7,7 +7,7 @@ export const TERM_NOTE =
 /** 宕机, 崩溃 */
 export const DOWN =
   /(?<!\b(?:not|was|never) )\b(?:is +)?(?:down|crashed|dead|failed|killed|offline|stopped|unreachable)\b|\u5b95\u673a|\u5d29\u6e83/gi;
-/** These never change a drawing, but ask whether the server takes part: 隔离, 分区, 断, 挂, 离线, 故障, 失联. */
+/** A server may not take part, but these words never change a drawing: 隔离, 分区, 断, 挂, 离线, 故障, 失联. */
 export const MAY_BE_ABSENT =
   /\b(?:(?:cut|powered|switched|turned) off|isolated|partitioned|disconnected|unavailable|unresponsive|crash(?:es)?|die[sd]|fails|gone|paused|shutdown|learner|non-?vot\w+)\b|\u9694\u79bb|\u5206\u533a|\u65ad[\u5f00\u7f51\u7535]|\u6302|[\u79bb\u6389\u4e0b]\u7ebf|\u6545\u969c|\u5931\u8054/i;
 /** 未知 */

@@ -50,15 +50,17 @@ function doubtText(doubt: Doubt, found: string): string {
     'side-by-side': t`Does “${found}” belong to two drawings? If so, give one at a time.`,
     'more-servers': t`Does “${found}” mean that there are more servers? If so, give each a row, with ? for an unknown log.`,
     'unused-down': t`Does “${found}” mean that a server is down? If so, write only “down” after its log.`,
-    'unused-term': t`Does “${found}” name the current term? If so, give it a row of its own, such as “term 4”.`,
-    'unused-numbers': t`Numbers in “${found}” were left out. If they are entries, write their row like “S1: 1 1 2”.`,
   }[doubt];
 }
 
+const quoted = (texts: readonly string[]): string => joinWithCommas(...[...new Set(texts)].map((text) => t`“${text}”`));
+
+export const quotedPieces = (leftOut: Reading['leftOut']): string =>
+  quoted(leftOut.map(({ text }) => text.replace(/\s+/g, ' ')));
+
 /** Says what a reading assumes, and which words of the text it doesn't use. */
 export function readingNotes({ drawing, firstIndex: index, leftOut, labels, hasAssumedServer }: Reading): string[] {
-  const quoted = (texts: readonly string[]) => joinWithCommas(...[...new Set(texts)].map((text) => t`“${text}”`));
-  const [pieces, words] = [quoted(leftOut.map(({ text }) => text.replace(/\s+/g, ' '))), quoted(labels)];
+  const [pieces, words] = [quotedPieces(leftOut), quoted(labels)];
   const term = termsIn(logsOf(drawing))[0] ?? 1;
   return [
     hasAssumedServer
