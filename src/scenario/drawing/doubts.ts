@@ -15,16 +15,19 @@ export interface PlacedDoubt {
 export function droppedRows(rows: readonly Row[], servers: readonly Row[], indexRows: readonly Row[]): PlacedDoubt[] {
   const names = servers.map(plainName);
   const read = [...servers, ...indexRows];
+  // A `;` or ` / ` in a remark has cut its line into several rows.
+  const lineOf = (row: Row): string =>
+    rows.flatMap(({ part }) => (part.line === row.part.line ? part.text : [])).join(' ');
   return rows
-    .filter((row) => /\d/.test(row.entries?.[0]?.text ?? '') && !read.some(({ part }) => part === row.part))
-    .filter((row) => (row.name === null ? names.includes('') && mayBeBareLog(row) : hasNewName(row, names)))
+    .filter((row) => /^t?\d/i.test(row.entries?.[0]?.text ?? '') && !read.some(({ part }) => part === row.part))
+    .filter((row) => hasNewName(lineOf(row), names) || (row.name === null && names.includes('') && mayBeBareLog(row)))
     .map(({ part }) => ({ doubt: 'server-or-not', place: part }));
 }
 
 /** `S3 missing 2: 1`, beside S1 and S2 */
-function hasNewName({ part }: Row, names: readonly string[]): boolean {
-  const [, name = '', stem] = /^\s*((\p{L}+)\d+) .*:/u.exec(part.text) ?? [];
-  return !names.includes(name) && names.some((one) => one.replace(/\d+$/, '') === stem);
+function hasNewName(line: string, names: readonly string[]): boolean {
+  const [, name, stem] = /^\s*((\p{L}+)\d+) .*:/u.exec(line) ?? [];
+  return names.every((one) => one.split(' ')[0] !== name) && names.some((one) => one.replace(/\d+$/, '') === stem);
 }
 
 /** `1 was slow` */
