@@ -94,7 +94,8 @@ test('the space-time diagram gets more height than the logs, until the user drag
 
 test('the ring keeps its form, and the request line opens from a button @phone-only', async ({ playground, page }) => {
   await playground.open(momentUntil('raft 1\nclerks 2\n', 'now >= 600').link);
-  await playground.showDetails();
+  await button(page, 'Open the logs').tap();
+  await expect(playground.view('Logs')).toBeVisible();
   await expect(playground.node('n1')).toBeVisible();
   await playground.frames(5);
   const middles = await page

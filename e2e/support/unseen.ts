@@ -35,7 +35,7 @@ export function findUnseen(page: Page): Promise<string[]> {
 
     // A box that lets the pointer through hides things all the same.
     const solid = new CSSStyleSheet();
-    solid.replaceSync('* { pointer-events: auto !important }');
+    solid.replaceSync('* { pointer-events: visible !important }');
     document.adoptedStyleSheets.push(solid);
     const faults = new Set<string>();
     for (const caption of document.querySelectorAll('.stage-frame .caption')) {

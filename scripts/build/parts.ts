@@ -6,7 +6,7 @@ import type { PartId } from '../../src/ui/firstVisit/plan.ts';
 /** The modules that start each part, by the ends of their paths. A part also has all that they import statically. */
 export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   screen: ['store/preferences.ts', 'actions/Keys.tsx', 'stage/Stage.tsx'],
-  learn: ['learn/Learn.tsx', 'logs/Logs.tsx', 'logs/LogBoard.tsx'],
+  learn: ['learn/Learn.tsx', 'logs/Logs.tsx', 'logs/LogBoard.tsx', 'logs/LogStrip.tsx'],
   engine: ['src/worker/thread.ts'],
   verdicts: ['stage/verdicts/Verdicts.tsx', 'logs/Decisions.tsx', 'announcer/RunAnnouncer.tsx'],
   answer: ['learn/AnswerPage.tsx', 'worker/clip.ts'],

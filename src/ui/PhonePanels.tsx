@@ -1,6 +1,7 @@
 // The panels of a phone: the cluster, and one view at a time below it or beside it.
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { serversOf } from '../model/world.ts';
 import { t } from '../translations/translate.ts';
 import { PictureText, Stage, ViewSlot } from './LazyViews.tsx';
 import { Pane, ProblemPanel, ToolRow, ViewPane } from './Panes.tsx';
@@ -8,13 +9,35 @@ import { hideDetails, selectHasDetails, showDetails } from './store/phoneDetails
 import { selectHasProblem } from './store/problem.ts';
 import { selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
 import { selectShared } from './store/shared.ts';
-import { usePage } from './store/store.ts';
+import { type PageState, usePage } from './store/store.ts';
 import { useTabs } from './store/useTabs.ts';
 import { viewHeight } from './store/viewHeight.ts';
 import { upToWidth } from './theme/sizes.ts';
 import { Notices } from './views/notices/Notices.tsx';
 import { Button } from './widgets/Button.tsx';
+import { lazyView } from './widgets/lazyView.ts';
 import { useMedia } from './widgets/useMedia.ts';
+
+const LogStrip = lazyView(() => import('./views/logs/LogStrip.tsx'));
+
+/** A larger cluster, a sharded store and a job need all the height for the stage. */
+const MAX_THIN_LOGS = 5;
+
+function selectThinLogCount({ world }: PageState): number {
+  const count = world?.setup.shards === 0 && world.setup.job === null ? serversOf(world).length : 0;
+  return count <= MAX_THIN_LOGS ? count : 0;
+}
+
+/** Reserves the height of the thin logs while they load, so that the ring doesn't move. */
+function ThinLogs(): ReactNode {
+  const count = usePage(selectThinLogCount);
+  if (count === 0) return null;
+  return (
+    <div className="thin-logs" style={{ '--logs': count }}>
+      <ViewSlot name={t`The view "${t`Logs`}"`} view={LogStrip} />
+    </div>
+  );
+}
 
 export default function PhonePanels({ timeline }: { readonly timeline: ReactNode }): ReactNode {
   const enlarged = usePage(selectEnlargedPanel);
@@ -35,7 +58,15 @@ export default function PhonePanels({ timeline }: { readonly timeline: ReactNode
     >
       {hasProblem && large === null && <ProblemPanel />}
       <PictureText scene={null} />
-      <Pane id="stage" foot={large === 'stage' && <Notices />}>
+      <Pane
+        id="stage"
+        foot={
+          <>
+            {isFolded && <ThinLogs />}
+            {large === 'stage' && <Notices />}
+          </>
+        }
+      >
         <ViewSlot name={t`The stage`} view={Stage} />
       </Pane>
       {large !== 'stage' && <ViewPane phone foot={<Notices />} />}

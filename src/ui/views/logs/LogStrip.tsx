@@ -18,14 +18,10 @@ import './logs.css';
 import './snapshot.css';
 import './logStrip.css';
 
-const MAX_SERVERS = 5;
-
-/** Draws nothing for a larger cluster, a sharded store or a job. */
 export default function LogStrip(): ReactNode {
   const [selectDrawnWorld] = useState(drawnWorldSelector);
   const world = useThrottled('tab', selectDrawnWorld);
-  if (!world || world.setup.shards > 0 || world.setup.job || serversOf(world).length > MAX_SERVERS) return null;
-  return <Strip world={world} />;
+  return world && <Strip world={world} />;
 }
 
 function Strip({ world }: { readonly world: World }): ReactNode {

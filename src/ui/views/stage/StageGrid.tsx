@@ -23,10 +23,11 @@ const selectHasNotes = (state: PageState): boolean => selectAnnotations(state).s
 export function StageGrid({ children }: { readonly children: ReactNode }): ReactNode {
   const shared = usePage(selectShared);
   const hasNotes = usePage(selectHasNotes);
+  const hasBugs = usePage(({ scenario }) => scenario.setup.bugs.length > 0);
   const takesRequests = usePage(selectTakesRequests);
   return (
     <section className="stage-frame" aria-label={t`The cluster`}>
-      <div className={hasNotes ? 'stage-grid with-notes' : 'stage-grid'}>
+      <div className={`stage-grid${hasBugs ? ' with-bugs' : ''}${hasNotes ? ' with-notes' : ''}`}>
         <Caption />
         {shared && (
           <div className="tour-cell">
