@@ -14,6 +14,7 @@ import { isComposing } from '../widgets/isComposing.ts';
 import { releaseFocus } from '../widgets/keepFocus.ts';
 import { type Action, runAction } from './action.ts';
 import { isCharacterKey } from './characterKeys.ts';
+import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
 import { ACTIONS, keyBindings } from './registry.ts';
 
@@ -22,7 +23,8 @@ const TEXT_INPUTS =
   'input:not([type=range], .stand-in-field), textarea, select, [contenteditable=""], [contenteditable=true]';
 /** The shortcuts that work there too. */
 const KEYS_IN_TEXT = ['$mod+k', '$mod+p'];
-const OWN_KEYS = 'dialog, [role=dialog], [role=menu], [role=combobox]';
+const LAYERS = 'dialog, [role=dialog], [role=menu]';
+const OWN_KEYS = `${LAYERS}, [role=combobox]`;
 /** Sliders handle their own keys, except the time slider: there the arrow keys step through the run. */
 const SLIDER = 'input[type=range]:not(.scrubber)';
 const SLIDER_KEYS = /^(Arrow(Left|Right|Up|Down)|Home|End|PageUp|PageDown)$/;
@@ -40,6 +42,8 @@ function isForPage(press: KeyboardEvent): boolean {
   if (pageStore.getState().dialog !== null && press.key !== 'Escape') return false;
   const target = targetOf(press);
   if (!(target instanceof Element)) return true;
+  // A field has no use for the debugger's function keys.
+  if (/^F\d+$/.test(press.key)) return !target.closest(LAYERS);
   if (target.closest(TEXT_INPUTS)) return false;
   if (target.closest(OWN_KEYS)) return false;
   // A remote control must still work after the lecturer has dragged the slider.
@@ -98,6 +102,7 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
 }
 
 export default function Keys(): null {
+  useEffect(() => cancelMenuOfUsedKey(), []);
   useEffect(() => {
     const bindings: Record<string, (press: KeyboardEvent) => void> = {};
     for (const key of ACTIONS.flatMap(({ keys = [] }) => keys)) {

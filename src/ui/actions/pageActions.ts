@@ -291,7 +291,6 @@ export const PAGE_ACTIONS: readonly Action[] = [
     id: 'replication',
     group: 'page',
     label: later`Open the log replication scenario`,
-    keys: ['l'],
     areas: ['play'],
     run: () => void loadPreset('replication'),
   },

@@ -22,7 +22,8 @@ describe('the registry', () => {
 
   it('keeps the keys that users know from RaftScope', () => {
     const keys = keyBindings('play');
-    for (const key of ['Space', '.', 'c', 'r', 't', 'a', 'l', 'b', 'f', '?']) expect([...keys.keys()]).toContain(key);
+    for (const key of ['Space', '.', 'c', 'r', 't', 'a', 'b', 'f', '?']) expect([...keys.keys()]).toContain(key);
+    expect(keys.has('l')).toBe(false); // a stray letter must not replace the run
   });
 
   it('knows before anything is loaded whether an action is available, and if not, why', () => {

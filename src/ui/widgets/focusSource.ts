@@ -36,6 +36,8 @@ export const isNavigatingByKeys = (): boolean => source !== 'pointer' && !isAfte
 /** Whether the focus came after one of the keys that a remote control for presentations sends. */
 export const isFocusedByRemote = (): boolean => ['ArrowRight', 'ArrowLeft', 'PageDown', 'PageUp'].includes(sourceKey);
 
+export const isFocusedByTab = (): boolean => source === 'key' && sourceKey === 'Tab';
+
 /** Returns what moved the focus last: the pointer, a key, or Escape. */
 export const focusSource = (): FocusSource => source;
 

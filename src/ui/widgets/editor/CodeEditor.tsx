@@ -8,6 +8,7 @@ import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type Ref, useCallback, useEffect, useImperativeHandle, useRef } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { sharedEnds } from '../../script/textChanges.ts';
+import { editorKeys } from './editorKeys.ts';
 import { editorTheme } from './editorTheme.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import './codeEditor.css';
@@ -106,6 +107,7 @@ export default function CodeEditor(props: Props) {
         lineNumbers(),
         bracketMatching(),
         autocompletion({ icons: false }),
+        editorKeys,
         EditorView.lineWrapping,
         typingOver,
         // The page opens dropped files. CodeMirror would also paste them into the text.
@@ -164,6 +166,7 @@ export default function CodeEditor(props: Props) {
   useEffect(() => {
     const attributes = EditorView.contentAttributes.of({
       'aria-label': label,
+      'aria-description': leavingHint(),
       'aria-invalid': String(isWrong),
       tabindex: '0',
     });
@@ -224,8 +227,17 @@ export default function CodeEditor(props: Props) {
     [apply],
   );
 
-  return <div ref={host} className={`code-editor${isWrong ? ' wrong' : ''}`} style={{ '--min-lines': minLines }} />;
+  return (
+    <div
+      ref={host}
+      className={`code-editor${isWrong ? ' wrong' : ''}`}
+      data-hint={leavingHint()}
+      style={{ '--min-lines': minLines }}
+    />
+  );
 }
+
+const leavingHint = (): string => t`Esc leaves the editor`;
 
 /** What CodeMirror says to screen readers. Its other phrases belong to parts that we don't use. */
 const phrases = (): Extension =>

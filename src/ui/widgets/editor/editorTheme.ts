@@ -11,6 +11,8 @@ export const editorTheme = EditorView.theme({
     padding: 'var(--space-2) 0',
     caretColor: 'var(--text)',
   },
+  // Room for the hint about Esc.
+  '@media (pointer: fine)': { '.cm-content': { paddingBottom: '1.6em' } },
   '.cm-line': { padding: '0 var(--space-2)' },
   '.cm-line ::selection, .cm-line::selection': { background: 'var(--selected)' },
   '.cm-gutters': { border: 'none', background: 'var(--surface-raised)', color: 'var(--text-faint)' },

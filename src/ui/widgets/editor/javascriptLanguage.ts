@@ -18,13 +18,16 @@ export const javascriptSupport: Extension = [javascriptLanguage, syntaxHighlight
 /** Suggests these names, such as `server.currentTerm`, with their meanings. */
 export const nameCompletion = (names: readonly (readonly [name: string, meaning: string])[]): Extension => {
   const options = names.map(([label, info]) => ({ label, info }));
-  // Hide the list once a name is complete, because the list would capture the Enter key.
-  const isOpen = (text: string) => /^[\w.]*$/.test(text) && !names.some(([name]) => name === text);
+  // Hide the list after a complete name, keyword or number, because the list would capture the Enter key.
+  const isOpen = (text: string, code: string): boolean =>
+    !/^(\d.*|true|false|null|undefined|return|else|break|continue|do|try)$/.test(text) &&
+    !names.some(([name]) => name === text) &&
+    !new RegExp(`\\b(const|let|var)\\s+${text.split('.')[0]}\\b`).test(code);
   return javascriptLanguage.data.of({
     autocomplete: (context: CompletionContext) => {
       const text = context.matchBefore(/[\w.]+/)?.text ?? '';
-      if (text === '' ? !context.explicit : !isOpen(text)) return null;
-      return { from: context.pos - text.length, options, validFor: isOpen };
+      if (text === '' ? !context.explicit : !isOpen(text, context.state.sliceDoc())) return null;
+      return { from: context.pos - text.length, options };
     },
   });
 };

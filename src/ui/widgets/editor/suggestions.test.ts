@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { LONG } from '../../../../scripts/suites.ts';
+import { PRESETS } from '../../../content/presets/presets.ts';
 import { keywordExamples, keywordHelpText, suggestionsFor } from './suggestions.ts';
 
 const suggested = (before: string) => suggestionsFor(`raft 1\n${before}`).words;
@@ -28,4 +30,26 @@ it('a word is explained by the texts of the page', () => {
   expect(keywordHelpText('heal')).toBeNull();
   expect(keywordExamples('disk')).toEqual(['disk followers 5..10', 'disk 0']);
   expect(keywordExamples('within')).toEqual(['await leader within 500']);
+});
+
+it('a word that is right has no suggestion for Enter to accept', () => {
+  for (const line of [
+    'crash any follower',
+    'repeat 2 { crash any server',
+    'give-up any client',
+    'expect answer c1 = no',
+  ])
+    expect([line, suggested(line)]).toEqual([line, []]);
+  expect(suggestionsFor('raft 1\ncra', 'sh n1').words).toEqual([]);
+  expect(suggestionsFor('raft 1\ncra', ' n1').words).toEqual(['crash']);
+});
+
+it('no list is open at the end of any line of a preset', LONG, () => {
+  for (const { text } of PRESETS) {
+    for (const { index } of text.matchAll(/$/gm)) {
+      const before = text.slice(0, index);
+      const { from, words } = suggestionsFor(before);
+      if (from < index) expect(words, before).toEqual([]);
+    }
+  }
 });

@@ -2,7 +2,7 @@
 
 import { type BugId, SETUP_FIELDS, SETUP_OPTIONS } from '../../../model/scenario/setup.ts';
 import { COMMAND_WORDS } from '../../../scenario/commands.ts';
-import { completionsAfter } from '../../../scenario/parse.ts';
+import { completionsAfter, parse } from '../../../scenario/parse.ts';
 import { synonymsOf } from '../../../scenario/synonyms.ts';
 import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
@@ -17,14 +17,31 @@ export interface Suggestions {
   readonly words: readonly string[];
 }
 
-/** Returns completions, or else synonyms, for the last word of `before`, the text up to the cursor. */
-export function suggestionsFor(before: string): Suggestions {
+/**
+ * Returns completions, or else synonyms, for the last word of `before`, the text up to the cursor. `after` is the rest of the line.
+ * A word that is right has none, because Enter would accept one.
+ */
+export function suggestionsFor(before: string, after = ''): Suggestions {
   const typed = /(?<![\w$])[a-z][\w-]*$/i.exec(before)?.[0] ?? '';
   const from = before.length - typed.length;
   const possible = completionsAfter(before.slice(0, from));
   if (possible.includes(typed)) return { from, words: [] };
   const begun = possible.filter((word) => word.startsWith(typed));
-  return { from, words: begun.length > 0 ? begun : synonymsOf(typed).filter((word) => possible.includes(word)) };
+  const words = begun.length > 0 ? begun : synonymsOf(typed).filter((word) => possible.includes(word));
+  return { from, words: words.length > 0 && typed !== '' && isAccepted(before, after) ? [] : words };
+}
+
+/** Whether the parser has no error at the cursor. */
+function isAccepted(before: string, after: string): boolean {
+  const read = parse(before + after);
+  const lines = before.split('\n');
+  const cursor = lines.at(-1)?.length ?? 0;
+  return (
+    read.ok ||
+    !read.errors.some(
+      ({ line, column, length }) => line === lines.length && column <= cursor && cursor < column + length,
+    )
+  );
 }
 
 /** What a word means, or null if the page has no text about it. */

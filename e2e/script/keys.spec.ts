@@ -1,0 +1,59 @@
+// Tab, Enter and Escape in the editor, and the debugger's keys outside it.
+import type { Locator } from '@playwright/test';
+import { expect, type Playground, test } from '../support/fixtures.ts';
+
+const START = 'raft 1\nnodes 3\nawait leader\nwait 200\n';
+
+async function openEditor(playground: Playground): Promise<Locator> {
+  await playground.open(`#v=1&t=${encodeURIComponent(START)}&at=0.0`);
+  await playground.show('Script');
+  const text = playground.page.getByRole('textbox', { name: 'Scenario text' });
+  await text.click();
+  await playground.page.keyboard.press('ControlOrMeta+End');
+  return text;
+}
+
+test('Tab completes or indents, Enter keeps a correct line, and Escape leaves', async ({ playground, page }) => {
+  const text = await openEditor(playground);
+  await page.keyboard.type('repeat 3 {\n');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('cra');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type(' any followe');
+  await expect(page.getByRole('option', { name: 'followers' })).toBeVisible();
+  await page.keyboard.type('r\nrest');
+  await expect(page.getByRole('option', { name: 'restart' })).toBeVisible();
+  await page.keyboard.press('Tab');
+  await page.keyboard.type(' down\n}');
+  const written = `${START}repeat 3 {\n  crash any follower\n  restart down\n}`.split('\n');
+  await expect.poll(() => text.locator('.cm-line').allTextContents()).toEqual(written);
+
+  await expect(text).toHaveAccessibleDescription('Esc leaves the editor');
+  await page.keyboard.press('Escape');
+  await expect(text).not.toBeFocused();
+
+  await page.getByRole('button', { name: 'What you can write' }).focus();
+  await page.keyboard.press('Tab');
+  await expect(text).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(text).not.toBeFocused();
+  expect(await text.locator('.cm-line').allTextContents()).toEqual(written);
+});
+
+test('the debugger’s keys work from the request line, without the browser’s menu', async ({ playground, page }) => {
+  const text = await openEditor(playground);
+  const editor = page.locator('.script-editor');
+  await text.getByText('await').click();
+  await expect(editor).toHaveAttribute('data-at-line', '3');
+  const request = page.getByRole('textbox', { name: 'Request' });
+  await request.press('F10');
+  await expect(editor).toHaveAttribute('data-at-line', '4');
+  await request.press('Shift+F10');
+  await expect(editor).toHaveAttribute('data-at-line', '3');
+  // A real Firefox window sends this event after the key.
+  const opensMenu = (): Promise<boolean> =>
+    request.evaluate((one) => one.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true })));
+  expect(await opensMenu()).toBe(false);
+  await request.click();
+  expect(await opensMenu()).toBe(true);
+});
