@@ -2,6 +2,7 @@
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import { last, slice } from '../../model/base/list.ts';
+import { isSessionWrite } from '../../model/kv/kv.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { leadersOf } from '../../model/raft/group.ts';
 import { allVoters, votingLists } from '../../model/raft/members.ts';
@@ -271,7 +272,7 @@ export function skippedRetryText(world: World, leader: ServerNode): string {
   const [newest] = committed && index > 0 && index <= committed.size ? slice(committed, index - 1, index) : [];
   if (!newest?.repeated || violations.length > 0 || !runsCorrectRaft(world, leader)) return '';
   const { op } = newest.entry;
-  if (op.type !== 'put' && op.type !== 'append' && op.type !== 'cas') return '';
+  if (!isSessionWrite(op)) return '';
   const isLatest = leader.machine.kind === 'kv' && leader.machine.sessions[op.clientId]?.requestId === op.requestId;
   return isLatest
     ? t`Entry ${index} was skipped, because it repeats request ${op.requestId} of ${op.clientId}.`
