@@ -1,7 +1,7 @@
 // What drawing costs: the built page in a real Chromium, playing a busy cluster.
 import { createWorld } from '../src/engine/world/create.ts';
 import { step } from '../src/engine/world/step.ts';
-import type { World } from '../src/model/world.ts';
+import { serversOf, type World } from '../src/model/world.ts';
 import { parse } from '../src/scenario/parse.ts';
 import { onPage } from './onPage.ts';
 import { type Benchmark, percentile95 } from './row.ts';
@@ -37,8 +37,8 @@ export function momentWith(messages: number, text: string, from: number): World 
   return world;
 }
 
-/** Returns the 95th percentile of the frame time, in ms, during playback at a tenth of real time. */
-async function frameCost(text: string, moment: World, tab: string, seconds: number): Promise<number> {
+/** Returns each frame's time, in ms, during playback at a tenth of real time. */
+async function playedCosts(text: string, moment: World, tab: string, seconds: number): Promise<number[]> {
   return onPage(async (page, address) => {
     await page.goto(
       `${address}#v=1&speed=0.1&tab=${tab}&at=${moment.step}.${moment.now}&t=${encodeURIComponent(text)}`,
@@ -46,7 +46,7 @@ async function frameCost(text: string, moment: World, tab: string, seconds: numb
     await page.locator(`#root[data-step="${moment.step}"]`).waitFor();
     await page.locator('[data-node]').first().waitFor(); // shortcuts work once the stage is shown
     await page.keyboard.press('Space');
-    return percentile95(await frameCosts(page, seconds * 1000));
+    return frameCosts(page, seconds * 1000);
   });
 }
 
@@ -56,7 +56,7 @@ export const frame: Benchmark = {
   budget: 38,
   aim: 21,
   unit: 'ms',
-  run: () => frameCost(MANY_MESSAGES, momentWith(200, MANY_MESSAGES, 0), 'logs', 8),
+  run: () => playedCosts(MANY_MESSAGES, momentWith(200, MANY_MESSAGES, 0), 'logs', 8).then(percentile95),
 };
 
 /** A sharded store while shards change hands, with the tab that shows it. */
@@ -64,5 +64,31 @@ export const groups: Benchmark = {
   name: 'main thread per frame, 25 servers in 5 groups, 95th percentile',
   budget: 38,
   unit: 'ms',
-  run: () => frameCost(MANY_GROUPS, momentWith(55, MANY_GROUPS, 1900), 'shards', 8),
+  run: () => playedCosts(MANY_GROUPS, momentWith(55, MANY_GROUPS, 1900), 'shards', 8).then(percentile95),
+};
+
+/** Returns the mean frame time, in ms, while entries are appended to logs that have `entries` already. */
+async function appendingCost(entries: number): Promise<number> {
+  const text = `raft 1
+nodes 3  latency 2
+timeout n1
+await leader n1
+repeat ${entries / 100} { repeat 100 { start n1 a }; wait 10 }
+wait 200
+repeat 1000 { start n1 b; wait 10 }
+`;
+  const moment = momentWith(0, text, entries / 10 + 300);
+  if (serversOf(moment).some(({ raft }) => raft.log.entries.size < entries)) throw new Error('the logs are too short');
+  const costs = await playedCosts(text, moment, 'logs', 6);
+  return costs.reduce((sum, cost) => sum + cost, 0) / costs.length;
+}
+
+export const longLogs: Benchmark = {
+  name: 'main thread per frame, logs of 100,000 entries against 1,000',
+  budget: 1.5,
+  unit: 'times',
+  async run() {
+    const [short, long] = [await appendingCost(1000), await appendingCost(100_000)];
+    return { value: long / short, detail: `${long.toFixed(1)} ms against ${short.toFixed(1)} ms` };
+  },
 };

@@ -122,7 +122,7 @@ test('folded entries open by a click, and by the arrow keys', async ({ playgroun
   const first = page.locator('[data-entry="n1@1"]');
   await page.setViewportSize(SMALL_PHONE);
   await playground.open(`#v=1&t=${encodeURIComponent(lesson)}&stop=1`);
-  await page.getByRole('button', { name: 'Show the entries up to' }).click();
+  await page.getByRole('button', { name: 'Show entries 1 to' }).click();
   await expect(page.locator('[data-entry^="n1@"]')).toHaveCount(20);
   await button(page, 'Continue').click();
   await expect(first).toHaveCount(0);

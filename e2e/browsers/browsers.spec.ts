@@ -151,19 +151,14 @@ const BESIDE_CHROMIUM: Checks = {
     await expect.poll(async () => (await colours(box)).filter(isBlue).length).toBeGreaterThan(500);
   },
 
-  async 'the places of a log are as wide as they should be, and no scrollbar covers the last row'({
-    driver,
-    open,
-    colours,
-  }) {
+  async 'a log’s strip is painted to its end, and no scrollbar covers the last row'({ driver, open, colours }) {
     await open(ELECTED.link, '.log-row:has(+ .log-overlay) .log-cells');
-    const { third, ...seen } = await driver.evaluate(() => {
+    const { end, ...seen } = await driver.evaluate(() => {
       const scroller = document.querySelector('.log-scroller') as HTMLElement;
       const cells = scroller.querySelector('.log-row:has(+ .log-overlay) .log-cells') as Element;
-      const { x, y, bottom } = cells.getBoundingClientRect();
-      const column = Number.parseFloat(scroller.style.getPropertyValue('--column'));
+      const { right, y, bottom } = cells.getBoundingClientRect();
       return {
-        third: { x: x + 2 * column, y: y + 8, width: column, height: 1 },
+        end: { x: right - 97, y: y + 8, width: 100, height: 1 },
         isWide: scroller.scrollWidth > scroller.clientWidth,
         isCovered:
           (cells.closest('.log-row')?.getBoundingClientRect().bottom ?? bottom) >
@@ -171,9 +166,9 @@ const BESIDE_CHROMIUM: Checks = {
       };
     }, null);
     expect(seen).toEqual({ isWide: false, isCovered: false });
-    // The third place is empty: how much of it has another colour than the gap at its edge?
-    const row = await colours(third);
-    expect(row.filter((colour) => colour !== row[0]).length / row.length).toBeGreaterThan(0.9);
+    // The end of the strip is empty: how much of it has another colour than the gap behind it?
+    const row = await colours(end);
+    expect(row.filter((colour) => colour !== row.at(-1)).length / row.length).toBeGreaterThan(0.9);
   },
 
   async 'a lesson runs in a sandboxed frame'({ open, click, sees }) {

@@ -31,12 +31,12 @@ for (const [width, height] of [
   });
 }
 
-test('a log that ends before the columns in view says where', async ({ playground }) => {
+test('the end of a short log stays in sight beside long ones', async ({ playground }) => {
   const text = 'raft 1\nnodes 3  clerks 1\nawait applied 1 on 3\ncrash n3\nworkload\nwait 2000\n';
   await playground.open(momentUntil(text, 'n1.commitIndex >= 12').link);
   const row = playground.page.locator('.log-row');
-  await expect(row.nth(2)).toContainText('← ends at 1');
-  await expect(row.nth(0)).not.toContainText('ends at');
+  await expect(row.nth(2).locator('.entry')).toHaveAccessibleName(/^index 1,/);
+  for (const i of [0, 2]) await expect(row.nth(i).locator('.entry').last()).toBeInViewport({ ratio: 1 });
 });
 
 test('what is presented can be read from the last row', async ({ playground }) => {
@@ -75,7 +75,7 @@ test('what can be read or pressed stays where it is while the run goes on', asyn
   }
 });
 
-test('a snapshot that is left of the columns in view stays in sight @phone', async ({ playground }) => {
+test('a snapshot stays in sight @phone', async ({ playground }) => {
   await playground.open('#v=1&e=8&r=lXDm&p=snapshot-catch-up&at=321.2135&open=details');
   const snapshots = playground.page.getByRole('gridcell', { name: /^snapshot through 15/ });
   await expect(snapshots).toHaveCount(2);

@@ -18,7 +18,9 @@ test('a card lands, is compared, and is refused @phone', async ({ playground }) 
   expect(await findUnreadableTexts(page)).toEqual({ small: [], cut: [] });
 });
 
-test('the logs of Play show the vote of a server with a bug', async ({ playground }) => {
+test('in Play, the ring shows the vote of a server with a bug, and the logs mark the server', async ({
+  playground,
+}) => {
   const { page } = playground;
   const text = `raft 1
 nodes 3  latency 20  election 3000..4000  noop off
@@ -33,7 +35,8 @@ start n1 a
   await playground.command('Breakpoints…');
   await page.getByRole('dialog').locator('input').fill('now >= 325');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.log-decisions.over')).toContainText('✓ Vote (wrong)empty<term 1');
+  await expect(page.locator('.ring-verdict', { hasText: '(wrong)' })).toContainText(/Vote.*empty<term 1/);
+  await expect(page.locator('.logs')).not.toContainText('Vote');
   await expect(page.getByRole('rowheader', { name: /^n2.*has a bug$/ })).toBeVisible();
   await expect(page.getByRole('rowheader', { name: /^n3.*cut from n1$/ })).toBeVisible();
 });

@@ -22,6 +22,7 @@ import './decisions.css';
 
 interface Props {
   readonly grid: LogGrid;
+  readonly className?: string | undefined;
   /** The ring has the words, and in a row they would look like entries. So only entries on their way are drawn. */
   readonly isWordless?: boolean;
   /** The servers that a lesson's stop names. */
@@ -38,7 +39,7 @@ export default function Decisions(props: Props) {
   return usePage(selectIsTooFast) ? null : <Current {...props} />;
 }
 
-function Current({ grid, named, onlyIndex, isWordless }: Props) {
+function Current({ grid, named, onlyIndex, isWordless, className }: Props) {
   const world = usePage(selectWorld);
   const events = usePage(selectEvents);
   const selection = usePage(selectSelection);
@@ -51,17 +52,27 @@ function Current({ grid, named, onlyIndex, isWordless }: Props) {
     return shownDecision(world, events, { servers, named: named ?? [], selection, isRecording, onlyIndex });
   }, [world, events, selection, isRecording, grid, named, onlyIndex]);
   if (!decision || (isWordless && (!decision.exchange || decision.exchange.card.kind === 'vote'))) return null;
-  return <Moving decision={decision} grid={{ ...grid, isEvidence, isPaused, rowEnd: isWordless ? 0 : grid.rowEnd }} />;
+  return (
+    <Moving
+      decision={decision}
+      className={className}
+      grid={{ ...grid, isEvidence, isPaused, rowEnd: isWordless ? 0 : grid.rowEnd }}
+    />
+  );
 }
 
-function Moving({ decision, grid }: { readonly decision: Decision; readonly grid: LogGrid }) {
+function Moving({ decision, grid, className }: Props & { readonly decision: Decision }) {
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   const isMoving = !isStill && decision.exchange !== null && decision.exchange.endedAt === undefined;
   const shownAt = usePage((state) => (isMoving ? state.shownAt : null));
   const shapes = decisionShapes(decision, grid, shownAt);
   const { exchange, tally } = decision;
   return (
-    <div data-tally={tally?.index} data-card={exchange ? (exchange.hasArrived ? 'landed' : 'moving') : undefined}>
+    <div
+      className={className}
+      data-tally={tally?.index}
+      data-card={exchange ? (exchange.hasArrived ? 'landed' : 'moving') : undefined}
+    >
       {grid.lane > 0 && <Layer className="behind" grid={grid} shapes={shapes.filter(({ look }) => look === 'beam')} />}
       <Layer className="over" grid={grid} shapes={shapes.filter(({ look }) => look !== 'beam')} />
     </div>

@@ -154,9 +154,19 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   return (
     <div
       className={`board-whole${isAlone ? ' alone' : ''}${isTall ? ' tall' : ''}${isNarrow ? ' narrow' : ''}${layout.lane > 0 ? ' lanes' : ''}${layout.isPacked ? ' packed' : ''}`}
+      style={{ '--table': rem(tableWidth(layout)) }}
       inert={isInert}
       data-scrolls={scrolls || undefined}
     >
+      <Decisions
+        className="board-overlay"
+        grid={boardGrid(layout, servers, splits, {
+          width: scrolls ? tableWidth(layout) + PACKED_MARGIN : size.width / unit,
+          hasTerms,
+        })}
+        named={scene.named.flatMap((one) => (one.kind === 'node' ? [one.id] : []))}
+        onlyIndex={scene.hides.includes('messages') ? (pointed?.index ?? null) : undefined}
+      />
       <table
         ref={table}
         style={style}
@@ -185,7 +195,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
             <tr
               key={server.id}
               data-row={server.id}
-              style={{ '--marks': marks[i]?.length }}
+              style={{ '--marks': marks[i]?.length ?? 0 }}
               className={`${frameOf(highlighted, i)}${splits.includes(server) ? ' split' : ''}`}
             >
               <ServerHead
@@ -248,16 +258,6 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
           </tfoot>
         )}
       </table>
-      <div className="board-overlay" style={{ width: rem(tableWidth(layout)) }}>
-        <Decisions
-          grid={boardGrid(layout, servers, splits, {
-            width: scrolls ? tableWidth(layout) + PACKED_MARGIN : size.width / unit,
-            hasTerms,
-          })}
-          named={scene.named.flatMap((one) => (one.kind === 'node' ? [one.id] : []))}
-          onlyIndex={scene.hides.includes('messages') ? (pointed?.index ?? null) : undefined}
-        />
-      </div>
       <Legend
         isBehind={!isNarrow && rows.some(({ isBehind }) => isBehind)}
         looks={LOOKS.filter((look) => looks.includes(look) || (look === 'committed' && looks.includes('applied')))}

@@ -1,6 +1,6 @@
 // Finds what the selection marks in the rows: the entries of a request, and a key.
 import type { LogIndex } from '../../../model/base/ids.ts';
-import { at, slice } from '../../../model/base/list.ts';
+import { at } from '../../../model/base/list.ts';
 import { type ClientOp, isKvOp, type Op } from '../../../model/kv/kv.ts';
 import { isSameRequest } from '../../../model/kv/requestTrail.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
@@ -18,8 +18,10 @@ export const isOfRequest = (op: Op, request: ClientOp | null): boolean =>
 /** Returns the index of the request's last entry in the first log that has one. */
 export function indexOfRequest(servers: readonly ServerNode[], request: ClientOp | null): LogIndex | undefined {
   for (const { raft } of request ? servers : []) {
-    const entry = slice(raft.log.entries, 0, raft.log.entries.size).findLast(({ op }) => isOfRequest(op, request));
-    if (entry) return entry.index;
+    for (let offset = raft.log.entries.size - 1; offset >= 0; offset--) {
+      const entry = at(raft.log.entries, offset);
+      if (entry && isOfRequest(entry.op, request)) return entry.index;
+    }
   }
   return undefined;
 }
