@@ -15,8 +15,8 @@ test('a fold opens and closes, and the arrow keys reach every entry @phone', asy
   expect(await axeViolations(playground, '.logs')).toEqual([]);
   await page.getByRole('button', { name: 'Fold', exact: true }).click();
   await expect(last).toHaveCount(0);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Home');
+  await page.keyboard.press('Tab'); // after a click, the arrow keys move through time
+  await page.locator('[data-entry][tabindex="0"]').press('Home');
   for (let index = 1; index <= 30; index++) {
     await expect(page.locator(`[data-entry="n1@${index}"]`)).toBeFocused();
     await page.keyboard.press('ArrowRight');

@@ -26,7 +26,7 @@ const WORDS: Readonly<Record<EntryAppearance, Untranslated>> = {
   committed: later`committed`,
   applied: later`applied`,
   skipped: later`skipped [as entry]`,
-  failed: later`changed nothing`,
+  failed: later`changed nothing [as entry]`,
 };
 
 /** Returns the usual states, and the rare ones that are `drawn`. */

@@ -8,9 +8,8 @@ import { groupStores } from '../../../model/kv/stores.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { selectKeepsSessions } from '../../store/keepsSessions.ts';
-import { selectProblem } from '../../store/problem.ts';
 import { selectReplacedEntries } from '../../store/replacedEntries.ts';
-import { selectHasImpliedLogs, selectLessonFocus, selectSelectedNode, selectSelection } from '../../store/selectors.ts';
+import { selectHasImpliedLogs, selectSelectedNode, selectSelection } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { rootFontScale, useSize } from '../../widgets/useSize.ts';
@@ -24,7 +23,8 @@ import { LogRow } from './LogRow.tsx';
 import { layoutTable, type TableContent, tableRow } from './layoutTable.ts';
 import { Decisions } from './lazyDecisions.ts';
 import { rem } from './logAxis.ts';
-import { indexOfRequest, pickedKey, pickedRequest } from './picked.ts';
+import { indexOfRequest, pickedKey, pickedRequest, selectNamedIndex } from './picked.ts';
+import { isNearSight } from './rowsInSight.ts';
 import { StoreHead } from './StoreCells.tsx';
 import { serverFaults } from './serverFaults.ts';
 import { useHeldColumns } from './useHeldColumns.ts';
@@ -43,20 +43,6 @@ interface Props {
 
 /** The leaders' matchIndex and nextIndex are marked while a server is selected. */
 export const selectIsMarked = (state: PageState): boolean => selectSelectedNode(state)?.kind === 'server';
-
-/** The index that a recording's problem, a broken guarantee or a scenario's caption names. */
-function selectNamedIndex(state: PageState): LogIndex | null {
-  const problem = selectProblem(state);
-  if (problem?.step === state.step) return problem.index ?? null;
-  const about = selectLessonFocus(state);
-  if (about?.kind === 'entry') return about.index;
-  const violation = state.world?.ghost.violations.at(-1);
-  return violation && violation.at === state.world?.now ? violation.index : null;
-}
-
-/** Up to this many rows, all have their cells. Of more, only those in sight do, and `ROWS_BEYOND` on each side. */
-const FEW_ROWS = 9;
-const ROWS_BEYOND = 2;
 
 export function LogTable({ world, group, servers, name, room }: Props): ReactNode {
   const selection = usePage(selectSelection);
@@ -92,10 +78,7 @@ export function LogTable({ world, group, servers, name, room }: Props): ReactNod
 
   const pitch = body.height / servers.length;
   const isDrawn = (server: ServerNode, i: number): boolean =>
-    servers.length <= FEW_ROWS ||
-    server === leader ||
-    server.id === focus?.node ||
-    (i >= topRow - ROWS_BEYOND && (i - topRow - ROWS_BEYOND) * pitch < inner.height);
+    server === leader || server.id === focus?.node || isNearSight(i, servers.length, topRow, inner.height / pitch);
   const rows = servers.map((server, i) => (isDrawn(server, i) ? tableRow(server, content, layout) : null));
   const faults = serverFaults(world, servers, false);
   const storeOwner = (leader ?? servers.find(({ health }) => health !== 'down') ?? servers[0])?.id;

@@ -1,10 +1,12 @@
-// Finds what the selection marks in the rows: the entries of a request, and a key.
+// Finds what is marked in the rows: the entries of the selected request, its key, and an index that a text names.
 import type { LogIndex } from '../../../model/base/ids.ts';
 import { at } from '../../../model/base/list.ts';
 import { type ClientOp, isKvOp, type Op } from '../../../model/kv/kv.ts';
 import { isSameRequest } from '../../../model/kv/requestTrail.ts';
 import { nodeOf, type ServerNode, type World } from '../../../model/world.ts';
-import type { Selection } from '../../store/store.ts';
+import { selectProblem } from '../../store/problem.ts';
+import { selectLessonFocus } from '../../store/selectors.ts';
+import type { PageState, Selection } from '../../store/store.ts';
 import { entryAt } from './cells.ts';
 
 export function pickedRequest(world: World, selection: Selection | null): ClientOp | null {
@@ -33,4 +35,14 @@ export function pickedKey(world: World, selection: Selection | null): string | n
   if (selection?.kind !== 'entry') return keyOf(pickedRequest(world, selection));
   const node = nodeOf(world, selection.node);
   return node?.kind === 'server' ? keyOf(entryAt(node, selection.index)?.op) : null;
+}
+
+/** The index that a recording's problem, a broken guarantee or a scenario's caption names. */
+export function selectNamedIndex(state: PageState): LogIndex | null {
+  const problem = selectProblem(state);
+  if (problem?.step === state.step) return problem.index ?? null;
+  const about = selectLessonFocus(state);
+  if (about?.kind === 'entry') return about.index;
+  const violation = state.world?.ghost.violations.at(-1);
+  return violation && violation.at === state.world?.now ? violation.index : null;
 }
