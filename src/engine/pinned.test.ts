@@ -81,10 +81,16 @@ function withoutWords(event: Event): object {
   }
 }
 
+/** What a store remembers about copies of a vput. Where that changes a run, the answers differ too. */
+const VPUT_RECORDS = ['pastVputs', 'isCopy'];
+
 /** The event as text, with its fields in alphabetical order: another order doesn't change a run. */
 function textOf(event: Event): string {
   const fields = Object.entries(withoutWords(event)).filter(([, value]) => value !== undefined);
-  return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  return JSON.stringify(
+    fields.toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    (name, value) => (VPUT_RECORDS.includes(name) ? undefined : value),
+  );
 }
 
 function digestOf(source: string): string {

@@ -230,7 +230,7 @@ describe('linearizability', () => {
         expect(verdict.verdict).toBe(holds ? 'linearizable' : 'illegal');
         if (!holds) illegal++;
       }),
-      { seed: 4, numRuns: 3000 },
+      { seed: 4, numRuns: 4000 },
     );
     expect(illegal).toBeGreaterThan(500);
   });

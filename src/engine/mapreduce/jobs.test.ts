@@ -131,3 +131,11 @@ describe('a job of the user', () => {
     expect(planJob(job, { texts: {}, results: stale }).plan.missing).not.toBeNull();
   });
 });
+
+it('keeps keys that every JavaScript object has', () => {
+  const keys = ['__proto__', '__proto__', 'constructor', 'toString'];
+  const records = outputs({ name: 'sort', splits: 2, reduces: 1 }, keys.join('\n')).flatMap((text) =>
+    parseRecords(text),
+  );
+  expect(records.map(({ key }) => key)).toEqual(keys);
+});
