@@ -19,20 +19,20 @@ export function droppedRows(rows: readonly Row[], servers: readonly Row[], index
   const lineOf = (row: Row): string =>
     rows.flatMap(({ part }) => (part.line === row.part.line ? part.text : [])).join(' ');
   return rows
-    .filter((row) => /^t?\d/i.test(row.entries?.[0]?.text ?? '') && !read.some(({ part }) => part === row.part))
-    .filter((row) => hasNewName(lineOf(row), names) || (row.name === null && names.includes('') && mayBeBareLog(row)))
+    .filter((row) => !read.some(({ part }) => part === row.part))
+    .filter((row) => hasNewName(lineOf(row), names) || (names.includes('') && mayBeBareLog(row)))
     .map(({ part }) => ({ doubt: 'server-or-not', place: part }));
 }
 
 /** `S3 missing 2: 1`, beside S1 and S2 */
 function hasNewName(line: string, names: readonly string[]): boolean {
-  const [, name, stem] = /^\s*((\p{L}+)\d+) .*:/u.exec(line) ?? [];
+  const [, name, stem] = /^\s*((\p{L}+)\d+) .*:[\s[]*\d/u.exec(line) ?? [];
   return names.every((one) => one.split(' ')[0] !== name) && names.some((one) => one.replace(/\d+$/, '') === stem);
 }
 
 /** `1 was slow` */
-const mayBeBareLog = ({ tail, isDown, part: { text } }: Row): boolean =>
-  (tail !== '' || isDown) && !NUMBERED_PROSE.test(text) && clusterSizeIn(text) === 0;
+const mayBeBareLog = ({ part: { text } }: Row): boolean =>
+  /^\s*\[?\d+[\s,\]].*\p{L}/u.test(text) && !NUMBERED_PROSE.test(text) && clusterSizeIn(text) === 0;
 
 /** An item of a list, a year, or a question. */
 const NUMBERED_PROSE = /^\s*\(?\d+[.)]|\d{3}|\p{L} .*\?\s*$/u;
