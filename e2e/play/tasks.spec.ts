@@ -44,6 +44,16 @@ test('writes a key of their own after a mistake, and reads it by suggestions', {
   await expect(playground.node('c1')).toContainText(/(got|→) cat/);
 });
 
+test('stores a value as it was typed, and deletes it', { tag: '@phone' }, async ({ playground }) => {
+  const { page } = playground;
+  await send(page, '__proto__=C#*');
+  await send(page, 'get __proto__');
+  await expect(playground.node('c1')).toHaveAccessibleName(/get __proto__.*C#\*/);
+  await send(page, 'del __proto__');
+  await send(page, 'get __proto__');
+  await expect(playground.node('c1')).toHaveAccessibleName(/get __proto__.*(none|no such key)/);
+});
+
 test('makes a retry, and learns why it ran once', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await press(field(page));
