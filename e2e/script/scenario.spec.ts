@@ -277,3 +277,11 @@ test('a run of hours shows its progress, and is dropped at the next edit', async
   await rewrite(text, 'raft 1\nawait leader');
   await expect(verdict).toHaveText('✓ 1 check passes');
 });
+
+test('a line below a shared note moves into the script, and typing goes on there', async ({ playground, page }) => {
+  const { text, lines } = await openScript(playground);
+  await rewrite(text, 'raft 1\nby hand\n@5 note Look\nawait leader');
+  await text.getByRole('button', { name: 'Move “await leader” above “by hand”' }).click();
+  await page.keyboard.type('\nheal');
+  await expect(lines).toHaveText(['raft 1', 'await leader', 'heal', 'by hand', '@5 note Look']);
+});

@@ -49,7 +49,7 @@ const ENGINE = [
   ['process', 'history'],
   ['world'],
   ['check'],
-  ['timeline'],
+  ['timeline', 'lines'],
   ['trial', 'compare', 'replayToStop', 'reviewPuzzle'],
   ['search', 'drawing', 'findMoment', 'findClip', 'measurement', 'lineRun'],
 ];

@@ -7,21 +7,15 @@ import { machineData } from '../model/kv/kv.ts';
 import { groupStores, valueOfKey } from '../model/kv/stores.ts';
 import { actingLeaders } from '../model/raft/group.ts';
 import { type Director, nextStatement, type ScriptFailure, waitingLine } from '../model/scenario/director.ts';
-import type { Scenario, ScriptAction } from '../model/scenario/scenario.ts';
+import type { Scenario, ScriptAction, Statement } from '../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../model/scenario/setup.ts';
 import { statementLines } from '../model/scenario/walkScript.ts';
 import { isCut, nodeOf, type World } from '../model/world.ts';
 import { userCommandLines } from '../scenario/sourceText.ts';
-import {
-  type LineOutcome,
-  type LineResult,
-  type LineResults,
-  type LinesProgress,
-  type LineVisit,
-  MAX_VISITS,
-  type ServerLag,
-} from '../wire/lines.ts';
+import type { LineOutcome, LinesProgress, ServerLag } from '../wire/lines.ts';
 import type { LinesReply } from '../wire/protocol.ts';
+import { watchLateMessages } from './lines/lateMessages.ts';
+import { createVisitLog } from './lines/visitLog.ts';
 import type { RunPosition } from './timeline/advance.ts';
 import { startTrial, trialReply } from './trial.ts';
 import { runningLeader } from './world/conditions.ts';
@@ -34,6 +28,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   const { script, annotations = [] } = scenario;
   const commandLines = userCommandLines(scenario);
   const log = createVisitLog([...statementLines(script), ...commandLines, ...annotations.map(({ line }) => line)]);
+  const lateMessages = watchLateMessages();
   const trial = startTrial(scenario, {
     until: null,
     data,
@@ -44,6 +39,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       // Only a goal, or an `await` of a violation, can finish in a command's own step.
       const mayHaveRun = !isByHand || events.some(({ type }) => type === 'GoalReached' || type === 'AwaitEnded');
       if (mayHaveRun && world.director !== before.world.director) visitScript(world, events);
+      lateMessages.onStep(events, world);
       before = { world, done };
     },
     onAnnotation: ({ line, tick, action }, world, failure) => {
@@ -56,16 +52,20 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   });
   let before: RunPosition = { world: trial.start, done: 0 };
   /** The director leaves a `wait` as soon as it begins, but for the reader it lasts until `at`. */
-  let wait: { readonly line: number; readonly at: Tick } | null = null;
+  let wait: { readonly statement: Statement; readonly at: Tick } | null = null;
 
   function endWait(now: Tick): void {
     if (wait === null || wait.at > now) return;
-    log.add({ ...wait, step: before.world.step, outcome: { kind: 'done' } });
+    log.add(
+      { line: wait.statement.line, at: wait.at, step: before.world.step, outcome: { kind: 'done' } },
+      wait.statement,
+    );
     wait = null;
   }
 
-  function visit(line: number, { step, now }: World, outcome: LineOutcome): void {
-    log.add({ line, step, at: now, outcome });
+  function visit(line: number, world: World, outcome: LineOutcome, statement?: Statement): void {
+    log.add({ line, step: world.step, at: world.now, outcome }, statement);
+    if (outcome.kind === 'done') lateMessages.onLine(line, before.world, world);
   }
 
   function visitScript(world: World, events: readonly Event[]): void {
@@ -79,24 +79,35 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       const isInHistory = ({ frames }: Director): boolean => script[0]?.action.do === 'logs' && frames[0]?.offset === 0;
       if (isInHistory(earlier)) {
         if (!isInHistory(director)) visit(script[0]?.line ?? 0, world, { kind: 'done' });
-      } else if (action.do === 'wait') wait = { line, at: director.lineAt };
-      else if (action.do === 'note' && director.handStep !== null) visit(line, world, { kind: 'silenced' });
+      } else if (action.do === 'wait') wait = { statement, at: director.lineAt };
+      else if (action.do === 'note' && director.handStep !== null) visit(line, world, { kind: 'silenced' }, statement);
       else if (action.do !== 'always' || !failures.some((failure) => failure.line === line))
-        visit(line, world, outcomeOf(action, earlier, world, events));
+        visit(line, world, outcomeOf(action, earlier, world, events), statement);
     }
-    for (const failure of failures) visit(failure.line, world, failureOutcome(statement?.action, failure, world));
+    for (const failure of failures)
+      visit(
+        failure.line,
+        world,
+        failureOutcome(statement?.action, failure, world),
+        failure.problem.code === 'always' ? undefined : statement,
+      );
   }
 
   return (hasTime) => {
     if (!trial.run(hasTime)) {
       const { step, now, director } = before.world;
-      return { type: 'linesProgress', step, at: now, line: wait?.line ?? waitingLine(director, script, now) };
+      return { type: 'linesProgress', step, at: now, line: wait?.statement.line ?? waitingLine(director, script, now) };
     }
     const result = trial.result();
     endWait(result.nextAt);
     const missed = result.failures.find(({ problem }) => problem.code === 'goal');
     if (missed) visit(missed.line, result.world, { kind: 'failed', problem: missed.problem });
-    return { type: 'lineResults', ...log.results(), trial: trialReply(result) };
+    const results = log.results();
+    const lines = results.lines.map((one) => {
+      const late = lateMessages.byLine.get(one.line);
+      return late ? { ...one, late } : one;
+    });
+    return { type: 'lineResults', ...results, lines, trial: trialReply(result) };
   };
 }
 
@@ -153,35 +164,4 @@ function lagOf(action: ScriptAction | undefined, { problem }: ScriptFailure, wor
   const isCutOff = leaders.some((leader) => isCut(world, leader.id, server.id));
   const obstacle = server.health === 'paused' ? 'paused' : isCutOff ? 'cut' : null;
   return { lag: { obstacle, applied: server.raft.lastApplied, committed: history.committed.size } };
-}
-
-/** A line is represented by its first visit of the highest rank. */
-const RANK: Readonly<Record<LineOutcome['kind'], number>> = {
-  skipped: 0,
-  silenced: 0,
-  done: 1,
-  passed: 2,
-  ignored: 3,
-  spoiled: 4,
-  failed: 5,
-};
-
-/** Visits of other lines than these are left out, such as the commands that solve a goal. */
-function createVisitLog(lineNumbers: readonly number[]): { add(visit: LineVisit): void; results(): LineResults } {
-  const sorted = lineNumbers.toSorted((a, b) => a - b);
-  const lines = new Map<number, LineResult>(sorted.map((line) => [line, { line, count: 0, visit: null }]));
-  const visits: LineVisit[] = [];
-  let visitCount = 0;
-  return {
-    add(visit) {
-      const { line, outcome } = visit;
-      const known = lines.get(line);
-      if (!known) return;
-      const isHigher = known.visit === null || RANK[outcome.kind] > RANK[known.visit.outcome.kind];
-      const isNewRound = known.count === 0 || !('problem' in outcome) || outcome.problem.code !== 'always';
-      lines.set(line, { line, count: known.count + Number(isNewRound), visit: isHigher ? visit : known.visit });
-      if (++visitCount <= MAX_VISITS) visits.push(visit);
-    },
-    results: () => ({ lines: [...lines.values()], visits, visitCount }),
-  };
 }

@@ -22,6 +22,7 @@ import {
   type Condition,
   type LessonFocus,
   needsWholeHistory,
+  negated,
   PROGRESS_FIELDS,
   type Quantity,
   ROLE_WORDS,
@@ -319,6 +320,11 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
 
 /** Generates conditions that are valid for this setup. */
 export function conditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
+  const plain = plainConditionArbitrary(setup);
+  return fc.oneof({ arbitrary: plain, weight: 5 }, plain.map(negated));
+}
+
+function plainConditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
   const selector = selectorArbitrary(setup);
   const selection = selectionArbitrary(setup, 3);
   const kind = <K extends Condition['kind']>(...kinds: readonly K[]) => fc.constantFrom(...kinds);
@@ -327,6 +333,7 @@ export function conditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
   const equal = fc.constantFrom('=' as const, '!=' as const);
   return fc.oneof<fc.Arbitrary<Condition>[]>(
     record({ kind: kind('leader'), nodes: orNull(selection) }),
+    record({ kind: kind('leader !='), nodes: selection }),
     record({ kind: kind('no leader', 'no violation', 'linearizable', 'not linearizable') }),
     ...withServers(setup, (max) =>
       record({ kind: kind('committed'), key: orNull(word), value: word, servers: whole([1, max]) }),

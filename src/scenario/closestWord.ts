@@ -17,6 +17,19 @@ export function closestWord(word: string, candidates: readonly string[]): string
   return best;
 }
 
+/**
+ * Whether `typed` looks like a slip of the fingers for `word`, and not like another word: `new` isn't `now`, nor is `unanswered`
+ * `answered`.
+ */
+export function isSlipFor(typed: string, word: string): boolean {
+  const [a, b] = [typed.slice(0, 40).toLowerCase(), word.toLowerCase()];
+  const distance = editDistance(a, b);
+  const length = Math.max(a.length, b.length);
+  if (distance > 1) return a.slice(0, 3) === b.slice(0, 3) && distance * 4 < length;
+  const hasOtherLetter = a.length === b.length && [...a].sort().join() !== [...b].sort().join();
+  return !hasOtherLetter || (length > 4 && a[0] === b[0]);
+}
+
 /** Swapping two adjacent letters counts as one edit (optimal string alignment distance). */
 function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];

@@ -7,6 +7,7 @@ import {
   type Amount,
   type ComparisonOperator,
   type Condition,
+  negated,
   ROLE_WORDS,
   SERVER_LIST_FIELDS,
 } from '../model/scenario/scenario.ts';
@@ -84,7 +85,11 @@ export function readCondition(reader: Reader): Condition {
   takeToken(reader);
   switch (word) {
     case 'leader':
-      return { kind: 'leader', nodes: readOptionalSelection(reader) };
+      if (acceptSymbol(reader, '!=')) return { kind: 'leader !=', nodes: readSelection(reader) };
+      return {
+        kind: 'leader',
+        nodes: acceptSymbol(reader, '=') ? readSelection(reader) : readOptionalSelection(reader),
+      };
     case 'no':
       return { kind: `no ${readOneOf(reader, ['leader', 'violation'])}` };
     case 'committed':
@@ -107,8 +112,7 @@ export function readCondition(reader: Reader): Condition {
     case 'linearizable':
       return { kind: 'linearizable' };
     case 'not':
-      readOneOf(reader, ['linearizable'], 'linearizable');
-      return { kind: 'not linearizable' };
+      return readDenied(reader);
     case 'terms':
       expectWord(reader, 'agree');
       return { kind: 'terms agree' };
@@ -131,6 +135,14 @@ export function readCondition(reader: Reader): Condition {
     default:
       return readShardCondition(reader, word);
   }
+}
+
+/** Reads what follows `not`. It loops over further ones, because a long text could have enough of them to overflow the stack. */
+function readDenied(reader: Reader): Condition {
+  let isDenied = true;
+  while (acceptWord(reader, 'not')) isDenied = !isDenied;
+  const condition = readCondition(reader);
+  return isDenied ? negated(condition) : condition;
 }
 
 /** Reads `n3.voters = n1, n2` or `n3.leader != none`. */

@@ -15,7 +15,7 @@ function printed(script: string) {
 function corrected(text: string) {
   const read = parse(text);
   const edit = read.ok ? null : correctionOf(text, read.errors[0]);
-  return edit && text.slice(0, edit.from) + edit.insert + text.slice(edit.to);
+  return edit?.text ?? null;
 }
 
 it.each([

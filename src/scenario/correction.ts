@@ -1,106 +1,80 @@
-// Finds the edit that corrects a parse error, so that an editor can offer it as one click.
+// Finds the edit that corrects a parse error, so that an editor can offer it as one click. The parser has the last word on each.
 
-import { linesByHand } from '../model/scenario/byHand.ts';
-import { TRIAL_TAIL_MS } from './bounds.ts';
 import type { ScenarioError } from './errors.ts';
 import { parse } from './parse.ts';
-import { printExactTime } from './print.ts';
+import { type Repair, repairsOf, replaced, spanOf, timeForLine } from './repairs.ts';
 import { synonymsOf } from './synonyms.ts';
 
-/** Replaces the characters from `from` to `to` with `insert`. `label` is the corrected line, or the new one. */
-export interface Correction {
-  readonly from: number;
-  readonly to: number;
-  readonly insert: string;
+/** `text` is the whole corrected text. `label` is the corrected line, or the new one. */
+export interface Correction extends Repair {
   readonly label: string;
 }
 
-type Edit = Omit<Correction, 'label'>;
+/** Each try parses the whole text, so a long text gets fewer. */
+const triesFor = ({ length }: string): number => Math.min(60, Math.ceil(400_000 / length));
+
+const lineOf = ({ text, line }: Repair): string => text.split('\n')[line - 1]?.trim() ?? '';
+
+function errorsOf(text: string): ScenarioError[] {
+  const read = parse(text);
+  return read.ok ? [] : read.errors.filter(({ code }) => code !== 'no-header');
+}
 
 /** Returns null unless the parser accepts the corrected line, or it begins a check. The lines of `text` must end with LF. */
 export function correctionOf(text: string, error: ScenarioError): Correction | null {
-  if (error.code === 'no-header') {
-    const mistyped = /^raft\W?1$/i.test(error.found ?? '') && spanOf(text, error);
-    if (mistyped) return { ...mistyped, insert: 'raft 1', label: 'raft 1' };
-    return /^\s*raft\s+\d/im.test(text) ? null : { from: 0, to: 0, insert: 'raft 1\n', label: 'raft 1' };
+  if (error.code === 'no-header') return headerCorrection(text, error, error.found);
+  const start: Repair = { text, line: error.line };
+  const tried = new Set([text]);
+
+  /** A line can have several mistakes, as in `kill S1 and S2`. */
+  function search(sofar: Repair, remaining: ScenarioError): Repair | null {
+    for (const step of repairsOf(sofar.text, remaining)) {
+      if (tried.has(step.text) || tried.size > triesFor(text)) continue;
+      tried.add(step.text);
+      const repair = { ...sofar, ...step };
+      const errors = errorsOf(repair.text);
+      if (repair.movedTo === 'setup' && errors.some(({ code }) => code === 'set-twice')) continue;
+      const next = errors.find(({ line }) => line === repair.line);
+      const found = next ? search(repair, next) : repair;
+      if (found) return found;
+    }
+    return null;
   }
-  const [check] = checkEdits(text, error);
-  if (check && /^(\n|$)/.test(text.slice(check.to))) return { ...check, label: `${check.insert}…` };
-  for (const edit of [...checkEdits(text, error), ...candidates(text, error)]) {
-    const corrected = text.slice(0, edit.from) + edit.insert + text.slice(edit.to);
-    const read = parse(corrected);
-    if (read.ok || read.errors.every(({ line, code }) => line !== error.line || code === 'no-header'))
-      return { ...edit, label: corrected.split('\n')[error.line - 1]?.trim() ?? '' };
-  }
-  return null;
+
+  const found = search(start, error);
+  if (!found) return begunCheck(text, error);
+  const line = lineOf(found);
+  const label = !found.option ? line : line === lineOf(start) ? found.option : `${found.option} … ${line}`;
+  return { ...found, label };
 }
 
-function spanOf(text: string, { line, column, length }: ScenarioError): Pick<Edit, 'from' | 'to'> {
-  const from = text.split('\n', line - 1).reduce((sum, above) => sum + above.length + 1, column - 1);
-  return { from, to: Math.min(text.length, from + length) };
+/** Returns the error without the suggestions that don't make its line parse, or that its correction doesn't follow. */
+export function withWorkingSuggestions(
+  text: string,
+  error: ScenarioError,
+  correction: Correction | null,
+): ScenarioError {
+  if (!('meant' in error) || error.code === 'chinese-mark') return error;
+  const withWord = (word: string): string => replaced(text, spanOf(text, error), word);
+  const working = error.meant.filter((word) => errorsOf(withWord(word)).every(({ line }) => line !== error.line));
+  return { ...error, meant: working.some((word) => withWord(word) === correction?.text) ? working : [] };
 }
 
-/** Returns the edits to try, the likeliest first. */
-function candidates(text: string, error: ScenarioError): Edit[] {
-  const { from, to } = spanOf(text, error);
-  const replace = (insert: string): Edit => ({ from, to, insert });
-  const prefix = (words: string): Edit => ({ from, to: from, insert: `${words} ` });
-  switch (error.code) {
-    case 'unexpected':
-      if (error.wanted === 'user-command-time') return [prefix(timeForLine(text, from, false))];
-      return [...error.meant.map(replace), ...(error.wanted === 'condition' ? valueConditions(text, from) : [])];
-    case 'unknown-process':
-    case 'unknown-name':
-      return error.meant.map(replace);
-    case 'no-call':
-      return [prefix('call')];
-    case 'no-client':
-      return [prefix('call c1'), prefix('c1')];
-    case 'bare-condition':
-      return [prefix('expect')];
-    case 'singular':
-      return [prefix('any')];
-    case 'bug-without-on':
-      return [prefix('on')];
-    case 'reversed-range':
-      return [replace(`${error.to}..${error.from}`)];
-    case 'range-without-dots':
-      return [{ from: text.slice(0, from).trimEnd().length, to: from, insert: '..' }];
-    case 'bad-number':
-      return [replace(error.found.replace(/(?<=\w)-/, '..'))];
-    default:
-      return [];
-  }
+function headerCorrection(text: string, error: ScenarioError, found: string | null): Correction | null {
+  const label = 'raft 1';
+  if (/^raft\W?1$/i.test(found ?? ''))
+    return { text: replaced(text, spanOf(text, error), label), line: error.line, label };
+  return /^\s*raft\s+\d/im.test(text) ? null : { text: `${label}\n${text}`, line: 1, label };
 }
 
-/** After `by hand`, `check x = 2` has three mistakes: its time, its keyword and its condition. One edit corrects them all. */
-function checkEdits(text: string, error: ScenarioError): Edit[] {
-  if (error.code !== 'unexpected') return [];
+/** For a lone `check`, offers the beginning of the line, with the time that it needs after `by hand`. */
+function begunCheck(text: string, error: ScenarioError): Correction | null {
+  if (error.code !== 'unexpected') return null;
   const { from } = spanOf(text, error);
-  const [typed = ''] = /^\w+ */.exec(text.slice(from)) ?? [];
+  const [typed = ''] = /^\w+ *(?=\n|$)/.exec(text.slice(from)) ?? [];
   const word = typed.trim().toLowerCase();
   const needsTime = error.wanted === 'user-command-time';
-  if (!(needsTime ? [word, ...synonymsOf(word)].includes('expect') : error.meant[0] === 'expect')) return [];
-  const start = needsTime ? `${timeForLine(text, from, true)} expect ` : 'expect ';
-  const end = from + typed.length;
-  return [{ to: end, insert: '' }, ...valueConditions(text, end)].map(({ to, insert }) => ({
-    from,
-    to,
-    insert: start + insert,
-  }));
-}
-
-/** A last check goes where the run would end, so that it sees what the commands have led to. Other lines follow the one above. */
-function timeForLine(text: string, from: number, isCheck: boolean): string {
-  const above = parse(text.slice(0, from));
-  const last = (above.ok && linesByHand(above.scenario).at(-1)) || { tick: 0, after: 0 };
-  const isLastCheck = isCheck && !/^\s*@/m.test(text.slice(from)) && !('action' in last);
-  return printExactTime(isLastCheck ? { tick: last.tick + TRIAL_TAIL_MS, after: 0 } : last);
-}
-
-/** `expect x = 2` is about a value in the store. */
-function valueConditions(text: string, from: number): Edit[] {
-  const [pair] = /^\w+ *= *\w+/.exec(text.slice(from)) ?? [];
-  if (pair === undefined) return [];
-  return [`value ${pair}`, `value ${pair} on leader`].map((insert) => ({ from, to: from + pair.length, insert }));
+  if (typed === '' || !(needsTime ? [word, ...synonymsOf(word)] : error.meant).includes('expect')) return null;
+  const insert = needsTime ? `${timeForLine(text, from, true)} expect ` : 'expect ';
+  return { text: replaced(text, { from, to: from + typed.length }, insert), line: error.line, label: `${insert}…` };
 }

@@ -50,7 +50,6 @@ export type ExpectedName =
   | 'amount'
   | 'field'
   | 'condition'
-  | 'linearizable'
   | 'invariant'
   | 'server-or-none'
   | 'selector'

@@ -9,6 +9,10 @@ export function printCondition(condition: Condition): string {
   switch (condition.kind) {
     case 'leader':
       return joinWords('leader', condition.nodes ? printSelection(condition.nodes) : '');
+    case 'leader !=':
+      return `leader != ${printSelection(condition.nodes)}`;
+    case 'not':
+      return `not ${printCondition(condition.condition)}`;
     case 'no leader':
     case 'no violation':
     case 'linearizable':

@@ -146,7 +146,7 @@ function readFieldQuantity(reader: Reader): Quantity {
   return { kind: 'progress', node, field, peer: readSelector(reader) };
 }
 
-/** Reads `selector.field`, where the field is one of `fields`. */
+/** Reads `selector.field`, where the field is one of `fields`. The picture calls currentTerm `term`. */
 export function readNodeField<F extends string>(reader: Reader, fields: readonly F[]): { node: Selector; field: F } {
   const counts = readAnyCounts(reader);
   const first = peek(reader);
@@ -156,7 +156,7 @@ export function readNodeField<F extends string>(reader: Reader, fields: readonly
   const token = peek(reader);
   const point = token.text.indexOf('.');
   const name = token.text.slice(point + 1);
-  const field = findIgnoringCase(fields, name);
+  const field = findIgnoringCase(fields, name === 'term' ? 'currentTerm' : name);
   if (field === undefined) {
     const place = { ...token, text: name, offset: token.offset + point + 1, length: name.length };
     const all = [...FIELDS, ...SERVER_LIST_FIELDS];

@@ -181,12 +181,19 @@ export function checkProcessId(reader: Reader, token: Token, word: string): stri
     throw errorAt(reader, token, { code: 'unknown-server', found: word, servers: serverNames });
   }
   const match = /^([ncswmf])([1-9]\d{0,3})$/.exec(word);
+  if (!match && reader.names?.has(word))
+    throw errorAt(reader, token, { code: 'unknown-process', found: word, meant: [`$${word}`] });
   if (!match)
     throw errorAt(reader, token, { code: 'unknown-process', found: word, meant: suggestWords(word, SELECTOR_WORDS) });
   const { servers, clerks, controllers, workers, coordinators, stores } = reader.counts;
   const letter = match[1] as keyof typeof KINDS;
   const count = { n: servers, c: clerks, s: controllers, w: workers, m: coordinators, f: stores }[letter];
   if (Number(match[2]) <= count) return word;
+  // The Raft paper calls its servers S1 to S5. Only a sharded store has a shard controller.
+  if (letter === 's' && reader.counts.shards === 0) {
+    const meant = Number(match[2]) <= servers ? [`n${match[2]}`] : [];
+    throw errorAt(reader, token, { code: 'unknown-process', found: word, meant });
+  }
   const remedy = remedyFor(reader, letter, Number(match[2]));
   throw errorAt(reader, token, {
     code: 'missing-process',

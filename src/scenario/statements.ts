@@ -12,6 +12,7 @@ import { DEFAULT_AWAIT_MS, SYNTAX_LIMITS } from './bounds.ts';
 import { COMMAND_WORDS, missingClientError, readCommand } from './commands.ts';
 import { CONDITION_WORDS, readCondition } from './conditions.ts';
 import type { LessonBlockKind, StatementBlockKind } from './expected.ts';
+import { printCondition } from './printCondition.ts';
 import { isAmountStart, isFieldNext, readAmount } from './quantities.ts';
 import {
   acceptSymbol,
@@ -230,7 +231,7 @@ function readAlways(reader: Reader): ScriptAction {
   const token = peek(reader);
   const condition = readCondition(reader);
   if (needsWholeHistory(condition)) {
-    throw errorAt(reader, token, { code: 'always-of-history', word: condition.kind });
+    throw errorAt(reader, token, { code: 'always-of-history', word: printCondition(condition) });
   }
   return { do: 'always', condition };
 }

@@ -1,5 +1,5 @@
 // Synonyms of the scenario language's keywords, for the parser's suggestions and the command palette's search.
-import { closestWord } from './closestWord.ts';
+import { closestWord, isSlipFor } from './closestWord.ts';
 
 /** Maps words that users may type to keywords, best match first. */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
@@ -127,6 +127,12 @@ export function synonymsOf(word: string): readonly string[] {
 export function suggestWords(word: string, candidates: readonly string[]): readonly string[] {
   const others = candidates.filter((candidate) => candidate !== word);
   const same = synonymsOf(word).filter((meant) => others.includes(meant));
-  const near = same.length > 0 ? null : closestWord(word, others);
+  const near =
+    same.length > 0
+      ? null
+      : closestWord(
+          word,
+          others.filter((other) => isSlipFor(word, other)),
+        );
   return near === null ? same : [near];
 }

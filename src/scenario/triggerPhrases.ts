@@ -10,6 +10,7 @@ import type { LineByHand } from '../model/scenario/byHand.ts';
 import { ROLE_WORDS, type Scenario } from '../model/scenario/scenario.ts';
 import { statementLines } from '../model/scenario/walkScript.ts';
 import { CONDITION_WORDS, readCondition } from './conditions.ts';
+import { FIELD_ALIASES } from './fieldAliases.ts';
 import { parseCondition } from './parse.ts';
 import { QUANTITY_WORDS } from './quantities.ts';
 import { expectedKeywords } from './reader.ts';
@@ -58,17 +59,6 @@ const MESSAGE_KINDS = Object.keys({
   RenameFiles: 0, NoTaskYet: 0, WorkerNoted: 0, TurnedAway: 0, TaskNoted: 0, FilesRead: 0, FilesWritten: 0, FilesRenamed: 0,
   AssignTask: 0, JobOver: 0, message: 0,
 } satisfies Record<MessageKind, 0>) as readonly MessageKind[];
-
-const FIELD_ALIASES: ReadonlyMap<string, string> = new Map([
-  ['term', 'currentTerm'],
-  ['state', 'role'],
-  ['vote', 'votedFor'],
-  ['commit', 'commitIndex'],
-  ['applied', 'lastApplied'],
-  ['lastlogindex', 'lastIndex'],
-  ['log.length', 'lastIndex'],
-  ['lastincludedindex', 'snapshotIndex'],
-]);
 
 const COMPARISON = /^([<>]=?|!?=|is)$/;
 const ARTICLES = ['a', 'an', 'the', 'its'];
@@ -259,8 +249,8 @@ function readComparison(typed: Words, context: PhraseContext): Trigger {
   });
   const [first, second, third] = words;
   if (!first || !second) return conditionOf(words, context);
-  if (first.key === 'leader' && second.key === '=' && third && !findIgnoringCase(ROLE_WORDS, third.key))
-    return conditionOf([first, ...words.slice(2)], context);
+  if (first.key === 'leader' && /^!?=$/.test(second.key) && third && !findIgnoringCase(ROLE_WORDS, third.key))
+    return conditionOf(words, context);
   const owner = withoutPossessive(first);
   const isOwner = /^([ncs]\d+|leader)$/.test(owner.key);
   if (isOwner && COMPARISON.test(second.key))

@@ -26,6 +26,7 @@ export function withEveryLeader(selector: Selector): Selector {
 
 /** Returns the trigger of a condition. `any follower.commitIndex >= 2` stops for each follower of which it becomes true. */
 export function conditionTrigger(condition: Condition, setup: Setup): Trigger {
+  if (condition.kind === 'not') return { kind: 'not', part: conditionTrigger(condition.condition, setup) };
   const [any] = randomSelectorsIn(condition);
   if (any?.kind !== 'any' || any.count > 1) return { kind: 'condition', condition };
   const parts = processesOf(setup).map(({ id }): Trigger => {

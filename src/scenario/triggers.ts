@@ -26,7 +26,9 @@ export function parseTrigger(typed: string, context: TriggerContext): TriggerRes
   const plain = parseCondition(line, setup);
   const words = splitWords(line);
   try {
-    const trigger = plain.ok ? conditionTrigger(plain.condition, setup) : readForEachServer(words, context);
+    // A script simplifies `not no violation` to `violation`, which as a breakpoint would stop at every violation.
+    const isPlain = plain.ok && (words[0]?.key !== 'not' || plain.condition.kind === 'not');
+    const trigger = isPlain ? conditionTrigger(plain.condition, setup) : readForEachServer(words, context);
     const [random] = randomSelectorsIn(trigger);
     if (random) {
       const word = words.findLast(({ key }) => key.startsWith(random.kind)) ?? endOf(words);

@@ -2,6 +2,7 @@
 
 import type { LogIndex, NodeId, StepIndex, Tick } from '../model/base/ids.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
+import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
@@ -51,6 +52,23 @@ export interface LineResult {
   readonly count: number;
   /** The first visit that failed, or else the first that was ignored, passed or done. Null if the line wasn't reached. */
   readonly visit: LineVisit | null;
+  /** Absent unless the statement of `visit` ran several times. */
+  readonly rounds?: Rounds;
+  readonly late?: LateMessages;
+}
+
+export interface Rounds {
+  readonly all: number;
+  /** The rounds with the same kind of outcome as the line's visit. */
+  readonly alike: number;
+  /** Those rounds differ in their processes or their value. */
+  readonly isVaried: boolean;
+}
+
+/** The messages that were sent during a fault, and arrived because this line ended it in time. Heartbeats don't count. */
+export interface LateMessages {
+  readonly total: number;
+  readonly first: { readonly type: Message['type']; readonly from: NodeId; readonly to: NodeId; readonly at: Tick };
 }
 
 export const MAX_VISITS = 10_000;

@@ -1,7 +1,7 @@
 // Reads the files named on the command line. Each problem becomes a UsageError that names the file.
 
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
-import { decodeText } from '../../files/decodeText.ts';
+import { decodeText, withLineFeeds } from '../../files/decodeText.ts';
 import { printable } from '../../files/printable.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
@@ -9,8 +9,8 @@ import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
 import { parse } from '../../scenario/parse.ts';
 import { t } from '../../translations/translate.ts';
 import { encodingProblemText } from '../../wording/problems/encoding.ts';
-import { syntaxErrorHint, syntaxErrorText } from '../../wording/scenario/errors.ts';
-import { sentences } from '../../wording/text/richText.ts';
+import { adviceOn, correctionText } from '../../wording/scenario/advice.ts';
+import { sentences, withFullStop } from '../../wording/text/richText.ts';
 import { UsageError } from './program.ts';
 
 /** The largest allowed file size, and the sentence that tells the user about the limit. */
@@ -84,9 +84,11 @@ export function readFileText(name: string, limit: FileSizeLimit, missingFileHint
 export function parseScenarioFile(name: string, text: string): Scenario {
   const parsed = parse(text);
   if (parsed.ok) return parsed.scenario;
-  const errors = parsed.errors.map(
-    (error) => `${name}:${error.line}:${error.column}: ${sentences(syntaxErrorText(error), syntaxErrorHint(error))}`,
-  );
+  const errors = adviceOn(withLineFeeds(text), parsed.errors).map(({ error, message, correction }) => {
+    const isSaid = error.code === 'no-header' || ('meant' in error && Boolean(error.meant?.length));
+    const remedy = correction && !isSaid ? withFullStop(correctionText(correction)) : null;
+    return `${name}:${error.line}:${error.column}: ${sentences(message, remedy)}`;
+  });
   throw new UsageError(errors.map(printable).join('\n'));
 }
 

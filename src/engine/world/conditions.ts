@@ -16,6 +16,7 @@ import { groupIds, memberIds } from '../../model/scenario/processes.ts';
 import type { Condition, ServerListField } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
 import { decideLinearizability } from '../history/linearizability.ts';
 import { applyOp, initialMachine } from '../machine/machine.ts';
 import { isNonMember } from '../process/server.ts';
@@ -42,6 +43,12 @@ export function evaluateCondition(world: World, condition: Condition): Condition
       const ids = condition.nodes && resolveSelection(scope, condition.nodes);
       return judgeLeaders(world, ids);
     }
+    case 'leader !=':
+      return judgeOtherLeaders(world, resolveSelection(scope, condition.nodes));
+    case 'not':
+      return evaluateCondition(world, condition.condition).holds
+        ? conditionUnmet({ code: 'is-true', condition: printCondition(condition.condition) })
+        : CONDITION_MET;
     case 'no leader': {
       const leader = groupIds(world.processes).reduce<ServerNode | null>(
         (found, gid) => found ?? runningLeader(world, gid),
@@ -143,9 +150,7 @@ export function runningLeader(world: World, gid: GroupId): ServerNode | null {
 
 /** Checks that one of these servers leads its group. If `ids` is null, checks that every group has a leader. */
 function judgeLeaders(world: World, ids: readonly NodeId[] | null): ConditionResult {
-  const asked = groupIds(world.processes).filter(
-    (gid) => ids === null || memberIds(world.processes, gid).some((id) => ids.includes(id)),
-  );
+  const asked = groupsOf(world, ids);
   const leaders = asked.map((gid) => ({ gid, leader: runningLeader(world, gid) }));
   const isGood = ({ leader }: { leader: ServerNode | null }) =>
     leader !== null && (ids === null || ids.includes(leader.id));
@@ -155,6 +160,21 @@ function judgeLeaders(world: World, ids: readonly NodeId[] | null): ConditionRes
   return conditionUnmet(
     wrong?.leader ? { code: 'other-leader', node: wrong.leader.id, group } : { code: 'no-leader', group },
   );
+}
+
+/** Checks that the group of each of these servers has a leader that is none of them. Without servers, any leaders will do. */
+function judgeOtherLeaders(world: World, ids: readonly NodeId[]): ConditionResult {
+  const asked = groupsOf(world, ids.length > 0 ? ids : null);
+  return judgeEach(asked, NO_SERVER, (gid) => {
+    const leader = runningLeader(world, gid);
+    const group = asked.length > 1 ? gid : null;
+    if (leader === null) return conditionUnmet({ code: 'no-leader', group });
+    return ids.includes(leader.id) ? conditionUnmet({ code: 'other-leader', node: leader.id, group }) : CONDITION_MET;
+  });
+}
+
+function groupsOf({ processes }: World, ids: readonly NodeId[] | null): GroupId[] {
+  return groupIds(processes).filter((gid) => ids === null || memberIds(processes, gid).some((id) => ids.includes(id)));
 }
 
 /** Checks that the voters, learners or witnesses are exactly these servers. */

@@ -41,6 +41,8 @@ export type ClusterMismatch = CodedUnion<{
   'part-is': AtNode & { part: 'voter' | 'learner' | 'witness' | 'none' };
   'members-are': { list: MemberList; members: readonly NodeId[] };
   'change-under-way': NoValues;
+  /** The condition after a `not`, in the syntax of scenarios. */
+  'is-true': { condition: string };
   'no-harm': NoValues;
   'not-joint': NoValues;
   'rule-broken': { violation: Violation };

@@ -55,6 +55,10 @@ export type Amount = readonly { readonly factor: number; readonly quantity: Quan
 export type Condition =
   /** A running server (one of `nodes`, if given) is the only leader of the highest term. */
   | { readonly kind: 'leader'; readonly nodes: SelectorList | null }
+  /** There is a leader, and it's none of `nodes`. */
+  | { readonly kind: 'leader !='; readonly nodes: SelectorList }
+  /** `condition` is false. Make it with `negated`. */
+  | { readonly kind: 'not'; readonly condition: Condition }
   /** No running server is a leader. */
   | { readonly kind: 'no leader' }
   /** At least `servers` servers have committed a write of `value` to `key`, or the plain `value` if `key` is null. */
@@ -138,8 +142,22 @@ export type ServerListField = (typeof SERVER_LIST_FIELDS)[number];
 /** The values that `role` can be compared with. The last three describe membership, so a learner is also a follower. */
 export const ROLE_WORDS = ['follower', 'candidate', 'leader', 'down', 'voter', 'learner', 'witness'] as const;
 
+/** Returns the opposite of a condition. Those that decide which violations a scenario expects have an opposite of their own. */
+export function negated(condition: Condition): Condition {
+  if (condition.kind === 'not') return condition.condition;
+  if (condition.kind === 'linearizable') return { kind: 'not linearizable' };
+  if (condition.kind === 'not linearizable') return { kind: 'linearizable' };
+  if (condition.kind === 'no violation') return { kind: 'violation', invariant: null };
+  if (condition.kind === 'violation' && condition.invariant === null) return { kind: 'no violation' };
+  return { kind: 'not', condition };
+}
+
+export const withoutNot = (condition: Condition): Condition =>
+  condition.kind === 'not' ? condition.condition : condition;
+
 /** Whether a condition reads the whole client history, which is too slow to do after every step. */
-export function needsWholeHistory({ kind }: Condition): boolean {
+export function needsWholeHistory(condition: Condition): boolean {
+  const { kind } = withoutNot(condition);
   return kind === 'linearizable' || kind === 'not linearizable' || kind === 'appends once' || kind === 'harm';
 }
 

@@ -1,15 +1,17 @@
 // Says what a lesson's picture leaves out, because it could give away the answer to a question.
 import type { Event } from '../../model/event.ts';
 import { isGoalOpen } from '../../model/scenario/director.ts';
-import type { QuestionChoice, Statement, StopAction } from '../../model/scenario/scenario.ts';
+import { type QuestionChoice, type Statement, type StopAction, withoutNot } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 
 type Question = Extract<StopAction, { do: 'question' }>;
 
 const isStop = ({ action }: Statement): boolean => ['stop', 'question', 'goal'].includes(action.do);
 
-const isAboutCommit = ({ condition }: QuestionChoice): boolean =>
-  condition?.kind === 'committed' || (condition?.kind === 'field' && condition.field === 'commitIndex');
+function isAboutCommit(choice: QuestionChoice): boolean {
+  const condition = choice.condition && withoutNot(choice.condition);
+  return condition?.kind === 'committed' || (condition?.kind === 'field' && condition.field === 'commitIndex');
+}
 
 /** Whether a statement is a question with `hide verdicts`, or asks what is committed in the picture of the stop before. */
 function hidesEarlierVerdicts(question: Statement | undefined, script: readonly Statement[]): boolean {
@@ -53,5 +55,8 @@ export function isHiddenByTest(what: Giveaway, world: World, events: readonly Ev
   const question = guardedQuestion(world, events);
   if (!question || world.script.some(({ action }) => action.do === 'stop' || action.do === 'goal')) return false;
   const isAboutLogs = question.about?.kind === 'log' || question.about?.kind === 'entry';
-  return what !== 'applied' || (isAboutLogs && question.choices.some(({ condition }) => condition?.kind === 'value'));
+  return (
+    what !== 'applied' ||
+    (isAboutLogs && question.choices.some(({ condition }) => condition && withoutNot(condition).kind === 'value'))
+  );
 }

@@ -2,16 +2,16 @@
 import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
-import { type Correction, correctionOf } from '../../scenario/correction.ts';
+import type { Correction } from '../../scenario/correction.ts';
 import { countText } from '../../translations/formats.ts';
 import { t } from '../../translations/translate.ts';
-import type { LineOutcome, LineResult, LineVisit, ServerLag } from '../../wire/lines.ts';
+import type { LateMessages, LineOutcome, LineResult, LineVisit, Rounds, ServerLag } from '../../wire/lines.ts';
 import type { LinesReply } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
 import { conditionMismatchText } from '../../wording/problems/mismatch.ts';
 import { scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
-import { syntaxErrorHint, syntaxErrorText } from '../../wording/scenario/errors.ts';
+import { adviceOn } from '../../wording/scenario/advice.ts';
 import { count, plural, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
 import type { FinishedCheck, ScriptCheck } from './checker.ts';
 import { hasFailed } from './visits.ts';
@@ -50,8 +50,6 @@ export const TONE_SIGNS: Readonly<Record<Tone, string>> = { plain: '', passed: '
 
 /** More names would push the line's own text aside. */
 const MAX_NAMES = 4;
-/** Each correction is tried out with the parser, which takes a while in a long text. */
-const MAX_CORRECTIONS = 5;
 
 /**
  * A line in a loop is marked with its most telling visit, unless the picture is at another one, `shown`. `waiting` is the line that
@@ -60,18 +58,25 @@ const MAX_CORRECTIONS = 5;
 export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: number | null = null): LineMark[] {
   const { lines, visits } = check.run;
   const written = check.text.split('\n');
-  const mark = ({ line, count: times, visit: telling }: LineResult): LineMark => {
+  const mark = ({ line, count: times, visit: telling, rounds: counted }: LineResult): LineMark => {
     if (!telling) return { line, tone: 'plain', text: t`not reached` };
     if (line === waiting) return { line, tone: 'plain', text: t`waiting here` };
     const round = shown?.line === line ? visits.filter((one) => one.line === line).indexOf(shown) + 1 : 0;
     const { outcome, at } = shown && round > 0 ? shown : telling;
     const isAlways = 'problem' in telling.outcome && telling.outcome.problem.code === 'always';
-    const rounds = times === 1 || isAlways ? '' : round > 0 ? `${round}/${times}` : `×${countText(times)}`;
+    const rounds = times === 1 || isAlways ? '' : round > 0 ? `${round}/${times}` : roundsText(counted);
     const tone = TONES[outcome.kind];
-    const parts = [TONE_SIGNS[tone], outcomeText(outcome, written[line - 1] ?? ''), rounds, secondsText(at)];
+    const what = round === 0 && counted?.isVaried ? '' : outcomeText(outcome, written[line - 1] ?? '');
+    const parts = [TONE_SIGNS[tone], what, rounds, secondsText(at)];
     return { line, tone, text: parts.filter((part) => part !== '').join(' ') };
   };
   return lines.map(mark);
+}
+
+function roundsText(rounds: Rounds | undefined): string {
+  if (!rounds) return '';
+  const [alike, all] = [countText(rounds.alike), countText(rounds.all)];
+  return rounds.alike === rounds.all ? `×${all}` : t`×${alike} of ${all}`;
 }
 
 /** Leaves out the processes that the line names itself. */
@@ -88,22 +93,34 @@ function outcomeText(outcome: LineOutcome, written: string): string {
 
 export function lineNotes(check: ScriptCheck): LineNote[] {
   if (check.kind === 'errors') {
-    return check.errors.map((error, i) => ({
+    return adviceOn(check.text, check.errors).map(({ error, message, correction }) => ({
       line: error.line,
       tone: 'warning',
-      text: sentences(syntaxErrorText(error), syntaxErrorHint(error)),
-      correction: i < MAX_CORRECTIONS ? correctionOf(check.text, error) : null,
+      text: message,
+      correction,
     }));
   }
   if (check.kind !== 'ran') return [];
   const firstSilenced = check.run.lines.find(({ visit }) => visit?.outcome.kind === 'silenced')?.line;
-  return check.run.lines.flatMap(({ line, visit }): LineNote[] => {
+  return check.run.lines.flatMap(({ line, visit, late }): LineNote[] => {
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
     const text =
       visit && reasonText(visit.outcome, check.scenario.annotations?.some((one) => one.line === line) ?? false);
-    return text ? [{ line, tone: TONES[visit.outcome.kind], text }] : [];
+    if (!visit || !(text || late)) return [];
+    return [
+      { line, tone: text ? TONES[visit.outcome.kind] : 'plain', text: sentences(text, late ? lateText(late) : null) },
+    ];
   });
+}
+
+function lateText({ total, first: { type, from, to, at } }: LateMessages): string {
+  const time = secondsText(at);
+  return plural(
+    total,
+    t`A message sent during the fault still arrives: ${type} from ${from} reaches ${to} at ${time} s.`,
+    t`${total} messages sent during the fault still arrive. First, ${type} from ${from} reaches ${to} at ${time} s.`,
+  );
 }
 
 function reasonText(outcome: LineOutcome, isByHand: boolean): string | null {

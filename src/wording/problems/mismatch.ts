@@ -85,6 +85,7 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
           witnesses: t`The witnesses are ${andList(members)}.`,
         }[list],
   'change-under-way': () => t`A change is still under way.`,
+  'is-true': ({ condition }) => t`“${condition}” is true.`,
   'no-harm': () => t`The cluster doesn’t show this harm.`,
   'not-joint': () => t`No change by joint consensus is under way.`,
   'rule-broken': ({ violation }) =>

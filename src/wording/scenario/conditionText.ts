@@ -61,6 +61,10 @@ export function conditionText(condition: Condition, names: Names): string | null
       const [only, ...others] = resolveNames(condition.nodes, names);
       return only?.kind === 'id' && others.length === 0 ? t`${only.id} leads` : t`one of ${who(condition.nodes)} leads`;
     }
+    case 'leader !=':
+      return resolveNames(condition.nodes, names).length === 0
+        ? t`a server leads`
+        : t`a server other than ${who(condition.nodes)} leads`;
     case 'no leader':
       return t`no server leads`;
     case 'committed': {

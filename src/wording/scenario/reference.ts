@@ -83,6 +83,7 @@ const commandExamples = (): { readonly [W in CommandType]: string } => ({
 /** Example conditions that work in any cluster. */
 export const CONDITION_EXAMPLES = [
   'leader',
+  'leader != n3',
   'no leader',
   'committed x=1 on 3',
   'applied 4 on 3',
@@ -91,6 +92,7 @@ export const CONDITION_EXAMPLES = [
   'leader.nextIndex for n3 = 5',
   'messages <= 42',
   'answered',
+  'not answered',
   'answer c1 = 5',
   'no violation',
   'violation',

@@ -141,10 +141,6 @@ const NAMED: Readonly<Record<ExpectedName, (found: string, words: string) => Sen
   amount: (found) => [t`Expected an amount, but found "${found}".`, t`Next comes an amount.`],
   field: (found) => [t`Expected a field of a server, but found "${found}".`, t`Next comes a field of a server.`],
   condition: (found) => [t`Expected a condition, but found "${found}".`, t`Next comes a condition.`],
-  linearizable: (found) => [
-    t`Expected "linearizable" (for other conditions, use "no" or "!="), but found "${found}".`,
-    t`Next comes "linearizable" (for other conditions, use "no" or "!=").`,
-  ],
   invariant: (found) => [
     t`Expected the id of a guarantee, but found "${found}".`,
     t`Next comes the id of a guarantee.`,

@@ -4,7 +4,6 @@ import { BookOpen } from 'lucide-react';
 import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import type { LineVisit } from '../../../wire/lines.ts';
-import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { essentialReference, scenarioReference } from '../../../wording/scenario/reference.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import { type LineNote, lineMarks, lineNotes, TONE_SIGNS, type Verdict, verdictOf } from '../../script/marks.ts';
@@ -55,9 +54,9 @@ export function ScriptEditor(props: Props): ReactNode {
   const errors = useMemo(
     () =>
       check?.kind === 'errors'
-        ? check.errors.map((error) => ({ ...error, message: syntaxErrorText(error) }))
+        ? check.errors.map((error, i) => ({ ...error, message: notes?.[i]?.text ?? '' }))
         : NO_ERRORS,
-    [check],
+    [check, notes],
   );
   useEffect(() => void (marks && field.current?.apply(setMarks.of(marks))), [field, marks]);
   useEffect(() => void (notes && field.current?.apply(setNotes.of(notes))), [field, notes]);

@@ -10,8 +10,10 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import { t } from '../../../translations/translate.ts';
+import { correctionText } from '../../../wording/scenario/advice.ts';
 import { count } from '../../../wording/text/richText.ts';
 import type { LineMark, LineNote } from '../../script/marks.ts';
+import { sharedEnds } from '../../script/textChanges.ts';
 
 export const setMarks = StateEffect.define<readonly LineMark[]>();
 export const setNotes = StateEffect.define<readonly LineNote[]>();
@@ -57,13 +59,22 @@ class NoteWidget extends WidgetType {
     note.dataset.tone = tone;
     note.appendChild(document.createElement('div')).textContent = text;
     if (!correction) return note;
-    const { label, ...changes } = correction;
     const button = note.appendChild(document.createElement('button'));
-    button.textContent = t`Write “${label}”`;
+    button.textContent = correctionText(correction);
     button.addEventListener('click', () => {
       if (view.state.field(notes).isStale) return;
       view.focus();
-      view.dispatch({ changes, selection: { anchor: changes.from + changes.insert.length } });
+      const { doc } = view.state;
+      const { start, end } = sharedEnds(doc.toString(), correction.text);
+      view.dispatch({
+        changes: {
+          from: start,
+          to: doc.length - end,
+          insert: correction.text.slice(start, correction.text.length - end),
+        },
+        selection: { anchor: view.state.toText(correction.text).line(correction.line).to },
+        scrollIntoView: true,
+      });
     });
     return note;
   }

@@ -1,0 +1,155 @@
+// The changes of a text that may remove one parse error. correction.ts tries them out.
+
+import { linesByHand } from '../model/scenario/byHand.ts';
+import { TRIAL_TAIL_MS } from './bounds.ts';
+import type { ScenarioError } from './errors.ts';
+import { nameMeant, rewritesOf } from './nearMisses.ts';
+import { parse } from './parse.ts';
+import { printExactTime } from './print.ts';
+import { synonymsOf } from './synonyms.ts';
+import { tokenAt } from './tokens.ts';
+
+export interface Repair {
+  readonly text: string;
+  /** Where the line with the error is now, from 1. */
+  readonly line: number;
+  readonly movedTo?: 'setup' | 'script';
+  /** An option that the setup has got. */
+  readonly option?: string;
+}
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+export function spanOf(text: string, { line, column, length }: ScenarioError): Span {
+  const from = text.split('\n', line - 1).reduce((sum, above) => sum + above.length + 1, column - 1);
+  return { from, to: Math.min(text.length, from + length) };
+}
+
+export const replaced = (text: string, { from, to }: Span, insert: string): string =>
+  text.slice(0, from) + insert + text.slice(to);
+
+/** Returns the repairs to try, the likeliest first. */
+export function repairsOf(text: string, error: ScenarioError): Repair[] {
+  const { line } = error;
+  const span = spanOf(text, error);
+  if (error.code === 'unexpected' && error.wanted === 'user-command-time') return untimedRepairs(text, line, span);
+  const statement = statementAround(text, span.from, span.from - error.column + 1);
+  const above = text.slice(0, statement.from);
+  const name = nameMeant(text.slice(span.from, span.to), above);
+  const inPlace = [
+    ...(name ? [replaced(text, span, name)] : []),
+    ...rewritesOf(text.slice(statement.from, statement.to), above).map((meant) => replaced(text, statement, meant)),
+    ...wordRepairs(text, error, span),
+  ];
+  return [...inPlace.map((repaired) => ({ text: repaired, line })), ...otherLineRepairs(text, error)];
+}
+
+/** Returns the statement at an offset, without its time, block and comment. */
+function statementAround(text: string, offset: number, lineStart: number): Span {
+  // People write the sides of a partition as sets.
+  const borders = tokenAt(text, lineStart).text === 'partition' ? ';' : ';{}';
+  let from: number | null = null;
+  for (let to = lineStart; ; ) {
+    const token = tokenAt(text, to);
+    const isBorder = token.kind === 'mark' && borders.includes(token.text);
+    if (token.kind === 'end' || token.kind === 'newline' || (isBorder && token.offset >= offset))
+      return { from: from ?? to, to };
+    if (isBorder) from = null;
+    else if (!/^[@+]\d/.test(token.text)) from ??= token.offset;
+    to = token.offset + token.length;
+  }
+}
+
+function wordRepairs(text: string, error: ScenarioError, { from, to }: Span): string[] {
+  const replace = (insert: string): string => replaced(text, { from, to }, insert);
+  const prefix = (words: string): string => replaced(text, { from, to: from }, `${words} `);
+  switch (error.code) {
+    case 'unexpected':
+    case 'unknown-process':
+    case 'unknown-name':
+      return error.meant.map(replace);
+    case 'no-call':
+      return [prefix('call')];
+    case 'no-client':
+      return [prefix('call c1')];
+    case 'bare-condition':
+      return [prefix('expect')];
+    case 'singular':
+      // A check of a server that is drawn at random would pass or fail by chance.
+      return /\b(await|expect|always|if)\b/.test(text.slice(from - error.column + 1, from)) ? [] : [prefix('any')];
+    case 'bug-without-on':
+      return [prefix('on')];
+    case 'late-setup':
+      return [prefix('switch'), prefix('change')];
+    case 'late-link-setup':
+      return [prefix('link all')];
+    case 'sum-without-spaces':
+      return [replace(error.found.replace(/[-+]/g, ' $& '))];
+    case 'reversed-range':
+      return [replace(`${error.to}..${error.from}`)];
+    case 'range-without-dots':
+      return [replaced(text, { from: text.slice(0, from).trimEnd().length, to: from }, '..')];
+    case 'bad-number':
+      return [replace(error.found.replace(/(?<=\w)-/, '..'))];
+    default:
+      return [];
+  }
+}
+
+function otherLineRepairs(text: string, error: ScenarioError): Repair[] {
+  const { line } = error;
+  const lines = text.split('\n');
+  const setupStart = lines.findIndex((one) => /^\s*raft\s+1\b/i.test(one)) + 1;
+  if (error.code === 'late-setup') {
+    const moved = lines.toSpliced(line - 1, 1).toSpliced(setupStart, 0, lines[line - 1]?.trim() ?? '');
+    return [{ text: moved.join('\n'), line: setupStart + 1, movedTo: 'setup' }];
+  }
+  if (error.code === 'unexpected' && error.wanted === 'user-command' && error.meant.length === 0)
+    return movedToScript(lines.with(line - 1, lines[line - 1]?.replace(/^(\s*@\d+)\.\d+ /, '$1 ') ?? ''), line);
+  if (error.code !== 'missing-process' || !error.remedy || !('setupLine' in error.remedy)) return [];
+  // More `nodes` would change what a majority is.
+  const option = error.remedy.setupLine.replace('clerks', 'clients');
+  if (!/^(clients|spares) /.test(option)) return [];
+  const old = error.kind === 'client' ? /^([^#\n]*)\b(clients|clerks) +\d+/m : /^([^#\n]*)\bspares +\d+/m;
+  if (old.test(text)) return [{ text: text.replace(old, `$1${option}`), line, option }];
+  return [{ text: lines.toSpliced(setupStart, 0, option).join('\n'), line: line + 1, option }];
+}
+
+/** A line without a time stands below `by hand`. If only notes are there, as after sharing, it continues the script. */
+function untimedRepairs(text: string, line: number, { from, to }: Span): Repair[] {
+  const word = text.slice(from, to).toLowerCase();
+  const isCheck = [word, ...synonymsOf(word)].includes('expect');
+  const timed = { text: replaced(text, { from, to: from }, `${timeForLine(text, from, isCheck)} `), line };
+  const moved = movedToScript(text.split('\n'), line);
+  const above = parse(text.slice(0, from));
+  const byHand = above.ok ? linesByHand(above.scenario) : [];
+  const hasOnlyNotes = byHand.length > 0 && byHand.every((one) => 'action' in one && one.action.do === 'note');
+  const isOfScript = [word, ...synonymsOf(word)].some((one) =>
+    /^(a?wait|always|repeat|if|choose|let|measure|agree|end|\+.*)$/.test(one),
+  );
+  return hasOnlyNotes || isOfScript ? moved : [timed];
+}
+
+/** Moves a line to the end of the script. Its neighbours without a time go with it, so that blocks and their order stay. */
+function movedToScript(lines: readonly string[], line: number): Repair[] {
+  const heading = lines.findIndex((one) => /^\s*by\s+hand\b/i.test(one));
+  if (heading < 0 || heading >= line - 1) return [];
+  const isUntimed = (index: number): boolean => index > heading && /^\s*[^@\s]/.test(lines[index] ?? '');
+  let [first, end] = [line - 1, line];
+  while (isUntimed(first - 1)) first--;
+  while (isUntimed(end)) end++;
+  const target = lines.slice(0, heading).findLastIndex((one) => !/^\s*(end\s*)?$/.test(one)) + 1;
+  const moved = lines.toSpliced(first, end - first).toSpliced(target, 0, ...lines.slice(first, end));
+  return [{ text: moved.join('\n'), line: target + line - first, movedTo: 'script' }];
+}
+
+/** A last check goes where the run would end, so that it sees what the commands have led to. Other lines follow the one above. */
+export function timeForLine(text: string, from: number, isCheck: boolean): string {
+  const above = parse(text.slice(0, from));
+  const last = (above.ok && linesByHand(above.scenario).at(-1)) || { tick: 0, after: 0 };
+  const isLastCheck = isCheck && !/^\s*@/m.test(text.slice(from)) && !('action' in last);
+  return printExactTime(isLastCheck ? { tick: last.tick + TRIAL_TAIL_MS, after: 0 } : last);
+}

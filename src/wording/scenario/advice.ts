@@ -1,0 +1,36 @@
+// What the editor and the CLI say about the errors of a whole text. Here the parser can try out each suggestion.
+import { type Correction, correctionOf, withWorkingSuggestions } from '../../scenario/correction.ts';
+import type { ScenarioError } from '../../scenario/errors.ts';
+import { t } from '../../translations/translate.ts';
+import { sentences } from '../text/richText.ts';
+import { syntaxErrorHint, syntaxErrorText } from './errors.ts';
+
+export interface Advice {
+  readonly error: ScenarioError;
+  readonly message: string;
+  readonly correction: Correction | null;
+}
+
+/** Trying out corrections takes a while in a long text, so only the first errors get one. */
+const CHARACTERS_TO_CORRECT = 50_000;
+
+/** The lines of `text` must end with LF. */
+export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice[] {
+  return errors.map((found, i) => {
+    const correction = i * text.length < CHARACTERS_TO_CORRECT ? correctionOf(text, found) : null;
+    const error = withWorkingSuggestions(text, found, correction);
+    return { error, correction, message: messageOf(error, correction) };
+  });
+}
+
+function messageOf(error: ScenarioError, correction: Correction | null): string {
+  if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
+  if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
+    return t`A server has to win an election to lead. Let it time out first.`;
+  return sentences(syntaxErrorText(error), correction ? null : syntaxErrorHint(error));
+}
+
+export function correctionText({ label, movedTo }: Correction): string {
+  if (movedTo === 'script') return t`Move “${label}” above “by hand”`;
+  return movedTo === 'setup' ? t`Move “${label}” to the setup` : t`Write “${label}”`;
+}
