@@ -36,7 +36,7 @@ test('what a phone’s bar has no room for is in a menu', { tag: '@phone-only' }
   const open = () => page.getByRole('button', { name: 'Menu', exact: true }).tap();
   await open();
   await expect(item('Redo')).toHaveAttribute('aria-disabled', 'true');
-  await item('Undo the last command').tap();
+  await item('Undo the last change').tap();
   await playground.hasByHand();
   await open();
   await item('Redo').tap();

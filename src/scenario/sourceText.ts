@@ -91,7 +91,7 @@ function setupEdits(source: string, parts: readonly TextPart[], before: Setup, a
   ];
 }
 
-/** Returns the edits to the `by hand` section. Unchanged lines at its start and end stay as they were written. */
+/** Returns the edits to the `by hand` section. Unchanged lines stay as they were written. */
 function byHandEdits(
   source: string,
   parts: readonly TextPart[],
@@ -106,15 +106,22 @@ function byHandEdits(
   if (now.length === 0 && old.length > 0) {
     return parts.filter(({ word }) => word === 'by' || word === 'hand').map((part) => replacePart(source, part, ''));
   }
-  let first = 0;
-  while (first < old.length && old[first] === now[first]) first++;
-  let same = 0;
-  while (same < Math.min(old.length, now.length) - first && old.at(-1 - same) === now.at(-1 - same)) same++;
   const lines = parts.filter(({ word }) => word === 'hand');
-  return [
-    insertLines(source, lines[first - 1] ?? heading, now.slice(first, now.length - same)),
-    ...lines.slice(first, old.length - same).map((part) => replacePart(source, part, '')),
-  ];
+  const edits: Edit[] = [];
+  let next = 0;
+  let added: string[] = [];
+  const replaceUpTo = (kept: number): void => {
+    if (added.length > 0) edits.push(insertLines(source, lines[next - 1] ?? heading, added));
+    edits.push(...lines.slice(next, kept).map((part) => replacePart(source, part, '')));
+    [next, added] = [kept + 1, []];
+  };
+  for (const line of now) {
+    const kept = old.indexOf(line, next);
+    if (kept < 0) added.push(line);
+    else replaceUpTo(kept);
+  }
+  replaceUpTo(old.length);
+  return edits;
 }
 
 /** Returns the edit that replaces a part. Deleting the only part of a line deletes the line. */

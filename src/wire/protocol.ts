@@ -1,6 +1,7 @@
 // The messages between the page and the engine's worker thread. The page keeps real time and says where the cursor should be.
 // The thread keeps virtual time and answers with what has changed. One request at a time, and every request gets one reply.
 
+import { type LinesByHand } from '../model/scenario/byHand.ts';
 import type { StepIndex, Tick } from '../model/base/ids.ts';
 import type { DrawingAnswers, DrawingReplay, ReplayGoal } from '../model/drawing/answers.ts';
 import type { Drawing } from '../model/drawing/drawing.ts';
@@ -72,6 +73,8 @@ export type EngineRequest =
   /** Undoes or redoes the last user command on this branch, and moves the cursor to it. */
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
+  /** Goes to a branch with these lines, which is forked if there is none. */
+  | { readonly type: 'setLinesByHand'; readonly lines: LinesByHand; readonly cursor: Cursor }
   /** Switches to another branch. `undone` is its redo stack, which is empty by default. */
   | {
       readonly type: 'switch';

@@ -19,6 +19,7 @@ import {
   performUserCommand,
   redo,
   refusalAtCursor,
+  setLinesByHand,
   solveGoal,
   switchBranch,
   undo,
@@ -167,6 +168,8 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
         return undo(timeline) ? frame(timeline, true, true) : failedReply({ code: 'nothing-to-undo' });
       case 'redo':
         return redo(timeline) ? frame(timeline, true, true) : failedReply({ code: 'nothing-to-redo' });
+      case 'setLinesByHand':
+        return frame(timeline, setLinesByHand(timeline, request.lines, request.cursor, budget(DEFAULT_BUDGET_MS)), true);
       case 'switch': {
         const reached = switchBranch(timeline, request.branch, request.cursor, budget(DEFAULT_BUDGET_MS));
         if (reached === undefined) return failedReply({ code: 'no-such-branch' });

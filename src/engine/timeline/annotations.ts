@@ -1,7 +1,7 @@
 // The notes and checks after `by hand`. An annotation belongs to a moment, so every branch through that moment has it.
 
 import type { Tick } from '../../model/base/ids.ts';
-import { commandsBefore, compareTimes, countAtTime } from '../../model/scenario/byHand.ts';
+import { commandsBefore, compareTimes, countAtTime, isCheck } from '../../model/scenario/byHand.ts';
 import type { Annotation, AnnotationAction, ExactTime } from '../../model/scenario/scenario.ts';
 import { isAnnotationDue, nextStepTick, type RunPosition } from './advance.ts';
 import type { Branch } from './branch.ts';
@@ -14,10 +14,13 @@ export function timeAtCursor({ branch, place, source }: Timeline, tick: Tick): E
   return { tick: at, after: at === now ? after : 0 };
 }
 
-/** Returns the annotations up to a position, when the page shows the time `tick`. */
-export function pastAnnotations({ branch, source }: Timeline, place: RunPosition, tick: Tick): Annotation[] {
+/**
+ * Returns the annotations of a branch that forks at a position, when the page shows the time `tick`. A later note tells of the old
+ * future, so it stays behind. A check says what the user wants of any future.
+ */
+export function annotationsOfFork({ branch, source }: Timeline, place: RunPosition, tick: Tick): Annotation[] {
   return branch.annotations.filter(
-    (one) => one.tick <= tick && isAnnotationDue(one, place, branch.userCommands, source),
+    (one) => isCheck(one) || (one.tick <= tick && isAnnotationDue(one, place, branch.userCommands, source)),
   );
 }
 
@@ -44,6 +47,10 @@ export function removeAnnotation(timeline: Timeline, removed: Annotation): void 
     branch.annotations = branch.annotations.filter((one) => !isSame(one, removed));
   timeline.revision += 1;
 }
+
+/** Returns the run's own copy of an annotation, if it has one. That copy knows whether it came with the scenario. */
+export const knownAnnotation = ({ branches }: Timeline, annotation: Annotation): Annotation =>
+  branches.flatMap(({ annotations }) => annotations).find((one) => isSame(one, annotation)) ?? annotation;
 
 const compareAnnotations = (a: Annotation, b: Annotation): number =>
   compareTimes(a, b) || (a.commandsAbove ?? 0) - (b.commandsAbove ?? 0);

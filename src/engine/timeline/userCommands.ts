@@ -1,15 +1,16 @@
 // The user's actions on a run: commands, undo, redo, and switching between branches.
 
+import { isEqual } from '../../model/base/isEqual.ts';
 import type { Tick } from '../../model/base/ids.ts';
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
-import { commandsBefore } from '../../model/scenario/byHand.ts';
+import { commandsBefore, isCheck, type LinesByHand } from '../../model/scenario/byHand.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { openPuzzle } from '../../model/scenario/director.ts';
 import { MOVE_MS } from '../../model/scenario/puzzle.ts';
-import type { Cursor } from '../../model/scenario/scenario.ts';
+import type { Cursor, UserCommand } from '../../model/scenario/scenario.ts';
 import { goalSolutionCommands } from '../world/stops.ts';
 import type { RunPosition } from './advance.ts';
-import { pastAnnotations, timeAtCursor } from './annotations.ts';
+import { annotationsOfFork, knownAnnotation, timeAtCursor } from './annotations.ts';
 import { type Branch, forkBranch, hasUserCommands, isBranchEnd, moveHead } from './branch.ts';
 import { branchById, moveCursorTo, seek, seekOnBranch, type Timeline } from './timeline.ts';
 
@@ -62,10 +63,10 @@ export function solveGoal(timeline: Timeline): boolean {
   return true;
 }
 
-/** Later annotations are about the future that a new command replaces, so they stay on the old branch. */
+/** Later notes are about the future that a new command replaces, so they stay on the old branch. */
 function forkIfInPast(timeline: Timeline, tick: Tick): void {
   const { branch, place } = timeline;
-  const hasLater = pastAnnotations(timeline, place, tick).length < branch.annotations.length;
+  const hasLater = annotationsOfFork(timeline, place, tick).length < branch.annotations.length;
   if (hasLater || !isBranchEnd(branch, place)) timeline.branch = addFork(timeline, tick);
 }
 
@@ -85,7 +86,7 @@ export function undo(timeline: Timeline): boolean {
     target = addFork(timeline, tick);
     target.userCommands = userCommands;
     target.annotations = branch.annotations.filter(
-      (one) => commandsBefore(one, branch.userCommands) <= userCommands.length,
+      (one) => isCheck(one) || commandsBefore(one, branch.userCommands) <= userCommands.length,
     );
   }
   timeline.undone.push({ branch: branch.id, step: performedOn === undefined ? step : step + 1 });
@@ -130,6 +131,30 @@ export function switchBranch(
   return enter(timeline, target, cursor, more);
 }
 
+/** Like `seek`, but on a branch with these lines. Only what no branch has simulated yet is simulated. */
+export function setLinesByHand(timeline: Timeline, lines: LinesByHand, cursor: Cursor, more?: () => boolean): boolean {
+  const { userCommands, annotations = [] } = lines;
+  const target =
+    [timeline.branch, ...timeline.branches].find((one) => isEqual(one.userCommands, userCommands)) ??
+    forkWithCommands(timeline, userCommands);
+  target.annotations = annotations.map((one) => knownAnnotation(timeline, one));
+  timeline.undone = [];
+  return enter(timeline, target, cursor, more);
+}
+
+/** Forks before the first command that either the current branch or the list lacks. */
+function forkWithCommands(timeline: Timeline, userCommands: readonly UserCommand[]): Branch {
+  const { userCommands: old, userCommandSteps, head } = timeline.branch;
+  let shared = 0;
+  while (shared < old.length && isEqual(old[shared], userCommands[shared])) shared++;
+  seek(timeline, { step: userCommandSteps[shared] ?? head.world.step });
+  const added = userCommands[shared];
+  if (added && added.tick <= timeline.tick) seek(timeline, added.tick > 0 ? { tick: added.tick - 1 } : { step: 0 });
+  const fork = addFork(timeline, timeline.tick);
+  fork.userCommands = [...old.slice(0, shared), ...userCommands.slice(shared)];
+  return fork;
+}
+
 function enter(timeline: Timeline, target: Branch, cursor: Cursor, more?: () => boolean): boolean {
   target.usedAt = timeline.revision += 1;
   return seekOnBranch(timeline, target, cursor, more);
@@ -138,7 +163,7 @@ function enter(timeline: Timeline, target: Branch, cursor: Cursor, more?: () => 
 /** Adds a branch that forks from the current branch, by default at the cursor. */
 export function addFork(timeline: Timeline, tick: Tick, place: RunPosition = timeline.place): Branch {
   const branch = forkBranch(timeline.branch, place, tick, timeline.nextBranch++);
-  branch.annotations = pastAnnotations(timeline, place, tick);
+  branch.annotations = annotationsOfFork(timeline, place, tick);
   branch.usedAt = timeline.revision += 1;
   timeline.branches.push(branch);
   if (timeline.branches.length > MAX_BRANCHES) drop(timeline, leastUsed(timeline, branch));

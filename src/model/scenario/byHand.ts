@@ -6,6 +6,8 @@ export type LinesByHand = Pick<Scenario, 'userCommands' | 'annotations'>;
 /** An annotation, or the index of a user command. */
 export type LineByHand = Annotation | number;
 
+export const isCheck = ({ action }: Annotation): boolean => action.do === 'expect';
+
 export const compareTimes = (a: ExactTime, b: ExactTime): number => a.tick - b.tick || a.after - b.after;
 
 export const countAtTime = (userCommands: readonly UserCommand[], time: ExactTime): number =>

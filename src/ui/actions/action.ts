@@ -22,6 +22,8 @@ export interface Action {
   readonly areas?: readonly AreaId[];
   /** The command palette doesn't list the action. Its shortcuts and buttons still work. */
   readonly isHidden?: true;
+  /** The action depends on what earlier keys did, so its key waits for the engine's answers to them. */
+  readonly waitsForEngine?: true;
   /** Returns why the action is unavailable (shown after "Not available:"), or null if it can run. */
   readonly unavailable?: (state: PageState) => string | null;
   readonly run: (session: Session, state: PageState) => void;

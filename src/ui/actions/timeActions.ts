@@ -1,4 +1,5 @@
 // Actions for moving in time: play, step, jump, undo.
+import { selectCanRedo, selectCanUndo } from '../store/selectors.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
@@ -79,9 +80,10 @@ export const NEXT_KEY_EVENT_ACTION = jumpTo(
 export const UNDO_ACTION: Action = {
   id: 'undo',
   group: 'time',
-  label: later`Undo the last command`,
+  label: later`Undo the last change`,
+  waitsForEngine: true,
   keys: ['$mod+z', 'u'],
-  unavailable: ({ canUndo }) => (canUndo ? null : t`you haven’t given any commands on this branch`),
+  unavailable: (state) => (selectCanUndo(state) ? null : t`there’s nothing to undo`),
   run: (session) => void session.undo(),
 };
 
@@ -89,8 +91,9 @@ export const REDO_ACTION: Action = {
   id: 'redo',
   group: 'time',
   label: later`Redo`,
+  waitsForEngine: true,
   keys: ['$mod+Shift+z', '$mod+y'],
-  unavailable: ({ undone }) => (undone.length > 0 ? null : t`there’s nothing to redo`),
+  unavailable: (state) => (selectCanRedo(state) ? null : t`there’s nothing to redo`),
   run: (session) => void session.redo(),
 };
 

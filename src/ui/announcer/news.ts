@@ -42,6 +42,9 @@ const hasRun = (state: PageState): state is RunState => state.world !== null && 
 const isInLesson = (state: PageState): boolean =>
   selectArea(state) === 'learn' && countStops(state.scenario.script) > 0;
 
+const hasUndone = (seen: PageState, { undone, lastEdit }: PageState): boolean =>
+  undone.length > seen.undone.length || (lastEdit !== seen.lastEdit && lastEdit?.isUndo === true);
+
 /** `nowMs` is real time. */
 export function nextNews(heard: Heard | null, page: PageState, nowMs: number): News {
   const state = stateAtStop(page);
@@ -52,7 +55,7 @@ export function nextNews(heard: Heard | null, page: PageState, nowMs: number): N
   }
   const { seen, told } = heard;
   const isTold = isClusterTold(seen, state);
-  const isUndo = state.undone.length > seen.undone.length;
+  const isUndo = hasUndone(seen, state);
   const events = isTold && !isUndo ? state.events.filter(({ step }) => step > seen.step) : [];
   const hasActed = selectCommandsJson(state) !== selectCommandsJson(seen);
   // A replay passes commands, too. Only a lesson's are few and slow enough to tell.
@@ -67,7 +70,7 @@ export function nextNews(heard: Heard | null, page: PageState, nowMs: number): N
   const shown = isDue ? newShownTexts(told, state) : [];
   const results = [
     ...commands.map((command) => actionText(command, events)),
-    isUndo && !isInLesson(state) ? undoText(seen) : '',
+    isUndo && !isInLesson(state) ? undoText(seen, state) : '',
     isMove ? moveText(seen, state) : '',
     isTold && isInLesson(state) && state.step < seen.step && shown.length === 0 ? headline(state.world) : '',
     ...requests.texts,
@@ -94,7 +97,7 @@ const withoutRepeats = (texts: readonly string[]): string[] =>
 
 function openingTexts(seen: RunState | undefined, state: RunState): string[] {
   // Each edit makes a new run, and the editor reports on it.
-  if (seen && selectArea(seen) === selectArea(state) && (state.isEdited || state.isPreview)) return [];
+  if (seen && selectArea(seen) === selectArea(state) && (state.lastEdit || state.isPreview)) return hasUndone(seen, state) ? [t`The last change is undone.`] : [];
   const shown = shownTexts(state);
   const needsHeadline = !shown.some(Boolean) && !isInLesson(state) && state.recording === null;
   const isFromOtherArea = seen !== undefined && selectArea(seen) !== selectArea(state);
@@ -139,10 +142,10 @@ function isClusterTold(seen: RunState, state: RunState): boolean {
   return hasPassedGoal(seen, state) || (isGoalOpen(seen.world.director) && stopNumber(seen) === stopNumber(state));
 }
 
-function undoText(seen: RunState): string {
+function undoText(seen: RunState, state: RunState): string {
   const last = selectUserCommands(seen).at(-1);
-  const move = last && commandText(last.command);
-  return move ? t`Undone: ${move}` : '';
+  const move = last && selectCommandsJson(seen) !== selectCommandsJson(state) && commandText(last.command);
+  return move ? t`Undone: ${move}` : t`The last change is undone.`;
 }
 
 /** A move to a step says what happened in it. Between steps, the last one is mostly a heartbeat, so the headline says more. */

@@ -1,5 +1,6 @@
 // Shows what the page's address names: a link's run, a served file, or the area of the last visit.
 
+import { nextHistory } from '../store/texts.ts';
 import { linkOfStaticPage } from '../../links/staticPages.ts';
 import { later, t } from '../../translations/translate.ts';
 import { DEBUG_PARTS } from '../debugParts.ts';
@@ -35,7 +36,8 @@ export async function openFirstUrl(): Promise<void> {
 }
 
 export async function openFromUrl(): Promise<void> {
-  pageStore.setState({ isWriting: false }); // the draft is kept, but mustn't replace the link's run
+  // A text that hasn't run stays the draft, but mustn't replace the link's run.
+  pageStore.setState(({ texts }) => ({ texts: nextHistory(texts) }));
   const link = linkInUrl();
   if (link === null) {
     const served = servedFileToken();

@@ -19,7 +19,7 @@ export async function openPage(onShown: () => void): Promise<void> {
   frame?.showLessonsOnly();
   watchPresentation();
   watchLinearizability(pageStore, backgroundEngine.judge);
-  watchDraft(isReload());
+  watchDraft();
   watchUnsavedWork();
   watchFileDrops();
   const isPlain = location.hash === '' && !isReload();

@@ -1,5 +1,6 @@
 // Converts between the current moment and a permalink. Loaded lazily, because a first visit has no link.
 
+import { unpackTexts } from './savedTexts.ts';
 import { withoutUserCode } from '../../content/exercises/ownRules.ts';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { isBuiltInLectureLink } from '../../links/lectureLink.ts';
@@ -139,7 +140,7 @@ const linkError = (problem: LinkProblem): LinkError => ({
 export async function openLink(
   session: Session,
   hash: string,
-  visit: Pick<Visit, 'futures' | 'shared'> | null = null,
+  visit: Pick<Visit, 'futures' | 'shared' | 'texts'> | null = null,
 ): Promise<LinkError | null> {
   const question = questionIdOfLink(hash);
   if (question !== null) return showAnswer(session, question);
@@ -187,6 +188,7 @@ export async function openLink(
   await session.load(read.scenario, {
     preset: link.preset ?? preset,
     keepsUrl: true,
+    ...(visit?.texts && { texts: unpackTexts(visit.texts, read.scenario) }),
     ...(link.cursor ? { cursor: { step } } : {}),
   });
   if (link.stop !== undefined) await runToLessonStop(session, link.stop);

@@ -23,12 +23,13 @@ export async function restoreVisit({
   recordedStep: at,
   futures,
   shared,
+  texts,
 }: Visit): Promise<boolean> {
   pageStore.setState((state) => ({ testTab, screen: screenWithoutSheet(state) }));
   if (isPreview) await (await import('./openLessonEditor.ts')).openLessonEditor();
   else if (link === null && area !== 'debug') showArea(area);
   else if (link === null) await returnToRecording(at);
-  else if ((await openLink(session, link, { futures, shared })) !== null) return false;
+  else if ((await openLink(session, link, { futures, shared, texts })) !== null) return false;
   else if (question !== undefined)
     pageStore.setState(({ screen }) => ({ screen: asReplayOf(screen, { kind: 'answer', question }) }));
   return true;

@@ -1,4 +1,5 @@
 // The format in which a browser tab saves its run, so that Back, Forward and reload can restore the run.
+import { SavedSharedMoment } from './savedTexts.ts';
 import * as v from 'valibot';
 import type { StepIndex } from '../../model/base/ids.ts';
 import type { BranchState } from '../session/restore.ts';
@@ -31,6 +32,8 @@ export interface Visit {
   /** All branches of the run; null if there’s only one. */
   readonly futures: BranchState | null;
   readonly shared?: SharedMoment | undefined;
+  /** The history of the scenario's text, from `packTexts`. */
+  readonly texts?: string | undefined;
 }
 
 const Head = { headStep: v.number(), headTick: v.number() };
@@ -64,12 +67,8 @@ const SavedVisit = v.object({
   ),
   recordedStep: v.fallback(v.nullable(v.number()), null),
   futures: v.fallback(v.nullable(SavedFutures), null),
-  shared: v.fallback(
-    v.optional(
-      v.object({ step: v.number(), tick: v.number(), commands: v.string(), selection: v.nullable(v.string()) }),
-    ),
-    undefined,
-  ),
+  shared: v.fallback(v.optional(SavedSharedMoment), undefined),
+  texts: v.fallback(v.optional(v.string()), undefined),
 });
 
 /** Returns the saved visit, or null if it is missing or damaged. */

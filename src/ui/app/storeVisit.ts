@@ -1,5 +1,6 @@
 // Saves the current run and view in the browser tab's sessionStorage.
 
+import { packTexts } from './savedTexts.ts';
 import { encodeLink } from '../../links/link.ts';
 import { encodeSheetLink } from '../../links/sheetLink.ts';
 import {
@@ -41,6 +42,7 @@ function visitOf(state: PageState): Visit | null {
     isPreview: state.isPreview && area === 'learn',
     link: recording ? null : encodeLink(currentLink(state)),
     shared: state.shared ?? undefined,
+    texts: packTexts(state),
     question: selectAnsweredQuestion(state),
     recordedStep: recording && selectRecordingStep(state),
     futures: branches.length > 1 && !recording ? { branches, branch, headStep, headTick, undone } : null,

@@ -16,6 +16,7 @@ import { openFromUrl, servedFileToken } from './openFromUrl.ts';
 import { restoreSavedVisit, restoreVisit } from './restoreVisit.ts';
 import { firstReleaseVisit, readVisit, type Visit } from './savedVisit.ts';
 import { storeVisit } from './storeVisit.ts';
+import '../script/pageHistory.ts';
 
 /** The number of the current browser history entry. A new document goes on counting where the tab's previous one stopped. */
 let entry = Number(readStorage(STORAGE_KEYS.lastEntry) ?? -1) + 1 || 0;
@@ -115,11 +116,14 @@ function sheetName(state: PageState): string | undefined {
 
 /** Whether the page shows another run or area than before, not just another moment. */
 function isOtherRunOrArea(state: PageState, before: PageState): boolean {
-  const isFurtherEdit = (state.isPreview && before.isPreview) || (state.isEdited && before.isEdited);
+  // Changes within one scenario are left to Undo. A text that is opened in the editor counts before it runs.
+  const isOtherScenario =
+    state.texts.id !== before.texts.id &&
+    (state.scenario.script !== before.scenario.script || state.texts.versions.length > 0);
   const isOther =
     selectArea(state) !== selectArea(before) ||
     sheetName(state) !== sheetName(before) ||
-    (state.scenario.script !== before.scenario.script && !isFurtherEdit) ||
+    (isOtherScenario && !(state.isPreview && before.isPreview)) ||
     (state.recording === null) !== (before.recording === null) ||
     (state.continuedFrom === null) !== (before.continuedFrom === null);
   const shown = before.world ?? selectOpenSheet(before) ?? selectLogsReport(before);

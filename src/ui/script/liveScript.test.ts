@@ -5,47 +5,10 @@ import { LONG } from '../../../scripts/suites.ts';
 import { lessonTemplate } from '../../content/lessons/template.ts';
 import { byHandLines, scriptText } from '../../engine/randomScript.fixture.ts';
 import { runTrial } from '../../engine/trial.ts';
-import type { Command } from '../../model/scenario/command.ts';
-import { createRunHandler } from '../../worker/run.ts';
-import { createEngineWithTools } from '../../worker/tools.ts';
-import { read, testSession } from '../session/page.fixture.ts';
-import type { FinishedCheck, RunLines } from './checker.ts';
-import { createLiveScript } from './liveScript.ts';
+import { read } from '../session/page.fixture.ts';
+import { crash, editorWith, runLines } from './editor.fixture.ts';
 import { lineMarks, lineNotes, verdictOf } from './marks.ts';
-import { selectOtherDraft, selectScriptText } from './scriptText.ts';
-
-const runLines: RunLines = async (scenario) => {
-  const reply = createEngineWithTools(createRunHandler()).handle({ type: 'lines', scenario, budgetMs: 1e9 });
-  return reply.type === 'lineResults' ? reply : JSON.stringify(reply);
-};
-
-const crash = (id: string): Command => ({ type: 'crash', nodes: [{ kind: 'id', id }] });
-
-async function editorWith(text: string, run = runLines) {
-  const page = testSession();
-  const script = createLiveScript(page.session, run);
-  await page.session.load(read(text));
-  script.watch();
-  const settle = async () => {
-    await script.runNow();
-    do await new Promise((resolve) => setTimeout(resolve));
-    while (page.session.settled());
-  };
-  await settle();
-  const check = () => script.checks.getState() as FinishedCheck;
-  return {
-    ...page,
-    script,
-    settle,
-    check,
-    text: () => selectScriptText(page.state()),
-    marks: () => lineMarks(check()).map((mark) => mark.text),
-    type(edited: string, line = 1) {
-      script.edit(edited, line);
-      return settle();
-    },
-  };
-}
+import { selectOtherDraft } from './scriptText.ts';
 
 const anyText = fc.tuple(scriptText, byHandLines).map(([text, lines]) => [text, 'by hand', ...lines].join('\n'));
 
@@ -129,6 +92,7 @@ describe('the live script', () => {
     expect(text()).toBe(`${wrong}@0.1 crash n2\n`);
     await session.undo();
     expect(text()).toBe(wrong);
+    expect(state().world?.nodes.filter(({ health }) => health === 'down')).toMatchObject([{ id: 'n1' }]);
   });
 
   it('keeps what is typed while an earlier edit is being loaded', async () => {
@@ -141,7 +105,7 @@ describe('the live script', () => {
     await vi.waitFor(() => expect(session.settled()).toBeNull(), { interval: 1 });
     expect(text()).toBe(TEXT);
     await settle();
-    expect(state()).toMatchObject({ isWriting: false, scenario: { source: TEXT } });
+    expect([text(), state().scenario.source]).toEqual([TEXT, TEXT]);
   });
 
   it('ignores the late result of an older text', async () => {

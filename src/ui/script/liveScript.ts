@@ -1,20 +1,19 @@
 // Keeps the script's text, its check and the run together. An edit is checked, and then becomes the run. A command by hand changes
 // the run, and so its text, which is checked again.
+import { mayHaveOtherText, mayRun, type ScriptHistory } from './scriptHistory.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../model/scenario/scenario.ts';
-import { userRulesIn } from '../../model/scenario/walkScript.ts';
 import { countText } from '../../translations/formats.ts';
 import { t } from '../../translations/translate.ts';
 import { type LineVisit, MAX_VISITS } from '../../wire/lines.ts';
 import { notify } from '../session/notices.ts';
-import { allowCodeOf, isCodeAllowed } from '../session/ownCode.ts';
+import { allowCodeOf } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
 import { withMovedLines } from '../store/breakpoints.ts';
-import { selectIsEditingDraft, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { createChecker, type FinishedCheck, type RunLines, type ScriptCheck, TYPING_PAUSE_MS } from './checker.ts';
-import { selectRunText, selectScriptText } from './scriptText.ts';
-import { movedLine, withChangesByHand } from './textChanges.ts';
+import { selectIsTextAhead, selectRunText, selectScriptText } from './scriptText.ts';
+import { movedLine } from './textChanges.ts';
 import { hasFailed, neighbourVisit, START, unsolvedGoal, visitAt, visitOfLine, visitsToShow } from './visits.ts';
 
 /** What the picture should show: the moment after a line, or where the run fails. */
@@ -39,7 +38,7 @@ export interface LiveScript {
 /** The time shown must be before the next step, which is often due just when a `wait` ends. In ms. */
 const JUST_BEFORE = 0.001;
 
-export function createLiveScript(session: Session, runLines: RunLines): LiveScript {
+export function createLiveScript(session: Session, history: ScriptHistory, runLines: RunLines): LiveScript {
   const { store } = session;
   const { getState, setState } = store;
   const checker = createChecker(runLines, (scenario) => mayRun(scenario, getState()));
@@ -48,8 +47,8 @@ export function createLiveScript(session: Session, runLines: RunLines): LiveScri
   let wanted: ScriptTarget | null = null;
   /** The visit that the engine is on its way to. */
   let approached: LineVisit | null = null;
-  /** The edit that was last given to the session. */
-  let loaded: { readonly text: string; readonly scenario: Scenario } | null = null;
+  /** The edit that the session is loading. */
+  let loading: Scenario | null = null;
   let typingPause: ReturnType<typeof setTimeout> | undefined;
   let isTyping = false;
 
@@ -66,23 +65,24 @@ export function createLiveScript(session: Session, runLines: RunLines): LiveScri
 
   /** Lets the run and the picture catch up with the check. A long run can be played before its check is done. */
   function follow(): void {
+    const moving = history.moving();
+    if (moving) return void moving.then(follow);
     const check = currentCheck();
     if ((check?.kind !== 'ran' && check?.kind !== 'running') || getState().screen.kind !== 'play') return;
     const visit = check.kind === 'ran' && wanted !== null ? visitOfTarget(check, wanted) : null;
     if (visit) wanted = null;
-    if (getState().isWriting && check.text === selectRunText(getState()) && !session.settled())
-      setState({ isWriting: false });
-    if (getState().isWriting && loaded?.scenario !== check.scenario) {
-      loaded = check;
-      void goTo(visit ?? START, check.scenario);
+    if (selectIsTextAhead(getState()) && loading !== check.scenario) {
+      loading = check.scenario;
+      void goTo(visit ?? START, check);
     } else if (visit) void goTo(visit);
   }
 
-  async function goTo(visit: LineVisit, edited?: Scenario): Promise<void> {
+  async function goTo(visit: LineVisit, edited?: Pick<FinishedCheck, 'text' | 'scenario'>): Promise<void> {
     const cursor = { step: visit.step };
     approached = visit;
     chosen.setState(visit, true);
-    await (edited ? session.load(edited, { isEdited: true, cursor }) : session.seek(cursor));
+    await (edited ? session.load(edited.scenario, { edit: { text: edited.text, isUndo: false }, cursor }) : session.seek(cursor));
+    if (loading === edited?.scenario) loading = null;
     if (chosen.getState() === visit) {
       const { step, shownAt, nextAt, playing } = getState();
       const at = Math.min(visit.at, nextAt - JUST_BEFORE);
@@ -91,42 +91,33 @@ export function createLiveScript(session: Session, runLines: RunLines): LiveScri
     if (approached === visit) approached = null;
   }
 
-  /** Lets the draft and the breakpoints follow the run's text. */
+  /** Lets the breakpoints follow the run's text. Unless an edit has changed the run, the visits of the old one are void. */
   function onRunChanged(state: PageState, before: PageState): void {
     const [old, text] = [selectRunText(before), selectRunText(state)];
-    const { draft, isWriting, breakpoints, scenario } = state;
-    const isSameRun = scenario.script === before.scenario.script;
-    if (isSameRun && old === text) return;
-    const moved = withMovedLines(breakpoints, (line) => movedLine(old, text, line));
-    if (!isSameRun && state.isEdited) {
-      const hasDraftRun = scenario.script === loaded?.scenario.script && draft === loaded.text;
-      setState({ breakpoints: moved, ...(hasDraftRun && { draft: text, isWriting: false }) });
-      return;
+    if (state.scenario.script === before.scenario.script && old === text) return;
+    if (state.lastEdit === null || state.lastEdit === before.lastEdit || history.moving()) {
+      if (!selectIsTextAhead(state)) wanted = null;
+      chosen.setState(null, true);
     }
-    if (!isSameRun) loaded = null;
-    if (!isWriting) wanted = null;
-    chosen.setState(null, true);
-    if (!isSameRun) return;
-    const merged = isWriting && draft !== null ? withChangesByHand(draft, old, text) : draft;
-    setState({ breakpoints: moved, draft: draft === old ? text : merged });
+    if (state.texts.id === before.texts.id)
+      setState({ breakpoints: withMovedLines(state.breakpoints, (line) => movedLine(old, text, line)) });
   }
 
   checker.store.subscribe(follow);
   store.subscribe((state, before) => {
     // The end of a long check must not take the picture away from where the user has gone since.
     const hasMoved = state.playing || (state.step !== before.step && approached === null);
-    if (hasMoved && !state.isWriting) wanted = null;
-    const isChanged = (['scenario', 'branches', 'branch'] as const).some((field) => state[field] !== before[field]);
-    if (isChanged && state.screen.kind === 'play' && !state.recording) onRunChanged(state, before);
+    if (wanted !== null && hasMoved && !selectIsTextAhead(state)) wanted = null;
+    if (mayHaveOtherText(state, before) && state.screen.kind === 'play' && !state.recording) onRunChanged(state, before);
   });
 
   function watch(): () => void {
     const update = (): void => void (isTyping || checkNow().then(follow));
-    const stops = [store.subscribe(selectScriptText, update), store.subscribe(selectIsEditingDraft, update)];
+    const stops = [store.subscribe(selectScriptText, update), store.subscribe(selectIsTextAhead, update)];
     update();
     return () => {
       for (const stop of stops) stop();
-      if (getState().isWriting && getState().screen.kind === 'play') return; // the last edit still becomes the run
+      if (selectIsTextAhead(getState()) && getState().screen.kind === 'play') return; // the last edit still becomes the run
       clearTimeout(typingPause);
       isTyping = false;
       checker.cancel();
@@ -140,7 +131,7 @@ export function createLiveScript(session: Session, runLines: RunLines): LiveScri
     clearTimeout(typingPause);
     typingPause = setTimeout(checkNow, TYPING_PAUSE_MS);
     isTyping = true;
-    setState({ draft: text, isWriting: true });
+    history.type(text);
     wanted = target;
   }
 
@@ -171,12 +162,6 @@ export function createLiveScript(session: Session, runLines: RunLines): LiveScri
   }
 
   return { checks: checker.store, chosen, watch, edit, runNow, show, stepLine };
-}
-
-/** Code that is running already needs no further consent. */
-function mayRun(scenario: Scenario, state: PageState): boolean {
-  const running = userRulesIn(withUserCommands(state)).map(({ code }) => code);
-  return isCodeAllowed(scenario) || userRulesIn(scenario).every(({ code }) => running.includes(code));
 }
 
 function visitOfTarget(check: FinishedCheck, target: ScriptTarget): LineVisit {

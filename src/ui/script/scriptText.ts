@@ -1,4 +1,5 @@
-// Which text the Script tab shows. The run owns the text, except for an edit that hasn't run yet.
+// The text that the Script tab shows, and the text of the run, which follows it.
+import { currentVersion } from '../store/texts.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { selectAnnotations, selectUserCommands, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
@@ -15,10 +16,12 @@ export function selectRunText(state: PageState): string {
 }
 
 export const selectScriptText = (state: PageState): string =>
-  state.isWriting && state.draft !== null ? state.draft : selectRunText(state);
+  currentVersion(state.texts)?.text ?? selectRunText(state);
+
+/** Whether the text hasn't become the run yet: it's being typed or checked, or can't run. */
+export const selectIsTextAhead = (state: PageState): boolean => selectScriptText(state) !== selectRunText(state);
 
 /** The saved draft, if it's another text than the one shown. */
 export function selectOtherDraft(state: PageState): string | null {
-  const { draft, scenario } = state;
-  return draft === scenario.source || draft === selectScriptText(state) ? null : draft;
+  return state.draft === selectScriptText(state) ? null : state.draft;
 }

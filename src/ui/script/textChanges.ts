@@ -79,3 +79,9 @@ export function lastScriptLine(text: string): number {
   const heading = lines.findLastIndex(isHeading);
   return heading > 0 ? heading : lines.length;
 }
+
+/** Whether each line of `before` is still in `after`. */
+export function keepsAllLines(before: string, after: string): boolean {
+  const kept = new Set(['', ...after.split('\n').map((line) => line.trim())]);
+  return before.split('\n').every((line) => kept.has(line.trim()));
+}

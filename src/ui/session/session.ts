@@ -1,9 +1,10 @@
 // A session: one run in the engine, controlled by one page. It loads the run, performs commands in it, and restores it
 // if the engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
 
+import { nextHistory, type TextEdit, type TextHistory } from '../store/texts.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
-import { withoutLinesByHand } from '../../model/scenario/byHand.ts';
+import { type LinesByHand, withoutLinesByHand } from '../../model/scenario/byHand.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { countStops, isGoalOpen, openPuzzle } from '../../model/scenario/director.ts';
 import type { Annotation, AnnotationAction, Cursor, Scenario } from '../../model/scenario/scenario.ts';
@@ -14,7 +15,7 @@ import { t } from '../../translations/translate.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
 import { screenWithoutSheet } from '../store/screen.ts';
-import { selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
+import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabForNewRun } from '../store/tabs.ts';
 import { showArea } from '../store/view.ts';
@@ -51,8 +52,10 @@ export interface LoadOptions {
   readonly preset?: string | null;
   /** The run is the lesson editor's preview, so the editor stays open. */
   readonly isPreview?: boolean;
-  /** The run is an edit of the one shown, so the breakpoints and the selected process stay. */
-  readonly isEdited?: boolean;
+  /** The run is another version of the text shown, so the history, the breakpoints and the selected process stay. */
+  readonly edit?: TextEdit;
+  /** The history of texts: a saved one, or `same` if the scenario only starts again. Default: a new one. */
+  readonly texts?: TextHistory | 'same';
   /** The screen that shows the run; default: that of the open area. */
   readonly screen?: PageState['screen'];
   /** The moment to show; default: the beginning. */
@@ -74,6 +77,9 @@ export interface RecordingSource {
   /** Shows the file that was opened last at `step`, or else where the user left it. */
   reopen(step: StepIndex | null): Promise<void>;
 }
+
+/** Goes to the previous or next version in the history of texts. Null if there is none. */
+type HistoryMove = (by: -1 | 1) => Promise<void> | null;
 
 export type Session = ReturnType<typeof createSession>;
 
@@ -103,7 +109,7 @@ export function createSession({
     function onOpened(): void {
       loading = null; // an older run that still waits for its texts must not replace the recording
       losses = 0;
-      setState({ breakpoints: [] });
+      setState(({ texts }) => ({ breakpoints: [], texts: nextHistory(texts), lastEdit: null }));
       onNewRun();
     }
     return { requests, onOpened };
@@ -117,11 +123,11 @@ export function createSession({
   /** Starts a new run. Resolves when its moment is shown. */
   async function load(scenario: Scenario, options: LoadOptions = {}): Promise<void> {
     const { preset = null, cursor = { step: 0 }, autoplay = false, keepsUrl = false, isPreview = false } = options;
-    const { isEdited = false } = options;
+    const { edit = null, texts: history = edit ? 'same' : undefined } = options;
     const mine: NonNullable<typeof loading> = { scenario, options };
     pause();
     recordings?.cancel();
-    setState((state) => ({ notices: state.notices.filter(({ outlastsEdits }) => isEdited && outlastsEdits) }));
+    setState((state) => ({ notices: state.notices.filter(({ outlastsEdits }) => edit && outlastsEdits) }));
     loading = mine;
     const asked = jobData(scenario);
     const texts = loadTexts(scenario);
@@ -145,13 +151,14 @@ export function createSession({
           shared: null,
           preset,
           isPreview,
-          isEdited,
+          lastEdit: edit,
+          texts: history === 'same' ? state.texts : nextHistory(state.texts, history),
           screen: options.screen ?? screenWithoutSheet({ ...state, isPreview, recording: null }),
           before: null,
-          selection: isEdited && state.selection?.kind === 'node' ? state.selection : null,
+          selection: edit && state.selection?.kind === 'node' ? state.selection : null,
           hover: null,
           // Breakpoints outlast a restart and an edit, but don't follow the user to another scenario.
-          breakpoints: isEdited || scenario.title === state.scenario.title ? state.breakpoints : [],
+          breakpoints: edit || scenario.title === state.scenario.title ? state.breakpoints : [],
           fault: null,
           tab: tabForNewRun(state.tab, scenario.setup),
           speed: speedOnLoad(state.speed, state.scenario.setup, scenario.setup),
@@ -171,7 +178,7 @@ export function createSession({
   async function restart(): Promise<void> {
     const state = getState();
     if (state.recording) return seek({ step: 0 });
-    await load(withUserCommands(state), { preset: state.preset, autoplay: true, keepsUrl: true });
+    await load(withUserCommands(state), { preset: state.preset, autoplay: true, keepsUrl: true, texts: 'same' });
   }
 
   /** Plays the shortest scenario that shows a bug. */
@@ -221,13 +228,37 @@ export function createSession({
     else if (getState().nextAt !== NEVER) play();
   }
 
-  /** Undoes the last user command on this branch. In a lesson, it also pauses. */
+  /** Gives the run other lines by hand, and keeps its branches. `scenario` is the one that runs, perhaps spelled differently. */
+  async function setLinesByHand(
+    scenario: Scenario,
+    { userCommands, annotations = [] }: LinesByHand,
+    { edit, cursor, shownAt }: { readonly edit: TextEdit; readonly cursor: Cursor; readonly shownAt: number },
+  ): Promise<void> {
+    const id = requests.begin();
+    const isReached = await ask(
+      () => ({ type: 'setLinesByHand', lines: { userCommands, annotations }, cursor }),
+      (reply) => {
+        if (reply.type !== 'frame') return requests.showOrRefuse(reply, t`That didn’t work`);
+        const at = Math.max(reply.tick, Math.min(shownAt, reply.nextAt));
+        setState((state) => ({ ...applyFrame(state, reply, at), scenario, lastEdit: edit }));
+        if (reply.nextAt === NEVER || selectIsLesson(getState())) pause();
+        return reply.reached;
+      },
+    );
+    if (!isReached) await requests.seekTo(() => cursor, id);
+  }
+
+  let moveInHistory: HistoryMove = () => null;
+  const moveInPlay: HistoryMove = (by) => (selectArea(getState()) === 'play' ? moveInHistory(by) : null);
+
+  /** Goes to the previous text, or else undoes the last user command on this branch. In a lesson, it also pauses. */
   const undo = () =>
+    moveInPlay(-1) ??
     change(
       () => ({ type: 'undo' }),
       () => selectIsLesson(getState()) && pause(),
     );
-  const redo = () => change(() => ({ type: 'redo' }));
+  const redo = () => moveInPlay(1) ?? change(() => ({ type: 'redo' }));
   /** Performs the solution of the lesson's open goal, each command at its time. In a puzzle, the reader steps through it. */
   const solve = () =>
     change(
@@ -262,7 +293,7 @@ export function createSession({
     const state = getState();
     const { scenario, options } = loading ?? {
       scenario: withUserCommands(state),
-      options: { preset: state.preset, keepsUrl: true },
+      options: { preset: state.preset, keepsUrl: true, texts: 'same' as const },
     };
     const giveUp = (why: () => string) => {
       const again = () =>
@@ -328,6 +359,12 @@ export function createSession({
     undo,
     redo,
     solve,
+    setLinesByHand,
+    connectHistory(move: HistoryMove): void {
+      moveInHistory = move;
+    },
+    /** Whether another run is about to replace the one in the store. */
+    isLoading: (): boolean => loading !== null,
     connectRecordings,
     /** Null until the first file is opened. */
     recordings: () => recordings,

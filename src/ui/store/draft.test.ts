@@ -6,12 +6,12 @@ let isFull: boolean;
 let hide: () => void;
 
 /** The page as it is after a visit or a reload: modules begin anew, the memory stays. */
-async function visit(isReload = false) {
+async function visit() {
   vi.resetModules();
   const { watchDraft } = await import('./draft.ts');
   const { pageStore } = await import('./store.ts');
   const { editDraft } = await import('./view.ts');
-  watchDraft(isReload);
+  watchDraft();
   return { write: editDraft, shown: () => pageStore.getState() };
 }
 
@@ -37,27 +37,18 @@ beforeEach(() => {
 });
 
 describe('a scenario that has been written and not run', () => {
-  it('is there after a reload, and offered on the next visit', async () => {
+  it('is offered on the next visit, and doesn’t replace its run', async () => {
     const { write } = await visit();
     write('raft 1\n');
     write('raft 1\nheal');
-    expect((await visit(true)).shown()).toMatchObject({ draft: 'raft 1\nheal', isWriting: true });
-    expect((await visit()).shown()).toMatchObject({ draft: 'raft 1\nheal', isWriting: false, tab: 'logs' });
-  });
-
-  it('doesn’t replace the run of a later visit when that is reloaded', async () => {
-    (await visit()).write('raft 1\nheal');
-    await visit();
-    expect((await visit(true)).shown()).toMatchObject({ draft: 'raft 1\nheal', isWriting: false });
+    expect((await visit()).shown()).toMatchObject({ draft: 'raft 1\nheal', texts: { versions: [] }, tab: 'logs' });
   });
 
   it('is gone once it has been discarded', async () => {
     const { write } = await visit();
     write('raft 1\nheal');
     write(null);
-    expect((await visit(true)).shown().draft).toBeNull();
-    const next = await visit();
-    expect(next.shown().isWriting).toBe(false);
+    expect((await visit()).shown().draft).toBeNull();
   });
 
   it('survives a reload although another tab has kept or run its own', async () => {
@@ -69,7 +60,7 @@ describe('a scenario that has been written and not run', () => {
     there.write('yours');
     there.write(null);
     hideHere();
-    expect((await visit(true)).shown().draft).toBe('mine');
+    expect((await visit()).shown().draft).toBe('mine');
   });
 
   it('can be written where nothing can be kept', async () => {
@@ -83,6 +74,6 @@ describe('a scenario that has been written and not run', () => {
     locked.write('raft 1\n');
     locked.write('raft 1\nheal');
     locked.write(null);
-    expect(locked.shown()).toMatchObject({ draft: null, isWriting: false });
+    expect(locked.shown()).toMatchObject({ draft: null });
   });
 });

@@ -1,6 +1,7 @@
 // Saves the script that the user has edited last in this browser, until they discard it.
+import { currentVersion } from './texts.ts';
 import { deleteBackup, replaceWithBackup } from './saved.ts';
-import { readStorage, STORAGE_KEYS, writeStorage } from './storage.ts';
+import { readStorage, STORAGE_KEYS } from './storage.ts';
 import { pageStore } from './store.ts';
 
 /** The draft as this browser tab last read or saved it; null if there is no edited draft. */
@@ -24,21 +25,10 @@ export function replaceScenarioDraft(draft: string): void {
   pageStore.setState({ draft });
 }
 
-/** Restores the saved draft and saves every change. Only a reload goes on with a draft that hasn't run. */
-export function watchDraft(isReload: boolean): void {
+/** Restores the saved draft and saves every change. */
+export function watchDraft(): void {
   own = readStorage(STORAGE_KEYS.draft) || null;
-  const wasWriting = isReload && readStorage(STORAGE_KEYS.writing) !== null;
-  if (own !== null) pageStore.setState({ draft: own, isWriting: wasWriting });
-  pageStore.subscribe(
-    ({ isWriting }) => isWriting,
-    (isWriting) => writeStorage(STORAGE_KEYS.writing, isWriting ? '1' : null),
-    { fireImmediately: true },
-  );
-  // Another run shows its own text, and only offers the draft.
-  pageStore.subscribe(({ scenario, isWriting, isEdited }, before) => {
-    const isOtherRun = scenario.script !== before.scenario.script && !isEdited && before.world !== null;
-    if (isWriting && isOtherRun) pageStore.setState({ isWriting: false });
-  });
+  if (own !== null) pageStore.setState({ draft: own });
   let isChanged = false;
   pageStore.subscribe(
     ({ draft }) => draft,
@@ -49,6 +39,6 @@ export function watchDraft(isReload: boolean): void {
   );
   // Save again on leaving, because another browser tab may have overwritten this tab's draft.
   addEventListener('pagehide', () => {
-    if (own !== null && (isChanged || pageStore.getState().isWriting)) save(own);
+    if (own !== null && (isChanged || own === currentVersion(pageStore.getState().texts)?.text)) save(own);
   });
 }

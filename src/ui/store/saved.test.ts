@@ -161,7 +161,7 @@ describe('two tabs', () => {
 
   it('keep the latest draft of each', async () => {
     const [one, other] = [await tab(), await tab()];
-    for (const page of [one, other]) page.watchDraft(false);
+    for (const page of [one, other]) page.watchDraft();
     for (const page of [one, other]) page.editDraft('');
     for (const text of ['1', '2']) {
       one.editDraft(`one ${text}`);

@@ -33,7 +33,11 @@ export const selectHeadTick = ({ headTick, shownAt }: PageState) => Math.max(hea
 export const selectHeadStep = (state: PageState) => state.headStep;
 export const selectEvents = (state: PageState) => state.events;
 export const selectMilestones = (state: PageState) => state.milestones;
-export const selectIsEditingDraft = (state: PageState) => state.isWriting;
+/** Play undoes by its history of texts. Before that begins, and in other areas, the engine undoes commands. */
+export const selectCanUndo = (state: PageState): boolean =>
+  state.canUndo || (selectArea(state) === 'play' && state.texts.index > 0);
+export const selectCanRedo = (state: PageState): boolean =>
+  state.undone.length > 0 || (selectArea(state) === 'play' && state.texts.index < state.texts.versions.length - 1);
 export const selectBranches = (state: PageState) => state.branches;
 export const selectBranch = (state: PageState) => state.branch;
 export const selectBusy = (state: PageState) => state.busy;

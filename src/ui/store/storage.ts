@@ -24,8 +24,6 @@ export const STORAGE_KEYS = {
   /** react-resizable-panels chooses the key and the format. */
   layout: (key: string): StorageKey => ({ key, where: 'localStorage' }),
   presented: sessionKey('presented'),
-  /** Set while the Script tab shows a draft that hasn't run. */
-  writing: sessionKey('writing'),
   allowedCode: sessionKey('allowed-code'),
   /** The number of the history entry that was shown when the page was unloaded. */
   unloadedEntry: sessionKey('unloaded-entry'),

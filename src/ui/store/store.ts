@@ -1,5 +1,6 @@
 // The page's state: what the engine said about the run, and what the user sees of it.
 
+import { NO_TEXTS, type TextEdit, type TextHistory } from './texts.ts';
 import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { subscribeWithSelector } from 'zustand/middleware';
@@ -118,8 +119,8 @@ export interface PageState {
   readonly preset: string | null;
   /** True if the run is the lesson editor's preview. Learn then opens with the editor. */
   readonly isPreview: boolean;
-  /** True if the run comes from an edit in the Script tab. */
-  readonly isEdited: boolean;
+  /** The version of the text that the run was last given. Null if the run was opened or set up in another way. */
+  readonly lastEdit: TextEdit | null;
   readonly world: World | null;
   /** The previously shown world, used to highlight changes. Null after going back in time. */
   readonly before: World | null;
@@ -195,8 +196,7 @@ export interface PageState {
   readonly rewoundFrom: { readonly world: World; readonly branch: number } | null;
   /** The script that the user has edited last. */
   readonly draft: string | null;
-  /** The Script tab shows the draft, which hasn't become the run yet: it's being typed or checked, or has an error. */
-  readonly isWriting: boolean;
+  readonly texts: TextHistory;
   readonly notices: readonly Notice[];
   readonly fault: FatalError | null;
   readonly dialog: DialogId | null;
@@ -220,7 +220,7 @@ export const createPageStore = () =>
         scenario: BLANK_SCENARIO,
         preset: null,
         isPreview: false,
-        isEdited: false,
+        lastEdit: null,
         world: null,
         before: null,
         hasArrived: true,
@@ -264,7 +264,7 @@ export const createPageStore = () =>
         lessonHelp: NO_LESSON_HELP,
         rewoundFrom: null,
         draft: null,
-        isWriting: false,
+        texts: NO_TEXTS,
         notices: [],
         fault: null,
         dialog: null,

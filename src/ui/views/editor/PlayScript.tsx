@@ -1,4 +1,5 @@
 // The script of the run in Play: the editor, with stepping by line and breakpoints.
+import { scriptHistory } from '../../script/pageHistory.ts';
 import { keymap } from '@codemirror/view';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -12,7 +13,7 @@ import { offerReplacedDraft } from '../../app/replacedDraft.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
 import { liveScript } from '../../script/pageScript.ts';
-import { selectOtherDraft, selectRunText, selectScriptText } from '../../script/scriptText.ts';
+import { selectIsTextAhead, selectOtherDraft, selectRunText, selectScriptText } from '../../script/scriptText.ts';
 import { lastScriptLine, movedLine } from '../../script/textChanges.ts';
 import { neighbourVisit, visitAt, visitsToShow } from '../../script/visits.ts';
 import { lineBreakpoint, lineOfBreakpoint, toggleBreakpoint } from '../../store/breakpoints.ts';
@@ -44,7 +45,7 @@ export default function PlayScript(): ReactNode {
   const text = usePage(selectScriptText);
   const check = useStore(liveScript.checks, (latest) => (latest?.text === text ? latest : null));
   const { line, visit } = useShownLine(check);
-  const waitingLine = usePage((state) => (visit || state.isWriting ? null : lineWaitedAt(state)));
+  const waitingLine = usePage((state) => (visit || selectIsTextAhead(state) ? null : lineWaitedAt(state)));
   const seeds = useSeedTrials(check);
   useEffect(() => liveScript.watch(), []);
 
@@ -130,6 +131,7 @@ export default function PlayScript(): ReactNode {
           if (to !== visit?.line) liveScript.show(to);
         }}
         onRun={() => void liveScript.runNow()}
+        onHistory={(by) => scriptHistory.move(by) && selectScriptText(pageStore.getState())}
         onShowFault={() => liveScript.show('fault')}
         waitingLine={waitingLine}
         strip={<SeedResults trials={seeds} onOpen={openAtFault} />}
@@ -172,10 +174,10 @@ export default function PlayScript(): ReactNode {
 function useShownLine(check: ScriptCheck | null): { readonly line: number; readonly visit: LineVisit | undefined } {
   const chosen = useStore(liveScript.chosen);
   const visits = useMemo(() => (check?.kind === 'ran' ? visitsToShow(check) : []), [check]);
-  const visit = usePage((state) => (state.isWriting || state.playing ? undefined : visitAt(visits, state, chosen)));
+  const visit = usePage((state) => (selectIsTextAhead(state) || state.playing ? undefined : visitAt(visits, state, chosen)));
   const hasAllVisits = check?.kind === 'ran' && visits.length > check.run.visitCount;
   const line = usePage((state) => {
-    if (state.isWriting) return 0;
+    if (selectIsTextAhead(state)) return 0;
     if (!hasAllVisits) return selectCurrentScriptLine(state);
     return lineWaitedAt(state) ?? (visitAt(visits, state, null) ?? neighbourVisit(visits, state, false))?.line ?? 0;
   });

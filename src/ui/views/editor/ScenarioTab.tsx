@@ -1,4 +1,5 @@
 // The Script tab. The editor is large, so its code waits until the run is shown.
+import { selectIsTextAhead } from '../../script/scriptText.ts';
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { openDefaultRun } from '../../app/openDefaultRun.ts';
@@ -11,7 +12,7 @@ import { lazyView } from '../../widgets/lazyView.ts';
 
 const PlayScript = lazyView(() => import('./PlayScript.tsx'));
 
-const selectIsHidden = (state: PageState): boolean => !state.isWriting && selectIsSourceHidden(state);
+const selectIsHidden = (state: PageState): boolean => selectIsSourceHidden(state) && !selectIsTextAhead(state);
 
 export default function ScenarioTab(): ReactNode {
   const isLoaded = usePage(selectIsLoaded);

@@ -1,4 +1,6 @@
 // The menu of the Script tab: what is done with the text as a whole.
+import { nextHistory } from '../../store/texts.ts';
+import { scriptHistory } from '../../script/pageHistory.ts';
 import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/react';
 import { Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -8,11 +10,10 @@ import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { openAsDraft } from '../../app/replacedDraft.ts';
 import { openScenarioFile } from '../../app/scenarioFile.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
-import { selectRunText } from '../../script/scriptText.ts';
+import { selectIsTextAhead, selectRunText } from '../../script/scriptText.ts';
 import { notify } from '../../session/notices.ts';
-import { selectIsEditingDraft } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
-import { editDraft, writeScript } from '../../store/view.ts';
+import { writeScript } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 import { copyText } from '../../widgets/copy.ts';
 import { downloadFile } from '../../widgets/downloadFile.ts';
@@ -35,7 +36,7 @@ await answered
 export function ScriptMenu({ text, onTrySeeds }: Props): ReactNode {
   // No `accept` option: an iPhone would disable .raft files, because it doesn't know the extension.
   const [fileField, chooseFile] = useFilePicker(openScenarioFile);
-  const isWriting = usePage(selectIsEditingDraft);
+  const isTextAhead = usePage(selectIsTextAhead);
   const item = (label: string, run: (() => unknown) | null): ReactNode => (
     <MenuItem className="menu-item" disabled={run === null} onClick={() => void run?.()}>
       {label}
@@ -55,7 +56,7 @@ export function ScriptMenu({ text, onTrySeeds }: Props): ReactNode {
         <MenuSeparator className="menu-line" />
         {item(t`Try 100 seeds`, onTrySeeds)}
         {item(t`Edit as a lesson`, () => openLessonEditor(translateScenario(text)))}
-        {isWriting && item(t`Go back to the text that ran`, revert)}
+        {isTextAhead && item(t`Go back to the text that ran`, revert)}
       </ButtonMenu>
     </MenuProvider>
   );
@@ -68,7 +69,8 @@ function startNewScript(): void {
 
 function revert(): void {
   const state = pageStore.getState();
-  editDraft(selectIsSourceHidden(state) ? null : selectRunText(state));
+  if (selectIsSourceHidden(state)) pageStore.setState({ texts: nextHistory(state.texts) });
+  else scriptHistory.type(selectRunText(state));
 }
 
 async function copy(text: string): Promise<void> {

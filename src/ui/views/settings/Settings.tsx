@@ -1,5 +1,7 @@
 // The cluster settings dialog. Changes start a new run or, where possible, apply to the current run.
 
+import { isCheck } from '../../../model/scenario/byHand.ts';
+import { selectAnnotations } from '../../store/selectors.ts';
 import { useEffect, useState } from 'react';
 import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import { DEFAULT_SETUP, type Setup, type SetupField } from '../../../model/scenario/setup.ts';
@@ -126,10 +128,11 @@ function Foot(props: {
   const { running, next, withScript, setWithScript, close } = props;
   const scenario = usePage(selectScenario);
   const userCommands = usePage(selectUserCommands);
+  const checks = usePage(selectAnnotations).filter(isCheck);
   const isScripts = withScript && userCommands.length === 0;
   const again =
     next &&
-    scenarioWithSetup(scenario, isScripts ? withoutScriptChanges(scenario.setup, running, next) : next, withScript);
+    scenarioWithSetup({ ...scenario, annotations: checks }, isScripts ? withoutScriptChanges(scenario.setup, running, next) : next, withScript);
   const newRunOptions = next ? changesNeedingNewRun(running, next) : [];
   const commands = next ? setupChangeCommands(running, next) : [];
 
@@ -150,7 +153,7 @@ function Foot(props: {
   const start = () => {
     if (!again?.ok) return;
     close();
-    void session.load(again.scenario, { autoplay: true });
+    void session.load(again.scenario, { autoplay: true, texts: 'same' });
   };
   const change = async () => {
     if (applyBlocker !== null) return;

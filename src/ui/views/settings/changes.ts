@@ -70,13 +70,13 @@ export function withoutScriptChanges(start: Setup, running: Setup, next: Setup):
   return { ...next, ...Object.fromEntries(untouched.map((field) => [field, start[field]])), bugs };
 }
 
-/** Returns the scenario with a new setup, or the reason why its script doesn't fit. Dropping the script also drops the title. */
+/** Returns the scenario with a new setup, or the reason why its script doesn't fit. Dropping the script also drops the title and the checks. */
 export function scenarioWithSetup(
   scenario: Scenario,
   setup: Setup,
   withScript: boolean,
 ): { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly reason: string } {
-  const base = withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '' };
+  const base = withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '', annotations: [] };
   const read = reparse({ ...base, setup, userCommands: [] });
   if (read.ok) return read;
   return { ok: false, reason: syntaxErrorText(read.errors[0]) };

@@ -1,12 +1,14 @@
 // The link to a moment, with the sender's note. The note becomes a line of the run while it's typed.
+import { selectAnnotations } from '../../store/selectors.ts';
+import { NotesInLink } from './LinkContents.tsx';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
 import { session } from '../../session/pageSession.ts';
-import { type Note, notesAtMoment } from '../../store/shared.ts';
-import { pageStore } from '../../store/store.ts';
+import { isNote, type Note, notesAtMoment } from '../../store/shared.ts';
+import { pageStore, usePage } from '../../store/store.ts';
 import { isComposing } from '../../widgets/isComposing.ts';
 import { CopyLink } from './CopyLink.tsx';
 
@@ -27,6 +29,8 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
   const saved = useRef(Promise.resolve());
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
+  const own = ownNote();
+  const others = usePage(selectAnnotations).filter(isNote).filter((note) => note !== own);
   const { length } = [...asOneLine(typed)];
   const isTooLong = length > MAX_NOTE_CHARS;
 
@@ -38,6 +42,10 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
     saved.current = saved.current
       .then(() => session.annotate(text ? { do: 'note', text } : null, ownNote()))
       .then(onSaved);
+  }
+
+  function remove(note: Note): void {
+    saved.current = saved.current.then(() => session.annotate(null, note)).then(onSaved);
   }
 
   async function finalUrl(): Promise<string | null> {
@@ -71,6 +79,7 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
           {t`This note has ${countText(length)} characters. Shorten it to ${MAX_NOTE_CHARS} to share it.`}
         </p>
       )}
+      <NotesInLink notes={others} onRemove={remove} />
     </CopyLink>
   );
 }

@@ -1,5 +1,7 @@
 // The share dialog: offers the shown moment as a link, an image, an iframe, a file or scenario text.
 
+import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
+import { TextLeftOut } from './LinkContents.tsx';
 import { Download } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { measurementWithText } from '../../../content/presets/measurements.ts';
@@ -157,6 +159,7 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
   const [kind, setKind] = useState<LinkKind>(
     isLesson && (selectArea(state) !== 'learn' || state.isPreview) ? 'students' : 'moment',
   );
+  const lacksText = selectArea(state) === 'play' && selectIsTextAhead(state);
   const mayLecture = isLesson && !selectIsSourceHidden(state);
   const kinds: readonly LinkKind[] = mayLecture ? ['students', 'lecture', 'moment'] : ['students', 'moment'];
   const place = kind === 'moment' ? currentLink(state) : firstStopLink(scenario, state.preset);
@@ -187,13 +190,14 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
           ))}
         </div>
       )}
-      <p className="share-intro">{t(LINK_KINDS[kind].about)}</p>
+      {lacksText && <TextLeftOut text={selectScriptText(state)} />}
+      {!(lacksText && kind === 'moment') && <p className="share-intro">{t(LINK_KINDS[kind].about)}</p>}
       {kind === 'moment' && selectArea(state) === 'play' ? (
         <LinkWithNote url={address} onSaved={onNote} />
       ) : (
         <CopyLink url={sharedUrl(address)} />
       )}
-      <p className="share-note">{t`The link contains everything. Nothing is uploaded.`}</p>
+      <p className="share-note">{lacksText ? t`Nothing is uploaded.` : t`The link contains everything. Nothing is uploaded.`}</p>
       <details className="share-text" onToggle={({ currentTarget }) => setHasPictures(currentTarget.open)}>
         <summary>{t`Picture or video`}</summary>
         {hasPictures && state.world && <ImageExport state={state} world={state.world} name={name} />}
@@ -247,11 +251,16 @@ function useMoment(): readonly [state: PageState | null, update: () => void] {
   const [state, setState] = useState<PageState | null>(null);
   useEffect(() => {
     let gone = false;
-    void session.fingerprint().then(() => {
-      if (!gone) setState(pageStore.getState());
-    });
+    const read = (): void =>
+      void session.fingerprint().then(() => {
+        if (!gone) setState(pageStore.getState());
+      });
+    read();
+    // What was typed just before may become the run while the dialog is open.
+    const stop = pageStore.subscribe(({ lastEdit }) => lastEdit, read);
     return () => {
       gone = true;
+      stop();
     };
   }, []);
   return [state, () => setState(pageStore.getState())];

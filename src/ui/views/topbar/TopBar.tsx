@@ -1,4 +1,5 @@
 // The top bar: the navigation, the search, and the buttons for undo, language, sharing and the main menu.
+import { selectCanUndo } from '../../store/selectors.ts';
 import { ChevronDown, Ellipsis, Languages, Search, Share2, Undo2 } from 'lucide-react';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t, verbatim } from '../../../translations/translate.ts';
@@ -27,12 +28,12 @@ const PageMenu = lazyView(() => import('./PageMenu.tsx'));
 const LanguageMenu = lazyView(() => import('./LanguageMenu.tsx'));
 
 /** The Undo button is shown only if there is something to undo. */
-const selectHasCommands = (state: PageState) => selectIsRunVisible(state) && state.canUndo;
+const selectHasUndo = (state: PageState) => selectIsRunVisible(state) && selectCanUndo(state);
 
 /** On a phone, the navigation is a menu, which leaves room for the scenario's name. */
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const area = usePage(selectArea);
-  const hasCommands = usePage(selectHasCommands);
+  const hasUndo = usePage(selectHasUndo);
   const isSheetOpen = usePage(selectIsSheetOpen);
   return (
     <header className="topbar">
@@ -66,7 +67,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         {!phone && <kbd aria-hidden>{shortcutText('$mod+k')}</kbd>}
       </ActionButton>
       <div className="topbar-end">
-        {hasCommands && !phone && area !== 'learn' ? (
+        {hasUndo && !phone && area !== 'learn' ? (
           <ActionButton action={UNDO_ACTION} className="button bare icon">
             <Undo2 aria-hidden />
           </ActionButton>
