@@ -1,7 +1,6 @@
 // The messages between the page and the engine's worker thread. The page keeps real time and says where the cursor should be.
 // The thread keeps virtual time and answers with what has changed. One request at a time, and every request gets one reply.
 
-import { type LinesByHand } from '../model/scenario/byHand.ts';
 import type { StepIndex, Tick } from '../model/base/ids.ts';
 import type { DrawingAnswers, DrawingReplay, ReplayGoal } from '../model/drawing/answers.ts';
 import type { Drawing } from '../model/drawing/drawing.ts';
@@ -17,6 +16,7 @@ import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { CoverageCounts } from '../model/raft/coverage.ts';
 import type { RuleCallResult, UserRuleId } from '../model/raft/userRule.ts';
 import type { Trigger } from '../model/scenario/breakpoint.ts';
+import type { LinesByHand } from '../model/scenario/byHand.ts';
 import type { ClipCues, FoundClip } from '../model/scenario/clip.ts';
 import type { Command } from '../model/scenario/command.ts';
 import type { ScriptFailure } from '../model/scenario/director.ts';

@@ -169,7 +169,11 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       case 'redo':
         return redo(timeline) ? frame(timeline, true, true) : failedReply({ code: 'nothing-to-redo' });
       case 'setLinesByHand':
-        return frame(timeline, setLinesByHand(timeline, request.lines, request.cursor, budget(DEFAULT_BUDGET_MS)), true);
+        return frame(
+          timeline,
+          setLinesByHand(timeline, request.lines, request.cursor, budget(DEFAULT_BUDGET_MS)),
+          true,
+        );
       case 'switch': {
         const reached = switchBranch(timeline, request.branch, request.cursor, budget(DEFAULT_BUDGET_MS));
         if (reached === undefined) return failedReply({ code: 'no-such-branch' });

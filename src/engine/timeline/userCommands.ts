@@ -1,7 +1,7 @@
 // The user's actions on a run: commands, undo, redo, and switching between branches.
 
-import { isEqual } from '../../model/base/isEqual.ts';
 import type { Tick } from '../../model/base/ids.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import { commandsBefore, isCheck, type LinesByHand } from '../../model/scenario/byHand.ts';
 import type { Command } from '../../model/scenario/command.ts';

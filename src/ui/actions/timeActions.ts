@@ -1,12 +1,12 @@
 // Actions for moving in time: play, step, jump, undo.
-import { selectCanRedo, selectCanUndo } from '../store/selectors.ts';
+
 import { NEVER } from '../../model/base/ids.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { KEY_EVENTS } from '../session/playbackStops.ts';
 import { revealStep } from '../session/revealStep.ts';
 import { nextSpeed } from '../session/speed.ts';
-import { selectIsRecording } from '../store/selectors.ts';
+import { selectCanRedo, selectCanUndo, selectIsRecording } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import type { Action } from './action.ts';
 

@@ -97,7 +97,8 @@ const withoutRepeats = (texts: readonly string[]): string[] =>
 
 function openingTexts(seen: RunState | undefined, state: RunState): string[] {
   // Each edit makes a new run, and the editor reports on it.
-  if (seen && selectArea(seen) === selectArea(state) && (state.lastEdit || state.isPreview)) return hasUndone(seen, state) ? [t`The last change is undone.`] : [];
+  if (seen && selectArea(seen) === selectArea(state) && (state.lastEdit || state.isPreview))
+    return hasUndone(seen, state) ? [t`The last change is undone.`] : [];
   const shown = shownTexts(state);
   const needsHeadline = !shown.some(Boolean) && !isInLesson(state) && state.recording === null;
   const isFromOtherArea = seen !== undefined && selectArea(seen) !== selectArea(state);

@@ -1,6 +1,5 @@
 // Shows what the page's address names: a link's run, a served file, or the area of the last visit.
 
-import { nextHistory } from '../store/texts.ts';
 import { linkOfStaticPage } from '../../links/staticPages.ts';
 import { later, t } from '../../translations/translate.ts';
 import { DEBUG_PARTS } from '../debugParts.ts';
@@ -9,6 +8,7 @@ import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readStartArea } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
+import { nextHistory } from '../store/texts.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
 import type { LinkError } from './permalink.ts';

@@ -1,6 +1,5 @@
 // Converts between the current moment and a permalink. Loaded lazily, because a first visit has no link.
 
-import { unpackTexts } from './savedTexts.ts';
 import { withoutUserCode } from '../../content/exercises/ownRules.ts';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { isBuiltInLectureLink } from '../../links/lectureLink.ts';
@@ -53,6 +52,7 @@ import { isTab } from '../store/tabs.ts';
 import { setSheet, showArea, withTab } from '../store/view.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import { decodeSelection, encodeSelection } from './linkSelection.ts';
+import { unpackTexts } from './savedTexts.ts';
 import type { Visit } from './savedVisit.ts';
 
 /** Returns a link to the current moment or lesson stop. Call `session.fingerprint()` first to include the fingerprint. */

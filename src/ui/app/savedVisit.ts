@@ -1,5 +1,5 @@
 // The format in which a browser tab saves its run, so that Back, Forward and reload can restore the run.
-import { SavedSharedMoment } from './savedTexts.ts';
+
 import * as v from 'valibot';
 import type { StepIndex } from '../../model/base/ids.ts';
 import type { BranchState } from '../session/restore.ts';
@@ -8,6 +8,7 @@ import { readSaved } from '../store/saved.ts';
 import { SAVED_VERSION } from '../store/savedFormat.ts';
 import { STORAGE_KEYS, type StorageKey, writeStorage } from '../store/storage.ts';
 import type { PageState, SharedMoment } from '../store/store.ts';
+import { SavedSharedMoment } from './savedTexts.ts';
 
 /** A file's name, and its bytes in base64. */
 export interface KeptFile {

@@ -1,6 +1,5 @@
 // Saves the current run and view in the browser tab's sessionStorage.
 
-import { packTexts } from './savedTexts.ts';
 import { encodeLink } from '../../links/link.ts';
 import { encodeSheetLink } from '../../links/sheetLink.ts';
 import {
@@ -14,6 +13,7 @@ import type { StorageKey } from '../store/storage.ts';
 import type { PageState } from '../store/store.ts';
 import { keptLogs } from './keptLogs.ts';
 import { currentLink } from './permalink.ts';
+import { packTexts } from './savedTexts.ts';
 import { type Visit, writeVisit } from './savedVisit.ts';
 
 /** Returns the part of the page state to save, or null if nothing is shown. */

@@ -42,4 +42,3 @@ export async function editorWith(text: string, run = runLines) {
     },
   };
 }
-

@@ -1,6 +1,6 @@
 // Keeps the script's text, its check and the run together. An edit is checked, and then becomes the run. A command by hand changes
 // the run, and so its text, which is checked again.
-import { mayHaveOtherText, mayRun, type ScriptHistory } from './scriptHistory.ts';
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { countText } from '../../translations/formats.ts';
@@ -12,6 +12,7 @@ import type { Session } from '../session/session.ts';
 import { withMovedLines } from '../store/breakpoints.ts';
 import type { PageState } from '../store/store.ts';
 import { createChecker, type FinishedCheck, type RunLines, type ScriptCheck, TYPING_PAUSE_MS } from './checker.ts';
+import { mayHaveOtherText, mayRun, type ScriptHistory } from './scriptHistory.ts';
 import { selectIsTextAhead, selectRunText, selectScriptText } from './scriptText.ts';
 import { movedLine } from './textChanges.ts';
 import { hasFailed, neighbourVisit, START, unsolvedGoal, visitAt, visitOfLine, visitsToShow } from './visits.ts';
@@ -81,7 +82,9 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     const cursor = { step: visit.step };
     approached = visit;
     chosen.setState(visit, true);
-    await (edited ? session.load(edited.scenario, { edit: { text: edited.text, isUndo: false }, cursor }) : session.seek(cursor));
+    await (edited
+      ? session.load(edited.scenario, { edit: { text: edited.text, isUndo: false }, cursor })
+      : session.seek(cursor));
     if (loading === edited?.scenario) loading = null;
     if (chosen.getState() === visit) {
       const { step, shownAt, nextAt, playing } = getState();
@@ -108,7 +111,8 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     // The end of a long check must not take the picture away from where the user has gone since.
     const hasMoved = state.playing || (state.step !== before.step && approached === null);
     if (wanted !== null && hasMoved && !selectIsTextAhead(state)) wanted = null;
-    if (mayHaveOtherText(state, before) && state.screen.kind === 'play' && !state.recording) onRunChanged(state, before);
+    if (mayHaveOtherText(state, before) && state.screen.kind === 'play' && !state.recording)
+      onRunChanged(state, before);
   });
 
   function watch(): () => void {

@@ -1,6 +1,7 @@
 // The script of the page's run. Load it lazily, because it needs the parser.
-import { scriptHistory } from './pageHistory.ts';
+
 import { backgroundEngine, session } from '../session/pageSession.ts';
 import { createLiveScript, type LiveScript } from './liveScript.ts';
+import { scriptHistory } from './pageHistory.ts';
 
 export const liveScript: LiveScript = createLiveScript(session, scriptHistory, backgroundEngine.runLines);

@@ -102,7 +102,8 @@ const MOVES = {
   typeCheck: (editor, n) => typeByHand(editor, `@${1000 + n}  expect value x=${n} on n1`),
   typeCommand: (editor, n) => typeByHand(editor, `@${1000 + n}  heal`),
   typeStatement: ({ type, text }, n) => type(text().replace('leader\n', `leader\nwait  ${n + 1}\n`)),
-  typeOrFixError: ({ type, text }) => type(text().replace(/await|awiat/, (word) => (word === 'await' ? 'awiat' : 'await'))),
+  typeOrFixError: ({ type, text }) =>
+    type(text().replace(/await|awiat/, (word) => (word === 'await' ? 'awiat' : 'await'))),
   click: ({ session }) => session.perform(RESTART),
   note: ({ session }, n) => session.annotate({ do: 'note', text: `note ${n}` }),
   rewind: ({ session }, n) => session.seek({ tick: (n * 377) % 900 }),
@@ -110,7 +111,11 @@ const MOVES = {
   undo: ({ session }) => session.undo(),
   redo: ({ session }) => session.redo(),
   async setting({ session, state }, n) {
-    const again = reparse({ ...withUserCommands(state()), userCommands: [], setup: { ...state().scenario.setup, seed: n } });
+    const again = reparse({
+      ...withUserCommands(state()),
+      userCommands: [],
+      setup: { ...state().scenario.setup, seed: n },
+    });
     if (again.ok) await session.load(again.scenario, { texts: 'same' });
   },
   async otherTab(editor) {
@@ -169,7 +174,10 @@ async function walk(moves: readonly (keyof typeof MOVES)[]): Promise<void> {
   }
 }
 
-for (const [numRuns, suite] of [[5, {}], [80, LONG]] as const) {
+for (const [numRuns, suite] of [
+  [5, {}],
+  [80, LONG],
+] as const) {
   it(`a walk loses no typed line, and the run follows the text (${numRuns} walks)`, suite, async () => {
     const move = fc.constantFrom(...(Object.keys(MOVES) as (keyof typeof MOVES)[]), 'click', 'undo', 'undo', 'rewind');
     await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 40, size: 'max' }), walk), { numRuns, seed: 1 });

@@ -48,7 +48,8 @@ export function createScriptHistory(session: Session): ScriptHistory {
     const isMerged = shown !== from.text && state.scenario.script === before.scenario.script;
     const text = isMerged ? withChangesByHand(shown, from.text, to.text) : to.text;
     // Share writes its note key by key.
-    const isWritingNote = state.dialog === 'share' && selectAnnotations(state).length >= selectAnnotations(before).length;
+    const isWritingNote =
+      state.dialog === 'share' && selectAnnotations(state).length >= selectAnnotations(before).length;
     const next = withVersion(texts, { text, reached: to }, from, isWritingNote ? 'note' : null);
     if (texts.typed === null || keepsAllLines(texts.typed, text)) return setHistory(next, shown);
     // The history has limits, and ends with the browser tab.

@@ -1,8 +1,9 @@
 // The text that the Script tab shows, and the text of the run, which follows it.
-import { currentVersion } from '../store/texts.ts';
+
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { selectAnnotations, selectUserCommands, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
+import { currentVersion } from '../store/texts.ts';
 
 /** Selectors run in every frame, and writing the text takes a parse. */
 let last: { readonly parts: readonly unknown[]; readonly text: string } | null = null;
@@ -15,8 +16,7 @@ export function selectRunText(state: PageState): string {
   return last.text;
 }
 
-export const selectScriptText = (state: PageState): string =>
-  currentVersion(state.texts)?.text ?? selectRunText(state);
+export const selectScriptText = (state: PageState): string => currentVersion(state.texts)?.text ?? selectRunText(state);
 
 /** Whether the text hasn't become the run yet: it's being typed or checked, or can't run. */
 export const selectIsTextAhead = (state: PageState): boolean => selectScriptText(state) !== selectRunText(state);

@@ -34,7 +34,10 @@ it('can return to whatever was on screen, or to a text that goes on from it', ()
 });
 
 it('forgets the oldest versions beyond its limits, but never the previous one', () => {
-  const long = Array.from({ length: 600 }, (_, i) => `${i} line\n`).reduce((old, text) => withVersion(old, { text }, PLACE), NO_TEXTS);
+  const long = Array.from({ length: 600 }, (_, i) => `${i} line\n`).reduce(
+    (old, text) => withVersion(old, { text }, PLACE),
+    NO_TEXTS,
+  );
   expect(undoneTexts(long).at(-1)).toBe('100 line\n');
   expect(undoneTexts(press(long, 'x'.repeat(HISTORY_LIMITS.characters))).slice(1)).toEqual(['599 line\n']);
 });

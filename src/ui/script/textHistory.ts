@@ -64,5 +64,7 @@ export function movedBy(history: TextHistory, by: -1 | 1, here: RunPlace): TextH
 export function respelled(history: TextHistory, text: string): TextHistory {
   const { versions, index } = history;
   const current = versions[index];
-  return !current || current.text === text ? history : { ...history, versions: versions.with(index, { ...current, text }) };
+  return !current || current.text === text
+    ? history
+    : { ...history, versions: versions.with(index, { ...current, text }) };
 }

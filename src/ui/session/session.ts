@@ -1,7 +1,6 @@
 // A session: one run in the engine, controlled by one page. It loads the run, performs commands in it, and restores it
 // if the engine's worker is lost. It asks the engine through a remote and writes the replies into a store.
 
-import { nextHistory, type TextEdit, type TextHistory } from '../store/texts.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
 import { type LinesByHand, withoutLinesByHand } from '../../model/scenario/byHand.ts';
@@ -18,6 +17,7 @@ import { screenWithoutSheet } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabForNewRun } from '../store/tabs.ts';
+import { nextHistory, type TextEdit, type TextHistory } from '../store/texts.ts';
 import { showArea } from '../store/view.ts';
 import type { EngineConnection } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';

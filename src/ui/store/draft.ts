@@ -1,8 +1,9 @@
 // Saves the script that the user has edited last in this browser, until they discard it.
-import { currentVersion } from './texts.ts';
+
 import { deleteBackup, replaceWithBackup } from './saved.ts';
 import { readStorage, STORAGE_KEYS } from './storage.ts';
 import { pageStore } from './store.ts';
+import { currentVersion } from './texts.ts';
 
 /** The draft as this browser tab last read or saved it; null if there is no edited draft. */
 let own: string | null = null;

@@ -1,6 +1,5 @@
 // The page's state: what the engine said about the run, and what the user sees of it.
 
-import { NO_TEXTS, type TextEdit, type TextHistory } from './texts.ts';
 import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { subscribeWithSelector } from 'zustand/middleware';
@@ -25,6 +24,7 @@ import type { LinearizabilityResult } from '../../wire/protocol.ts';
 import type { TestTabId } from './areas.ts';
 import type { DebugScreen, Screen } from './screen.ts';
 import type { TabId } from './tabs.ts';
+import { NO_TEXTS, type TextEdit, type TextHistory } from './texts.ts';
 
 /** An item that the user has selected. The inspector shows its details, and the other views highlight it. */
 export type Selection =

@@ -1,5 +1,5 @@
 // Changes what the user sees, without asking the engine: the selection, the open tab and dialog, the draft.
-import { nextHistory } from './texts.ts';
+
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import type { AreaId } from './areas.ts';
@@ -18,6 +18,7 @@ import {
   type Selection,
 } from './store.ts';
 import { isSideTab, isStepTab, type TabId } from './tabs.ts';
+import { nextHistory } from './texts.ts';
 
 export function setSelection(selection: Selection | null): void {
   pageStore.setState({ selection });
@@ -122,7 +123,13 @@ export function enlargePanel(panel: PanelId | null): void {
 /** Opens a text in the editor, as another scenario. It runs if it has no errors. Null discards the draft. */
 export function editDraft(draft: string | null): void {
   pageStore.setState((state) =>
-    draft === null ? { draft } : { draft, texts: nextHistory(state.texts, { versions: [{ text: draft }], typed: draft }), ...withTab(state, 'scenario') },
+    draft === null
+      ? { draft }
+      : {
+          draft,
+          texts: nextHistory(state.texts, { versions: [{ text: draft }], typed: draft }),
+          ...withTab(state, 'scenario'),
+        },
   );
 }
 

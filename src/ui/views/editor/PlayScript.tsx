@@ -1,5 +1,5 @@
 // The script of the run in Play: the editor, with stepping by line and breakpoints.
-import { scriptHistory } from '../../script/pageHistory.ts';
+
 import { keymap } from '@codemirror/view';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -12,6 +12,7 @@ import { shortcutText } from '../../actions/shortcutText.ts';
 import { offerReplacedDraft } from '../../app/replacedDraft.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
+import { scriptHistory } from '../../script/pageHistory.ts';
 import { liveScript } from '../../script/pageScript.ts';
 import { selectIsTextAhead, selectOtherDraft, selectRunText, selectScriptText } from '../../script/scriptText.ts';
 import { lastScriptLine, movedLine } from '../../script/textChanges.ts';
@@ -174,7 +175,9 @@ export default function PlayScript(): ReactNode {
 function useShownLine(check: ScriptCheck | null): { readonly line: number; readonly visit: LineVisit | undefined } {
   const chosen = useStore(liveScript.chosen);
   const visits = useMemo(() => (check?.kind === 'ran' ? visitsToShow(check) : []), [check]);
-  const visit = usePage((state) => (selectIsTextAhead(state) || state.playing ? undefined : visitAt(visits, state, chosen)));
+  const visit = usePage((state) =>
+    selectIsTextAhead(state) || state.playing ? undefined : visitAt(visits, state, chosen),
+  );
   const hasAllVisits = check?.kind === 'ran' && visits.length > check.run.visitCount;
   const line = usePage((state) => {
     if (selectIsTextAhead(state)) return 0;

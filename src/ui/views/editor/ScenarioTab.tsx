@@ -1,9 +1,10 @@
 // The Script tab. The editor is large, so its code waits until the run is shown.
-import { selectIsTextAhead } from '../../script/scriptText.ts';
+
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { openDefaultRun } from '../../app/openDefaultRun.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
+import { selectIsTextAhead } from '../../script/scriptText.ts';
 import { selectIsLoaded } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { writeScript } from '../../store/view.ts';

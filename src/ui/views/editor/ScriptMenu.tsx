@@ -1,6 +1,5 @@
 // The menu of the Script tab: what is done with the text as a whole.
-import { nextHistory } from '../../store/texts.ts';
-import { scriptHistory } from '../../script/pageHistory.ts';
+
 import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/react';
 import { Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -10,9 +9,11 @@ import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { openAsDraft } from '../../app/replacedDraft.ts';
 import { openScenarioFile } from '../../app/scenarioFile.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
+import { scriptHistory } from '../../script/pageHistory.ts';
 import { selectIsTextAhead, selectRunText } from '../../script/scriptText.ts';
 import { notify } from '../../session/notices.ts';
 import { pageStore, usePage } from '../../store/store.ts';
+import { nextHistory } from '../../store/texts.ts';
 import { writeScript } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 import { copyText } from '../../widgets/copy.ts';

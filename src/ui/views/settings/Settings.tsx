@@ -1,14 +1,13 @@
 // The cluster settings dialog. Changes start a new run or, where possible, apply to the current run.
 
-import { isCheck } from '../../../model/scenario/byHand.ts';
-import { selectAnnotations } from '../../store/selectors.ts';
 import { useEffect, useState } from 'react';
+import { isCheck } from '../../../model/scenario/byHand.ts';
 import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import { DEFAULT_SETUP, type Setup, type SetupField } from '../../../model/scenario/setup.ts';
 import { t } from '../../../translations/translate.ts';
 import { andList, count } from '../../../wording/text/richText.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
+import { selectAnnotations, selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -132,7 +131,11 @@ function Foot(props: {
   const isScripts = withScript && userCommands.length === 0;
   const again =
     next &&
-    scenarioWithSetup({ ...scenario, annotations: checks }, isScripts ? withoutScriptChanges(scenario.setup, running, next) : next, withScript);
+    scenarioWithSetup(
+      { ...scenario, annotations: checks },
+      isScripts ? withoutScriptChanges(scenario.setup, running, next) : next,
+      withScript,
+    );
   const newRunOptions = next ? changesNeedingNewRun(running, next) : [];
   const commands = next ? setupChangeCommands(running, next) : [];
 

@@ -76,7 +76,8 @@ export function scenarioWithSetup(
   setup: Setup,
   withScript: boolean,
 ): { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly reason: string } {
-  const base = withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '', annotations: [] };
+  const base =
+    withScript || scenario.script.length === 0 ? scenario : { ...scenario, script: [], title: '', annotations: [] };
   const read = reparse({ ...base, setup, userCommands: [] });
   if (read.ok) return read;
   return { ok: false, reason: syntaxErrorText(read.errors[0]) };

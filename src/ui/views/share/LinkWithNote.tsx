@@ -1,16 +1,17 @@
 // The link to a moment, with the sender's note. The note becomes a line of the run while it's typed.
-import { selectAnnotations } from '../../store/selectors.ts';
-import { NotesInLink } from './LinkContents.tsx';
+
 import { type ReactNode, useId, useRef, useState } from 'react';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
 import { session } from '../../session/pageSession.ts';
+import { selectAnnotations } from '../../store/selectors.ts';
 import { isNote, type Note, notesAtMoment } from '../../store/shared.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { isComposing } from '../../widgets/isComposing.ts';
 import { CopyLink } from './CopyLink.tsx';
+import { NotesInLink } from './LinkContents.tsx';
 
 /** More doesn't work as a headline. */
 const MAX_NOTE_CHARS = 280;
@@ -30,7 +31,9 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const own = ownNote();
-  const others = usePage(selectAnnotations).filter(isNote).filter((note) => note !== own);
+  const others = usePage(selectAnnotations)
+    .filter(isNote)
+    .filter((note) => note !== own);
   const { length } = [...asOneLine(typed)];
   const isTooLong = length > MAX_NOTE_CHARS;
 

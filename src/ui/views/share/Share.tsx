@@ -1,7 +1,5 @@
 // The share dialog: offers the shown moment as a link, an image, an iframe, a file or scenario text.
 
-import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
-import { TextLeftOut } from './LinkContents.tsx';
 import { Download } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { measurementWithText } from '../../../content/presets/measurements.ts';
@@ -19,6 +17,7 @@ import { currentLanguage, later, t } from '../../../translations/translate.ts';
 import { count, secondsText } from '../../../wording/text/richText.ts';
 import { currentLink, urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
+import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectArea, selectOpenSheet, withUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
@@ -32,6 +31,7 @@ import { CopyLink } from './CopyLink.tsx';
 import { DrawingExport } from './DrawingExport.tsx';
 import { FileExport } from './FileExport.tsx';
 import { ImageExport } from './ImageExport.tsx';
+import { TextLeftOut } from './LinkContents.tsx';
 import { LinkWithNote } from './LinkWithNote.tsx';
 import { PrintExport } from './PrintExport.tsx';
 import { sharedUrl } from './sharedUrl.ts';
@@ -197,7 +197,9 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
       ) : (
         <CopyLink url={sharedUrl(address)} />
       )}
-      <p className="share-note">{lacksText ? t`Nothing is uploaded.` : t`The link contains everything. Nothing is uploaded.`}</p>
+      <p className="share-note">
+        {lacksText ? t`Nothing is uploaded.` : t`The link contains everything. Nothing is uploaded.`}
+      </p>
       <details className="share-text" onToggle={({ currentTarget }) => setHasPictures(currentTarget.open)}>
         <summary>{t`Picture or video`}</summary>
         {hasPictures && state.world && <ImageExport state={state} world={state.world} name={name} />}

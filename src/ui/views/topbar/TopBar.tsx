@@ -1,5 +1,5 @@
 // The top bar: the navigation, the search, and the buttons for undo, language, sharing and the main menu.
-import { selectCanUndo } from '../../store/selectors.ts';
+
 import { ChevronDown, Ellipsis, Languages, Search, Share2, Undo2 } from 'lucide-react';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t, verbatim } from '../../../translations/translate.ts';
@@ -12,6 +12,7 @@ import { ScenarioMenu } from '../../LazyViews.tsx';
 import { type AreaId, listedAreas, PAGE_AREAS } from '../../store/areas.ts';
 import {
   selectArea,
+  selectCanUndo,
   selectIsLoaded,
   selectIsRunVisible,
   selectIsSheetOpen,
