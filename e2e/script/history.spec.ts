@@ -74,7 +74,6 @@ test('Share says that its link lacks a text with an error, and lists the notes i
   await expect(dialog).not.toContainText('exactly what you see');
   await expect(dialog.getByLabel('To ask about your text')).toHaveValue(wrong);
   expect(await axeViolations(playground, 'dialog')).toEqual([]);
-  await page.screenshot({ path: `.cache/share-${page.viewportSize()?.width}.png` }); // TMP
   await dialog.getByRole('button', { name: 'Remove the note “Only for me”' }).click();
   await dialog.getByLabel('What should they notice?').pressSequentially('Why?');
   await expect(dialog.getByLabel('To ask about your text')).toHaveValue(/note Why\?/);

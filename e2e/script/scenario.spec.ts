@@ -190,13 +190,13 @@ test('what was written is still there after a reload, and only offered beside a 
   await expect(lines).toHaveText(mine);
 });
 
-test('Back returns to the run before all edits', async ({ playground }) => {
+test('Undo returns to the run before all edits', async ({ playground }) => {
   const { text } = await openScript(playground);
   for (const servers of [6, 7]) {
     await rewrite(text, `raft 1\nnodes ${servers}`);
     await expect(playground.node(`n${servers}`)).toBeVisible();
   }
-  await playground.page.goBack();
+  for (const _ of [7, 6]) await text.press('ControlOrMeta+z');
   await playground.atStep(ELECTED.step);
   await expect(playground.node('n6')).toHaveCount(0);
 });

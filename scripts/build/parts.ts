@@ -60,7 +60,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
   // Without the decisions in the logs, which need `learn`.
   verdicts: ['stage/verdicts/Verdicts.tsx', 'announcer/RunAnnouncer.tsx'],
   parse: ['src/scenario/parse.ts', 'src/scenario/sourceText.ts'],
-  permalink: ['app/permalink.ts', 'lessons/firstTries.ts', 'lessons/hiddenSource.ts'],
+  permalink: ['app/permalink.ts', 'lessons/firstTries.ts', 'lessons/hiddenSource.ts', 'script/pageHistory.ts'],
   // These come last, so that a shared lesson doesn't load them for a module that they share with links.
   play: PARTS.play,
   details: PARTS.details,

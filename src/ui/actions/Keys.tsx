@@ -89,6 +89,7 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
   if (isRepeated && answers) return true;
   // While an area opens, the store still has the run of the last area.
   if (action.group !== 'page') queue ??= areaOpened()?.catch(() => {}) ?? null;
+  if (action.waitsForEngine) queue ??= answers;
   if (queue === null && runAction(action) === null) return true;
   if (queue === null && answers === null) return false;
   const last: Promise<void> = (queue ?? Promise.resolve())

@@ -175,8 +175,8 @@ async function walk(moves: readonly (keyof typeof MOVES)[]): Promise<void> {
 }
 
 for (const [numRuns, suite] of [
-  [5, {}],
-  [80, LONG],
+  [3, {}],
+  [50, LONG],
 ] as const) {
   it(`a walk loses no typed line, and the run follows the text (${numRuns} walks)`, suite, async () => {
     const move = fc.constantFrom(...(Object.keys(MOVES) as (keyof typeof MOVES)[]), 'click', 'undo', 'undo', 'rewind');

@@ -1,4 +1,5 @@
 // A text field for code, made with CodeMirror. It's large, so load it only when there's something to write.
+
 import { autocompletion, closeCompletion, completionKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
@@ -10,6 +11,7 @@ import { t } from '../../../translations/translate.ts';
 import { sharedEnds } from '../../script/textChanges.ts';
 import { editorKeys } from './editorKeys.ts';
 import { editorTheme } from './editorTheme.ts';
+import { outerHistory } from './outerHistory.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import './codeEditor.css';
 
@@ -52,6 +54,8 @@ interface Props {
   readonly minLines?: number;
   /** Called on Ctrl+Enter or ⌘Enter. */
   readonly onRun?: () => void;
+  /** Replaces the editor's own Undo and Redo. It returns the previous or next text, or null if there is none. */
+  readonly onHistory?: ((by: -1 | 1) => string | null) | undefined;
   readonly ref?: Ref<CodeEditorHandle>;
 }
 
@@ -66,6 +70,13 @@ const reveal = ({ scrollDOM }: EditorView, position: number): StateEffect<unknow
   EditorView.scrollIntoView(position, { yMargin: Math.min(2 * NOTE_PX, scrollDOM.clientHeight / 5) });
 
 const cursorLine = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
+
+/** Only the part that differs is replaced, so that the cursor and the scroll position stay. */
+function changeTo(state: EditorState, text: string): { from: number; to: number; insert: Text } {
+  const old = state.doc.toString();
+  const { start, end } = sharedEnds(old, text);
+  return { from: start, to: old.length - end, insert: state.toText(text.slice(start, text.length - end)) };
+}
 
 export default function CodeEditor(props: Props) {
   const { value, label, problems, activeLine = null, readOnly = false, minLines = 1, ref } = props;
@@ -96,13 +107,22 @@ export default function CodeEditor(props: Props) {
       latest.current.onRun?.();
       return latest.current.onRun !== undefined;
     };
+    const moveInHistory = (by: -1 | 1, editor: EditorView): void => {
+      const text = latest.current.onHistory?.(by) ?? null;
+      if (text === null) return;
+      written.current = text;
+      const changes = changeTo(editor.state, text);
+      const selection = { anchor: changes.from + changes.insert.length };
+      closeCompletion(editor);
+      editor.dispatch({ changes, selection, scrollIntoView: true, annotations: fromPage.of(true) });
+    };
     const later = new Compartment();
     const editor = new EditorView({
       parent: root,
       doc: written.current,
       extensions: [
-        keymap.of([{ key: 'Mod-Enter', run }, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),
-        history(),
+        keymap.of([{ key: 'Mod-Enter', run }, ...completionKeymap, ...defaultKeymap]),
+        latest.current.onHistory ? outerHistory(moveInHistory) : [history(), keymap.of(historyKeymap)],
         EditorView.scrollMargins.of(() => (language === 'scenario' ? { bottom: NOTE_PX } : null)),
         lineNumbers(),
         bracketMatching(),
@@ -153,13 +173,7 @@ export default function CodeEditor(props: Props) {
     const editor = view.current;
     if (!editor || value === written.current) return;
     written.current = value;
-    // Only the part that differs is replaced, so that the cursor and the scroll position stay.
-    const old = editor.state.doc.toString();
-    const { start, end } = sharedEnds(old, value);
-    editor.dispatch({
-      changes: { from: start, to: old.length - end, insert: value.slice(start, value.length - end) },
-      annotations: fromPage.of(true),
-    });
+    editor.dispatch({ changes: changeTo(editor.state, value), annotations: fromPage.of(true) });
   }, [value]);
 
   const isWrong = problems.length > 0;

@@ -32,6 +32,8 @@ interface Props {
   readonly onRun: () => void;
   /** Shows a failure that belongs to no line. */
   readonly onShowFault?: () => void;
+  /** See `CodeEditor`. */
+  readonly onHistory?: (by: -1 | 1) => string | null;
   readonly extension?: Extension;
   /** The buttons above the text. */
   readonly tools: ReactNode;
@@ -95,6 +97,7 @@ export function ScriptEditor(props: Props): ReactNode {
         extension={[lineResults, props.extension ?? []]}
         onChange={props.onChange}
         onCursor={props.onCursor}
+        onHistory={props.onHistory}
         onRun={onRun}
       />
       {hasReference && <Reference />}
