@@ -112,7 +112,12 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
       // Only `indexes` have texts.
       if (kind === 'full') return Math.ceil(fullWidth(lettersAt.get(range.first) ?? Infinity, font));
       if (range.first === 1 && content.snapshotEnds.length > 0) return FOLD_WIDTH.snapshot;
-      const least = isPacked ? PACKED.fold : kind === 'small' ? BARE_WIDTH_EM * font : FOLD_WIDTH.entries;
+      // A group's name reaches into the first heading.
+      const least = isPacked
+        ? PACKED.fold
+        : kind === 'small' && range.first > 1
+          ? BARE_WIDTH_EM * font
+          : FOLD_WIDTH.entries;
       return Math.ceil(Math.max(least, rangeText(range).length * CODE_LETTER_EM * minFont + 4));
     };
     const data =
