@@ -45,14 +45,14 @@ for (const [id, byHand, tick] of RUNS) {
   });
 }
 
-test('two elections in one tick leave one verdict in each row and beside each server', async ({ playground }) => {
+test('two elections in one tick leave one verdict beside each server, and none in the logs', async ({ playground }) => {
   const { page } = playground;
   await playground.open(bugScenario('longer-log-wins', { title: 'A bug', right: 'None.' }));
   await playground.command('Breakpoints…');
   await page.getByRole('dialog').locator('input').fill('now >= 75');
   await page.keyboard.press('Enter');
   await expect(page.locator('.ring-verdict .as-wrong').first()).toBeVisible();
-  await expect(page.locator('.log-decisions.over')).toContainText('Vote (wrong)');
+  await expect(page.locator('.logs')).not.toContainText('Vote');
   expect(await findOverlaps(page)).toEqual([]);
 });
 

@@ -55,7 +55,7 @@ const PARTS_OF_PLAY: readonly NumberPlace[] = [
   ['.partition .wall', 0.5, 0.85],
   ['.clerk .card', 0.6, 0.5],
   ['.request-form', 0.5, -0.3],
-  ['.log-head .log-snapshot', 0.6, 0.3],
+  ['.log-row .snapshot-box', 0.2, -0.6],
   ['.log-index:text-is("10")', 0.2, 0.3],
   ['.log-head .log-gauge', 0.5, -0.5],
   ['.store-title', 0.8, 0.3],
