@@ -112,7 +112,7 @@ const missed = (page: Page) =>
       'button, input:not([type="range"]), select, textarea, summary, [role="tab"], [role="menuitem"], [role="option"]';
     return [...document.querySelectorAll<HTMLInputElement>(all)].flatMap((one) => {
       // The edge of a list can cut a line, so each is measured where it's whole.
-      if (one.closest('.step-panel')) one.scrollIntoView({ block: 'center' });
+      if (one.closest('.step-panel, .caption, .call-op')) one.scrollIntoView({ block: 'center' });
       const { left, top, width, height } = one.getBoundingClientRect();
       const answers = (y: number) => {
         const touched = document.elementFromPoint(left + width / 2, y);
@@ -223,7 +223,7 @@ test('by finger: a lasso may begin downwards', { tag: '@phone-only' }, async ({ 
   const { page } = playground;
   await playground.open(ELECTED.link);
   // Around n1, which stands at the top.
-  const [left, right, up, down] = [-1.4, 2.4, -0.6, 1.6];
+  const [left, right, up, down] = [-1.4, 2.4, -0.1, 1.6];
   await swipe(page, playground.node('n1').locator('.hit').first(), [
     [left, up],
     [left, 0.2],
