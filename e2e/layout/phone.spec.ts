@@ -222,11 +222,11 @@ test('by finger: a pinch zooms the timeline and the diagram, and a drag pans the
 test('by finger: a lasso may begin downwards', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
-  // Around n1, which stands at the top.
-  const [left, right, up, down] = [-1.4, 2.4, -0.1, 1.6];
+  // Around n1, which stands at the top, just below the caption.
+  const [left, right, up, down] = [-1.4, 2.4, 0.1, 1.6];
   await swipe(page, playground.node('n1').locator('.hit').first(), [
     [left, up],
-    [left, 0.2],
+    [left, 0.9],
     [left, down],
     [0.5, down],
     [right, down],

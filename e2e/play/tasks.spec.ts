@@ -24,8 +24,13 @@ test.beforeEach(async ({ playground, isMobile }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' }); // so that the run plays by itself
   await playground.open('');
   await playground.area('Play');
-  await expect(field(page)).toBeVisible();
+  const toggle = page.getByRole('button', { name: 'Type a request' });
+  await expect(isMobile ? toggle : field(page)).toBeVisible();
   for (let faster = 0; faster < 3; faster++) await page.keyboard.press('+');
+  if (isMobile) {
+    await press(toggle);
+    await field(page).blur();
+  }
   await expect(playground.inRole('leader')).toHaveCount(1);
 });
 

@@ -6,10 +6,10 @@ import { isNote, selectShared } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
 import { TourButtons } from '../../widgets/recap/Notes.tsx';
-import { Caption } from './Caption.tsx';
 import './stageGrid.css';
 
-// Lessons have no request line.
+// Lessons have neither of these.
+const Caption = lazyView(async () => ({ default: (await import('./Caption.tsx')).Caption }));
 const RequestCell = lazyView(() => import('./clients/RequestCell.tsx'));
 
 function selectTakesRequests(state: PageState): boolean {
