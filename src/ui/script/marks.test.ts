@@ -19,9 +19,9 @@ const marksOf = (lines: string): string[] => lineMarks(checked(lines)).map(({ te
 it('a mark counts the rounds that it is true of', () => {
   expect(marksOf('repeat 4 { / restart down / crash n1 / expect now < 15 / let t = now / wait 10 / }')).toEqual([
     '',
-    'no effect ×1 of 4',
+    'no effect ×1 of 4 ·',
     '×4',
-    '✗ ×2 of 4',
+    '✗ ×2 of 4 ·',
     '×4',
     '×4',
   ]);

@@ -76,7 +76,7 @@ export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: numb
 function roundsText(rounds: Rounds | undefined): string {
   if (!rounds) return '';
   const [alike, all] = [countText(rounds.alike), countText(rounds.all)];
-  return rounds.alike === rounds.all ? `×${all}` : t`×${alike} of ${all}`;
+  return rounds.alike === rounds.all ? `×${all}` : `${t`×${alike} of ${all}`} ·`;
 }
 
 /** Leaves out the processes that the line names itself. */
