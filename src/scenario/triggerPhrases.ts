@@ -63,9 +63,12 @@ const MESSAGE_KINDS = Object.keys({
 const COMPARISON = /^([<>]=?|!?=|is)$/;
 const ARTICLES = ['a', 'an', 'the', 'its'];
 
+/** A breakpoint's `leader != down` compares a role, while a script takes `down` for a selector. */
+export const comparesLeaderRole = (words: Words): boolean => /^(not )*leader !?= (leader|down)$/.test(phraseOf(words));
+
 export function readPhrase(typed: Words, context: PhraseContext): Trigger {
   const plain = parseCondition(typed.map(({ text }) => text).join(' '), context.setup);
-  if (plain.ok) return conditionTrigger(plain.condition, context.setup);
+  if (plain.ok && !comparesLeaderRole(typed)) return conditionTrigger(plain.condition, context.setup);
   if (/^(bugs?|wrong( decision)?|mistake)$/.test(phraseOf(typed))) return { kind: 'wrong decision' };
   // In these conditions, a word such as `a` or `term` is a key or a value.
   if (/^(committed|value|answer) /.test(phraseOf(typed))) return conditionOf(typed, context);

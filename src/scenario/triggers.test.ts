@@ -59,6 +59,7 @@ describe('a typed condition', () => {
         "n3.role == 'Leader'",
       ],
     ],
+    ['leader.role != down', ['leader != down']],
     ['leader n1', ['leader == n1', 'the leader is n1']],
     ['leader.commitIndex > n1.commitIndex + 1', ['leader.commit > n1.commit + 1']],
     ['committed a=B on 2', ['committed a == B on 2']],

@@ -4,7 +4,7 @@ import { serverIds } from '../model/scenario/processes.ts';
 import type { ScenarioError } from './errors.ts';
 import { parseCondition } from './parse.ts';
 import { expectedKeywords, ParseError } from './reader.ts';
-import { type PhraseContext, readPhrase, type TriggerContext } from './triggerPhrases.ts';
+import { comparesLeaderRole, type PhraseContext, readPhrase, type TriggerContext } from './triggerPhrases.ts';
 import { conditionTrigger, randomSelectorsIn } from './triggerSelectors.ts';
 import { endOf, errorAtWord, splitWords, type TypedWord, unexpectedWord } from './typedWords.ts';
 
@@ -27,7 +27,8 @@ export function parseTrigger(typed: string, context: TriggerContext): TriggerRes
   const words = splitWords(line);
   try {
     // A script simplifies `not no violation` to `violation`, which as a breakpoint would stop at every violation.
-    const isPlain = plain.ok && (words[0]?.key !== 'not' || plain.condition.kind === 'not');
+    const isPlain =
+      plain.ok && !comparesLeaderRole(words) && (words[0]?.key !== 'not' || plain.condition.kind === 'not');
     const trigger = isPlain ? conditionTrigger(plain.condition, setup) : readForEachServer(words, context);
     const [random] = randomSelectorsIn(trigger);
     if (random) {
