@@ -27,7 +27,7 @@ export interface LiveScript {
   /** Keeps the check current, until the returned function is called. */
   watch(): () => void;
   /** Takes a changed text, which runs after a pause. */
-  edit(text: string, target: ScriptTarget): void;
+  edit(text: string, target: ScriptTarget | null): void;
   /** Runs the text without the pause. This allows the JavaScript that the editor has asked about. */
   runNow(): Promise<void>;
   /** Shows the target as soon as the text has run. */
@@ -129,7 +129,7 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     };
   }
 
-  function edit(text: string, target: ScriptTarget): void {
+  function edit(text: string, target: ScriptTarget | null): void {
     checker.cancel();
     if (getState().searching !== null) session.togglePlay(); // stops a long seek
     clearTimeout(typingPause);

@@ -59,7 +59,7 @@ export function createScriptHistory(session: Session): ScriptHistory {
 
   subscribe((state, before) => {
     const { texts, lastEdit } = state;
-    if (texts.id !== before.texts.id || before.world === null || !hasHistory(state)) return;
+    if (texts.id !== before.texts.id || before.world === null || !selectHasHistory(state)) return;
     if (lastEdit && lastEdit !== before.lastEdit) {
       if (lastEdit.text === selectScriptText(state)) setHistory(respelled(texts, selectRunText(state)), lastEdit.text);
     } else if (mayHaveOtherText(state, before)) recordAction(state, before);
@@ -109,7 +109,7 @@ export const mayHaveOtherText = (state: PageState, before: PageState): boolean =
   state.scenario !== before.scenario || state.branches !== before.branches || state.branch !== before.branch;
 
 /** A history begins in Play. It would show a hidden text, so that gets none. */
-const hasHistory = (state: PageState): boolean =>
+export const selectHasHistory = (state: PageState): boolean =>
   state.recording === null &&
   (state.texts.versions.length > 0 || (selectArea(state) === 'play' && !selectIsSourceHidden(state)));
 

@@ -161,7 +161,7 @@ export default function PlayScript(): ReactNode {
               <kbd aria-hidden>{shortcutText('F10')}</kbd>
             </Button>
             <ExpectButton label={t`Add a check`} />
-            <ScriptMenu text={text} onTrySeeds={seeds.start} />
+            <ScriptMenu text={text} onEdit={(edited) => edit(edited, null)} onTrySeeds={seeds.start} />
           </>
         }
       >
@@ -188,7 +188,7 @@ function useShownLine(check: ScriptCheck | null): { readonly line: number; reado
 }
 
 /** The first edit of another text takes the draft's place. */
-function edit(text: string, target: ScriptTarget): void {
+function edit(text: string, target: ScriptTarget | null): void {
   const other = selectOtherDraft(pageStore.getState());
   if (other !== null && other !== text) {
     replaceScenarioDraft(text);

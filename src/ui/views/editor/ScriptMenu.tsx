@@ -9,7 +9,6 @@ import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { openAsDraft } from '../../app/replacedDraft.ts';
 import { openScenarioFile } from '../../app/scenarioFile.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
-import { scriptHistory } from '../../script/pageHistory.ts';
 import { selectIsTextAhead, selectRunText } from '../../script/scriptText.ts';
 import { notify } from '../../session/notices.ts';
 import { pageStore, usePage } from '../../store/store.ts';
@@ -22,6 +21,7 @@ import { useFilePicker } from '../../widgets/useFilePicker.ts';
 
 interface Props {
   readonly text: string;
+  readonly onEdit: (text: string) => void;
   /** Null while the text can't be tried. */
   readonly onTrySeeds: (() => void) | null;
 }
@@ -34,7 +34,7 @@ call c1 put x 1
 await answered
 `;
 
-export function ScriptMenu({ text, onTrySeeds }: Props): ReactNode {
+export function ScriptMenu({ text, onEdit, onTrySeeds }: Props): ReactNode {
   // No `accept` option: an iPhone would disable .raft files, because it doesn't know the extension.
   const [fileField, chooseFile] = useFilePicker(openScenarioFile);
   const isTextAhead = usePage(selectIsTextAhead);
@@ -57,7 +57,7 @@ export function ScriptMenu({ text, onTrySeeds }: Props): ReactNode {
         <MenuSeparator className="menu-line" />
         {item(t`Try 100 seeds`, onTrySeeds)}
         {item(t`Edit as a lesson`, () => openLessonEditor(translateScenario(text)))}
-        {isTextAhead && item(t`Go back to the text that ran`, revert)}
+        {isTextAhead && item(t`Go back to the text that ran`, () => revert(onEdit))}
       </ButtonMenu>
     </MenuProvider>
   );
@@ -68,10 +68,10 @@ function startNewScript(): void {
   writeScript();
 }
 
-function revert(): void {
+function revert(onEdit: Props['onEdit']): void {
   const state = pageStore.getState();
   if (selectIsSourceHidden(state)) pageStore.setState({ texts: nextHistory(state.texts) });
-  else scriptHistory.type(selectRunText(state));
+  else onEdit(selectRunText(state));
 }
 
 async function copy(text: string): Promise<void> {

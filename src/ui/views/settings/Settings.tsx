@@ -6,6 +6,7 @@ import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import { DEFAULT_SETUP, type Setup, type SetupField } from '../../../model/scenario/setup.ts';
 import { t } from '../../../translations/translate.ts';
 import { andList, count } from '../../../wording/text/richText.ts';
+import { selectHasHistory } from '../../script/scriptHistory.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectAnnotations, selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
@@ -127,6 +128,7 @@ function Foot(props: {
   const { running, next, withScript, setWithScript, close } = props;
   const scenario = usePage(selectScenario);
   const userCommands = usePage(selectUserCommands);
+  const hasHistory = usePage(selectHasHistory);
   const checks = usePage(selectAnnotations).filter(isCheck);
   const isScripts = withScript && userCommands.length === 0;
   const again =
@@ -156,7 +158,7 @@ function Foot(props: {
   const start = () => {
     if (!again?.ok) return;
     close();
-    void session.load(again.scenario, { autoplay: true, texts: 'same' });
+    void session.load(again.scenario, { autoplay: true, ...(hasHistory && { texts: 'same' }) });
   };
   const change = async () => {
     if (applyBlocker !== null) return;
