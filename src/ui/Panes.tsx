@@ -32,7 +32,6 @@ export const VIEWS: Readonly<Record<TabId, View | undefined>> = {
   prints: DEBUG_PARTS.Prints,
   spacetime: lazyView(() => import('./views/spacetime/Spacetime.tsx')),
   clients: lazyView(() => import('./views/clients/Clients.tsx')),
-  shards: lazyView(() => import('./views/shards/Shards.tsx')),
   mapreduce: lazyView(() => import('./views/mapreduce/MapReduce.tsx')),
   history: lazyView(() => import('./views/history/HistoryTab.tsx')),
   step: StepPanel,

@@ -9,7 +9,6 @@ export const SHARDS_CHAPTER: Chapter = {
   lessons: [
     {
       id: 'shards',
-      tab: 'shards',
       title: 'Sharing the data',
       summary: later`One leader can’t handle everything. Split the data between several groups.`,
       text: `raft 1
@@ -94,7 +93,6 @@ end
     },
     {
       id: 'moving-a-shard',
-      tab: 'shards',
       title: 'Moving data while it’s in use',
       summary: later`A shard moves to another group while a client writes to it. See why nothing gets lost.`,
       text: `raft 1

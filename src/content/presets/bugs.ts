@@ -189,7 +189,6 @@ end
   // A group deletes a shard right after sending it, so a lost message loses the shard (lab 4, challenge 1).
   {
     id: 'deleted-on-send',
-    tab: 'shards',
     summary: later`Groups delete shards once they’ve sent them. One lost message is enough.`,
     text: `raft 1
 title A shard deleted too early

@@ -4,8 +4,6 @@ import { later, type Untranslated } from '../../translations/translate.ts';
 /** A scenario with a name. Links contain its `id`, so an id must never change or be reused. */
 export interface NamedScenario {
   readonly id: string;
-  /** The tab to open with this scenario. If undefined, the current tab stays open. */
-  readonly tab?: 'shards';
   /** The scenario's title line, in English. `scenarioText` translates it. */
   readonly title: string;
   /** One sentence for the menu. */

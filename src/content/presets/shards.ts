@@ -6,7 +6,6 @@ export const SHARDS: readonly PresetSource[] = [
   // Groups join and leave under load, and shards that don't move stay available (lab 4B, challenge 2).
   {
     id: 'join-and-leave',
-    tab: 'shards',
     summary: later`Three groups share the data. One of them leaves while a client works.`,
     text: `raft 1
 title Groups join and leave
@@ -56,7 +55,6 @@ end
   // A group refuses a shard that it doesn't own, and the client asks the controller again (lab 4B).
   {
     id: 'old-configuration',
-    tab: 'shards',
     summary: later`It asks a group that no longer owns the key, and finds the new owner.`,
     text: `raft 1
 title A client with an old configuration
@@ -96,7 +94,6 @@ end
   // Two groups swap shards, processing one configuration at a time (lab 4B).
   {
     id: 'shards-exchanged',
-    tab: 'shards',
     summary: later`They move in opposite directions, and the groups never wait for each other.`,
     text: `raft 1
 title Two groups swap shards
@@ -141,7 +138,6 @@ end
   // A group crashes before it sends its shards. Pending moves are replicated state, so the next leader continues them (lab 4B).
   {
     id: 'group-dies',
-    tab: 'shards',
     summary: later`All its servers are down. The other groups keep working.`,
     text: `raft 1
 title A group crashes before it hands over its shards
@@ -190,7 +186,6 @@ end
   // A shard moves away and back, and its client sessions move with it (lab 4, challenge 1).
   {
     id: 'shard-comes-back',
-    tab: 'shards',
     summary: later`A request whose answer was lost on the way still runs only once.`,
     text: `raft 1
 title A shard moves away and back
@@ -239,7 +234,6 @@ end
   // A client crashes while it moves shards, and another client finishes the move (6.5840 of 2025, lab 5B).
   {
     id: 'carrier-dies',
-    tab: 'shards',
     summary: later`Another client finishes the work.`,
     text: `raft 1
 title A client crashes while moving shards

@@ -69,6 +69,13 @@ function withNewestLog(all: readonly ServerNode[]): ServerNode | undefined {
   return known.find(({ raft }) => !known.some((other) => isLogNewer(other.raft.log, raft.log)));
 }
 
+/** Returns the server whose log stands for its group: the leader, or else the one with the most up-to-date log, even if it's down. */
+export function representativeOf(world: Pick<World, 'nodes'>, group: GroupId): ServerNode | undefined {
+  const all = serversInGroup(world, group);
+  const newest = all.filter(({ raft }) => !all.some((other) => isLogNewer(other.raft.log, raft.log)));
+  return actingLeaders(world, group)[0] ?? withNewestLog(newest);
+}
+
 /** Like `membersInUse`, for texts and pictures. A leader that can't commit any more may have a change that is already lost. */
 export function shownMembers(world: Pick<World, 'nodes'>, group: GroupId): Members {
   const [ahead = withNewestLog(serversInGroup(world, group))] = actingLeaders(world, group);

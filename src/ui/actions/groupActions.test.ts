@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { printCommand } from '../../scenario/printCommand.ts';
 import { CONFIGS, OLD_OWNER_STATE, sampleGroupServers, storeWorld } from '../sampleStore.fixture.ts';
 import { worldOf } from '../sampleWorld.fixture.ts';
+import { moveShardOffer } from './groupActions.ts';
 import { contextMenuFor, findAction, type MenuTarget, type TargetActionId } from './targets.ts';
 
 const GROUP: MenuTarget = { kind: 'group', group: 100 };
@@ -55,11 +56,24 @@ describe('actions of a group', () => {
     expect(findAction(contextMenuFor(worldOf(), { kind: 'node', id: 'n1' }), 'crash-group')).toBeUndefined();
   });
 
-  it('of the shard controller are none that shards would need', () => {
+  it('of the shard controller have its requests in place of Join and Leave', () => {
     const ids = contextMenuFor(storeWorld(), { kind: 'group', group: 0 }).flatMap(({ actions }) =>
       actions.map((a) => a.id),
     );
-    expect(ids).toEqual(['crash-group', 'restart-group', 'crash-leader-of', 'part-group']);
+    expect(ids).toEqual(['crash-group', 'restart-group', 'crash-leader-of', 'part-group', 'query-config']);
+  });
+
+  it('move a shard to any group that has joined and doesn’t own it', () => {
+    const owner = CONFIGS.at(-1)?.shards[0];
+    const offers = [100, 101, 102].map((gid) => moveShardOffer(storeWorld(), 0, gid));
+    expect(offers.map(({ unavailable }) => unavailable)).toEqual([
+      `group ${owner} already owns it`,
+      null,
+      'group 102 hasn’t joined',
+    ]);
+    expect(printCommand(on(storeWorld(), 'move-to-101', { kind: 'shard', shard: 0 }).command)).toBe(
+      'call c2 move 0 to 101',
+    );
   });
 
   it('take the place of those of "the leader", of which there are several', () => {

@@ -1,21 +1,22 @@
-// Actions on a replica group of a sharded store.
+// Actions on the groups and shards of a sharded store.
 
-import type { GroupId, NodeId } from '../../model/base/ids.ts';
+import type { GroupId, NodeId, ShardId } from '../../model/base/ids.ts';
 import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { newestShardConfig, targetShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import { leaderOf, serversInGroup } from '../../model/raft/group.ts';
 import type { Command, ControllerCall } from '../../model/scenario/command.ts';
+import { groupIds } from '../../model/scenario/processes.ts';
 import { clerksOf, type World } from '../../model/world.ts';
-import { later, t } from '../../translations/translate.ts';
+import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { groupName } from '../../wording/shards/groupNames.ts';
 import { type ActionOffer, type MenuSection, selectorForId, type TargetAction } from './action.ts';
 
 /** Returns a command that makes a client call the shard controller. */
-export function shardControllerCommand(clerk: NodeId, call: ControllerCall): Command {
+function shardControllerCommand(clerk: NodeId, call: ControllerCall): Command {
   return { type: 'call', clerk: selectorForId(clerk), call, via: null };
 }
 
-export function crashOrRestartGroupCommand(type: 'crash' | 'restart', group: GroupId): Command {
+function crashOrRestartGroupCommand(type: 'crash' | 'restart', group: GroupId): Command {
   return { type, nodes: [{ kind: 'of', group, of: { kind: type === 'crash' ? 'servers' : 'down' } }] };
 }
 
@@ -79,44 +80,118 @@ const SHARDS = [
     id: 'join-group',
     label: later`Add the group`,
     offer: (gid, world) =>
-      askController(world, gid, {
-        label: t`Add group ${gid}`,
-        about: (clerk) => t`${clerk} asks the shard controller to give it a share of the shards.`,
-        call: { type: 'join', groups: [{ gid, servers: null }] },
-        unavailable: willBeIn(world, gid)
-          ? isIn(world, gid)
-            ? t`it has already joined`
-            : t`it’s already joining`
-          : null,
-      }),
+      gid === CONTROLLER_GROUP
+        ? null
+        : askController(world, {
+            label: t`Add group ${gid}`,
+            about: (clerk) => t`${clerk} asks the shard controller to give it a share of the shards.`,
+            call: { type: 'join', groups: [{ gid, servers: null }] },
+            unavailable: willBeIn(world, gid)
+              ? isIn(world, gid)
+                ? t`it has already joined`
+                : t`it’s already joining`
+              : null,
+          }),
   },
   {
     id: 'leave-group',
     label: later`Remove the group`,
     offer: (gid, world) =>
-      askController(world, gid, {
-        label: t`Remove group ${gid}`,
-        about: (clerk) => t`${clerk} asks the shard controller to give its shards to the other groups.`,
-        call: { type: 'leave', gids: [gid] },
-        unavailable: willBeIn(world, gid) ? null : isIn(world, gid) ? t`it’s already leaving` : t`it hasn’t joined`,
-      }),
+      gid === CONTROLLER_GROUP
+        ? null
+        : askController(world, {
+            label: t`Remove group ${gid}`,
+            about: (clerk) => t`${clerk} asks the shard controller to give its shards to the other groups.`,
+            call: { type: 'leave', gids: [gid] },
+            unavailable: willBeIn(world, gid) ? null : isIn(world, gid) ? t`it’s already leaving` : t`it hasn’t joined`,
+          }),
+  },
+  {
+    id: 'join-all',
+    label: later`Add all groups`,
+    offer: (group, world) => {
+      if (group !== CONTROLLER_GROUP) return null;
+      const groups = storeGroups(world).flatMap((gid) => (willBeIn(world, gid) ? [] : { gid, servers: null }));
+      return groups.length === 0
+        ? null
+        : askController(world, {
+            label: t`Add all groups`,
+            about: (clerk) => t`${clerk} asks the shard controller to share the shards among all groups.`,
+            call: { type: 'join', groups },
+            unavailable: null,
+          });
+    },
+  },
+  {
+    id: 'query-config',
+    label: later`Query`,
+    offer: (group, world) =>
+      group !== CONTROLLER_GROUP
+        ? null
+        : askController(world, {
+            label: t`Query`,
+            about: (clerk) => t`${clerk} asks for the latest configuration.`,
+            call: { type: 'query', num: -1 },
+            unavailable: null,
+          }),
+  },
+  {
+    id: 'recover-change',
+    label: later`Recover [as a change of shards]`,
+    offer: (group, world) =>
+      group !== CONTROLLER_GROUP || world.setup.handover !== 'clerk'
+        ? null
+        : askController(world, {
+            label: t`Recover [as a change of shards]`,
+            about: (clerk) => t`${clerk} finishes the change that another client has begun, if there is one.`,
+            call: { type: 'recover' },
+            unavailable: null,
+          }),
   },
 ] as const satisfies readonly TargetAction<GroupId>[];
+
+const storeGroups = ({ processes }: World): GroupId[] => groupIds(processes).filter((gid) => gid !== CONTROLLER_GROUP);
+
+export function moveShardOffer(world: World, shard: ShardId, gid: GroupId): ActionOffer {
+  const isOwner = targetShardConfig(world).shards[shard] === gid;
+  return askController(world, {
+    label: t`Move to group ${gid}`,
+    about: (clerk) => t`${clerk} asks the shard controller to give shard ${shard} to group ${gid}.`,
+    call: { type: 'move', shard, gid },
+    unavailable: isOwner
+      ? t`group ${gid} already owns it`
+      : willBeIn(world, gid)
+        ? null
+        : t`group ${gid} hasn’t joined`,
+  });
+}
+
+type MoveAction = TargetAction<ShardId> & { readonly id: `move-to-${GroupId}` };
+
+export function shardMenu(
+  world: World,
+): readonly { readonly title: Untranslated; readonly actions: readonly MoveAction[] }[] {
+  const actions = storeGroups(world).map(
+    (gid): MoveAction => ({
+      id: `move-to-${gid}`,
+      label: later`Move`,
+      offer: (shard) => moveShardOffer(world, shard, gid),
+    }),
+  );
+  return [{ title: later`Shards`, actions }];
+}
 
 const isIn = (world: World, gid: GroupId) => Object.hasOwn(newestShardConfig(world).groups, gid);
 const willBeIn = (world: World, gid: GroupId) => Object.hasOwn(targetShardConfig(world).groups, gid);
 
-/** Builds the offer for a join or leave request. Returns null for the shard controller's own group. */
 function askController(
   world: World,
-  gid: GroupId,
   ask: Pick<ActionOffer, 'unavailable'> & {
     readonly label: string;
     readonly about: (clerk: string) => string;
     readonly call: ControllerCall;
   },
-): ActionOffer | null {
-  if (gid === CONTROLLER_GROUP) return null;
+): ActionOffer {
   const clerk = adminClientId(world);
   return {
     label: ask.label,

@@ -1,5 +1,6 @@
 // Actions of the page itself: dialogs, tabs, theme.
 
+import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { openArea } from '../app/areas.ts';
 import { loadPreset } from '../app/loadPreset.ts';
@@ -19,7 +20,7 @@ import { type TabId, VIEW_TABS, type ViewTab } from '../store/tabs.ts';
 import { chooseTab, enlargePanel, openDialog, setPresenting, setSelection } from '../store/view.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import type { Action } from './action.ts';
-import { closeWhy } from './inspect.ts';
+import { closeWhy, inspectSelection } from './inspect.ts';
 import { startBufferingKeys, takeBufferedKeys } from './pendingKeys.ts';
 import { whyNotLoaded } from './timeActions.ts';
 
@@ -142,6 +143,14 @@ export const EDIT_RULE_ACTION: Action = {
 /** Whether a bug or the user's code replaces a Raft rule on any node at the current moment. */
 const hasOtherRules = ({ world }: PageState) =>
   world?.nodes.some((node) => ('bugs' in node && node.bugs.length > 0) || ('ownRules' in node && node.ownRules));
+
+const SHOW_SHARDS_ACTION: Action = {
+  id: 'tab-shards',
+  group: 'page',
+  label: later`Show Shards`,
+  unavailable: ({ scenario }) => (scenario.setup.shards > 0 ? null : t`this run has nothing to show there`),
+  run: () => inspectSelection({ kind: 'group', group: CONTROLLER_GROUP }),
+};
 
 export const COMPARE_ACTION: Action = {
   id: 'compare',
@@ -287,6 +296,7 @@ export const PAGE_ACTIONS: readonly Action[] = [
   ...AREA_ACTIONS,
   ...TEST_ACTIONS,
   ...TAB_ACTIONS,
+  SHOW_SHARDS_ACTION,
   {
     id: 'replication',
     group: 'page',

@@ -1,20 +1,19 @@
 // Builds the context menu for each kind of target: node, message, link, group or cluster.
-import type { GroupId } from '../../model/base/ids.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { groupName } from '../../wording/shards/groupNames.ts';
 import type { Selection } from '../store/store.ts';
 import type { ActionOffer, MenuSection } from './action.ts';
 import { CLUSTER_MENU } from './clusterActions.ts';
-import { GROUP_MENU } from './groupActions.ts';
+import { GROUP_MENU, shardMenu } from './groupActions.ts';
 import { LINK_MENU, MESSAGE_MENU } from './networkActions.ts';
 import { CLERK_MENU, JOB_NODE_MENU, SERVER_MENU } from './nodeActions.ts';
 
-/** Something that has a menu: what can be selected, a group of a sharded store, or the cluster as a whole. */
-export type MenuTarget = Selection | { readonly kind: 'group'; readonly group: GroupId } | { readonly kind: 'cluster' };
+/** Something that has a menu: what can be selected, or the cluster as a whole. */
+export type MenuTarget = Selection | { readonly kind: 'cluster' };
 
 export function isSelection(target: MenuTarget): target is Selection {
-  return target.kind !== 'group' && target.kind !== 'cluster';
+  return target.kind !== 'cluster';
 }
 
 type Menu =
@@ -24,6 +23,7 @@ type Menu =
   | typeof MESSAGE_MENU
   | typeof LINK_MENU
   | typeof GROUP_MENU
+  | ReturnType<typeof shardMenu>
   | typeof CLUSTER_MENU;
 
 export type TargetActionId = Menu[number]['actions'][number]['id'];
@@ -53,6 +53,8 @@ export function contextMenuFor(world: World, target: MenuTarget): readonly Offer
       return offers(world, LINK_MENU, target);
     case 'group':
       return offers(world, GROUP_MENU, target.group);
+    case 'shard':
+      return offers(world, shardMenu(world), target.shard);
     case 'cluster':
       return offers(world, CLUSTER_MENU, world);
     case 'snapshot':
@@ -122,6 +124,8 @@ export function targetName(target: MenuTarget): string {
       return t`Event`;
     case 'group':
       return groupName(target.group);
+    case 'shard':
+      return t`Shard ${target.shard}`;
     case 'cluster':
       return t`Cluster`;
   }

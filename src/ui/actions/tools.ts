@@ -26,7 +26,7 @@ export const writeTool: ToolbarTool = (world, selected) => {
   const clerk = up.find(({ id }) => id === selected?.id) ?? up.find(({ pending }) => pending === null) ?? up[0];
   if (!clerk) return { unavailable: t`no client is running` };
   if (world.setup.shards > 0 && gidsOf(newestShardConfig(world)).length === 0)
-    return { unavailable: t`no group has shards yet. Add a group in the Shards view` };
+    return { unavailable: t`no group has shards yet. Click the name of a group to add it` };
   const call = { type: 'put', key: 'x', value: unusedValue(world, clerk), expected: null } as const;
   return { commands: [{ type: 'call', clerk: selectorForId(clerk.id), call, via: null }] };
 };

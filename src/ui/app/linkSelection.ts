@@ -12,7 +12,7 @@ const unescapeKey = (word: string): string =>
 
 /**
  * Encodes a selection for a link: `n4`, `n1>n3`, `n1>n3@1000`, `n4.6` (entry), `op3`, `why137.0` (event), or
- * `why137.0-n1>n3@1000` (event, without a message), `n4.snapshot`, `n4.store`, or `n4.store.color` (one key).
+ * `why137.0-n1>n3@1000` (event, without a message), `shard2`, `group101`, `n4.snapshot`, `n4.store`, or `n4.store.color` (one key).
  */
 export function encodeSelection(selection: Selection | null): string | null {
   switch (selection?.kind) {
@@ -30,6 +30,10 @@ export function encodeSelection(selection: Selection | null): string | null {
       const word = selection.key === undefined ? store : `${store}.${escapeKey(selection.key)}`;
       return word.length <= MAX_VIEW_WORD_CHARS ? word : store;
     }
+    case 'shard':
+      return `shard${selection.shard}`;
+    case 'group':
+      return `group${selection.group}`;
     case 'operation':
       return `op${selection.offset}`;
     case 'event':
@@ -51,6 +55,9 @@ export function decodeSelection(word: string | null): Selection | null {
   if (owner) return { kind: 'store', node: owner, ...(key !== undefined && { key: unescapeKey(key) }) };
   const [, step, n, lost] = /^why(\d{1,15})\.(\d{1,9})(?:-(\w+>\w+@[\d.*]+))?$/.exec(word) ?? [];
   if (step) return { kind: 'event', ref: { step: Number(step), n: Number(n) }, ...(lost && { lost }) };
+  const [, kind, number] = /^(shard|group)(\d{1,9})$/.exec(word) ?? [];
+  if (kind === 'shard') return { kind, shard: Number(number) };
+  if (kind === 'group') return { kind, group: Number(number) };
   const [, offset] = /^op(\d+)$/.exec(word) ?? [];
   return offset ? { kind: 'operation', offset: Number(offset) } : null;
 }

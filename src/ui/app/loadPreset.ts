@@ -3,7 +3,7 @@ import { session } from '../session/pageSession.ts';
 import { pageStore } from '../store/store.ts';
 import { openTab, showArea } from '../store/view.ts';
 
-/** Starts a preset scenario in the Play area and opens the preset's tab. In presentation mode, it waits at its first caption. */
+/** Starts a preset scenario in the Play area. In presentation mode, it waits at its first caption. */
 export async function loadPreset(id: string): Promise<void> {
   const [{ findPresetOrLesson }, { parse }] = await Promise.all([
     import('../../content/presets/presets.ts'),
@@ -11,10 +11,9 @@ export async function loadPreset(id: string): Promise<void> {
   ]);
   const next = findPresetOrLesson(id);
   if (!next) return;
-  const { tab, preset, screen } = pageStore.getState();
-  const last = preset === null ? undefined : findPresetOrLesson(preset);
+  const { tab, screen } = pageStore.getState();
   showArea('play');
-  openTab(next.tab ?? (tab === last?.tab ? 'logs' : tab));
+  openTab(tab);
   const begin = screen.kind === 'presentation' ? { cursor: { tick: 0 } } : { autoplay: true };
   const parsed = parse(next.text);
   if (parsed.ok) await session.load(parsed.scenario, { preset: id, ...begin });

@@ -4,7 +4,6 @@ import { FAILURE_PAGES } from '../../content/labs/failures.ts';
 import { labScenario } from '../../content/labs/labScenario.ts';
 import { findLab } from '../../content/labs/labs.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
-import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import type { ToolId } from '../../content/questions/question.ts';
 import type { Target } from '../../faq/entry.ts';
 import { targetLink } from '../../faq/targetLink.ts';
@@ -74,7 +73,7 @@ async function openMoment(name: MomentName): Promise<LinkError | null> {
   await saveRunForArea(pageStore.getState());
   const link = momentLink(name, found.scenario, found);
   // A link with a tab opens in Play, even if its run is a lesson.
-  const tab = findPresetOrLesson(link.preset ?? '')?.tab ?? (found.scenario.setup.job ? 'mapreduce' : 'logs');
+  const tab = found.scenario.setup.job ? 'mapreduce' : 'logs';
   pageStore.setState({ large: null });
   return openLink(session, encodeLink({ ...link, view: { ...link.view, tab } }));
 }

@@ -1,7 +1,6 @@
 // Converts between the current moment and a permalink. Loaded lazily, because a first visit has no link.
 
 import { withoutUserCode } from '../../content/exercises/ownRules.ts';
-import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { isBuiltInLectureLink } from '../../links/lectureLink.ts';
 import {
   decodeLink,
@@ -259,9 +258,10 @@ export async function runToLessonStop(session: Session, number: number): Promise
   }
 }
 
-function showView(store: PageStore, { cursor, view, preset, breakpoints = [] }: Link): void {
+function showView(store: PageStore, { cursor, view, breakpoints = [] }: Link): void {
   const { shownAt, nextAt } = store.getState();
-  const tab = isTab(view.tab) ? view.tab : findPresetOrLesson(preset ?? '')?.tab;
+  // Older links name a view of the shards, which are now on the stage and in the logs.
+  const tab = view.tab === 'shards' ? 'logs' : isTab(view.tab) && view.tab;
   store.setState({
     ...(cursor && cursor.tick > shownAt && cursor.tick < nextAt && { shownAt: cursor.tick }),
     sideTab: view.open?.includes('script') ? 'scenario' : 'events',
@@ -280,7 +280,7 @@ function showSharedViewOnPhone(store: PageStore): void {
   const { selection, tab } = store.getState();
   const kind = selection?.kind;
   if (!matchesMedia(ONE_PANEL_QUERY) || (kind === 'operation' && (tab === 'clients' || tab === 'history'))) return;
-  const isInLogs = kind !== undefined && !['node', 'message', 'link', 'event'].includes(kind);
+  const isInLogs = kind !== undefined && !['node', 'message', 'link', 'event', 'shard', 'group'].includes(kind);
   // `step` is also the word for a wide page that has the step beside the logs.
   if (isInLogs || tab === 'step') store.setState({ tab: 'logs', wantsDetails: true });
 }

@@ -3,7 +3,7 @@ import { type PageState, pageStore } from './store.ts';
 import type { TabId } from './tabs.ts';
 
 /** These tabs are open unasked. So is a job's, but it has the job's result, and says why a job can't start. */
-const FOLDED_TABS: readonly TabId[] = ['logs', 'shards'];
+const FOLDED_TABS: readonly TabId[] = ['logs'];
 
 export const selectHasDetails = ({ tab, wantsDetails, large }: PageState): boolean =>
   wantsDetails || large === 'view' || !FOLDED_TABS.includes(tab);

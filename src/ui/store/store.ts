@@ -4,7 +4,7 @@ import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { subscribeWithSelector } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
-import type { EventRef } from '../../model/base/ids.ts';
+import type { EventRef, GroupId, ShardId } from '../../model/base/ids.ts';
 import { type LogIndex, type MessageId, NEVER, type NodeId, type StepIndex, type Tick } from '../../model/base/ids.ts';
 import type { List } from '../../model/base/list.ts';
 import type { Drawing } from '../../model/drawing/drawing.ts';
@@ -34,6 +34,9 @@ export type Selection =
   | { readonly kind: 'snapshot'; readonly node: NodeId }
   /** A server's key/value store, or one key of it. */
   | { readonly kind: 'store'; readonly node: NodeId; readonly key?: string }
+  | { readonly kind: 'shard'; readonly shard: ShardId }
+  /** A group of a sharded store, or its controller. */
+  | { readonly kind: 'group'; readonly group: GroupId }
   | { readonly kind: 'operation'; readonly offset: number }
   /** Opens the picture of the event's causes. With `lost`, it shows what happens without that message. */
   | { readonly kind: 'event'; readonly ref: EventRef; readonly lost?: MessageId }

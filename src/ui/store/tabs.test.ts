@@ -34,6 +34,6 @@ describe('the tab with which a run begins', () => {
   });
 
   it('is that of the logs where what was open has nothing to show', () => {
-    expect(tabsFor(DEFAULT_SETUP, 'mapreduce', 'shards', 'checks')).toEqual(['logs', 'logs', 'checks']);
+    expect(tabsFor(DEFAULT_SETUP, 'mapreduce', 'checks')).toEqual(['logs', 'checks']);
   });
 });

@@ -3,7 +3,7 @@ import type { MissingData } from '../../model/recordedRun.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { later, type Untranslated } from '../../translations/translate.ts';
 
-type Run = Pick<Setup, 'job' | 'servers' | 'shards' | 'processes' | 'isRecorded'> & {
+type Run = Pick<Setup, 'job' | 'servers' | 'processes' | 'isRecorded'> & {
   /** True if the simulator has continued a recording. */
   readonly isContinued?: boolean;
   readonly untold?: readonly MissingData[];
@@ -93,13 +93,6 @@ export const VIEW_TABS = [
     command: later`Show Clients`,
     about: later`Requests and their answers`,
     hasContent: withClients,
-  },
-  {
-    id: 'shards',
-    label: later`Shards`,
-    command: later`Show Shards`,
-    about: later`Which group has which keys`,
-    hasContent: ({ shards }) => shards > 0,
   },
   {
     id: 'mapreduce',

@@ -43,7 +43,7 @@ export function clientChangeCaption(
 }
 
 /** Says which client can finish an abandoned change. The client must be idle: a request for a frozen shard never returns. */
-function finishText({ nodes }: World): string {
+export function finishText({ nodes }: World): string {
   const clerks = clerksOf({ nodes });
   const free = clerks.findLast(({ health, pending }) => health === 'up' && pending === null);
   if (free) return t`To finish it, send “recover” or another configuration change from ${free.id}.`;

@@ -59,7 +59,7 @@ function movingTitle(moves: readonly ShardMove[], isStuck: boolean): string {
     : plural(moves.length, t`${shards} is moving to ${where}.`, t`${shards} are moving to ${where}.`);
 }
 
-const movedTitle = (moves: readonly ShardMove[]) => capitalShardsText(moves.map(({ shard }) => shard));
+const movedTitle = (moves: readonly Pick<ShardMove, 'shard'>[]) => capitalShardsText(moves.map(({ shard }) => shard));
 
 /** Describes shards that their new owners have received while the old copies still exist. */
 function arrivedCaption(world: World, moves: readonly ShardMove[]): CaptionText {
@@ -94,7 +94,7 @@ function movesCutText(world: World, moves: readonly ShardMove[]): string {
   return cutText(moves.map((move) => cutLinkBlockingMove(world, move)));
 }
 
-export function goneText(gone: readonly ShardMove[]): string {
+export function goneText(gone: readonly Pick<ShardMove, 'shard'>[]): string {
   if (gone.length === 0) return '';
   return plural(
     gone.length,

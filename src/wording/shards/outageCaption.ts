@@ -69,7 +69,7 @@ export function unavailableGroupCaption(
   return null;
 }
 
-const OUTAGE_TITLES: Readonly<Record<OutageReason, (group: string) => string>> = {
+export const OUTAGE_TITLES: Readonly<Record<OutageReason, (group: string) => string>> = {
   'no-server': (group) => t`${group} has no running server.`,
   'no-majority': (group) => t`${group} has no majority.`,
   'no-leader': (group) => t`${group} has no leader.`,

@@ -4,7 +4,7 @@
 import type { GroupId, NodeId, ShardId } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
-import { CONTROLLER_GROUP, gidsOf, NO_OWNER, type ShardPhase } from '../../model/kv/shard.ts';
+import { CONTROLLER_GROUP, gidsOf, NO_OWNER, type ShardPhase, shardOf } from '../../model/kv/shard.ts';
 import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import { groupConfig, shardConfigsOf } from '../../model/kv/worldShardConfigs.ts';
 import {
@@ -150,7 +150,7 @@ export function usableShards(world: LinkedWorld): ReadonlySet<ShardId> {
 export type CutLeaderLink = readonly [NodeId, NodeId];
 
 /** Returns the two groups' leaders if their link is cut. Null if it is not, or if a group is unavailable anyway. */
-function cutBetween(world: LinkedWorld, one: GroupId, other: GroupId): CutLeaderLink | null {
+export function cutBetween(world: LinkedWorld, one: GroupId, other: GroupId): CutLeaderLink | null {
   const [a, b] = [one, other].map((gid) =>
     groupOutageReason(world, gid) === null ? actingLeaders(world, gid)[0] : undefined,
   );
@@ -207,7 +207,7 @@ export function shardsNotHandedOver(world: ShardWorld, gid: GroupId): ShardId[] 
 }
 
 /** Returns the clients that carry out an announced configuration. Clients that have not read it yet come last. */
-export function clerksApplyingConfig({ nodes }: Pick<World, 'nodes'>, { num }: ShardConfig): ClerkNode[] {
+export function clerksApplyingConfig({ nodes }: Pick<World, 'nodes'>, { num }: Pick<ShardConfig, 'num'>): ClerkNode[] {
   const changing = clerksOf({ nodes }).filter(({ health, pending }) => {
     const reconfiguration = health === 'up' ? pending?.reconfiguration : null;
     return reconfiguration && reconfiguration.call.type !== 'query' && (reconfiguration.next?.num ?? num) === num;
@@ -241,4 +241,15 @@ export function haveAllGroupsLeft(world: Pick<World, 'nodes' | 'ghost' | 'setup'
 /** `owners` gives the group of each shard. The result is sorted. */
 export function shardsOwnedBy(owners: readonly GroupId[], gid: GroupId): ShardId[] {
   return owners.flatMap((owner, shard) => (owner === gid ? [shard] : []));
+}
+
+/** Returns the shard of the key in a client's open request, or null. A recorded program maps keys to shards in its own way. */
+export function neededShard({ setup, ghost }: ShardWorld, { pending }: ClerkNode): ShardId | null {
+  if (setup.shards === 0 || ghost.services || !pending || pending.reconfiguration) return null;
+  return 'key' in pending.op ? shardOf(pending.op.key, setup.shards) : null;
+}
+
+/** Whether any group that can commit serves the shard. */
+export function isShardServed(world: LinkedWorld, shard: ShardId): boolean {
+  return groupIds(world.processes).some((gid) => serves(world, gid, shard) && groupOutageReason(world, gid) === null);
 }

@@ -4,6 +4,7 @@ import { t } from '../../../translations/translate.ts';
 import { selectIsRecording, selectLacksServerState } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { lazyView } from '../../widgets/lazyView.ts';
 import { EntryPanel } from './EntryPanel.tsx';
 import { PanelHeader } from './Facts.tsx';
 import { JobPanel } from './JobPanels.tsx';
@@ -15,6 +16,9 @@ import { ServiceSection } from './ServiceSection.tsx';
 import { SnapshotPanel } from './SnapshotPanel.tsx';
 import { StorePanel } from './StorePanel.tsx';
 import { WhyCards } from './WhyCards.tsx';
+
+const ShardDetails = lazyView(() => import('./shards/ShardDetails.tsx'));
+const GroupDetails = lazyView(() => import('./shards/GroupDetails.tsx'));
 
 interface Props {
   readonly selection: Selection;
@@ -64,6 +68,10 @@ function SelectedHead({ selection, world, before }: Props) {
       if (selection.kind === 'snapshot') return <SnapshotPanel server={server} world={world} />;
       return <StorePanel server={server} world={world} picked={selection.key} />;
     }
+    case 'shard':
+      return <ShardDetails shard={selection.shard} world={world} />;
+    case 'group':
+      return <GroupDetails group={selection.group} world={world} />;
     case 'operation':
       return <OperationPanel offset={selection.offset} world={world} />;
     case 'link':

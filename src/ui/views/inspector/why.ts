@@ -130,6 +130,8 @@ export function eventToExplain(events: readonly Event[], selection: Selection, w
       return events.findLast(isItsOrigin) ?? null;
     }
     case 'store':
+    case 'shard':
+    case 'group':
       return null;
     case 'link':
       // Both directions count as one link, as on the stage.

@@ -39,12 +39,15 @@ interface Props {
   readonly name: string | null;
   /** The available width in px, including any scrollbar. */
   readonly room: number;
+  readonly hasStores?: boolean;
+  /** The entries that are steps of the selected shard's move. */
+  readonly numbered?: readonly { readonly index: LogIndex; readonly number: number }[];
 }
 
 /** The leaders' matchIndex and nextIndex are marked while a server is selected. */
 export const selectIsMarked = (state: PageState): boolean => selectSelectedNode(state)?.kind === 'server';
 
-export function LogTable({ world, group, servers, name, room }: Props): ReactNode {
+export function LogTable({ world, group, servers, name, room, hasStores = true, numbered = [] }: Props): ReactNode {
   const selection = usePage(selectSelection);
   const named = useThrottled('tab', selectNamedIndex);
   const isMarked = usePage(selectIsMarked);
@@ -62,12 +65,12 @@ export function LogTable({ world, group, servers, name, room }: Props): ReactNod
   const content: TableContent = {
     world,
     servers,
-    stores: useMemo(() => groupStores(world, group), [world, group]),
+    stores: useMemo(() => (hasStores ? groupStores(world, group) : null), [world, group, hasStores]),
     markedKey: pickedKey(world, selection),
     keepsSessions: useThrottled('tab', selectKeepsSessions),
     replaced: useThrottled('tab', selectReplacedEntries),
-    required: named === null ? [] : [named],
-    wanted: [selected?.index ?? indexOfRequest(servers, request) ?? []].flat(),
+    required: [named ?? [], numbered.map(({ index }) => index)].flat(),
+    wanted: [numbered.map(({ index }) => index), selected?.index ?? indexOfRequest(servers, request) ?? []].flat(),
     focused: focus?.index,
     opened,
     held,
@@ -141,6 +144,17 @@ export function LogTable({ world, group, servers, name, room }: Props): ReactNod
         </div>
         <div className="log-cells" role="presentation">
           <IndexHeadings layout={layout} />
+          {numbered.map(({ index, number }) => {
+            const column = columnAt(columns, index);
+            return (
+              column &&
+              isSingle(column) && (
+                <span key={number} className="step-number" aria-hidden="true" style={{ left: rem(column.left) }}>
+                  {number}
+                </span>
+              )
+            );
+          })}
         </div>
         <div className="log-tail" role="presentation">
           {world.setup.snapshot > 0 && (

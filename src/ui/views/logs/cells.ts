@@ -71,10 +71,16 @@ export function membersChange(
 export const isMadeUp = ({ op, term, index }: Entry): boolean =>
   op.type === 'value' && op.value === `t${term}i${index}`;
 
+function handoverTexts({ op }: Entry): readonly string[] | undefined {
+  if (op.type === 'freezeShard') return [t`freeze shard ${op.shard}`];
+  if (op.type === 'installShard') return [t`install shard ${op.shard}`];
+  return op.type === 'deleteShard' ? [t`delete shard ${op.shard}`] : undefined;
+}
+
 /** Returns an entry's command in at most `maxLetters` letters. It's empty for an entry of drawn logs. */
 export function commandText(server: ServerNode, entry: Entry, setup: Setup, maxLetters: number): string {
   if (isMadeUp(entry)) return '';
-  const changes = membersChange(server, { entry, index: entry.index }, setup);
+  const changes = membersChange(server, { entry, index: entry.index }, setup) ?? handoverTexts(entry);
   return changes?.find((text) => widthInLetters(text, 'code') <= maxLetters) ?? fitOpText(entry.op, maxLetters);
 }
 

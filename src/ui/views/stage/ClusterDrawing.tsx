@@ -10,7 +10,7 @@ import { MAIN_GROUP } from '../../../model/scenario/setup.ts';
 import { clerksOf, isCut, nodeOf, serversOf, type World, workersOf } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { type Box, cubicPath } from '../../figures/geometry.ts';
-import { isHiddenByTest } from '../../figures/hiddenVerdicts.ts';
+import { areVerdictsHidden, isHiddenByTest } from '../../figures/hiddenVerdicts.ts';
 import { messageAppearance } from '../../figures/messageAppearance.ts';
 import { TailGradients } from '../../figures/TailGradients.tsx';
 import { arrowSteps } from '../../lessons/sideArrows.ts';
@@ -20,7 +20,7 @@ import { selectIsLesson, selectLessonFocus, selectMissingData, selectSelection }
 import { usePage } from '../../store/store.ts';
 import { groupBorderColor } from '../../theme/groupColor.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
-import { ClerkCard, isStaleRead, lastOperations } from './clients/ClerkCard.tsx';
+import { ClerkCard, isStaleRead, lastOperations, shardNeedOf } from './clients/ClerkCard.tsx';
 import { looksLikeAnswer } from './clients/earlierRead.ts';
 import { EventEffects } from './effects/Effects.tsx';
 import { GestureLines, PartitionQuestion } from './gestures/Gestures.tsx';
@@ -45,12 +45,14 @@ import { ServerMark } from './servers/ServerMark.tsx';
 import { ServerNames } from './servers/ServerNames.tsx';
 import { possibleKeysInStop, selectedKeys, shownKey } from './servers/serverData.ts';
 import { membershipByServer, oldLeaders, termBadgeText } from './servers/serverTexts.ts';
-import { GroupNames, GroupPanels } from './shards/GroupPanels.tsx';
+import { MIN_RADIUS_FOR_NAME } from './shards/layoutGroups.ts';
 import { useStable } from './useStable.ts';
 import './stage.css';
 
 // Loaded later, because the first picture needs no verdict.
 const Verdicts = lazyView(() => import('./verdicts/Verdicts.tsx'));
+const GroupPanels = lazyView(() => import('./shards/GroupPanels.tsx'));
+const DraggedShard = lazyView(() => import('./shards/DraggedShard.tsx'));
 
 /** The extra parts that draw a MapReduce job. They are loaded lazily with JobStage.tsx. */
 export interface JobDrawingParts {
@@ -112,7 +114,9 @@ export function ClusterDrawing({
   const lastOperationOf = useMemo(() => lastOperations(world.operations, ids.clerks), [world.operations, ids]);
 
   const named = [...selectedKeys(world, selection), ...possibleKeysInStop(isLesson ? world.director.stop : null)];
-  const keys = new Map(ids.groups.map(({ group }) => [group, shownKey(world, group, named)]));
+  const keys = new Map(
+    ids.groups.map(({ group }) => [group, ids.groups.length > 1 ? null : shownKey(world, group, named)]),
+  );
   // A lesson's servers have room for the key. A ring of many servers names it in its middle.
   const notedKey =
     mode === 'play' && !layout.dense && !missing.includes('applied') ? (keys.get(MAIN_GROUP) ?? null) : null;
@@ -121,6 +125,7 @@ export function ClusterDrawing({
   const servers = serversOf(world);
   const parts = membershipByServer(world, servers);
   const hidesOld = usePage(({ events }) => isLesson && isHiddenByTest('old leader', world, events));
+  const isAsking = usePage(({ events }) => isLesson && areVerdictsHidden(world, events));
   const stale = hidesOld ? new Set<NodeId>() : oldLeaders(world);
   const isAtStop = mode === 'lesson' && world.director.stop?.step === world.step;
   const timerAt = isAtStop && !hides.includes('timers') ? world.now : null;
@@ -152,14 +157,14 @@ export function ClusterDrawing({
         }}
       >
         <TailGradients />
-        {layout.rings.length > 1 && <GroupPanels layout={layout} world={world} />}
+        {layout.rings.length > 1 && <GroupPanels layer="ground" layout={layout} world={world} />}
         {layout.columns.length > 0 && <Partition layout={layout} world={world} />}
         <g className="sides">
           {areasOf(world, layout, sides, about).map(({ side, look }) => (
             <SideArea key={`${look} ${side.join()}`} layout={layout} side={side} look={look} />
           ))}
         </g>
-        {layout.dense && <RingOutlines layout={layout} keys={keys} />}
+        {layout.dense && layout.rings.length === 1 && <RingOutlines layout={layout} keys={keys} />}
         {keyNote && <KeyNote {...keyNote} />}
         <ProcessHighlights layout={layout} pointed={highlightedProcesses(about, world).join(' ')} />
         <LinkLines
@@ -174,7 +179,7 @@ export function ClusterDrawing({
         {openRequests(world).map(({ from, to }) => (
           <RequestLine key={from} layout={layout} clerk={from} server={to} cut={isCut(wiring, from, to)} />
         ))}
-        {layout.rings.length > 1 && <GroupNames layout={layout} world={world} />}
+        {layout.rings.length > 1 && <GroupPanels layer="content" layout={layout} world={world} />}
         {/* biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture */}
         {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself */}
         <g
@@ -203,6 +208,7 @@ export function ClusterDrawing({
                   setup={world.setup}
                   dataKey={keys.get(server.group) ?? null}
                   namesKey={keyNote === null}
+                  hasNameInside={layout.rings.length > 1 && place.radius >= MIN_RADIUS_FOR_NAME}
                   badge={termBadgeText(server, place, leaders)}
                   stale={stale.has(server.id)}
                   missing={withoutRaft?.includes(server.group) ? NO_STATE : missing}
@@ -227,6 +233,7 @@ export function ClusterDrawing({
                   key={clerk.id}
                   place={place}
                   clerk={clerk}
+                  {...shardNeedOf(world, clerk, isAsking)}
                   last={looksLikeAnswer(lastOperationOf[clerk.id], world) ? undefined : lastOperationOf[clerk.id]}
                   isStale={isStaleRead(lastOperationOf[clerk.id], world.ghost.violations)}
                   selected={picked === clerk.id}
@@ -260,6 +267,7 @@ export function ClusterDrawing({
       </svg>
       <MessageCanvas layout={layout} width={width} height={height} unit={unit} />
       <ServerNames parts={parts} servers={servers} stale={stale} layout={layout} width={width} height={height} />
+      {gesture.kind === 'shard' && <DraggedShard gesture={gesture} world={world} unit={unit} width={width} />}
       <PartitionQuestion gesture={gesture} layout={layout} unit={unit} onConfirm={confirm} onCancel={cancel} />
     </>
   );
@@ -315,10 +323,10 @@ function markedBy(gesture: ReturnType<typeof useGestures>['gesture']): readonly 
   return gesture.kind === 'lasso' ? gesture.inside : gesture.kind === 'ask' ? gesture.side : [];
 }
 
-/** The arrow keys move the focus through the processes or messages, and Home and End go to the first and last. */
+/** The arrow keys move the focus through the processes, messages or shards, and Home and End go to the first and last. */
 function moveFocus(event: KeyboardEvent<SVGSVGElement>): void {
   const from = event.target instanceof SVGElement ? event.target : null;
-  const kind = from?.dataset.node ? '[data-node]' : from?.dataset.message ? '[data-message]' : null;
+  const kind = ['[data-node]', '[data-message]', '[data-shard]'].find((selector) => from?.matches(selector));
   if (!from || !kind || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const all = [...event.currentTarget.querySelectorAll<SVGElement>(kind)];
   const by = arrowSteps(event)[event.key];

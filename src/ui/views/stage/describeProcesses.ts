@@ -4,7 +4,7 @@ import type { GroupId } from '../../../model/base/ids.ts';
 import { countJobFiles } from '../../../model/jobs/jobFileCounts.ts';
 import type { CoordinatorNode } from '../../../model/jobs/jobNodes.ts';
 import { type TaskState, taskState } from '../../../model/jobs/jobTable.ts';
-import { CONTROLLER_GROUP } from '../../../model/kv/shard.ts';
+import { NO_OWNER } from '../../../model/kv/shard.ts';
 import { shownMembers } from '../../../model/raft/group.ts';
 import { allVoters } from '../../../model/raft/members.ts';
 import { currentPuzzle } from '../../../model/scenario/director.ts';
@@ -17,19 +17,19 @@ import {
   workerAriaLabel,
   workerCardData,
 } from '../../../wording/jobs/jobCards.ts';
-import { truncate } from '../../../wording/text/op.ts';
+import { shardsOwnedBy } from '../../../wording/shards/shardSummary.ts';
 import { andList, capitalize, joinWithCommas, sentences, withFullStop } from '../../../wording/text/richText.ts';
 import { plainLines } from '../../figures/decisionTexts.ts';
 import { areVerdictsHidden, isHiddenByTest } from '../../figures/hiddenVerdicts.ts';
 import { taskLabel } from '../../figures/names.ts';
 import type { PictureSource } from '../../figures/pictureSource.ts';
-import { clerkAriaLabel, clerkCardContent, isStaleRead, lastOperations } from './clients/ClerkCard.tsx';
+import { clerkAriaLabel, clerkCardContent, isStaleRead, lastOperations, shardNeedOf } from './clients/ClerkCard.tsx';
 import { looksLikeAnswer } from './clients/earlierRead.ts';
 import { clerksInLesson } from './lessonFocus.ts';
-import { possibleKeysInStop, selectedKeys, serverDataOf, serverDataText, shownKey } from './servers/serverData.ts';
+import { possibleKeysInStop, selectedKeys, serverDataOf, shownKey } from './servers/serverData.ts';
 import { membershipByServer, oldLeaders, serverAriaLabel, slowText } from './servers/serverTexts.ts';
 import { timerArcOf } from './servers/timers.ts';
-import { groupAriaLabel, groupPanelContent } from './shards/groupPanelContent.ts';
+import { groupAriaLabel, groupPanelContent, shardAriaLabel } from './shards/groupPanelContent.ts';
 import { ringVerdicts, withoutTerms } from './verdicts/ringVerdicts.ts';
 
 const shownGroups = ({ ghost, processes }: World): readonly GroupId[] => ghost.services?.groups ?? groupIds(processes);
@@ -47,7 +47,7 @@ export function shownProcesses({ world, scene, isLesson }: PictureSource): reado
 export function describeProcesses(source: PictureSource): readonly string[] {
   const { world } = source;
   const others = shownProcesses(source).flatMap((node) => {
-    if (node.kind === 'clerk') return capitalize(clerkText(node, world));
+    if (node.kind === 'clerk') return capitalize(clerkText(node, source));
     if (node.kind === 'worker') return capitalize(workerAriaLabel(node, workerCardData(node)));
     if (node.kind === 'store') return storeAriaLabel(node, countJobFiles(world));
     return node.kind === 'coordinator' ? coordinatorText(node, world) : [];
@@ -65,7 +65,7 @@ function describeGroup(group: GroupId, source: PictureSource): readonly string[]
       ...servers.map(({ id, health }) => withFullStop(joinWithCommas(id, health === 'down' && t`crashed`))),
     ];
   const named = [...selectedKeys(world, selection), ...possibleKeysInStop(isLesson ? world.director.stop : null)];
-  const key = shownKey(world, group, named);
+  const key = panel.length > 0 ? null : shownKey(world, group, named);
   const parts = membershipByServer(world, servers);
   const old = isHiddenByTest('old leader', world, events) ? null : oldLeaders(world);
   const texts = servers.map((server) => {
@@ -112,21 +112,30 @@ function leaseText(server: ServerNode, { world, events, shownAt }: PictureSource
 
 function panelText(group: GroupId, { world, events }: PictureSource): string {
   const content = groupPanelContent(world, group, areVerdictsHidden(world, events));
-  const assigned = group === CONTROLLER_GROUP ? content.squares.filter(({ look }) => look !== 'free') : [];
-  const owners = [...new Set(assigned.map(({ owner }) => owner))].map((owner) => {
-    const shards = assigned.filter((square) => square.owner === owner).map(({ shard }) => `${shard}`);
-    return t`Shards assigned to group ${owner}: ${andList(shards)}.`;
-  });
-  const samples = content.squares.map(
-    ({ shard, sample }) => sample && t`Shard ${shard} has ${truncate(serverDataText(sample))}.`,
-  );
-  return sentences(capitalize(withFullStop(groupAriaLabel(content))), ...owners, ...samples);
+  const owners = [...new Set(content.owners)]
+    .filter((owner) => owner !== NO_OWNER)
+    .map((owner) => {
+      const shards = shardsOwnedBy(content.owners, owner).map(String);
+      return t`Shards assigned to group ${owner}: ${andList(shards)}.`;
+    });
+  const copies = content.shards
+    .filter(({ data }) => Object.keys(data).length > 0)
+    .map((copy) => withFullStop(shardAriaLabel(group, copy)));
+  return sentences(capitalize(withFullStop(groupAriaLabel(content))), ...owners, ...copies);
 }
 
-function clerkText(clerk: ClerkNode, world: World): string {
+function clerkText(clerk: ClerkNode, { world, events }: PictureSource): string {
   const last = lastOperations(world.operations, idsOfKind(world.processes, 'clerk'))[clerk.id];
   const shown = looksLikeAnswer(last, world) ? undefined : last;
-  return clerkAriaLabel(clerk.id, clerkCardContent(clerk, shown, isStaleRead(last, world.ghost.violations)));
+  return clerkAriaLabel(
+    clerk.id,
+    clerkCardContent(
+      clerk,
+      shown,
+      isStaleRead(last, world.ghost.violations),
+      shardNeedOf(world, clerk, areVerdictsHidden(world, events)),
+    ),
+  );
 }
 
 function coordinatorText(node: CoordinatorNode, world: World): string {

@@ -1,7 +1,7 @@
 // The card of a clerk (a client): its request, the server that it asks, and the answer.
 
 import { memo } from 'react';
-import type { NodeId } from '../../../../model/base/ids.ts';
+import type { NodeId, ShardId } from '../../../../model/base/ids.ts';
 import { at } from '../../../../model/base/list.ts';
 import type { Violation } from '../../../../model/ghost.ts';
 import { hasFailed } from '../../../../model/kv/hasFailed.ts';
@@ -11,6 +11,7 @@ import type { Timer } from '../../../../model/nodeBase.ts';
 import type { ClerkNode, Reconfiguration, World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { pendingRequestText } from '../../../../wording/events/clerks.ts';
+import { isShardServed, neededShard } from '../../../../wording/shards/shardSummary.ts';
 import { fitCallText } from '../../../../wording/text/fitOp.ts';
 import { keyOrValueText, opText } from '../../../../wording/text/op.ts';
 import { opResultText } from '../../../../wording/text/opResult.ts';
@@ -23,7 +24,19 @@ import { useCanvasShare } from '../messages/canvasShare.ts';
 import { RETRY_LINE_INSET, retryLineLength } from '../servers/timers.ts';
 import './clerk.css';
 
-interface Props {
+/** The shard that a client's open request needs. `isBlocked`: no group can serve it now. */
+interface ShardNeed {
+  readonly shard?: ShardId;
+  readonly isBlocked?: boolean;
+}
+
+/** A lesson's open question may ask whether the request has to wait. */
+export function shardNeedOf(world: World, clerk: ClerkNode, isAsking: boolean): ShardNeed {
+  const shard = clerk.health === 'up' ? neededShard(world, clerk) : null;
+  return shard === null ? {} : { shard, isBlocked: !isAsking && !isShardServed(world, shard) };
+}
+
+interface Props extends ShardNeed {
   readonly place: CardPlace;
   readonly clerk: ClerkNode;
   /** The clerk's latest operation. */
@@ -56,6 +69,7 @@ const isSmall = ({ height }: Pick<CardPlace, 'height'>) => height < 40;
 
 /** A small card of this width has the status at its right, in at most half of its room. */
 const MIN_WIDTH_FOR_STATUS = 230;
+const MIN_WIDTH_FOR_SHARD = 165;
 
 /** Returns where a card's text starts, how many letters of the request fit, and the width for the status. */
 export function clerkCardTextLayout(place: Pick<CardPlace, 'width' | 'height'>, id: NodeId, isAnswered: boolean) {
@@ -72,19 +86,22 @@ export function clerkCardTextLayout(place: Pick<CardPlace, 'width' | 'height'>, 
 }
 
 export const ClerkCard = memo(function ClerkCard(props: Props) {
-  const { place, clerk, last, isStale, selected, marked, tabIndex } = props;
-  const { state, op, status, got } = clerkCardContent(clerk, last, isStale);
+  const { place, clerk, last, isStale, selected, marked, tabIndex, shard } = props;
+  const { state, op, status, got } = clerkCardContent(clerk, last, isStale, props);
   const mark = MARKS[state];
   const retry = clerk.retryTimer;
   const { id, x, y, width, height } = place;
   const small = isSmall(place);
   const line = small ? height / 2 + 4 : op ? 18 : 26.5;
   const { callX, letters, statusRoom } = clerkCardTextLayout(place, id, mark !== undefined);
-  const isRow = small && width >= MIN_WIDTH_FOR_STATUS;
+  const isRow = small && width >= (shard === undefined ? MIN_WIDTH_FOR_STATUS : MIN_WIDTH_FOR_SHARD);
   const room = isRow ? statusRoom / 2 : statusRoom;
   const statusText =
-    joinToFit(status, room, STATUS_FONT_SIZE) || truncateToWidth(status[0] ?? '', room, STATUS_FONT_SIZE);
-  const taken = isRow ? Math.ceil(textWidth(statusText, STATUS_FONT_SIZE) / LETTER_WIDTH) + 2 : 0;
+    joinToFit(status, room, STATUS_FONT_SIZE) ||
+    truncateToWidth(shard === undefined ? (status[0] ?? '') : t`shard ${shard}`, room, STATUS_FONT_SIZE);
+  const taken = isRow
+    ? Math.ceil(textWidth(statusText, STATUS_FONT_SIZE) / LETTER_WIDTH) + (shard === undefined ? 2 : 1)
+    : 0;
   // Without room for both, it matters more that the client isn't running than what it has asked.
   const showsOnlyState = small && !isRow && (state === 'crashed' || state === 'paused');
   const call = op === null || showsOnlyState ? noRequestText(state, small && !isRow) : fitCallText(op, letters - taken);
@@ -199,18 +216,30 @@ export const isStaleRead = (operation: Operation | undefined, violations: readon
   );
 
 /** `last` is the clerk's latest operation. */
-export function clerkCardContent(clerk: ClerkNode, last: Operation | undefined, isStale = false): ClerkCardContent {
+export function clerkCardContent(
+  clerk: ClerkNode,
+  last: Operation | undefined,
+  isStale = false,
+  { shard, isBlocked }: ShardNeed = {},
+): ClerkCardContent {
   const { pending, queue } = clerk;
   const op = pending ? (pending.reconfiguration?.call ?? pending.op) : (last?.op ?? null);
   const more = queue.length > 0 ? [t`${queue.length} waiting [as requests]`] : [];
   if (clerk.health === 'down') return { state: 'crashed', op, status: [t`crashed`] };
   if (clerk.health === 'paused') return { state: 'paused', op, status: [t`paused`] };
   if (pending) {
+    const need = shard === undefined ? [] : [isBlocked ? t`waits for shard ${shard}` : t`shard ${shard}`];
     const tries = pending.attempts > 1 && !pending.backingOff ? [t`attempt ${pending.attempts}`] : [];
     return {
       state: 'waiting',
       op,
-      status: [...reconfigurationStepText(pending.reconfiguration), pendingRequestText(pending), ...more, ...tries],
+      status: [
+        ...need,
+        ...reconfigurationStepText(pending.reconfiguration),
+        pendingRequestText(pending),
+        ...more,
+        ...tries,
+      ],
     };
   }
   if (last?.result && isUnanswered(last.result))

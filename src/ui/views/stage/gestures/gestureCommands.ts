@@ -1,11 +1,12 @@
 // Turns a drag, a line or a lasso on the stage into a command.
 import { polygonContains } from 'd3-polygon';
-import type { NodeId } from '../../../../model/base/ids.ts';
+import type { GroupId, NodeId, ShardId } from '../../../../model/base/ids.ts';
+import { CONTROLLER_GROUP } from '../../../../model/kv/shard.ts';
 import type { Command, Selector } from '../../../../model/scenario/command.ts';
 import { linkRule } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { andList } from '../../../../wording/text/richText.ts';
-import { distance, type Point } from '../../../figures/geometry.ts';
+import { type Box, distance, type Point } from '../../../figures/geometry.ts';
 import { processCentre } from '../layout/layoutStage.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import type { NetworkState } from '../network/sides.ts';
@@ -99,7 +100,15 @@ export type Gesture =
   | { readonly kind: 'none' }
   /** A drag from a process. `to` is the process under the pointer. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly at: Point; readonly to: NodeId | null }
+  /** A drag of a shard. `to` is the group under the pointer. */
+  | { readonly kind: 'shard'; readonly shard: ShardId; readonly at: Point; readonly to: GroupId | null }
   /** A stroke on the background: a line or a loop. `inside` has the processes that it would split off. */
   | { readonly kind: 'lasso'; readonly points: readonly Point[]; readonly inside: readonly NodeId[] }
   /** A finished stroke that waits for confirmation. */
   | { readonly kind: 'ask'; readonly side: readonly NodeId[]; readonly points: readonly Point[]; readonly at: Point };
+
+/** Returns the group whose panel is at a point. The controller can't take a shard, so it doesn't count. */
+export function groupAt({ rings }: StageLayout, { x, y }: Point): GroupId | null {
+  const isInside = (box: Box): boolean => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+  return rings.find(({ group, panel }) => group !== CONTROLLER_GROUP && panel && isInside(panel.box))?.group ?? null;
+}

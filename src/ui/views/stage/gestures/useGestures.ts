@@ -1,7 +1,8 @@
 // Handles pointer and keyboard input on the stage: select, drag between processes, draw a line or lasso, and open a menu. A gesture is local
 // state until it finishes and becomes a command (gestureCommands.ts).
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import type { NodeId } from '../../../../model/base/ids.ts';
+import type { GroupId, NodeId, ShardId } from '../../../../model/base/ids.ts';
+import { CONTROLLER_GROUP } from '../../../../model/kv/shard.ts';
 import { t } from '../../../../translations/translate.ts';
 import { inspectSelection } from '../../../actions/inspect.ts';
 import { announce } from '../../../announcer/announce.ts';
@@ -19,6 +20,7 @@ import type { NetworkState } from '../network/sides.ts';
 import {
   dragProposal,
   type Gesture,
+  groupAt,
   isLine,
   partitionCommand,
   processAt,
@@ -59,7 +61,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
     const target = selectionFromElement(event.target);
     if (target?.kind === 'message' || !layout || selectWantedShare(pageStore.getState()) === 'nothing') return target;
     // A heartbeat that passes over a server doesn't take the click.
-    if (target?.kind === 'node') return target;
+    if (target?.kind === 'node' || target?.kind === 'shard') return target;
     return canvasMessageAt(layout, place(event)) ?? target;
   };
   const endPress = () => {
@@ -132,7 +134,9 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
         event.currentTarget.setPointerCapture(event.pointerId);
         setHover(null);
       }
-      if (held.process) {
+      if (held.target?.kind === 'shard') {
+        setGesture({ ...held.target, at, to: groupAt(layout, at) });
+      } else if (held.process) {
         const over = processAt(layout, at);
         setGesture({ kind: 'link', from: held.process, at, to: over === held.process ? null : over });
       } else {
@@ -150,7 +154,10 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
       endPress();
       if (!held || held.pointerId !== event.pointerId || !layout || !network) return;
       if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
-      if (gesture.kind === 'link') {
+      if (gesture.kind === 'shard') {
+        setGesture(IDLE);
+        if (gesture.to !== null) void dropShard(gesture.shard, gesture.to);
+      } else if (gesture.kind === 'link') {
         setGesture(IDLE);
         if (gesture.to) void session.perform(dragProposal(network, gesture.from, gesture.to).command);
       } else if (gesture.kind === 'lasso') {
@@ -209,17 +216,29 @@ function pick(target: Selection | null, at: Point, process: NodeId | null): void
   else inspectSelection(target);
 }
 
+async function dropShard(shard: ShardId, gid: GroupId): Promise<void> {
+  const { moveShardOffer } = await import('../../../actions/groupActions.ts');
+  const { world } = pageStore.getState();
+  const offer = world && !world.ghost.services ? moveShardOffer(world, shard, gid) : null;
+  if (offer?.unavailable === null) await session.perform(offer.command);
+}
+
 const isInLesson = () => selectArea(pageStore.getState()) === 'learn';
 
 function isSelected(element: Element): boolean {
   return element.getAttribute('aria-pressed') === 'true';
 }
 
-/** Returns the process, message or link that a DOM element belongs to, or null for the background. */
+/** Returns the selectable item that a DOM element belongs to, or null for the background. */
 export function selectionFromElement(element: EventTarget | null): Selection | null {
-  const marked = element instanceof Element ? element.closest('[data-node], [data-message], [data-link]') : null;
+  const marked =
+    element instanceof Element
+      ? element.closest('[data-node], [data-message], [data-link], [data-shard], [data-owners]')
+      : null;
   if (!(marked instanceof SVGElement)) return null;
-  const { node, message, link } = marked.dataset;
+  const { node, message, link, shard, owners } = marked.dataset;
+  if (shard) return { kind: 'shard', shard: Number(shard) };
+  if (owners) return { kind: 'group', group: CONTROLLER_GROUP };
   if (node) return { kind: 'node', id: node };
   if (message) return { kind: 'message', id: message };
   const [from, to] = (link ?? '').split('>');

@@ -2,8 +2,7 @@
 // units. One unit is one CSS px on a stage of the default size.
 import type { GroupId, NodeId } from '../../../../model/base/ids.ts';
 import { clamp, type Point, pointOnEllipse, round } from '../../../figures/geometry.ts';
-import { isNarrowPanel, layoutGroups, layoutGroupsWithFocus, SIDE_LABEL_MIN_SINE } from '../shards/layoutGroups.ts';
-import { labelSide } from './footprint.ts';
+import { layoutGroups, layoutGroupsWithFocus, MIN_RADIUS_FOR_NAME } from '../shards/layoutGroups.ts';
 import { layoutCardsAtBottom, layoutCardsAtLeft, layoutCardsInPartition } from './layoutCards.ts';
 import { layoutPartition } from './layoutPartition.ts';
 import { layoutDenseRing, layoutRing, preferredServerRadius } from './layoutRing.ts';
@@ -31,10 +30,6 @@ const SMALL_FONT_WIDTH = 480;
 const MAX_FULL_SIZE_SERVERS = 9;
 /** With more servers than this, the font is smaller and the links are fainter. */
 export const MANY_SERVERS = 6;
-/** If all groups fit with servers of at least this radius, no group gets a larger panel. */
-const LEGIBLE_RADIUS = 20;
-/** In a narrower panel, the servers' names would overlap. */
-const MIN_WIDTH_FOR_NAMES = 64;
 
 /** Messages have their default size at this server radius, and grow with larger servers. */
 const DEFAULT_RADIUS = 30;
@@ -141,15 +136,11 @@ function placeCluster({ group, ids }: GroupServers, split: NetworkPartition | nu
 function placeGroups(groups: readonly GroupServers[], context: LayoutContext): Placement {
   const { rings, radius } = placePanels(groups, context);
   const fontSize = fontSizeOf(context.size, true);
-  const servers = rings.flatMap(({ ids, centre, rx, ry, radius, panel }, ring) =>
+  const servers = rings.flatMap(({ ids, centre, rx, ry, radius }, ring) =>
     ids.map((id, i): ServerPlace => {
       const angle = (2 * Math.PI * i) / ids.length;
-      const label =
-        !panel || panel.bare || panel.box.width < MIN_WIDTH_FOR_NAMES
-          ? 'none'
-          : labelSide(angle, isNarrowPanel(panel.box), SIDE_LABEL_MIN_SINE);
       const place = ids.length === 1 ? centre : pointOnEllipse(centre, rx, ry, angle);
-      return { id, centre: place, radius, label, isBrief: true, dense: true, fontSize, ring };
+      return { id, centre: place, radius, label: 'none', isBrief: true, dense: true, fontSize, ring };
     }),
   );
   return { radius, rings, servers, cards: context.cards.places, columns: [], walls: [] };
@@ -157,21 +148,19 @@ function placeGroups(groups: readonly GroupServers[], context: LayoutContext): P
 
 function placePanels(
   groups: readonly GroupServers[],
-  { size: { width, height, isAlone }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
+  { size: { width, height }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
 ) {
-  const hasLargeShards = isAlone === true;
   if (narrow) {
     const bottom = height - taken - MARGIN / 2 - 2;
-    const room = { left: 4, right: width - 4, top: 4, bottom, hasLargeShards };
+    const room = { left: 4, right: width - 4, top: 4, bottom };
     const alike = layoutGroups(groups, room);
-    return focus === null || alike.radius >= LEGIBLE_RADIUS ? alike : layoutGroupsWithFocus(groups, focus, room);
+    return focus === null || alike.radius >= MIN_RADIUS_FOR_NAME ? alike : layoutGroupsWithFocus(groups, focus, room);
   }
   const room = {
-    left: isBelow ? MARGIN : taken - MARGIN / 2,
+    left: isBelow ? MARGIN / 4 : taken - MARGIN / 2,
     right: width - MARGIN / 2,
-    top: MARGIN / 2,
+    top: MARGIN / 4,
     bottom: height - MARGIN / 2 - (isBelow ? taken : 0),
-    hasLargeShards,
   };
   return layoutGroups(groups, room);
 }

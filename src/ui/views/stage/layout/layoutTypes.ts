@@ -25,9 +25,7 @@ export interface GroupPanelLayout {
   /** The width of the line with the group's name, in stage units. */
   readonly line: number;
   /** The area for the group's shards, below the name. */
-  readonly shardRow: Box;
-  /** The panel is small, because another group has the focus. Its servers are close together and have no names. */
-  readonly bare: boolean;
+  readonly shelf: Box;
 }
 
 /** A position for a server on a ring. */

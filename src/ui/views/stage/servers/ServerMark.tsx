@@ -37,6 +37,8 @@ interface Props {
   readonly dataKey: string | null;
   /** False if a note names the key for all servers. */
   readonly namesKey: boolean;
+  /** In a sharded store, the shards have the data, and a server has its name inside. */
+  readonly hasNameInside: boolean;
   /** The text of the term badge, or null for no badge. */
   readonly badge: string | null;
   /** The server is the leader of an old term. */
@@ -108,7 +110,12 @@ export const ServerMark = memo(function ServerMark(props: Props) {
         {arc && !arc.isLease && <TimerArc arc={arc} isPainted={isArcPaintedOnCanvas(server)} />}
         <ServerBody shape={shape} radius={radius} part={part} />
         {arc?.isLease && <LeaseArc arc={arc} />}
-        {data && !isBare && (
+        {props.hasNameInside && (
+          <text className="data inner-name" fontSize={Math.max(MIN_FONT_SIZE, Math.floor(radius * 0.7))}>
+            {server.id}
+          </text>
+        )}
+        {data && !isBare && !props.hasNameInside && (
           <Data
             data={data}
             namesKey={props.namesKey}

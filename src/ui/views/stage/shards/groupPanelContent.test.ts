@@ -3,8 +3,9 @@ import { EMPTY_GHOST } from '../../../../model/ghost.ts';
 import { initialShardConfig, type ShardKvState } from '../../../../model/kv/shard.ts';
 import type { ShardConfig } from '../../../../model/kv/shardConfig.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
+import { violationOf } from '../../../../model/violation.fixture.ts';
 import { server, worldOf } from '../../../sampleWorld.fixture.ts';
-import { groupAriaLabel, groupPanelContent, groupStatusLine, isSamePanelContent } from './groupPanelContent.ts';
+import { groupAriaLabel, groupPanelContent, groupStatusLine } from './groupPanelContent.ts';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 4, groups: 3, servers: 1, controllers: 1, clerks: 0 };
 const KV = { kind: 'kv', data: {}, sessions: {} } as const;
@@ -43,23 +44,25 @@ describe('what a panel shows', () => {
       group: 100,
       look: 'in',
       remarks: ['config 2', 'term 3', '2 shards'],
-      squares: [
-        { shard: 0, look: 'serving', owner: 100 },
-        { shard: 1, look: 'serving', owner: 100 },
-        { shard: 2, look: 'leaving', owner: 100 },
+      written: [],
+      owners: [],
+      shards: [
+        { shard: 0, phase: 'serving', state: '', data: {}, isBroken: false },
+        { shard: 1, phase: 'serving', state: '', data: {}, isBroken: false },
+        { shard: 2, phase: 'leaving', state: 'frozen', data: {}, isBroken: false },
       ],
     });
   });
 
   it('is what its logs hold when all its servers are down', () => {
     expect(groupPanelContent(store('down'), 100)).toMatchObject({ look: 'lost', remarks: ['down', 'config 2'] });
-    expect(groupPanelContent(store('down'), 100).squares).toEqual(groupPanelContent(store(), 100).squares);
+    expect(groupPanelContent(store('down'), 100).shards).toEqual(groupPanelContent(store(), 100).shards);
   });
 
-  it('counts the squares on its shelf, not what the newest configuration promises', () => {
+  it('counts the shards on its shelf, not what the newest configuration promises', () => {
     for (const group of [100, 101, 102]) {
-      const { squares, remarks } = groupPanelContent(store(), group);
-      const staying = squares.filter(({ look }) => look !== 'leaving');
+      const { shards, remarks } = groupPanelContent(store(), group);
+      const staying = shards.filter(({ phase }) => phase !== 'leaving');
       expect(remarks.at(-1)).toBe(`${staying.length} shards`);
     }
   });
@@ -75,15 +78,10 @@ describe('what a panel shows', () => {
     });
   });
 
-  it('is of the shard controller the newest configuration, in the colours of the owners', () => {
-    const { squares, remarks } = groupPanelContent(store(), 0);
+  it('is of the shard controller the newest configuration', () => {
+    const { owners, remarks } = groupPanelContent(store(), 0);
     expect(remarks).toEqual(['config 2', 'term 3']);
-    expect(squares.map(({ owner, look }) => [owner, look])).toEqual([
-      [100, 'serving'],
-      [100, 'serving'],
-      [101, 'serving'],
-      [0, 'free'],
-    ]);
+    expect(owners).toEqual([100, 100, 101, 0]);
   });
 
   it('is said in words', () => {
@@ -93,9 +91,14 @@ describe('what a panel shows', () => {
     expect(groupAriaLabel(groupPanelContent(store(), 0))).toBe('the shard controller, config 2, term 3');
   });
 
-  it('is the same as long as nothing of it changes', () => {
-    expect(isSamePanelContent(groupPanelContent(store(), 100), groupPanelContent(store(), 100))).toBe(true);
-    expect(isSamePanelContent(groupPanelContent(store(), 100), groupPanelContent(store('down'), 100))).toBe(false);
+  it('marks a shard whose guarantee is broken, and none for other alarms', () => {
+    const world = store();
+    const violations = [
+      violationOf({ invariant: 'I35', key: '101/2' }),
+      violationOf({ invariant: 'I1', key: '100/1' }),
+    ];
+    const { shards } = groupPanelContent({ ...world, ghost: { ...world.ghost, violations } }, 100);
+    expect(shards.map(({ isBroken }) => isBroken)).toEqual([false, false, true]);
   });
 });
 

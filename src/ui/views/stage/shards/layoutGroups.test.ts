@@ -6,8 +6,8 @@ import { DEFAULT_SETUP, SCENARIO_LIMITS, SETUP_OPTIONS } from '../../../../model
 import { type Box, distance, pointOnCubic } from '../../../figures/geometry.ts';
 import { messageCurve } from '../layout/curves.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
-import { fitsShardNumber, layoutShardSquares } from './groupPanelContent.ts';
 import { ringOutlinePath } from './layoutGroups.ts';
+import { fitsShardNumber, layoutShardSquares } from './layoutShelf.ts';
 
 function storeOf(
   groups: number,
@@ -79,9 +79,9 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
         const astray = servers.filter(({ ring, centre: { x, y }, radius }) => {
           const panel = rings[ring]?.panel;
           if (!panel) return true;
-          const { box, shardRow } = panel;
+          const { box, shelf } = panel;
           const isInside = x - radius > box.x && x + radius < box.x + box.width && y + radius < box.y + box.height;
-          return !isInside || (y - radius < shardRow.y + shardRow.height && x - radius < shardRow.x + shardRow.width);
+          return !isInside || (y - radius < shelf.y + shelf.height && x - radius < shelf.x + shelf.width);
         });
         return [...touching, ...astray];
       });
@@ -119,10 +119,8 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
     it('have their shelves within them', () => {
       onEvery((stage) =>
         panelsOf(stage).filter(
-          ({ box, shardRow }) =>
-            shardRow.x < box.x ||
-            shardRow.x + shardRow.width > box.x + box.width ||
-            shardRow.y + shardRow.height > box.y + box.height,
+          ({ box, shelf }) =>
+            shelf.x < box.x || shelf.x + shelf.width > box.x + box.width || shelf.y + shelf.height > box.y + box.height,
         ),
       );
     });

@@ -1,12 +1,11 @@
 // The history of configurations where clerks keep them in a key/value store: read off its log.
 import { describe, expect, it } from 'vitest';
-import { listOf } from '../../../model/base/list.ts';
-import type { ShardConfig } from '../../../model/kv/shardConfig.ts';
-import { DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
-import type { ClerkNode, World } from '../../../model/world.ts';
-import { clerk, entry, server, worldOf } from '../../sampleWorld.fixture.ts';
-import { shardConfigHistory } from './ConfigHistory.tsx';
-import { configDiffs } from './tableData.ts';
+import { listOf } from '../../../../model/base/list.ts';
+import type { ShardConfig } from '../../../../model/kv/shardConfig.ts';
+import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
+import type { ClerkNode, World } from '../../../../model/world.ts';
+import { clerk, entry, server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { configDiffs, shardConfigHistory } from './configDiffs.ts';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 2, groups: 2, servers: 1, controllers: 1, handover: 'clerk' as const };
 const ONE: ShardConfig = { num: 1, shards: [100, 100], groups: { 100: ['n1'] } };
@@ -42,6 +41,13 @@ describe('the history where clerks hand shards over', () => {
     const { configs } = shardConfigHistory(store(TWO, {}, 3));
     expect(configs).toEqual([ONE]);
     const later = { ...TWO, num: 7 };
-    expect(configDiffs([later], [])[0]).toMatchObject({ joined: [], left: [], moved: [] });
+    expect(configDiffs([later])[0]).toMatchObject({ joined: [], left: [], moved: [] });
   });
+});
+
+it('tells what each configuration changed, the newest first', () => {
+  expect(configDiffs([ONE, TWO])).toMatchObject([
+    { joined: [101], left: [], moved: [{ from: 100, to: 101, shards: [1] }] },
+    { joined: [100], left: [], moved: [{ from: 0, to: 100, shards: [0, 1] }] },
+  ]);
 });

@@ -1,0 +1,118 @@
+// The inspector panel for a shard: its move, who waits for it, and each group's copy.
+import type { ReactNode } from 'react';
+import type { GroupId, NodeId, ShardId } from '../../../../model/base/ids.ts';
+import { handoverOf } from '../../../../model/kv/handover.ts';
+import { kvBytes } from '../../../../model/kv/kv.ts';
+import { NO_OWNER } from '../../../../model/kv/shard.ts';
+import { newestShardConfig } from '../../../../model/kv/worldShardConfigs.ts';
+import { groupIds } from '../../../../model/scenario/processes.ts';
+import { clerksOf, type World } from '../../../../model/world.ts';
+import { t } from '../../../../translations/translate.ts';
+import { violationText } from '../../../../wording/breaches/violation.ts';
+import { UNAVAILABLE_SHARD_TEXTS } from '../../../../wording/shards/groupNames.ts';
+import { RECORDED_SHARD_PHASE_TEXTS } from '../../../../wording/shards/recordedShards.ts';
+import { serverWithCopy, shardViolations } from '../../../../wording/shards/shardCopies.ts';
+import {
+  groupOutageReason,
+  neededShard,
+  type StoredShard,
+  storedShardsOf,
+} from '../../../../wording/shards/shardSummary.ts';
+import { exactSizeText } from '../../../../wording/text/amounts.ts';
+import { andList, secondsText, sentences } from '../../../../wording/text/richText.ts';
+import { chooseTab, setSelection } from '../../../store/view.ts';
+import { PanelHeader, PanelSection } from '../Facts.tsx';
+import { KeyList, Sessions } from '../KeyList.tsx';
+import { ControllerRequests } from './ControllerRequests.tsx';
+import { MoveSteps } from './MoveSteps.tsx';
+import './shardDetails.css';
+
+export default function ShardDetails({ world, shard }: { readonly world: World; readonly shard: ShardId }): ReactNode {
+  const { num, shards } = newestShardConfig(world);
+  const owner = shards[shard];
+  if (owner === undefined) return <PanelHeader name={t`Shard ${shard}`} phrase={t`It isn’t part of this run.`} />;
+  const alarm = shardViolations(world).get(shard);
+  const move = handoverOf(world, shard);
+  const waiting = clerksOf(world).flatMap((clerk) => (neededShard(world, clerk) === shard ? clerk.id : []));
+  return (
+    <>
+      <PanelHeader
+        name={t`Shard ${shard}`}
+        phrase={owner === NO_OWNER ? t`no owner` : t`belongs to group ${owner} in configuration ${num}`}
+      />
+      <ControllerRequests world={world} target={{ kind: 'shard', shard }} />
+      {alarm && <p className="secondary shard-alarm">{t`At ${secondsText(alarm.at)} s: ${violationText(alarm)}`}</p>}
+      {move && move.from !== NO_OWNER && <MoveSteps world={world} move={move} />}
+      {groupIds(world.processes).map((gid) => {
+        const copy = storedShardsOf(world, gid).find((one) => one.shard === shard);
+        return copy && <Copy key={gid} world={world} gid={gid} copy={copy} />;
+      })}
+      {move?.from === NO_OWNER && <MoveSteps world={world} move={move} />}
+      {waiting.length > 0 && (
+        <p className="secondary">{t`Clients with an open request for this shard: ${andList(waiting)}.`}</p>
+      )}
+    </>
+  );
+}
+
+interface CopyProps {
+  readonly world: World;
+  readonly gid: GroupId;
+  readonly copy: StoredShard;
+}
+
+function showKey(node: NodeId, key: string): void {
+  setSelection({ kind: 'store', node, key });
+  chooseTab('logs');
+}
+
+function Copy({ world, gid, copy }: CopyProps): ReactNode {
+  const { services } = world.ghost;
+  const { kv, phase } = copy;
+  const keys = Object.keys(kv.data);
+  // The move's steps say that a group waits.
+  if (!services && phase === 'arriving' && keys.length === 0) return null;
+  const node = serverWithCopy(world, gid, copy);
+  const held = copyText({ world, gid, copy });
+  // A recording shortens long values, so it has no size.
+  const size = !services && exactSizeText(kvBytes(kv));
+  return (
+    <>
+      <PanelSection title={t`Keys and values in group ${gid}`}>
+        {services?.dataField !== null && (
+          <KeyList
+            keys={keys}
+            data={kv.data}
+            noteOf={(key) =>
+              node !== null && (
+                <button
+                  type="button"
+                  className="text-button"
+                  title={t`Store of ${node}`}
+                  onClick={() => showKey(node, key)}
+                >
+                  {t`at ${node} [as server]`}
+                </button>
+              )
+            }
+          />
+        )}
+        <p className="secondary">{sentences(t`${held}.`, size && t`Its size is ${size}.`)}</p>
+      </PanelSection>
+      <Sessions machine={kv} />
+    </>
+  );
+}
+
+function copyText({ world, gid, copy: { shard, phase } }: CopyProps): string {
+  const { services } = world.ghost;
+  if (services) {
+    const held = RECORDED_SHARD_PHASE_TEXTS[phase === 'deleting' ? 'leaving' : phase].describe(gid);
+    const status = services.furthest[gid]?.statuses[shard];
+    return status === undefined ? held : t`${held} (${status})`;
+  }
+  if (phase === 'arriving') return t`Group ${gid} waits for it`;
+  const outage = groupOutageReason(world, gid);
+  if (outage) return UNAVAILABLE_SHARD_TEXTS[outage](gid);
+  return phase === 'serving' ? t`Group ${gid} serves it` : t`Group ${gid} keeps it frozen`;
+}

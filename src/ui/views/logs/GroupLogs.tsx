@@ -1,0 +1,95 @@
+// The logs of a sharded store: one row for each group, which opens to its servers and their stores.
+import { ChevronRight } from 'lucide-react';
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type Handover, handoverOf } from '../../../model/kv/handover.ts';
+import { CONTROLLER_GROUP } from '../../../model/kv/shard.ts';
+import { representativeOf } from '../../../model/raft/group.ts';
+import { serversOf, type World } from '../../../model/world.ts';
+import { t } from '../../../translations/translate.ts';
+import { activeShardMoves } from '../../../wording/shards/shardSummary.ts';
+import { selectProblemNodes } from '../../store/problem.ts';
+import { selectSelection } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
+import { Legend, legendLooks } from './Legend.tsx';
+import { LogTable, selectIsMarked } from './LogTable.tsx';
+import type { LogGroup } from './logGroups.ts';
+import '../../figures/stepNumber.css';
+import './groupLogs.css';
+
+interface Props {
+  readonly world: World;
+  readonly groups: readonly LogGroup[];
+  /** The available width in px. */
+  readonly room: number;
+}
+
+/** A laptop has room for this many rows. With more, the groups of a move come first. */
+const ROWS_IN_SIGHT = 4;
+
+export default function GroupLogs({ world, groups, room }: Props): ReactNode {
+  const shard = usePage(({ selection }) => (selection?.kind === 'shard' ? selection.shard : null));
+  const isMarked = usePage(selectIsMarked);
+  const move = useMemo(() => (shard === null ? null : handoverOf(world, shard)), [world, shard]);
+  const moves = groups.length <= ROWS_IN_SIGHT ? [] : move ? [move] : activeShardMoves(world);
+  const rank = ({ group }: LogGroup): number =>
+    group === CONTROLLER_GROUP ? 0 : moves.some(({ from, to }) => group === from || group === to) ? 1 : 2;
+  const list = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (shard !== null) list.current?.parentElement?.scrollTo(0, 0);
+  }, [shard]);
+  return (
+    <div className="group-logs" ref={list} style={{ '--groups': Math.min(groups.length, ROWS_IN_SIGHT) }}>
+      {groups
+        .toSorted((a, b) => rank(a) - rank(b))
+        .map((one) => (
+          <GroupRow key={one.group} {...one} world={world} room={room} move={move} />
+        ))}
+      <Legend looks={legendLooks(serversOf(world), ['skipped', 'failed'])} led={isMarked} />
+    </div>
+  );
+}
+
+interface RowProps extends LogGroup, Omit<Props, 'groups'> {
+  readonly move: Handover | null;
+}
+
+function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactNode {
+  const selection = usePage(selectSelection);
+  const problemNodes = usePage(selectProblemNodes);
+  const shown = representativeOf(world, group);
+  const owner = selection?.kind === 'node' ? selection.id : selection && 'node' in selection ? selection.node : null;
+  const isInRow = owner === shown?.id && selection?.kind !== 'store' && selection?.kind !== 'node';
+  const needsServers = servers.some(({ id }) => (id === owner && !isInRow) || problemNodes?.includes(id));
+  // The user's choice holds until a selection needs the servers.
+  const [choice, setChoice] = useState<boolean | null>(null);
+  const isOpen = choice ?? needsServers;
+  const section = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (needsServers) setChoice((old) => old || null);
+  }, [needsServers]);
+  useLayoutEffect(() => {
+    if (isOpen) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
+  const numbered = move?.steps.flatMap(({ group: own, index }, i) =>
+    own === group && index !== null ? { index, number: i + 1 } : [],
+  );
+  return (
+    <section className="log-group" aria-label={name ?? undefined} ref={section}>
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        title={t`Show or hide all its servers and their stores`}
+        onClick={() => setChoice(!isOpen)}
+      >
+        <ChevronRight aria-hidden />
+        {group === CONTROLLER_GROUP ? t`controller` : t`group ${group}`}
+      </button>
+      <LogTable
+        {...{ world, group, name, room }}
+        servers={isOpen || !shown ? servers : [shown]}
+        hasStores={isOpen}
+        numbered={numbered ?? []}
+      />
+    </section>
+  );
+}

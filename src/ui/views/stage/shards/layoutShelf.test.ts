@@ -1,0 +1,124 @@
+// The shards' boxes and their moves, compared with the servers' own state in random runs.
+import { expect, it } from 'vitest';
+import { bySuite } from '../../../../../scripts/suites.ts';
+import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
+import { runTrial } from '../../../../engine/trial.ts';
+import { handoverOf } from '../../../../model/kv/handover.ts';
+import { groupMachine, serversInGroup } from '../../../../model/raft/group.ts';
+import type { World } from '../../../../model/world.ts';
+import { tellHandover } from '../../../../wording/shards/handoverText.ts';
+import { serverWithCopy } from '../../../../wording/shards/shardCopies.ts';
+import { storedShardsOf } from '../../../../wording/shards/shardSummary.ts';
+import { keyOrValueText } from '../../../../wording/text/op.ts';
+import { read } from '../../../session/page.fixture.ts';
+import { groupPanelContent } from './groupPanelContent.ts';
+import { keyLines, layoutShelf, ownerLines } from './layoutShelf.ts';
+
+const SHELF = { x: 0, y: 0, width: 140, height: 115 };
+
+/** Returns the number of keys that it has compared. */
+function checkBoxes(world: World, gid: number): number {
+  const content = groupPanelContent(world, gid);
+  const copies = storedShardsOf(world, gid);
+  const selected = world.step % world.setup.shards;
+  const servers = serversInGroup(world, gid).filter(({ health }) => health !== 'down');
+  const ahead = servers.filter(({ raft }) => raft.lastApplied === world.ghost.store.furthest[gid]?.index);
+  const boxes = layoutShelf(SHELF, content, selected);
+  let compared = 0;
+  for (const [
+    i,
+    {
+      content: { shard, data },
+      isSquare,
+      x,
+      y,
+      width,
+      height,
+    },
+  ] of boxes.entries()) {
+    expect(Math.max(x + width - SHELF.width, y + height - SHELF.height)).toBeLessThan(0.01);
+    if (shard === selected) expect(isSquare).toBe(false);
+    const named = servers.filter(({ id }) => copies[i] && id === serverWithCopy(world, gid, copies[i]));
+    if (ahead.length > 0) expect(named).toHaveLength(1);
+    for (const { machine } of [...named, ...ahead]) {
+      const real = Object.entries((machine.kind === 'shardKv' && machine.shards[shard]?.kv.data) || {});
+      expect(keyLines(data, content.written, 99, Infinity)).toEqual(
+        real.map(([key, value]) => `${key} = ${keyOrValueText(value)}`),
+      );
+      compared += real.length;
+    }
+  }
+  return compared;
+}
+
+/** Returns the step that the move waits at. */
+function checkMove(world: World, shard: number): string | undefined {
+  const move = handoverOf(world, shard);
+  if (!move) return undefined;
+  const steps = tellHandover(world, move);
+  const where = `step ${world.step}, shard ${shard}`;
+  expect(steps.map(({ state }) => state[0]).join(''), where).toMatch(/^d+(wl*)?$/);
+  const moments = steps.flatMap(({ moment }) => moment ?? []);
+  expect(moments, where).toEqual(moments.toSorted((a, b) => a - b));
+  const [old, next] = [move.from, move.to].map((gid) => {
+    const machine = groupMachine(world, gid ?? 0);
+    return machine?.kind === 'shardKv' ? machine.shards[shard]?.phase : undefined;
+  });
+  const { kind, reason } = steps.find(({ state }) => state === 'waiting') ?? {};
+  expect(reason, where).not.toBe('');
+  expect(next === 'serving', where).toBe(kind !== 'freeze' && kind !== 'install');
+  if (move.from !== 0)
+    expect(old, where).toBe(
+      kind === 'freeze' ? 'serving' : kind === 'install' || kind === 'delete' ? 'leaving' : undefined,
+    );
+  return kind;
+}
+
+for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 1))
+  it.each(seeds)('draws the keys of the named server, and tells each move as it is, seed %i', suite, (seed) => {
+    const waits = new Set<string | undefined>();
+    let compared = 0;
+    runTrial(read(randomShardScenario(seed, [], seed % 2 ? 'groups' : 'clerk')), {
+      until: null,
+      onEvents(_, world): void {
+        if (world.step % 97 !== 0) return;
+        for (const gid of [100, 101, 102]) compared += checkBoxes(world, gid);
+        for (let shard = 0; shard < world.setup.shards; shard++) waits.add(checkMove(world, shard));
+      },
+    });
+    expect(compared).toBeGreaterThan(100);
+    expect([...waits]).toEqual(expect.arrayContaining(['freeze', 'install', 'delete']));
+  });
+
+const MOVE = 'call c2 move 0 to 101';
+const CLIENT_CRASHES = `let n = leader of 100.commitIndex; ${MOVE}; await leader of 100.commitIndex > $n; crash c2`;
+
+it.each([
+  ['', `crash group 101; ${MOVE}`, 'ddwl', 'Group 101 has no running server.'],
+  ['', `crash group 100; ${MOVE}`, 'dwll', 'Group 100 has no running server.'],
+  ['', `crash group 101; ${MOVE}; call c2 move 0 to 100`, 'ddwl', 'Group 101 has no running server.'],
+  ['', `crash group 101; call c2 move 1 to 101; ${MOVE}`, 'dwll', 'configuration 2 first. Group 101 has no running'],
+  ['', `cut group 101 > group 100; ${MOVE}`, 'dddw', 'to confirm. The link between the leaders'],
+  ['bug delete-on-send', `cut group 100 > group 101; ${MOVE}`, 'ddwd', 'deleted everywhere'],
+  ['handover clerk', CLIENT_CRASHES, 'ddwll', 'send “recover”'],
+  ['handover clerk\nbug no-announcement', CLIENT_CRASHES, 'sdwll', 'No client is working'],
+  ['handover clerk\nbug keep-moved', MOVE, 'dddsd', 'still has its copy'],
+])('says where a move is stuck, and why: %s %s', (setup, script, states, reason) => {
+  const { world } = runTrial(
+    read(`raft 1\nnodes 3  shards 4  groups 2  clerks 2\n${setup}
+    await leader; call c2 join 100, 101; await answered; await settled; ${script}; wait 2500; end`),
+    { until: null },
+  );
+  const move = handoverOf(world, 0);
+  const steps = move ? tellHandover(world, move) : [];
+  expect(steps.map(({ state }) => state[0]).join('')).toBe(states);
+  expect(steps.map((step) => step.reason).join(' ')).toContain(reason);
+});
+
+it('keeps the key written last, and counts those without room', () => {
+  expect(keyLines({ a: '1', b: '2', c: '3' }, ['z', 'c'], 2, 100)).toEqual(['a = 1', 'c = 3 +1']);
+});
+
+it('lists many shards by their owners', () => {
+  expect(ownerLines([100, 100, 100, 101, 101, 100, 101, 101], SHELF)).toEqual(['0–2, 5 → 100', '3–4, 6–7 → 101']);
+});
