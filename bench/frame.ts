@@ -59,12 +59,12 @@ export const frame: Benchmark = {
   run: () => playedCosts(MANY_MESSAGES, momentWith(200, MANY_MESSAGES, 0), 'logs', 8).then(percentile95),
 };
 
-/** A sharded store while shards change hands, with the tab that shows it. */
+/** A sharded store while shards change hands, with its logs. */
 export const groups: Benchmark = {
   name: 'main thread per frame, 25 servers in 5 groups, 95th percentile',
   budget: 38,
   unit: 'ms',
-  run: () => playedCosts(MANY_GROUPS, momentWith(55, MANY_GROUPS, 1900), 'shards', 8).then(percentile95),
+  run: () => playedCosts(MANY_GROUPS, momentWith(55, MANY_GROUPS, 1900), 'logs', 8).then(percentile95),
 };
 
 /** Returns the mean frame time, in ms, while entries are appended to logs that have `entries` already. */

@@ -27,9 +27,9 @@ test('a recorded sharded store shows its finding, groups, shards, clients and hi
   await expect(page.getByRole('button', { name: /^group 101, config 2.*waits for 0$/ })).toBeVisible();
   await playground.node('n2').click();
   await expect(page.locator('.service-fields')).toContainText(/db.*abc.*Going/);
-  await playground.show('Shards');
-  await expect(page.getByRole('cell', { name: 'Going, 1 key' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^(Join|Leave|Crash)/ })).toHaveCount(0);
+  await page.getByRole('button', { name: /^Shard 0, group 100, Going, x = / }).click();
+  await expect(page.getByText('Group 100 still has it, but not as its own (Going).')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^(Move to|Add group|Remove group|Crash)/ })).toHaveCount(0);
   await playground.show('Clients');
   await expect(page.getByRole('row', { name: /Append\("x", "c"\) asks n2/ })).toBeVisible();
   await page.keyboard.press('Escape');

@@ -141,8 +141,8 @@ test('what a tab holds moves neither stage nor page', { tag: '@phone-only' }, as
   const height = async () => (await page.getByRole('region', { name: 'The cluster' }).boundingBox())?.height;
   await playground.show('Logs');
   const before = await height();
-  await playground.show('Shards');
-  await expect(page.getByRole('toolbar', { name: 'Shard controller' })).toBeVisible();
+  await playground.show('Clients');
+  await expect(playground.view('Clients')).not.toBeEmpty();
   expect(await height()).toBe(before);
   expect(await page.evaluate(() => document.querySelector('.page')?.scrollHeight)).toBeLessThanOrEqual(
     SCREENS.phone.height,

@@ -24,8 +24,8 @@ test('a shard leads to its key, and the recipient sees it marked', { tag: '@phon
   const marked = page.getByRole('grid', { name: 'Logs, Group 101' }).locator('.store-value[data-marked]');
   await page.setViewportSize(isMobile ? PHONE : LAPTOP);
   await playground.open(`${MOVED.link}&tab=shards&open=details`);
-  await page.getByRole('button', { name: /^Shard 1,/ }).click();
-  await page.locator('.shards-chosen > span', { hasText: 'Group 101 serves it' }).getByRole('button').click();
+  await page.getByRole('button', { name: /^Shard 1, group 101/ }).click();
+  await page.locator('.inspector-part', { hasText: 'Group 101 serves it' }).getByRole('button').click();
   await expect(marked.filter({ hasText: '1' }).first()).toBeInViewport();
   await expect(page.locator('body')).not.toBeFocused();
 

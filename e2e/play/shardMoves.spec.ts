@@ -20,7 +20,13 @@ note Two groups are at work.
 
 /** The group's name on the stage, which says in words what its panel shows. */
 const land = ({ page }: Playground, gid: number) => page.locator(`.stage [data-group="${gid}"]`);
-const row = ({ page }: Playground, gid: number) => page.locator(`tr[data-group="${gid}"]`);
+const boxes = ({ page }: Playground, gid: number, phase: string): Locator =>
+  page.locator(`[data-group="${gid}"] ~ .shard-box.${phase}`);
+
+async function choose(playground: Playground, gid: number, name: string): Promise<void> {
+  await land(playground, gid).click();
+  await playground.page.getByRole('menuitem', { name }).click();
+}
 
 /** Goes on from where the run stands still, step by step, until something is there. */
 async function stepTo(playground: Playground, something: Locator): Promise<void> {
@@ -34,18 +40,18 @@ test('a group joins under load by mouse: shards fly to it and arrive; the join i
   const { page } = playground;
   await playground.open(`${UNDER_LOAD.link}&tab=shards`);
   await expect(land(playground, 102)).toHaveAccessibleName(/^group 102, .*0 shards$/);
-  await page.getByRole('button', { name: 'Join 102' }).click();
+  await choose(playground, 102, 'Add group 102');
 
   // Stopped at the very steps: at any speed that a test has patience for, all could be over between two looks.
   await playground.command('until leader of 102.config = 2');
   await expect(land(playground, 102)).toHaveAccessibleName(/waits for \d, \d, \d$/);
-  await expect(row(playground, 102).locator('.shard-cell.arriving')).toHaveCount(3);
+  await expect(boxes(playground, 102, 'arriving')).toHaveCount(3);
   await stepTo(playground, page.locator('[data-message][aria-label*="(configuration 2)"]'));
   await expect(page.locator('.stage .flight-way').first()).toBeAttached();
 
   await playground.command('until settled');
   await expect(land(playground, 102)).toHaveAccessibleName(/3 shards, serves \d, \d, \d$/);
-  await expect(row(playground, 102).locator('.shard-cell.serving')).toHaveCount(3);
+  await expect(boxes(playground, 102, 'serving')).toHaveCount(3);
 
   await playground.show('Script');
   await playground.hasByHand('call c3 join 102');
@@ -54,24 +60,35 @@ test('a group joins under load by mouse: shards fly to it and arrive; the join i
   await expect(land(playground, 102)).toHaveAccessibleName(/^group 102, .*0 shards$/);
 });
 
-test('a shard in flight stands in its own column, however much of the table is in sight', { tag: '@phone' }, async ({
+const STUCK = momentAfter(
+  `raft 1
+nodes 3  shards 4  groups 2  clerks 2
+await leader; call c2 join 100, 101; call c1 put pet cat; await answered
+crash group 101; call c2 move 0 to 101; await leader of 100.config = 2
+call c1 get pet; wait 100
+note The move is stuck.
+`,
+  'note',
+);
+
+test('a stuck move says where the data is and why, and its steps lead to their moments', { tag: '@phone' }, async ({
   playground,
+  isMobile,
 }) => {
   const { page } = playground;
-  await playground.open(`${UNDER_LOAD.link}&tab=shards&open=details`);
-  await page.getByRole('button', { name: 'Join 102' }).click();
-  await playground.command('until leader of 102.config = 2');
-  await expect(row(playground, 102).locator('.shard-cell.arriving')).toHaveCount(3); // the search has ended
-  const flights = page.locator('.shard-flight');
-  await stepTo(playground, flights);
-  const middle = (locator: Locator) =>
-    locator.evaluate((element) => {
-      const { left, right } = element.getBoundingClientRect();
-      return (left + right) / 2;
-    });
-  const flight = flights.first();
-  const column = page.getByRole('button', { name: new RegExp(`^Shard ${await flight.innerText()},`) });
-  expect(Math.abs((await middle(flight)) - (await middle(column)))).toBeLessThan(2);
+  await playground.open(STUCK.link);
+  await expect(playground.node('c1')).toHaveAccessibleName(/get pet, waits for shard 0/);
+  const frozen = page.getByRole('button', { name: 'Shard 0, group 100, frozen, pet = cat' });
+  await (isMobile ? frozen.tap() : frozen.click());
+  await expect(page.locator('.move-steps [data-state=waiting]')).toHaveText(
+    /Group 101 installs it.*has no running server/,
+  );
+  await expect(page).toHaveURL(/sel=shard0/);
+  if (!isMobile) await expect(page.locator('.log-head .step-number')).toHaveText(['1', '2']);
+  await page.getByRole('button', { name: /The controller assigns it/ }).click();
+  await expect(frozen).toHaveCount(0);
+  await page.getByRole('button', { name: /Group 100 freezes it/ }).click();
+  await expect(frozen).toBeVisible();
 });
 
 test('a group joins by keyboard, from the menu under its name', async ({ playground }) => {
@@ -85,23 +102,23 @@ test('a group joins by keyboard, from the menu under its name', async ({ playgro
   await playground.hasByHand('call c3 join 102');
 });
 
-test('a shard is dragged onto a group, or moved by the button of its row', async ({ playground }) => {
+test('a shard is dragged onto a group, or moved by the button in its details', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${UNDER_LOAD.link}&tab=shards`);
   const shard = page.getByRole('button', { name: /^Shard 0,/ });
   await shard.hover();
   await page.mouse.down();
-  await row(playground, 102).hover();
+  await land(playground, 102).hover();
   await expect(page.getByText('group 102 hasn’t joined')).toBeVisible();
-  await row(playground, 101).hover();
+  await land(playground, 101).hover();
   await expect(page.getByText('move to group 101')).toBeVisible();
   await page.mouse.up();
-  // A shard can be taken by what a group has of it, too.
-  await row(playground, 100).locator('.shard-cell').nth(2).hover();
+  // A shard that is dropped on its own group stays.
+  await boxes(playground, 100, 'serving').nth(2).hover();
   await page.mouse.down();
-  await row(playground, 101).hover();
+  await land(playground, 101).hover();
   await expect(page.getByText('Shard 2: move to group 101')).toBeVisible();
-  await row(playground, 100).hover();
+  await land(playground, 100).hover();
   await page.mouse.up();
 
   const other = page.getByRole('button', { name: /^Shard 1,/ });
@@ -109,19 +126,20 @@ test('a shard is dragged onto a group, or moved by the button of its row', async
   await other.focus();
   await page.keyboard.press('Enter');
   await expect(other).toHaveAttribute('aria-pressed', 'true');
-  await page.getByRole('button', { name: 'Move 1 here, to group 101' }).press('Enter');
+  await page.getByRole('combobox', { name: 'The client that sends the request' }).selectOption('c2');
+  await page.getByRole('button', { name: 'Move to group 101' }).press('Enter');
   await playground.show('Script');
-  await playground.hasByHand('call c3 move 0 to 101', 'call c3 move 1 to 101');
+  await playground.hasByHand('call c3 move 0 to 101', 'call c2 move 1 to 101');
 });
 
 test('a group that is killed keeps what its logs hold, and comes back with it', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${UNDER_LOAD.link}&tab=shards`);
   const before = await playground.drawn();
-  await page.getByRole('button', { name: 'Crash group 101' }).click();
+  await choose(playground, 101, 'Crash group 101');
   for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
   await expect(land(playground, 101)).toHaveAccessibleName(/^group 101, down, .*serves \d(, \d){4}$/);
-  await page.getByRole('button', { name: 'Restart group 101' }).click();
+  await choose(playground, 101, 'Restart group 101');
   await expect(playground.node('n4')).toHaveAccessibleName(/follower/);
   await playground.show('Script');
   await playground.hasByHand('crash group 101', 'restart down of 101');

@@ -88,8 +88,7 @@ test('a preset of a sharded store opens with its shards in sight', { tag: ['@pho
 }) => {
   const { page } = playground;
   await playground.open('#v=1&p=group-dies');
-  await playground.showDetails();
-  await expect(playground.view('Shards')).toBeVisible();
+  await expect(page.locator('[data-owners]').first()).toBeInViewport();
   await expect(page.getByRole('button', { name: /^A group crashes/ })).toBeVisible();
 });
 
@@ -97,27 +96,26 @@ test('three groups, a shard that is picked and what is in it are in sight togeth
   playground,
 }) => {
   const { page } = playground;
+  await page.setViewportSize({ width: 1366, height: 640 });
   await playground.open('#v=1&p=join-and-leave');
-  const shard = page.getByRole('button', { name: /^Shard 3,/ });
-  await shard.click();
-  await expect(page.getByText('Shard 3 has no owner.')).toBeInViewport({ ratio: 1 });
-  for (const gid of [100, 101, 102]) {
-    await expect(page.locator(`tr[data-group="${gid}"]`)).toBeInViewport({ ratio: 1 });
-  }
+  await playground.command('until shard 3 at 102');
+  await page.getByRole('button', { name: /^Shard 3, group 102, drink = / }).click();
+  await expect(page.getByText('Group 102 installs it.')).toBeInViewport({ ratio: 1 });
+  for (const row of [0, 1, 2, 3]) await expect(page.locator('.log-row').nth(row)).toBeInViewport({ ratio: 1 });
 });
 
 test('a shard that got lost is named where the shards are', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=deleted-on-send');
   await playground.command('until violation');
-  await expect(page.getByRole('button', { name: /^Shard 0, .*a guarantee is broken$/ })).toBeVisible();
-  await expect(playground.view()).toContainText('Group 101 was waiting for shard 0 (configuration 2)');
+  await page.getByRole('button', { name: /^Shard 0, .*a guarantee is broken$/ }).click();
+  await expect(page.locator('.shard-alarm')).toContainText('Group 101 was waiting for shard 0 (configuration 2)');
 });
 
 test('everybody can use what a sharded store shows', { tag: '@phone' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${MOVING.link}&sel=n1`);
-  for (const name of ['Logs', 'Clients', 'Shards']) {
+  for (const name of ['Logs', 'Clients']) {
     await test.step(name, async () => {
       await playground.show(name);
       await expect(playground.view(name)).not.toBeEmpty();
@@ -133,5 +131,13 @@ test('everybody can use what a sharded store shows', { tag: '@phone' }, async ({
     expect(await axeViolations(playground)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(nameOf(playground, 100)).toBeFocused();
+  });
+  await test.step('the details of a shard, and of the controller', async () => {
+    await page.getByRole('button', { name: /^Shard 5, group 101/ }).press('Enter');
+    await expect(page.getByText('Group 101 installs it.')).toBeVisible();
+    expect(await axeViolations(playground)).toEqual([]);
+    await playground.command('Show Shards');
+    await expect(page.locator('.config-history')).toContainText('Configuration 2: group 101 joined');
+    expect(await axeViolations(playground)).toEqual([]);
   });
 });

@@ -107,9 +107,11 @@ function digestOf(source: string): string {
   return `${events} events ${hash.digest('hex').slice(0, 16)}`;
 }
 
+const PLAIN_STORM = findPresetOrLesson('storm')?.text.replace('workload words', 'workload') ?? '';
+
 const RUNS = [
   ['drawn', DRAWN, '1875 events 0fd6cad89db9e1db'],
-  ['storm', 'storm', '8375 events 5eb7b99f0392d7af'],
+  ['storm', PLAIN_STORM, '8375 events 5eb7b99f0392d7af'],
   ['unreliable', '2C/unreliable-agree', '7241 events 79952486e2ac03d2'],
   ['snapshots', '2D/snapshot-install-unreliable', '9981 events 88e718b40d2898be'],
   ['shards', '4B/concurrent-1', '55738 events 8b7188e3bc606a2d'],

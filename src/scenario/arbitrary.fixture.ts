@@ -247,7 +247,9 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
       record({ get: share, put: share, append: share, cas: share, vput: share, delete: share }),
     ),
     until: orNull(ticks()),
-  }).filter(({ mix }) => Object.values(mix).some((share) => share > 0));
+  })
+    .filter(({ mix }) => Object.values(mix).some((share) => share > 0))
+    .chain((plain) => fc.constantFrom(plain, { ...plain, words: true as const }));
   const nemesis = record({
     every: fc.oneof(fc.constant(DEFAULT_NEMESIS.every), range(1)),
     kinds: fc.oneof(

@@ -161,7 +161,7 @@ function skipEqualsSign(reader: Reader): void {
 function readWorkload(reader: Reader): Command {
   const clerks: SelectorList = readOptionalSelection(reader) ?? [{ kind: 'clerks' }];
   if (acceptWord(reader, 'off')) return { type: 'workload', clerks, load: null };
-  const words = ['keys', 'gap', ...KV_OP_TYPES, 'until'] as const;
+  const words = ['keys', 'gap', ...KV_OP_TYPES, 'until', 'words'] as const;
   let load: Workload = DEFAULT_WORKLOAD;
   let mixAt = peek(reader);
   while (!isAtEnd(reader)) {
@@ -170,6 +170,7 @@ function readWorkload(reader: Reader): Command {
     if (word === 'keys') {
       load = { ...load, keys: acceptWord(reader, 'own') ? 'own' : readInteger(reader, 'keys', SYNTAX_LIMITS.keys) };
     } else if (word === 'gap') load = { ...load, gap: readRange(reader, 'call-gap', 1) };
+    else if (word === 'words') load = { ...load, words: true };
     else if (word === 'until') load = { ...load, until: readTicks(reader, 'workload-end') };
     else {
       mixAt = at;

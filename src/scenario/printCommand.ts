@@ -150,6 +150,7 @@ function printControlCall(call: ControllerCall): string {
 function printLoad(load: Workload | null): string {
   if (load === null) return 'off';
   return joinWords(
+    load.words ? 'words' : '',
     load.keys === DEFAULT_WORKLOAD.keys ? '' : `keys ${load.keys}`,
     printRange(load.gap) === printRange(DEFAULT_WORKLOAD.gap) ? '' : `gap ${printRange(load.gap)}`,
     ...KV_OP_TYPES.map((kind) =>

@@ -20,6 +20,11 @@ await leader
 call c2 join 100
 await answered
 await settled
+call c1 put pet cat
+call c1 put city Oslo
+call c1 put color red
+call c1 put drink tea
+await answered
 
 about group 100
 stop The servers of group 100 store all data. Every change goes through their leader, so more servers wouldn’t make them faster.
@@ -72,8 +77,8 @@ question All servers of group 100 crash. What still works? {
     because Only group 100 has the data of its shards.
 }
 crash group 100
-call c1 put k0 a
-call c2 put k3 a
+call c1 put pet dog
+call c2 put drink milk
 wait 300
 reveal
 
@@ -84,7 +89,7 @@ goal c2 has its answer, but c1 needs a shard of group 100. Restart the group, so
   hint Click its servers one by one.
   solve restart group 100
 }
-await value k0=a on group 100
+await value pet=dog on group 100
 
 about group 100 | group 101 | group 102
 stop Remember: each shard belongs to one group, and each group is a Raft cluster. The controller decides who has what.
@@ -104,27 +109,28 @@ await leader
 call c2 join 100, 101
 await answered
 await settled
-call c1 put k0 a
+call c1 put city Oslo
+call c1 put pet cat
 await answered
-await value k0=a on group 100
+await value pet=cat on group 100
 
 about group 100
-stop A client has saved k0 = a. This key is in shard 0, which belongs to group 100.
+stop A client has saved pet = cat. This key is in shard 0, which belongs to group 100.
 call c2 move 0 to 101
 await leader of 100.config = 2
 
 about leader of 100
 stop Shard 0 is going to move to group 101. So group 100 stops serving it. That’s an entry in its log, like every change.
-call c1 append k0 b
+call c1 append pet fish
 wait 3
 
 about c1, leader of 100
-question Right now, a client wants to append b to k0. What will happen? {
+question Right now, a client wants to append “fish” to pet. What will happen? {
   choice It gets an error
     if answer c1 = none
     because Its request is refused for the moment, but the client asks again and again.
   choice It has to wait a little
-    if answer c1 = a
+    if answer c1 = cat
     because Nobody serves the shard while it moves. As soon as group 101 has it, the client gets its answer there.
 }
 await answered c1

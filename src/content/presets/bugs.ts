@@ -195,12 +195,12 @@ title A shard deleted too early
 nodes 3  shards 4  groups 2  clerks 2
 bug delete-on-send
 
-note These groups have a bug: they delete a shard as soon as they’ve sent it. Group 100 owns shard 0, with key k0.
+note These groups have a bug: they delete a shard as soon as they’ve sent it. Group 100 owns shard 0, with the key pet.
 await leader
 call c1 join 100, 101
 await answered
 await settled
-call c1 put k0 a
+call c1 put pet cat
 await answered
 wait 150
 cut group 100 > group 101
@@ -213,11 +213,11 @@ await violation I35
 note The message with the shard is lost, and group 100 has no copy left to send again.
 wait 150
 heal
-call c1 get k0
+call c1 get pet
 
-note The network works again, but nobody can read k0. Group 101 waits for a shard that will never arrive.
+note The network works again, but nobody can read pet. Group 101 waits for a shard that will never arrive.
 wait 400
-expect value k0=none on servers
+expect value pet=none on servers
 expect open of c1 = 1
 expect violation I35
 end

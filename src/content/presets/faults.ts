@@ -239,7 +239,7 @@ note Here one message in ten is lost, one in twenty arrives twice, and some over
 await leader
 
 note The servers have elected a leader anyway. Three clients read and write.
-workload until 4000
+workload words until 4000
 @4000 link all loss 0% duplicate 0% latency 10..30
 
 note The network is reliable again. Clients resend what was lost, and every request runs only once.
@@ -262,7 +262,7 @@ note First, the servers elect a leader.
 await leader
 
 note Three clients read and write. Meanwhile, servers crash, pause and come back, and the network fails, all at random.
-workload until 10000
+workload words until 10000
 nemesis every 200..600 until 10000
 
 @10100 note The random faults are over. The network still loses 2% of the messages. Did all clients see one consistent store?

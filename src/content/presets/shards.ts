@@ -9,20 +9,25 @@ export const SHARDS: readonly PresetSource[] = [
     summary: later`Three groups share the data. One of them leaves while a client works.`,
     text: `raft 1
 title Groups join and leave
-nodes 3  shards 8  clerks 2
+nodes 3  shards 4  clerks 2
 
 note There are three groups of three servers, and a controller that records which group owns which shard. Each elects a leader.
 await leader
 
-note Every key belongs to one of eight shards. At first, no group owns a shard, so c2 adds group 100.
+note Every key belongs to one of four shards. At first, no group owns a shard, so c2 adds group 100.
 wait 100
 call c2 join 100
 await answered c2
 await settled
 
-note Group 100 owns all eight shards. c1 starts to read and write keys.
-workload c1 keys 8 gap 5..20 get 1 put 2
-wait 300
+note Group 100 owns all four shards. c1 starts to read and write keys.
+call c1 put pet cat
+call c1 put city Oslo
+call c1 put color red
+call c1 put drink tea
+await answered
+workload c1 words keys 4 gap 5..20 get 1 put 2 append 0
+wait 100
 call c2 join 101, 102
 
 note c2 adds groups 101 and 102. The controller gives each a fair share and moves as few shards as possible.
@@ -43,6 +48,7 @@ expect owned 100 = 0
 expect balanced 101, 102
 wait 200
 workload off
+call c1 get color
 await answered
 
 note Every request was answered and ran exactly once, as if there were only one store.
@@ -60,12 +66,12 @@ end
 title A client with an old configuration
 nodes 3  shards 4  groups 2  clerks 2
 
-note First, two groups join. c1 wants to write k0, which is in shard 0. The controller says that group 100 owns it.
+note First, two groups join. c1 wants to write the key pet, which is in shard 0. The controller says that group 100 owns it.
 await leader
 call c2 join 100, 101
 await answered
 await settled
-call c1 put k0 a
+call c1 put pet cat
 await answered
 wait 150
 call c2 move 0 to 101
@@ -73,19 +79,19 @@ call c2 move 0 to 101
 note c2 moves shard 0 to group 101. Nobody tells c1.
 await answered c2
 await settled
-call c1 append k0 b
+call c1 append pet fish
 
-note c1 wants to append to k0. It still has the old configuration, so it asks group 100.
+note c1 wants to append to pet. It still has the old configuration, so it asks group 100.
 wait 110
 
 note Group 100 no longer owns the shard and refuses. c1 gets the new configuration from the controller, then asks group 101.
 await answered
 
 note It’s still the same request with the same number. However often c1 sends it, it runs only once.
-await value k0=ab on group 101
+await value pet=catfish on group 101
 wait 200
-expect value k0=none on group 100
-expect answer c1 = a
+expect value pet=none on group 100
+expect answer c1 = cat
 expect no violation
 expect linearizable
 end
@@ -104,8 +110,8 @@ await leader
 call c1 join 100, 101
 await answered
 await settled
-call c1 put k0 a
-call c2 put k3 z
+call c1 put pet cat
+call c2 put drink milk
 await answered
 wait 150
 call c1 move 0 to 101
@@ -122,13 +128,13 @@ note Shard 0 moved first, then shard 3, so the groups never waited for each othe
 wait 150
 expect shard 0 at 101
 expect shard 3 at 100
-call c1 append k0 b
-call c2 append k3 y
+call c1 append pet fish
+call c2 append drink shake
 await answered
 
 note Everything written before the swap is still there, and the new owners accept new writes.
-await value k0=ab on group 101
-await value k3=zy on group 100
+await value pet=catfish on group 101
+await value drink=milkshake on group 100
 wait 200
 expect no violation
 expect linearizable
@@ -143,13 +149,13 @@ end
 title A group crashes before it hands over its shards
 nodes 3  shards 6  clerks 2
 
-note First, three groups join, and each gets two of the six shards. Key k0 is in shard 0, k1 in shard 1, and so on.
+note First, three groups join, and each gets two of the six shards. The key color is in shard 0, and pet in shard 2.
 await leader
 call c1 join 100, 101, 102
 await answered
 await settled
-call c1 put k2 a
-call c2 put k0 a
+call c1 put pet cat
+call c2 put color red
 await answered
 wait 150
 call c2 leave 101
@@ -161,9 +167,9 @@ crash group 101
 note Group 101 froze its shards, then all its servers crashed. The only copies are on their disks.
 wait 300
 
-note The other groups still serve their own shards: c2 can write k0. But c1 has to wait for k2.
-call c1 append k2 b
-call c2 put k0 b
+note The other groups still serve their own shards: c2 can write color. But c1 has to wait for pet.
+call c1 append pet fish
+call c2 put color blue
 await answered c2
 wait 200
 expect open of c1 = 1
@@ -174,10 +180,10 @@ note Group 101 restarts. Its next leader sees in the replicated state that two s
 await answered
 await settled
 
-note Both shards have moved with all their data, and the new owner of k2 has answered c1.
+note Both shards have moved with all their data, and the new owner of pet has answered c1.
 wait 200
 expect owned 101 = 0
-expect answer c1 = a
+expect answer c1 = cat
 expect no violation
 expect linearizable
 end
@@ -191,12 +197,12 @@ end
 title A shard moves away and back
 nodes 3  shards 4  groups 2  clerks 2
 
-note First, two groups join. Group 100 gets shards 0 and 1, and a client writes k0, which is in shard 0.
+note First, two groups join. Group 100 gets shards 0 and 1, and a client writes the key pet, which is in shard 0.
 await leader
 call c1 join 100, 101
 await answered
 await settled
-call c1 put k0 a
+call c1 put pet cat
 await answered
 wait 150
 call c2 move 0 to 101
@@ -204,28 +210,28 @@ call c2 move 0 to 101
 note Shard 0 moves to group 101. Once it’s committed there, group 100 deletes its copy.
 await answered c2
 await settled
-await value k0=none on group 100
-await value k0=a on group 101
+await value pet=none on group 100
+await value pet=cat on group 101
 wait 150
 cut group 101 > c1
-call c1 append k0 b
+call c1 append pet fish
 
-note c1 appends b to k0 at group 101. The append works, but the answer is lost, so c1 will ask again.
-await value k0=ab on group 101
+note c1 appends “fish” to the key pet at group 101. The append works, but the answer is lost, so c1 will ask again.
+await value pet=catfish on group 101
 
 note Before c1 asks again, shard 0 moves back. The numbers of all requests that already ran move with it.
 call c2 move 0 to 100
 await answered c2
 await settled
-await value k0=none on group 101
-await value k0=ab on group 100
+await value pet=none on group 101
+await value pet=catfish on group 100
 
-note c1 asked again, this time group 100. The group recognised the request and didn’t append b twice.
+note c1 asked again, this time group 100. The group recognised the request and didn’t append “fish” twice.
 await answered
-await value k0=ab on group 100
+await value pet=catfish on group 100
 heal
 wait 200
-expect answer c1 = a
+expect answer c1 = cat
 expect no violation
 expect linearizable
 end
@@ -243,8 +249,8 @@ note Here clients move the shards, not the groups. c1 adds group 100, which gets
 await leader
 call c1 join 100
 await answered
-call c2 put k2 a
-call c3 put k3 a
+call c2 put color green
+call c3 put drink milk
 await answered
 wait 150
 let applied = leader of 100.commitIndex
@@ -255,8 +261,8 @@ await leader of 100.commitIndex > $applied
 crash c1
 
 note c1 crashes just after group 100 has frozen shard 2. Configuration 1 is still in force, and no group serves shard 2.
-call c2 append k2 b
-call c3 append k3 b
+call c2 append color ish
+call c3 append drink shake
 await answered c3
 wait 300
 expect open of c2 = 1
@@ -274,9 +280,9 @@ note Configuration 2 is in force. c2 has waited all this time for shard 2, and n
 await answered c2
 await settled
 wait 300
-expect answer c2 = a
-expect value k2=ab on group 101
-expect value k3=ab on group 101
+expect answer c2 = green
+expect value color=greenish on group 101
+expect value drink=milkshake on group 101
 expect no violation
 expect linearizable
 end

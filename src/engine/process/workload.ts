@@ -6,6 +6,7 @@ import type { ConfigChange, ConfigQuery } from '../../model/kv/shard.ts';
 import type { ClerkNode, World } from '../../model/world.ts';
 import { rand, randomInRange } from '../base/rand.ts';
 import { type ProcessContext, randomDuration, startTimer } from './context.ts';
+import { wordPair } from './workloadWords.ts';
 
 /** Starts the timer for the workload's next op. */
 export function scheduleWorkloadOp(node: ClerkNode, ctx: ProcessContext): void {
@@ -24,20 +25,22 @@ function keyName(n: number): string {
 
 /** Picks the workload's next op at random. The clerk must have a workload. */
 export function nextWorkloadCall(node: ClerkNode, ctx: ProcessContext): ResolvedCall {
-  const { keys, mix } = node.load as NonNullable<ClerkNode['load']>;
+  const { keys, mix, words } = node.load as NonNullable<ClerkNode['load']>;
   const { seed } = ctx.setup;
   const id = node.nextRequestId;
-  const key = keys === 'own' ? node.id : keyName(randomInRange(rand(seed, 'load key', node.id, id), 0, keys - 1));
+  const n = keys === 'own' ? 0 : randomInRange(rand(seed, 'load key', node.id, id), 0, keys - 1);
+  const pair = words && wordPair(n, rand(seed, 'load word', node.id, id));
+  const key = keys === 'own' ? node.id : (pair?.key ?? keyName(n));
   const { vput = 0, delete: deletes = 0 } = mix;
   let pick =
     rand(seed, 'load op', node.id, id) % Math.max(1, mix.get + mix.put + mix.append + mix.cas + vput + deletes);
-  const value = `${node.id}.${id}`;
+  const value = pair?.value ?? `${node.id}.${id}`;
   pick -= mix.get;
   if (pick < 0) return { type: 'get', key, value: '', expected: null };
   pick -= mix.put;
   if (pick < 0) return { type: 'put', key, value, expected: null };
   pick -= mix.append;
-  if (pick < 0) return { type: 'append', key, value: `${value};`, expected: null };
+  if (pick < 0) return { type: 'append', key, value: words ? ` ${value}` : `${value};`, expected: null };
   pick -= mix.cas;
   if (pick < 0) return { type: 'cas', key, value, expected: null };
   pick -= deletes;

@@ -89,6 +89,8 @@ export type ClientCall = KvCall | ControllerCall;
  */
 export interface Workload {
   readonly keys: number | 'own';
+  /** Keys and values are everyday words, so values can repeat. */
+  readonly words?: true;
   /** The range of the pause between an answer and the next request, in ms. */
   readonly gap: readonly [Tick, Tick];
   /** The integer weight of each operation type. A missing one means 0. */

@@ -10,25 +10,30 @@ import { overviewFacts } from '../../ui/views/inspector/overviewFacts.ts';
 import { groupPanelContent } from '../../ui/views/stage/shards/groupPanelContent.ts';
 import { worldCaption } from '../captions/caption.ts';
 
-/** The world of a preset at an instant (virtual ms), after these commands by hand. */
+/** The world of a preset or a scenario's text at an instant (virtual ms), after these commands by hand. */
 async function worldAt(preset: string, tick: number, ...byHand: string[]): Promise<World> {
-  const scenario = read([findPresetOrLesson(preset)?.text, 'by hand', ...byHand].join('\n'));
+  const scenario = read([findPresetOrLesson(preset)?.text ?? preset, 'by hand', ...byHand].join('\n'));
   const data = await jobDataFor(scenario);
   const { ask, state } = pageOf(scenario);
   ask({ type: 'load', scenario, cursor: { tick }, ...(data && { data }) });
   return state().world as World;
 }
 
+const EIGHT_SHARDS = `raft 1
+nodes 3  shards 8  clerks 2
+await leader; wait 100; call c2 join 100; await answered c2; await settled
+workload c1 keys 8 gap 5..20 get 1 put 2
+wait 300; call c2 join 101, 102; await answered c2; await settled`;
 const TWO_JOINS = ['@634.1 crash group 100', '@634.2 call c2 join 101'];
 
 it('names a shard that is stuck two groups away from its owner', async () => {
-  const world = await worldAt('join-and-leave', 1237, ...TWO_JOINS);
+  const world = await worldAt(EIGHT_SHARDS, 1237, ...TWO_JOINS);
   expect(worldCaption(world, world.now).detail).toContain('Groups 101 and 102 still lack shards 3 to 7.');
 });
 
 it('says that a group is cut off, and that this cuts links between leaders', async () => {
   const later = ['@1237 restart down', '@1238 partition group 102 | rest'];
-  const world = await worldAt('join-and-leave', 5000, ...TWO_JOINS, ...later);
+  const world = await worldAt(EIGHT_SHARDS, 5000, ...TWO_JOINS, ...later);
   expect([100, 101, 102].filter((gid) => groupPanelContent(world, gid).remarks.includes('cut off'))).toEqual([102]);
   expect(worldCaption(world, world.now).detail).toMatch(/^Links between the groups’ leaders are cut/);
 });

@@ -375,6 +375,6 @@ describe('a store whose shards a clerk carries', () => {
       detail:
         'It has been announced, but no client is working on it. Until it’s finished, clients can’t use shard 2. To finish it, send “recover” or another configuration change from c2.',
     });
-    expect(clerksApplyingConfig(dead, { num: 2, shards: [], groups: {} })).toEqual([]);
+    expect(clerksApplyingConfig(dead, { num: 2 })).toEqual([]);
   });
 });

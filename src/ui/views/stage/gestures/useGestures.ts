@@ -1,6 +1,7 @@
 // Handles pointer and keyboard input on the stage: select, drag between processes, draw a line or lasso, and open a menu. A gesture is local
 // state until it finishes and becomes a command (gestureCommands.ts).
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { moveShardOffer } from '../../../actions/groupActions.ts';
 import type { GroupId, NodeId, ShardId } from '../../../../model/base/ids.ts';
 import { CONTROLLER_GROUP } from '../../../../model/kv/shard.ts';
 import { t } from '../../../../translations/translate.ts';
@@ -156,7 +157,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
       if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
       if (gesture.kind === 'shard') {
         setGesture(IDLE);
-        if (gesture.to !== null) void dropShard(gesture.shard, gesture.to);
+        if (gesture.to !== null) dropShard(gesture.shard, gesture.to);
       } else if (gesture.kind === 'link') {
         setGesture(IDLE);
         if (gesture.to) void session.perform(dragProposal(network, gesture.from, gesture.to).command);
@@ -216,11 +217,10 @@ function pick(target: Selection | null, at: Point, process: NodeId | null): void
   else inspectSelection(target);
 }
 
-async function dropShard(shard: ShardId, gid: GroupId): Promise<void> {
-  const { moveShardOffer } = await import('../../../actions/groupActions.ts');
+function dropShard(shard: ShardId, gid: GroupId): void {
   const { world } = pageStore.getState();
   const offer = world && !world.ghost.services ? moveShardOffer(world, shard, gid) : null;
-  if (offer?.unavailable === null) await session.perform(offer.command);
+  if (offer?.unavailable === null) void session.perform(offer.command);
 }
 
 const isInLesson = () => selectArea(pageStore.getState()) === 'learn';

@@ -213,8 +213,8 @@ export function serverLabelBoxes({ servers }: Pick<StageLayout, 'servers'>): rea
 function groupHeaderBoxes({ rings }: StageLayout): readonly Box[] {
   return rings.flatMap(({ panel }) => {
     if (!panel) return [];
-    const { box, shardRow } = panel;
-    return [{ x: box.x, y: box.y, width: box.width, height: bottomEdge(shardRow) - box.y }];
+    const { box, shelf } = panel;
+    return [{ x: box.x, y: box.y, width: shelf.x + shelf.width - box.x, height: bottomEdge(shelf) - box.y }];
   });
 }
 

@@ -79,8 +79,8 @@ function BoxTexts({ content: { shard, phase, state, data }, written, width, heig
         </text>
       )}
       {lines.map((line, i) => (
-<text
-        // biome-ignore lint/suspicious/noArrayIndexKey: shortened lines can be equal
+        <text
+          // biome-ignore lint/suspicious/noArrayIndexKey: shortened lines can be equal
           key={i}
           className="shard-data"
           x={round(PAD + (isInline ? nameWidth(name) : 0))}
