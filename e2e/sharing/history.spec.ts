@@ -132,7 +132,7 @@ test('says of a sound cluster that its history is linearizable', async ({ playgr
   await expect(page.getByText('All guarantees hold')).toBeVisible();
   await playground.show('History');
   await expect(page.getByText(/^Linearizable: all \d+ answers/)).toBeVisible();
-  const get = page.getByRole('button', { name: /^c\d: get k/ }).last();
+  const get = page.getByRole('button', { name: /^c\d: get (k\d|pet|city|color)/ }).last();
   await get.hover();
   await expect(get).toHaveAttribute('data-ordered', 'true');
   await expect(page.getByText('1', { exact: true }).first()).toBeAttached();

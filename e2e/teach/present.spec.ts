@@ -198,7 +198,7 @@ test('the group whose server has crashed gets its names and its log on the scree
   await playground.open('raft 1\nshards 4  groups 2  nodes 3\nawait leader\nwait 100\ncrash n4\nnote n4 is down.\n');
   await page.keyboard.press('Shift+F');
   await page.getByRole('button', { name: 'Continue' }).click();
-  await expect(page.locator('.stage .names')).toContainText('n4');
+  await expect(playground.node('n4').locator('.inner-name')).toHaveText('n4');
   await expect(page.locator('[data-row=n4]')).toBeInViewport();
 });
 

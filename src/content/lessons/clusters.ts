@@ -109,7 +109,6 @@ await leader
 call c2 join 100, 101
 await answered
 await settled
-call c1 put city Oslo
 call c1 put pet cat
 await answered
 await value pet=cat on group 100

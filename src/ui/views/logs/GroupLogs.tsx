@@ -1,10 +1,12 @@
 // The logs of a sharded store: one row for each group, which opens to its servers and their stores.
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { LogIndex } from '../../../model/base/ids.ts';
+import { slice } from '../../../model/base/list.ts';
 import { type Handover, handoverOf } from '../../../model/kv/handover.ts';
 import { CONTROLLER_GROUP } from '../../../model/kv/shard.ts';
 import { representativeOf } from '../../../model/raft/group.ts';
-import { serversOf, type World } from '../../../model/world.ts';
+import type { ServerNode, World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { activeShardMoves } from '../../../wording/shards/shardSummary.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
@@ -28,7 +30,6 @@ const ROWS_IN_SIGHT = 4;
 
 export default function GroupLogs({ world, groups, room }: Props): ReactNode {
   const shard = usePage(({ selection }) => (selection?.kind === 'shard' ? selection.shard : null));
-  const isMarked = usePage(selectIsMarked);
   const move = useMemo(() => (shard === null ? null : handoverOf(world, shard)), [world, shard]);
   const moves = groups.length <= ROWS_IN_SIGHT ? [] : move ? [move] : activeShardMoves(world);
   const rank = ({ group }: LogGroup): number =>
@@ -44,7 +45,6 @@ export default function GroupLogs({ world, groups, room }: Props): ReactNode {
         .map((one) => (
           <GroupRow key={one.group} {...one} world={world} room={room} move={move} />
         ))}
-      <Legend looks={legendLooks(serversOf(world), ['skipped', 'failed'])} led={isMarked} />
     </div>
   );
 }
@@ -56,6 +56,7 @@ interface RowProps extends LogGroup, Omit<Props, 'groups'> {
 function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactNode {
   const selection = usePage(selectSelection);
   const problemNodes = usePage(selectProblemNodes);
+  const isMarked = usePage(selectIsMarked);
   const shown = representativeOf(world, group);
   const owner = selection?.kind === 'node' ? selection.id : selection && 'node' in selection ? selection.node : null;
   const isInRow = owner === shown?.id && selection?.kind !== 'store' && selection?.kind !== 'node';
@@ -89,7 +90,22 @@ function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactN
         servers={isOpen || !shown ? servers : [shown]}
         hasStores={isOpen}
         numbered={numbered ?? []}
+        notable={shown && group === CONTROLLER_GROUP ? lastChanges(shown) : []}
       />
+      {isOpen && <Legend looks={legendLooks(servers, ['skipped', 'failed'])} led={isMarked} />}
     </section>
   );
+}
+
+const SEARCHED_ENTRIES = 500;
+const SHOWN_CHANGES = 3;
+
+/** Most of the controller's entries are queries. Returns the indexes of its last changes, newest first. */
+function lastChanges({ raft: { log } }: ServerNode): readonly LogIndex[] {
+  const { size } = log.entries;
+  return slice(log.entries, Math.max(0, size - SEARCHED_ENTRIES), size)
+    .filter(({ op }) => op.type === 'join' || op.type === 'leave' || op.type === 'move')
+    .slice(-SHOWN_CHANGES)
+    .map(({ index }) => index)
+    .reverse();
 }

@@ -39,6 +39,8 @@ interface Props {
   readonly name: string | null;
   /** The available width in px, including any scrollbar. */
   readonly room: number;
+  /** These entries show their commands if there is room. */
+  readonly notable?: readonly LogIndex[];
   readonly hasStores?: boolean;
   /** The entries that are steps of the selected shard's move. */
   readonly numbered?: readonly { readonly index: LogIndex; readonly number: number }[];
@@ -47,7 +49,16 @@ interface Props {
 /** The leaders' matchIndex and nextIndex are marked while a server is selected. */
 export const selectIsMarked = (state: PageState): boolean => selectSelectedNode(state)?.kind === 'server';
 
-export function LogTable({ world, group, servers, name, room, hasStores = true, numbered = [] }: Props): ReactNode {
+export function LogTable({
+  world,
+  group,
+  servers,
+  name,
+  room,
+  hasStores = true,
+  numbered = [],
+  notable = [],
+}: Props): ReactNode {
   const selection = usePage(selectSelection);
   const named = useThrottled('tab', selectNamedIndex);
   const isMarked = usePage(selectIsMarked);
@@ -70,7 +81,11 @@ export function LogTable({ world, group, servers, name, room, hasStores = true, 
     keepsSessions: useThrottled('tab', selectKeepsSessions),
     replaced: useThrottled('tab', selectReplacedEntries),
     required: [named ?? [], numbered.map(({ index }) => index)].flat(),
-    wanted: [numbered.map(({ index }) => index), selected?.index ?? indexOfRequest(servers, request) ?? []].flat(),
+    wanted: [
+      numbered.map(({ index }) => index),
+      selected?.index ?? indexOfRequest(servers, request) ?? [],
+      notable,
+    ].flat(),
     focused: focus?.index,
     opened,
     held,
@@ -114,6 +129,10 @@ export function LogTable({ world, group, servers, name, room, hasStores = true, 
     });
     findCellElement(scroller.current, place)?.focus();
   }
+  // A small column has room for a step's number or for its index.
+  const headed = columns.filter(
+    ({ kind, first }) => kind !== 'small' || !numbered.some(({ index }) => index === first),
+  );
   const handlers = tableHandlers(servers, reveal);
 
   return (
@@ -143,7 +162,7 @@ export function LogTable({ world, group, servers, name, room, hasStores = true, 
           )}
         </div>
         <div className="log-cells" role="presentation">
-          <IndexHeadings layout={layout} />
+          <IndexHeadings layout={{ ...layout, columns: headed }} />
           {numbered.map(({ index, number }) => {
             const column = columnAt(columns, index);
             return (

@@ -6,7 +6,6 @@ import { newestShardConfig } from '../../../../model/kv/worldShardConfigs.ts';
 import { serversInGroup } from '../../../../model/raft/group.ts';
 import type { World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
-import { runningCountText } from '../../../../wording/captions/clusterSummary.ts';
 import { capitalGroupName, groupName, keyCountText } from '../../../../wording/shards/groupNames.ts';
 import { copyStateText } from '../../../../wording/shards/shardCopies.ts';
 import { storedShardsOf } from '../../../../wording/shards/shardSummary.ts';
@@ -39,7 +38,7 @@ export default function GroupDetails({ world, group }: { readonly world: World; 
         }));
   return (
     <>
-      <PanelHeader name={capitalGroupName(group)} phrase={runningCountText(up, servers.length)} />
+      <PanelHeader name={capitalGroupName(group)} phrase={t`${up} of ${servers.length} servers are up`} />
       <ActionRow target={target} ids={[up === 0 ? 'restart-group' : 'crash-group']} />
       <ControllerRequests world={world} target={target} />
       {shards.length > 0 && (

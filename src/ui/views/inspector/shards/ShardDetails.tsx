@@ -28,7 +28,7 @@ import { MoveSteps } from './MoveSteps.tsx';
 import './shardDetails.css';
 
 export default function ShardDetails({ world, shard }: { readonly world: World; readonly shard: ShardId }): ReactNode {
-  const { num, shards } = newestShardConfig(world);
+  const { shards } = newestShardConfig(world);
   const owner = shards[shard];
   if (owner === undefined) return <PanelHeader name={t`Shard ${shard}`} phrase={t`It isn’t part of this run.`} />;
   const alarm = shardViolations(world).get(shard);
@@ -36,10 +36,7 @@ export default function ShardDetails({ world, shard }: { readonly world: World; 
   const waiting = clerksOf(world).flatMap((clerk) => (neededShard(world, clerk) === shard ? clerk.id : []));
   return (
     <>
-      <PanelHeader
-        name={t`Shard ${shard}`}
-        phrase={owner === NO_OWNER ? t`no owner` : t`belongs to group ${owner} in configuration ${num}`}
-      />
+      <PanelHeader name={t`Shard ${shard}`} phrase={owner === NO_OWNER ? t`no owner` : t`owned by group ${owner}`} />
       <ControllerRequests world={world} target={{ kind: 'shard', shard }} />
       {alarm && <p className="secondary shard-alarm">{t`At ${secondsText(alarm.at)} s: ${violationText(alarm)}`}</p>}
       {move && move.from !== NO_OWNER && <MoveSteps world={world} move={move} />}

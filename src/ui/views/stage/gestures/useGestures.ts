@@ -1,10 +1,10 @@
 // Handles pointer and keyboard input on the stage: select, drag between processes, draw a line or lasso, and open a menu. A gesture is local
 // state until it finishes and becomes a command (gestureCommands.ts).
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import { moveShardOffer } from '../../../actions/groupActions.ts';
 import type { GroupId, NodeId, ShardId } from '../../../../model/base/ids.ts';
 import { CONTROLLER_GROUP } from '../../../../model/kv/shard.ts';
 import { t } from '../../../../translations/translate.ts';
+import { moveShardOffer } from '../../../actions/groupActions.ts';
 import { inspectSelection } from '../../../actions/inspect.ts';
 import { announce } from '../../../announcer/announce.ts';
 import type { Point } from '../../../figures/geometry.ts';

@@ -154,7 +154,9 @@ function placePanels(
     const bottom = height - taken - MARGIN / 2 - 2;
     const room = { left: 4, right: width - 4, top: 4, bottom };
     const alike = layoutGroups(groups, room);
-    return focus === null || alike.radius >= MIN_RADIUS_FOR_NAME ? alike : layoutGroupsWithFocus(groups, focus, room);
+    if (focus === null || alike.radius >= MIN_RADIUS_FOR_NAME) return alike;
+    const focused = layoutGroupsWithFocus(groups, focus, room);
+    return focused.radius > alike.radius ? focused : alike;
   }
   const room = {
     left: isBelow ? MARGIN / 4 : taken - MARGIN / 2,

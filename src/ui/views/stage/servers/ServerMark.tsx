@@ -87,7 +87,7 @@ export const ServerMark = memo(function ServerMark(props: Props) {
   const badgePlace = badgePosition(place);
   return (
     <g
-      className={`server ${shape}${server.health === 'paused' ? ' paused' : ''}${stale ? ' stale' : ''}${marked ? ' marked' : ''} is-${part}`}
+      className={`server ${shape}${server.health === 'paused' ? ' paused' : ''}${stale ? ' stale' : ''}${marked ? ' marked' : ''}${props.hasNameInside ? ' named' : ''} is-${part}`}
       style={termColors(term)}
       transform={`translate(${round(centre.x)} ${round(centre.y)})`}
     >
@@ -110,11 +110,7 @@ export const ServerMark = memo(function ServerMark(props: Props) {
         {arc && !arc.isLease && <TimerArc arc={arc} isPainted={isArcPaintedOnCanvas(server)} />}
         <ServerBody shape={shape} radius={radius} part={part} />
         {arc?.isLease && <LeaseArc arc={arc} />}
-        {props.hasNameInside && (
-          <text className="data inner-name" fontSize={Math.max(MIN_FONT_SIZE, Math.floor(radius * 0.7))}>
-            {server.id}
-          </text>
-        )}
+        {props.hasNameInside && <InnerName id={server.id} radius={radius} />}
         {data && !isBare && !props.hasNameInside && (
           <Data
             data={data}
@@ -141,6 +137,17 @@ export const ServerMark = memo(function ServerMark(props: Props) {
 });
 
 const MIN_FONT_SIZE = 12;
+
+function InnerName({ id, radius }: { readonly id: string; readonly radius: number }): ReactElement {
+  const fontSize = Math.max(MIN_FONT_SIZE, Math.floor(radius * 0.7));
+  const room = round(radius * 1.5);
+  const length = textWidth(id, fontSize, { weight: 600 }) > room ? room : undefined;
+  return (
+    <text className="data inner-name" fontSize={fontSize} textLength={length} lengthAdjust="spacingAndGlyphs">
+      {id}
+    </text>
+  );
+}
 
 interface DataProps extends Pick<Props, 'namesKey'> {
   readonly data: ServerData;

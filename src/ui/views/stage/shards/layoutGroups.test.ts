@@ -89,16 +89,17 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
 
     it('are as large as one another, or on a narrow stage one of them, which has the focus, is larger', () => {
       const sizes = (focus: number | null, width: number) =>
-        storeOf(3, 3, 2, width, 266, focus).rings.map(({ group, radius, panel }) => ({
+        storeOf(5, 5, 2, width, 266, focus).rings.map(({ group, radius, panel }) => ({
           group,
           radius,
           area: (panel?.box.width ?? 0) * (panel?.box.height ?? 0),
         }));
-      const [focused, ...others] = [...sizes(101, 375)].sort((a, b) => b.area - a.area);
+      const [focused] = [...sizes(101, 375)].sort((a, b) => b.area - a.area);
       expect(focused?.group).toBe(101);
       const alike = sizes(null, 375)[0]?.radius ?? 0;
-      for (const { radius } of [focused, ...others].flatMap((ring) => ring ?? []))
-        expect(radius).toBeGreaterThan(alike);
+      expect(focused?.radius).toBeGreaterThan(alike);
+      // Where all names fit, a crash or a selection moves no panel.
+      expect(storeOf(3, 3, 2, 375, 266, 101)).toEqual(storeOf(3, 3, 2, 375, 266));
       expect(sizes(101, 1200)).toEqual(sizes(null, 1200));
     });
 

@@ -17,7 +17,7 @@ const MAX_RADIUS_FRACTION = 0.36;
 /** The room around a server for its timer. */
 const RIM = 4;
 /** A larger server or shelf doesn't make a layout better. */
-const AMPLE = { radius: 16, width: 125, height: 110 };
+const AMPLE = { radius: 14, width: 110, height: 110 };
 /** The shares of a panel that its shelf of shards may take. */
 const SHELF_SHARES = [0.56, 0.45, 0.3];
 /** The gap between a server and the line that joins its two neighbours. */
@@ -108,8 +108,8 @@ function ringOn({ group, ids }: GroupServers, box: Box, { share, isBeside }: She
   const shelf = isBeside ? { x, y, width: width * share, height } : { x, y, width, height: height * share };
   const panel: GroupPanelLayout = { box, name: { x, y: box.y + TITLE_HEIGHT / 2 }, line: width, shelf };
   const bounds = {
-    left: isBeside ? x + shelf.width + 2 : x,
-    right: x + width,
+    left: isBeside ? x + shelf.width : x,
+    right: x + width + (isBeside ? PAD : 0),
     top: isBeside ? y : y + shelf.height + 2,
     bottom: box.y + box.height - PAD / 2,
   };
@@ -118,13 +118,15 @@ function ringOn({ group, ids }: GroupServers, box: Box, { share, isBeside }: She
 
 /** Returns the ring with the largest servers that fit. If nothing fits, the radius is below the minimum. */
 function largestRing(count: number, bounds: Bounds): Pick<GroupRing, 'centre' | 'rx' | 'ry' | 'radius'> {
-  const [min, max] = RADIUS_RANGE;
-  let radius: number = max;
-  let ring = ellipseIn(count, bounds, radius);
-  while (radius > min && (ring.spare < 0 || radius > largestOn(count, ring))) {
-    radius = Math.max(min, radius - 0.5);
-    ring = ellipseIn(count, bounds, radius);
+  let [radius, tooLarge]: [number, number] = [RADIUS_RANGE[0], RADIUS_RANGE[1] + 0.5];
+  // A binary search, in steps of half a unit.
+  while (tooLarge - radius > 0.5) {
+    const middle = Math.floor(radius + tooLarge) / 2;
+    const tried = ellipseIn(count, bounds, middle);
+    if (tried.spare < 0 || middle > largestOn(count, tried)) tooLarge = middle;
+    else radius = middle;
   }
+  const ring = ellipseIn(count, bounds, radius);
   return { ...ring, radius: Math.min(radius, largestOn(count, ring), radius + ring.spare) };
 }
 

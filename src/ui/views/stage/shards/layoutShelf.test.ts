@@ -74,7 +74,7 @@ function checkMove(world: World, shard: number): string | undefined {
   return kind;
 }
 
-for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 1))
+for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 5))
   it.each(seeds)('draws the keys of the named server, and tells each move as it is, seed %i', suite, (seed) => {
     const waits = new Set<string | undefined>();
     let compared = 0;
@@ -116,7 +116,9 @@ it.each([
 });
 
 it('keeps the key written last, and counts those without room', () => {
-  expect(keyLines({ a: '1', b: '2', c: '3' }, ['z', 'c'], 2, 100)).toEqual(['a = 1', 'c = 3 +1']);
+  const data = { a: '1', b: '2', c: '3' };
+  expect(keyLines(data, ['z', 'c'], 1, 100)).toEqual(['c = 3 (+2)']);
+  expect(keyLines(data, ['z', 'c'], 2, 100)).toEqual(['a=1  b=2', 'c=3']);
 });
 
 it('lists many shards by their owners', () => {

@@ -81,7 +81,7 @@ function chooseGrid(shelf: Size, total: number): { count: number; columns: numbe
 const CODE = { font: 'code' } as const;
 const fits = (text: string, width: number): boolean => textWidth(text, NAME_SIZE, CODE) <= width;
 
-/** Returns a line for each key that has room. Those written last come first, and `+3` counts the others. */
+/** Returns a line for each key, or for two short ones. If not all fit, those written last stay, and `(+3)` counts the others. */
 export function keyLines(
   data: StoreData,
   written: readonly string[],
@@ -89,11 +89,16 @@ export function keyLines(
   width: number,
 ): readonly string[] {
   const keys = Object.keys(data);
+  if (keys.length > maxLines && keys.length <= 2 * maxLines) {
+    const pairs = keys.map((key) => `${keyOrValueText(key)}=${keyOrValueText(data[key] ?? '')}`);
+    const lines = pairs.flatMap((_, i) => (i % 2 === 0 ? pairs.slice(i, i + 2).join('  ') : []));
+    if (lines.every((line) => fits(line, width))) return lines;
+  }
   const chosen = [...new Set([...written.filter((key) => Object.hasOwn(data, key)), ...keys])].slice(0, maxLines);
   return keys
     .filter((key) => chosen.includes(key))
     .map((key, i) => {
-      const more = i === maxLines - 1 && keys.length > maxLines ? ` +${keys.length - maxLines}` : '';
+      const more = i === maxLines - 1 && keys.length > maxLines ? ` (+${keys.length - maxLines})` : '';
       const room = width - textWidth(more, NAME_SIZE, CODE);
       const pair = [key, data[key] ?? ''].map((text) => keyOrValueText(text));
       const whole = pair.join(' = ');
