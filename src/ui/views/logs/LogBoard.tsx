@@ -75,6 +75,12 @@ export default function LogBoard({ world, scene, isCramped = false, isInert = fa
 
 const LOOKS: readonly EntryAppearance[] = ['memory', 'stored', 'committed', 'applied', 'skipped', 'failed'];
 
+/** Applied entries are committed too. A narrow legend has no room for that word beside `changed nothing`. */
+function explainedLooks(drawn: readonly EntryAppearance[], isNarrow: boolean): readonly EntryAppearance[] {
+  const looks = LOOKS.filter((look) => drawn.includes(look) || (look === 'committed' && drawn.includes('applied')));
+  return isNarrow && looks.includes('failed') ? looks.filter((look) => look !== 'committed') : looks;
+}
+
 interface BoardProps extends Props {
   readonly group: LogGroup;
   readonly size: Size;
@@ -258,10 +264,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
           </tfoot>
         )}
       </table>
-      <Legend
-        isBehind={!isNarrow && rows.some(({ isBehind }) => isBehind)}
-        looks={LOOKS.filter((look) => looks.includes(look) || (look === 'committed' && looks.includes('applied')))}
-      />
+      <Legend isBehind={!isNarrow && rows.some(({ isBehind }) => isBehind)} looks={explainedLooks(looks, isNarrow)} />
     </div>
   );
 }

@@ -11,6 +11,8 @@ export interface ColumnRequest {
   readonly required?: readonly LogIndex[];
   /** Columns end at these indexes, even if only one required entry fits then. */
   readonly requiredEnds?: readonly LogIndex[];
+  /** Everything but the required entries stays folded. */
+  readonly isOnlyRequired?: boolean;
   /** These entries get their own columns, and their commands if the shape leaves room. */
   readonly wanted?: readonly LogIndex[];
   /** These entries come before the newest ones in getting their commands. */
@@ -66,6 +68,7 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
   for (const index of required.slice(0, 1)) if (!show(index)) unfold(index);
   requiredEnds.every(cut);
   required.every(show);
+  if (request.isOnlyRequired) return columns();
   for (const index of [request.focused ?? 0, ...named]) unfold(index);
   unfoldOpened(MIN_OPENED);
 

@@ -131,6 +131,8 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
       room: room - data + Math.min(beyond, ample),
       widthOf,
       required: indexes.slice(0, content.required).map(({ index }) => index),
+      // A class sees the same entries on its phones as on the projector.
+      isOnlyRequired: isNarrow && content.required === undefined,
       requiredEnds: content.snapshotEnds,
     });
     return { font, pitch, lane, isTall, isNarrow, isPacked, head, data, spare: 0, columns };
