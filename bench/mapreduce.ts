@@ -1,6 +1,9 @@
 // Compares the speed of a simulated MapReduce word count, with all checks, to a plain loop over the same text.
 import { loadJobBook } from '../src/content/books/books.ts';
 import { checkedStep } from '../src/engine/check/checkedStep.ts';
+import { followKey } from '../src/engine/timeline/followKey.ts';
+import { CHECKED_STEPPER, simulatedSource } from '../src/engine/timeline/source.ts';
+import { createTimeline, stepCursor } from '../src/engine/timeline/timeline.ts';
 import { evaluateCondition } from '../src/engine/world/conditions.ts';
 import { createWorld } from '../src/engine/world/create.ts';
 import { DEFAULT_JOB, type JobData } from '../src/model/jobs/mapreduce.ts';
@@ -80,5 +83,25 @@ export const slowdown: Benchmark = {
   run: async () => {
     const { job, loop } = await measuredOnce();
     return job / loop;
+  },
+};
+
+/** The first word is the most frequent one, which the engine has to find first. */
+export const followed: Benchmark = {
+  name: 'following a word through Moby-Dick, the slowest of five',
+  budget: 100,
+  unit: 'ms',
+  isAlone: true,
+  run: async () => {
+    const setup = defaultSetupFor(DEFAULT_JOB);
+    const scenario = { version: 1, title: '', setup, script: [], userCommands: [] } as const;
+    const timeline = createTimeline(simulatedSource(scenario, CHECKED_STEPPER, await loadJobBook(setup)));
+    while (timeline.place.world.tally.doneAt === null) stepCursor(timeline);
+    const timeWord = (word: string | null): number =>
+      timed(() => {
+        const trail = followKey(timeline, word);
+        if (Number(trail?.output?.values[0]) !== trail?.shuffled?.count) throw new Error('the word was lost');
+      });
+    return Math.max(...[null, 'whale', 'a', 'Ahab', 'sea'].map(timeWord));
   },
 };

@@ -26,7 +26,7 @@ for (const [width, height] of [
     await expect(page.getByRole('dialog').locator('.sign').first()).toBeVisible();
     expect(await findUnreadableTexts(page), 'Help').toEqual({ small: [], cut: [] });
     await playground.open('#v=1&p=word-count&tab=mapreduce');
-    await expect(page.locator('.job-matrix')).toBeVisible();
+    await expect(page.locator('.job-data')).toBeVisible();
     expect((await findUnreadableTexts(page)).small, 'MapReduce').toEqual([]);
   });
 }

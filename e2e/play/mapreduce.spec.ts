@@ -17,10 +17,9 @@ const WORKING = momentUntil(SLOW, 'running of map >= 3');
 
 const job = ({ page }: Playground) => page.getByRole('region', { name: 'MapReduce job' });
 
-/** Brings a part of the tab into sight, where not all of them have room. */
-async function show(playground: Playground, part: 'Files' | 'Workers' | 'Output') {
-  const button = job(playground).getByRole('button', { name: part, exact: true });
-  if (await button.isVisible()) await button.click();
+/** Opens a part of the tab. */
+async function show(playground: Playground, part: 'Data' | 'Workers' | 'Output') {
+  await job(playground).getByRole('button', { name: part, exact: true }).click();
 }
 
 /** The value that stands behind a key of the output, found by the search. */
@@ -43,6 +42,12 @@ test('the words of a whole book are counted, though a worker dies, and every cou
   await expect(job(playground).locator('.job-verdict').filter({ hasText: 'sequential run' })).toHaveText(
     'correct: same as a sequential run',
   );
+  await page.getByLabel('Follow a word').fill('Queequeg');
+  await expect(job(playground).getByRole('row', { name: /^output/ })).toContainText(
+    `Queequeg ${COUNTS.get('Queequeg')}`,
+  );
+  await expect(job(playground).getByRole('row', { name: /^map 0/ })).toContainText(/w1\s×, w\d/);
+  await show(playground, 'Workers');
   await expect(job(playground)).toContainText('1 failed');
 
   await show(playground, 'Output');
@@ -65,6 +70,14 @@ test('an output that a broken rule has spoiled is told from the right one', asyn
   await expect(job(playground).locator('.job-verdict').filter({ hasText: 'wrong' })).toHaveText(
     /^wrong\. “.+” is missing from the output\.$/,
   );
+  await job(playground).getByLabel('Follow a word').fill('ship');
+  await expect(job(playground)).toContainText(
+    'The file of map 0 has “ship” 2 times instead of once. That task ran on w1 and w2. For “ship”, reduce 2 has read 2 values instead of 1.',
+  );
+  await job(playground).getByRole('button', { name: 'map 0', exact: true }).press('Enter');
+  await expect(job(playground).getByRole('listitem').first()).toHaveText(/^mr-0-0: written, 12\sbytes$/);
+  await job(playground).getByRole('button', { name: 'sea 1 …' }).click();
+  await expect(job(playground)).toContainText('The count was right when reduce 0 read its files.');
 });
 
 test('workers are crashed, paused and slowed down by a click, and it is all taken back', {
@@ -97,6 +110,7 @@ test('a worker that was crashed by hand is waited for, and the job is done right
 }) => {
   const { page } = playground;
   await playground.open(`${WORKING.link}&tab=mapreduce`);
+  await show(playground, 'Workers');
   await job(playground).getByRole('button', { name: 'Crash w1', exact: true }).click();
   await playground.command('until job done');
   await expect(job(playground)).toContainText('correct: same as a sequential run');
@@ -134,7 +148,7 @@ test('everybody can use what a job shows', { tag: '@phone' }, async ({ playgroun
   await expect(job(playground)).toBeVisible();
   await test.step('the whole page', async () => expect(await axeViolations(playground)).toEqual([]));
   await playground.command('until job done');
-  for (const part of ['Files', 'Workers', 'Output'] as const) {
+  for (const part of ['Data', 'Workers', 'Output'] as const) {
     await show(playground, part);
     await test.step(part, async () => expect(await axeViolations(playground, '[data-view]')).toEqual([]));
   }

@@ -63,6 +63,9 @@ test('own map and reduce do not run by a link; they run by the button, out of re
   expect(started.filter((url) => !ofThePage.has(url))).toHaveLength(1);
   await playground.command('until job done');
   await expect(verdict(playground)).toHaveText('correct: same as a sequential run');
+  await page.getByLabel('Follow a key').fill('to');
+  await expect(job(playground)).toContainText('The map function emits “to” 2 times in all.');
+  await expect(job(playground).getByRole('row', { name: /^output/ })).toContainText('to 2');
   await expect((await line(playground, 'reach')).getByRole('cell').nth(1)).toHaveText(
     Array(5).fill('undefined').join(),
   );

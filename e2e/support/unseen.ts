@@ -42,7 +42,7 @@ export function findUnseen(page: Page): Promise<string[]> {
       const texts = document.createTreeWalker(caption, NodeFilter.SHOW_TEXT);
       while (texts.nextNode()) {
         const { parentElement: element, textContent: text } = texts.currentNode;
-        if (!element || !text || element.closest('.job-legend')) continue;
+        if (!element || !text) continue;
         // Whatever cuts a text takes its first or its last letter.
         for (const { index, 0: letter } of text.matchAll(/(?<=^\s*)\S|\S(?=\s*$)/gu)) {
           const range = new Range();

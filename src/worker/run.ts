@@ -55,6 +55,7 @@ const TOOL_REQUESTS = [
   'origin',
   'why',
   'whatIf',
+  'followKey',
 ] as const;
 
 export type ToolRequest = Extract<EngineRequest, { readonly type: (typeof TOOL_REQUESTS)[number] }>;

@@ -7,6 +7,7 @@ import { type LineRun, startLineRun } from '../engine/lineRun.ts';
 import { dotDetails, runDot } from '../engine/measurement.ts';
 import { replayToStop } from '../engine/replayToStop.ts';
 import { reviewPuzzle } from '../engine/reviewPuzzle.ts';
+import { followKey } from '../engine/timeline/followKey.ts';
 import { loseMessage } from '../engine/timeline/whatIf.ts';
 import { explain, originOf } from '../engine/timeline/why.ts';
 import { reportTrial } from '../engine/trial.ts';
@@ -81,6 +82,10 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
         return request.type === 'ask'
           ? { type: 'answered', answers: answerDrawing(drawing) }
           : { type: 'replayed', replay: replayDrawing(drawing, request.goal) };
+      }
+      case 'followKey': {
+        const timeline = run.timeline();
+        return { type: 'keyTrail', trail: timeline && followKey(timeline, request.key) };
       }
       case 'origin':
       case 'why':

@@ -229,7 +229,7 @@ end
     summary: later`Workers append to files that others have read. The counts are wrong.`,
     text: `raft 1
 title A task that runs twice counts twice
-job wordcount  input text "the whale\\nthe sea\\nthe ship\\nthe whale\\nthe boat\\nthe crew\\n"  splits 2  reduces 6  workers 2  map-sleep 500  reduce-sleep 500
+job wordcount  input text "the whale\\nthe sea\\nthe ship\\nthe whale\\nthe boat\\nthe crew\\n"  splits 2  reduces 3  workers 2  map-sleep 500  reduce-sleep 500
 bug append-output
 
 note These workers have a bug: they append output directly to the files that reduce tasks read. Each worker gets a map task.
@@ -244,7 +244,7 @@ resume w1
 note All map tasks are done, and w2 starts on the reduce tasks. Now w1 resumes and appends the same words again.
 wait 500
 
-note The reduce tasks now read these words twice. Look at the output: some counts are right, others are doubled.
+note The remaining reduce tasks read these words twice. Follow “ship” in the table: the input has it once, but its file twice.
 await job done within 30000
 expect violation M2
 wait 1000

@@ -9,22 +9,22 @@ export const JOBS: readonly PresetSource[] = [
     summary: later`Three workers count the words of Moby-Dick. One crashes in the middle of a task.`,
     text: `raft 1
 title Counting the words of a book
-job wordcount
+job wordcount  splits 4  reduces 3  speed 200
 
-note Three workers count the words of a book. Each map task counts one of its eight parts.
-await completed of map >= 2
+note Three workers count the words of a book. Each map task counts one of its four parts.
+await running of map = 3
+wait 600
 
 note Next, w1 crashes in the middle of a map task. The coordinator can’t tell whether a worker has crashed or is just slow.
-await running of map >= 2
 wait 300
 crash w1
 
 note w1 has crashed. The others finish their map tasks and wait, because a reduce task needs the output of every map task.
-await completed of map = 7
+await completed of map = 3
 await running of map >= 1 within 20000
 
 note After ten seconds without a result, the coordinator gave the task to another worker. Then the reduce tasks can start.
-await completed of map = 8
+await completed of map = 4
 wait 1000
 
 note Each reduce task adds up the counts of its words. Its output file appears only when it’s complete.
@@ -43,19 +43,18 @@ end
     summary: later`A worker pauses, another does its task, and then the first one returns.`,
     text: `raft 1
 title Two results for one task
-job wordcount
+job wordcount  splits 4  reduces 3  speed 200
 
 note Three workers count the words of a book.
-await completed of map >= 1
-await running of map >= 2
-wait 300
+await running of map = 3
+wait 600
 pause w1
 
 note w1 pauses in the middle of its map task. The other workers carry on.
-await completed of map = 7
+await completed of map = 3
 
 note Only the map task of w1 is missing. After ten seconds without a result, the coordinator gives it to another worker.
-await completed of map = 8 within 20000
+await completed of map = 4 within 20000
 
 note Another worker has done the map task of w1, so the reduce tasks can start. w1 is still paused.
 wait 500
@@ -66,7 +65,7 @@ wait 1500
 
 note The files from w1 replaced identical ones, and the coordinator ignored the late report. The output is still correct.
 await job done within 30000
-expect attempts of map = 9
+expect attempts of map = 5
 expect output matches
 expect no violation
 end
@@ -78,16 +77,16 @@ end
     summary: later`An idle worker does the same task too, so the job doesn’t wait for a timeout.`,
     text: `raft 1
 title A backup for a slow worker
-job wordcount  backups on
+job wordcount  splits 4  reduces 3  backups on  speed 200
 
 note Three workers count the words of a book. Soon, w1 pauses in the middle of a map task.
 await running of map = 3
 wait 300
 pause w1
-await attempts of map > 8
+await attempts of map > 4
 
 note No new map task is left. So idle workers get the tasks that are still running, as backups.
-await completed of map = 8
+await completed of map = 4
 expect now < 10000
 
 note A backup has finished the task of w1, before its ten seconds were up. The reduce tasks can start.

@@ -16,11 +16,6 @@ export function inputFileName(map: number): string {
   return `input-${map}`;
 }
 
-/** Returns the name of a reduce task's output file. */
-export function outputFileName(reduce: number): string {
-  return `mr-out-${reduce}`;
-}
-
 /** Returns a unique name for a file that is still being written. */
 export function temporaryFileName(name: string, worker: NodeId, life: number, attempt: number): string {
   return `${name}.${worker}.${life}.${attempt}`;

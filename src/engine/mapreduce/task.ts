@@ -1,11 +1,11 @@
 // Computes the output of a map or reduce task. Pure, so a repeated task has the same result. Results are cached, because replays
 // and other seeds run the same tasks.
-import { intermediateFileName, type TextFile } from '../../model/jobs/jobFiles.ts';
+import { intermediateFileName, outputFileName, type TextFile } from '../../model/jobs/jobFiles.ts';
 import type { CustomJobResults, JobPlan, JobSetup, KeyValue, TaskId } from '../../model/jobs/mapreduce.ts';
 import { parseDocuments } from './documents.ts';
 import { jobFunctionsOf } from './jobs.ts';
 import { reduceTaskFor } from './partition.ts';
-import { createTextFile, formatRecord, outputFileName, parseRecords } from './records.ts';
+import { createTextFile, formatRecord, parseRecords } from './records.ts';
 
 /** A task with the parts of its job that it needs. */
 export interface TaskContext {

@@ -4,6 +4,7 @@ import {
   type FilesByFolder,
   fileNamed,
   folderOf,
+  outputFileName,
   type StoredFile,
   type TextFile,
   withFiles,
@@ -13,7 +14,7 @@ import type { PendingStoreRequest, StoreNode } from '../../model/jobs/jobNodes.t
 import type { JobMessage } from '../../model/jobs/mapreduce.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { record, recordCause } from '../base/eventRecorder.ts';
-import { createTextFile, outputFileName } from '../mapreduce/records.ts';
+import { createTextFile } from '../mapreduce/records.ts';
 import { type ProcessContext, queueSend, randomDuration, startTimer } from './context.ts';
 
 /** Queues a read, write or rename request at the store. */

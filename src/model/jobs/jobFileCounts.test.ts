@@ -28,7 +28,7 @@ describe('the files of a job', () => {
   });
 
   it('have their sizes, and the outputs their texts', () => {
-    expect(counted.parts[0]?.[0]?.bytes).toBe(4);
+    expect(counted.parts[0]?.[0]?.file?.bytes).toBe(4);
     expect(counted.outputFiles.map(({ name }) => name)).toEqual(['mr-out-1']);
   });
 

@@ -7,10 +7,11 @@ import { allFiles, type FilesByFolder, type StoredFile } from './jobFiles.ts';
 /** The state of a task's output file: missing, incomplete or under a temporary name, or complete (`there`). */
 export type FileState = 'missing' | 'temporary' | 'there';
 
-/** The state and current size of a file that a task must write. */
+/** A file that a task must write, and its state. */
 export interface TaskFileStatus {
   readonly state: FileState;
-  readonly bytes: number;
+  /** Null if it's missing. */
+  readonly file: StoredFile | null;
 }
 
 export interface JobFileCounts {
@@ -24,7 +25,7 @@ export interface JobFileCounts {
   readonly outputFiles: readonly StoredFile[];
 }
 
-const MISSING: TaskFileStatus = { state: 'missing', bytes: 0 };
+const MISSING: TaskFileStatus = { state: 'missing', file: null };
 const NAME = /^mr-(?:out-(\d+)|(\d+)-(\d+))(\..+)?$/;
 
 const cache = new WeakMap<FilesByFolder, JobFileCounts>();
@@ -54,8 +55,7 @@ function countFiles(files: readonly StoredFile[], maps: number, reduces: number)
     const isThere = temporary === undefined && !file.partial;
     if (isThere && output !== undefined) outputFiles[place] = file;
     // A complete file still counts as complete while another attempt writes it again.
-    if (isThere || row[place]?.state !== 'there')
-      row[place] = { state: isThere ? 'there' : 'temporary', bytes: file.bytes };
+    if (isThere || row[place]?.state !== 'there') row[place] = { state: isThere ? 'there' : 'temporary', file };
   }
   const there = (cells: readonly TaskFileStatus[]) => cells.filter(({ state }) => state === 'there').length;
   return {

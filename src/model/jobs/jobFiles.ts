@@ -26,6 +26,11 @@ export function intermediateFileName(map: number, reduce: number): string {
   return `mr-${map}-${reduce}`;
 }
 
+/** Returns the name of a reduce task's output file. */
+export function outputFileName(reduce: number): string {
+  return `mr-out-${reduce}`;
+}
+
 /** Returns a file's folder, which is its name without the last number: `mr-3` for `mr-3-7`, `mr-out` for `mr-out-2`. */
 export function folderOf(name: string): string {
   return name.replace(/-\d+(?=\.|$)/, '');

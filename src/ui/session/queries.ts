@@ -1,6 +1,7 @@
 // Queries to the engine about the current run. None moves the cursor.
 
 import type { EventRef } from '../../model/base/ids.ts';
+import type { KeyTrail } from '../../model/jobs/keyTrail.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import type { Moment, RecapItem } from '../../model/scenario/recap.ts';
 import type { Condition } from '../../model/scenario/scenario.ts';
@@ -25,6 +26,8 @@ export interface RunQueries {
   segmentAfter(request: Omit<SegmentRequest, 'type'>): Promise<RunSegment | null>;
   recap(end: Moment): Promise<readonly RecapItem[]>;
   worldBefore(world: World): Promise<World | null>;
+  /** Returns where a key of the job is, with the world that the answer is about. */
+  followKey(key: string | null): Promise<{ readonly trail: KeyTrail; readonly world: World } | null>;
   holds(condition: Condition): Promise<QueryAnswer | null>;
   accepts(command: Command): Promise<QueryAnswer | null>;
 }
@@ -81,5 +84,14 @@ export function createRunQueries({ getState }: PageStore, { ask }: EngineRequest
       (reply) => (reply.type === 'recap' ? reply.items : []),
     );
 
-  return { recap, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
+  const followKey: RunQueries['followKey'] = (key) =>
+    ask(
+      () => ({ type: 'followKey', key }),
+      (reply) => {
+        const { world } = getState();
+        return reply.type === 'keyTrail' && reply.trail && world ? { trail: reply.trail, world } : null;
+      },
+    );
+
+  return { followKey, recap, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
 }

@@ -43,8 +43,10 @@ for (const [cases, suite] of bySuite(
   it.each(cases)('a standstill is explained, in $id', suite, async ({ id, text }) => {
     const scenario = read(text);
     const run = simulatedSource(scenario, CHECKED_STEPPER, await jobDataFor(scenario));
+    // Without Raft, a job has few steps in which a fault can happen.
+    const rounds = scenario.setup.servers > 0 ? ROUNDS : 5 * ROUNDS;
     let checked = 0;
-    for (let round = 0; round < ROUNDS; round++) {
+    for (let round = 0; round < rounds; round++) {
       let world = run.start;
       for (let n = 0; n < 1000 && run.nextAt(world) !== NEVER && world.tally.doneAt === null; n++) {
         const draw = seededRandomInt(`${id} ${round}`, n);

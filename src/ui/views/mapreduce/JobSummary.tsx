@@ -1,4 +1,4 @@
-// One line about a MapReduce job: its name, the progress of maps and reduces, and whether the output is correct.
+// One line about a MapReduce job: its name, and whether the output is correct.
 
 import { Check, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
@@ -8,73 +8,35 @@ import { perLanguage, t } from '../../../translations/translate.ts';
 import { jobTitle } from '../../../wording/jobs/jobTitle.ts';
 import { durationText } from '../../../wording/text/amounts.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
-import { taskKindName } from '../../figures/names.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { type TaskSummary, taskProgressOf, taskProgressText } from './tasks.ts';
 
 /** The header of the MapReduce tab. `children` go at its end. */
 export function JobSummary(props: {
   readonly world: World;
-  readonly maps: readonly TaskSummary[];
-  readonly reduces: readonly TaskSummary[];
   readonly files: JobFileCounts;
-  readonly at: number;
   readonly children: ReactNode;
 }) {
-  const { world, maps, reduces, files, at, children } = props;
+  const { world, files, children } = props;
   const { job } = world.setup;
   const { doneAt } = world.tally;
   const verdict = useVerdict(world, files);
   if (!job) return null;
   return (
-    <header className={`job-head${verdict === null ? '' : ' judged'}`}>
-      <p className="job-title">
-        <b>{jobTitle(job)}</b>{' '}
-        <span className="faint number">{doneAt === null ? durationText(at) : t`done in ${durationText(doneAt)}`}</span>
-      </p>
-      {world.job?.missing ? null : (
-        <>
-          <Bar kind="map" tasks={maps} />
-          <Bar kind="reduce" tasks={reduces} />
-        </>
-      )}
-      {verdict === null ? null : <OutputVerdict verdict={verdict} />}
+    <header className="job-head">
+      <div className="job-head-start">
+        <p className="job-title">
+          <b>{jobTitle(job)}</b>{' '}
+          {doneAt !== null && <span className="faint number">{t`done in ${durationText(doneAt)}`}</span>}
+        </p>
+        {verdict === null ? null : <OutputVerdict verdict={verdict} />}
+      </div>
       <div className="job-head-end">
         {children}
         <Button className="small" onClick={() => openDialog('job')}>{t`New job…`}</Button>
       </div>
     </header>
-  );
-}
-
-function Bar({ kind, tasks }: { readonly kind: 'map' | 'reduce'; readonly tasks: readonly TaskSummary[] }) {
-  const progress = taskProgressOf(tasks);
-  const text = taskProgressText(progress, kind);
-  return (
-    <div className={`job-progress ${kind}`}>
-      <span className="job-progress-name">{taskKindName(kind)}</span>
-      <div
-        className="job-bar"
-        role="progressbar"
-        aria-label={kind === 'map' ? t`Map tasks` : t`Reduce tasks`}
-        aria-valuemin={0}
-        aria-valuemax={progress.total}
-        aria-valuenow={progress.done}
-        aria-valuetext={text}
-        title={text}
-      >
-        <span className="job-bar-share" style={{ transform: `scaleX(${progress.share})` }} />
-        <span
-          className="job-bar-done"
-          style={{ transform: `scaleX(${progress.done / Math.max(1, progress.total)})` }}
-        />
-      </div>
-      <span className="number">
-        {progress.done}/{progress.total}
-      </span>
-    </div>
   );
 }
 

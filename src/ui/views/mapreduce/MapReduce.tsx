@@ -1,7 +1,7 @@
-// The MapReduce tab: the job's progress, data flow, workers and output.
+// The MapReduce tab: the job's data, workers and output.
 
 import { FileUp, Play } from 'lucide-react';
-import { type DragEvent, useMemo, useState } from 'react';
+import { type DragEvent, type ReactNode, useMemo, useState } from 'react';
 import { toArray } from '../../../model/base/list.ts';
 import { countJobFiles } from '../../../model/jobs/jobFileCounts.ts';
 import { jobTable } from '../../../model/jobs/jobTable.ts';
@@ -13,6 +13,7 @@ import { missingInputText } from '../../../wording/jobs/missingInput.ts';
 import { jobCodeProblemText } from '../../../wording/problems/codeFault.ts';
 import { roundedSizeText } from '../../../wording/text/amounts.ts';
 import { sentences } from '../../../wording/text/richText.ts';
+import { useAnnouncement } from '../../announcer/announce.ts';
 import { addJobInputText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectShownTick, selectWorld, withUserCommands } from '../../store/selectors.ts';
@@ -20,75 +21,76 @@ import { pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { useFilePicker } from '../../widgets/useFilePicker.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { runJobCodeInSandbox } from '../../workers/sandbox.ts';
-import { DataFlowDiagram } from './DataFlowDiagram.tsx';
+import { DataTable } from './DataTable.tsx';
+import { FollowField, hasWordKeys } from './FollowField.tsx';
 import { readInputFiles } from './inputFiles.ts';
 import { JobSummary } from './JobSummary.tsx';
 import { OutputTable } from './OutputTable.tsx';
 import { taskSummaries } from './tasks.ts';
+import { trailText } from './trailText.ts';
+import { useKeyTrail } from './useKeyTrail.ts';
 import { WorkerLanes } from './WorkerLanes.tsx';
 import './mapreduce.css';
 import './ownCode.css';
 
 export default function MapReduce() {
   const world = useThrottled('tab', selectWorld);
-  return world?.setup.job ? <Job world={world} /> : null;
+  // Another job has other keys to follow.
+  return world?.setup.job ? (
+    <Job key={`${world.setup.job.name} ${world.job?.digest}`} world={world} job={world.setup.job} />
+  ) : null;
 }
 
 const PARTS = [
-  { id: 'flow', label: later`Files` },
+  { id: 'data', label: later`Data` },
   { id: 'lanes', label: later`Workers` },
   { id: 'output', label: later`Output` },
 ] as const;
 type PartId = (typeof PARTS)[number]['id'];
 
-/** The smallest widths, at the default font size, for two and for three panels side by side. */
-const [TWO_COLUMNS_PX, THREE_COLUMNS_PX] = [640, 1060];
-
-function Job({ world }: { readonly world: World }) {
+function Job({ world, job }: { readonly world: World; readonly job: JobSetup }): ReactNode {
   const at = useThrottled('tab', selectShownTick);
-  const [chosen, setChosen] = useState<PartId>('lanes');
-  const [container, size] = useSize<HTMLElement>();
+  const [part, setPart] = useState<PartId>('data');
+  const [typed, setTyped] = useState('');
+  // A phone's keyboard adds a space after a word. In other keys, spaces count.
+  const key = hasWordKeys(job.name) ? typed.trim() : typed;
+  const followed = useKeyTrail(world, key);
   const files = countJobFiles(world);
   const table = jobTable(world);
   const attempts = useMemo(() => toArray(world.ghost.attempts), [world.ghost.attempts]);
-  const unit = rootFontScale();
   const missing = world.job?.missing ? missingInputText(world.job.missing) : null;
-  const input = world.setup.job?.input.kind === 'named' ? world.setup.job.input.name : null;
-  const awaitsCode = missing !== null && world.setup.job?.name === 'custom';
-  const wide = size.width / unit;
-  const fixed: readonly PartId[] =
-    wide >= THREE_COLUMNS_PX ? ['flow', 'lanes', 'output'] : wide >= TWO_COLUMNS_PX ? ['flow'] : [];
-  const loose = PARTS.filter(({ id }) => !fixed.includes(id));
-  const open = loose.find(({ id }) => id === chosen) ?? loose[0];
-  const shown = open ? [...fixed, open.id] : fixed;
+  const input = job.input.kind === 'named' ? job.input.name : null;
   const maps = table ? taskSummaries(world, table, files, 'map', at) : [];
   const reduces = table ? taskSummaries(world, table, files, 'reduce', at) : [];
+  useAnnouncement(key !== '' && followed?.trail.key === key && trailText(followed, maps));
   return (
-    <section className="job" aria-label={t`MapReduce job`} ref={container}>
-      <JobSummary world={world} maps={maps} reduces={reduces} files={files} at={at}>
-        {loose.length > 1 && missing === null && (
+    <section className="job" data-part={part} aria-label={t`MapReduce job`}>
+      <JobSummary world={world} files={files}>
+        {missing === null && part === 'data' && (
+          <FollowField job={job.name} text={typed} frequent={followed?.trail.frequent ?? []} onChange={setTyped} />
+        )}
+        {missing === null && (
           // biome-ignore lint/a11y/useSemanticElements: buttons of which one is pressed, not a field set
           <div className="job-parts" role="group" aria-label={t`View`}>
-            {loose.map(({ id, label }) => (
-              <Button key={id} className="small" aria-pressed={id === open?.id} onClick={() => setChosen(id)}>
+            {PARTS.map(({ id, label }) => (
+              <Button key={id} className="small" aria-pressed={id === part} onClick={() => setPart(id)}>
                 {t(label)}
               </Button>
             ))}
           </div>
         )}
       </JobSummary>
-      {awaitsCode && world.setup.job ? (
-        <CustomCodePrompt key={world.setup.job.code} job={world.setup.job} missing={missing ?? ''} />
+      {missing !== null && job.name === 'custom' ? (
+        <CustomCodePrompt key={job.code} job={job} missing={missing} />
       ) : missing !== null && input ? (
         <MissingText name={input} missing={missing} />
-      ) : size.width === 0 ? null : (
-        <div className="job-body" data-parts={shown.length}>
-          {shown.includes('flow') && <DataFlowDiagram maps={maps} reduces={reduces} files={files} />}
-          {shown.includes('lanes') && <WorkerLanes world={world} attempts={attempts} at={at} />}
-          {shown.includes('output') && <OutputTable files={files} />}
-        </div>
+      ) : part === 'lanes' ? (
+        <WorkerLanes world={world} attempts={attempts} at={at} />
+      ) : part === 'output' ? (
+        <OutputTable files={files} />
+      ) : (
+        followed && <DataTable job={job.name} followed={followed} maps={maps} reduces={reduces} onFollow={setTyped} />
       )}
     </section>
   );

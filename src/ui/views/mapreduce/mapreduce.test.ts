@@ -6,9 +6,8 @@ import type { Milestone } from '../../../model/timeline.ts';
 import { jobTitle } from '../../../wording/jobs/jobTitle.ts';
 import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
 import { attemptBars, attemptSeekStep, attemptText, wastedAttemptsText, workerDowntimes } from './attemptBars.ts';
-import { fileRowPath, hitTestDataFlow, layoutDataFlow } from './layoutDataFlow.ts';
 import { defaultSortOrder, filterAndSortRows, nextSortOrder, outputRows, visibleRowRange } from './outputRows.ts';
-import { taskProgressOf, taskProgressText, taskSummaries } from './tasks.ts';
+import { taskSummaries } from './tasks.ts';
 
 describe('the tasks', () => {
   const maps = [
@@ -27,14 +26,13 @@ describe('the tasks', () => {
   if (!table) throw new Error('no table');
   const facts = (kind: 'map' | 'reduce', at: number) => taskSummaries(world, table, countJobFiles(world), kind, at);
 
-  it('tell who has them, and how far they are by the clock of the reader', () => {
+  it('tell how far they are by the clock of the reader', () => {
     const shares = [100, 250, 400].map((at) => facts('map', at).map(({ share }) => share));
     expect(shares).toEqual([
       [1, 0, 0],
       [1, 0.5, 0],
       [1, 1, 0],
     ]);
-    expect(facts('map', 250).map(({ workers }) => workers)).toEqual([['w1'], ['w2'], []]);
   });
 
   it('are told in a sentence each', () => {
@@ -44,52 +42,6 @@ describe('the tasks', () => {
       'map 2: not assigned any more, 3.0 kB to read',
     ]);
     expect(facts('reduce', 250)[1]?.title).toBe('reduce 1: not assigned, 4 B of output');
-  });
-
-  it('are counted, the running ones as far as they are', () => {
-    const progress = taskProgressOf(facts('map', 250));
-    expect(progress).toEqual({ done: 1, running: 1, total: 3, share: 0.5 });
-    expect(taskProgressText(progress, 'map')).toBe('1 of 3 maps, 1 handed out');
-    expect(taskProgressText(taskProgressOf([]), 'reduce')).toBe('0 of 0 reduces');
-  });
-});
-
-describe('the picture of the files', () => {
-  const room = { width: 340, height: 170 };
-
-  it('fits its room, with cells as large as they can be', () => {
-    const layout = layoutDataFlow(8, 10, room);
-    expect(layout.width).toBeLessThanOrEqual(room.width);
-    expect(layout.height).toBeLessThanOrEqual(room.height);
-    expect([layout.hasRowLabels, layout.hasColumnLabels]).toEqual([true, true]);
-    expect(layoutDataFlow(2, 2, { width: 900, height: 600 }).step).toEqual({ width: 40, height: 22 });
-  });
-
-  it('does not make its cells smaller than can be seen: then it is scrolled', () => {
-    const layout = layoutDataFlow(200, 100, room);
-    expect(layout.step).toEqual({ width: 5, height: 5 });
-    expect(layout.height).toBeGreaterThan(170);
-    expect([layout.hasRowLabels, layout.hasColumnLabels]).toEqual([false, false]);
-  });
-
-  it('knows what is under the pointer', () => {
-    const layout = layoutDataFlow(8, 10, room);
-    const { left, top, step, reduces, outputs } = layout;
-    const at = (column: number, y: number) => hitTestDataFlow(layout, 8, 10, { x: left + column * step.width, y });
-    expect(at(3.5, top + 2.5 * step.height)).toEqual({ kind: 'file', map: 2, reduce: 3 });
-    expect(at(-0.5, top + 7.5 * step.height)).toEqual({ kind: 'map', number: 7 });
-    expect(at(9.5, reduces + 2)).toEqual({ kind: 'reduce', number: 9 });
-    expect(at(0.5, outputs + 2)).toEqual({ kind: 'output', number: 0 });
-    expect([at(11, top + 1), at(-0.5, reduces + 2), at(1, -5)]).toEqual([null, null, null]);
-  });
-
-  it('draws the cells of a row together', () => {
-    const [cell, step] = [
-      { width: 8, height: 6 },
-      { width: 10, height: 7 },
-    ];
-    const layout = { ...layoutDataFlow(1, 3, room), left: 10, top: 0, step, cell };
-    expect(fileRowPath(layout, 1, [true, false, true])).toBe('M10 7h8v6h-8ZM30 7h8v6h-8Z');
   });
 });
 

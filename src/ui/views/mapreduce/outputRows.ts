@@ -44,6 +44,12 @@ function unescaped(text: string): string {
   return text.replace(/\\([\\tn])/g, (_, letter: string) => (letter === 't' ? '\t' : letter === 'n' ? '\n' : '\\'));
 }
 
+/** Returns a file's first line that isn't blank, without parsing the rest; null if it has none. */
+export function firstRecordOf({ text }: StoredFile): (OutputRow & { readonly hasOthers: boolean }) | null {
+  const [line] = /[^\n]+/.exec(text) ?? [];
+  return line === undefined ? null : { ...rowOf(line, 0), hasOthers: text.length > line.length + 1 };
+}
+
 /** Returns the lines of all the files, in order. */
 export function outputRows(files: readonly StoredFile[]): readonly OutputRow[] {
   return files.flatMap(rowsIn);

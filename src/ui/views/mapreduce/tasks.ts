@@ -1,12 +1,14 @@
 // Summarizes MapReduce tasks for display: their state, workers and progress.
 
+import { toArray } from '../../../model/base/list.ts';
+import type { AttemptRecord } from '../../../model/jobs/jobEvent.ts';
 import type { JobFileCounts } from '../../../model/jobs/jobFileCounts.ts';
 import { runningAttempts, type TaskState, taskState } from '../../../model/jobs/jobTable.ts';
 import type { JobState, Task } from '../../../model/jobs/mapreduce.ts';
 import { nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { roundedSizeText } from '../../../wording/text/amounts.ts';
-import { andList, count, joinWithCommas } from '../../../wording/text/richText.ts';
+import { andList, joinWithCommas } from '../../../wording/text/richText.ts';
 import { flightProgress } from '../../figures/motion.ts';
 import { taskLabel } from '../../figures/names.ts';
 
@@ -15,14 +17,10 @@ export interface TaskSummary {
   readonly kind: Task['kind'];
   readonly number: number;
   readonly state: TaskState;
-  /** The workers that the coordinator believes are running the task, or the worker whose result was accepted. */
-  readonly workers: readonly string[];
-  /** How many times the task was assigned. */
-  readonly tries: number;
+  /** All attempts, oldest first, also those before a crash of the coordinator. */
+  readonly attempts: readonly AttemptRecord[];
   /** The task's progress, from 0 to 1. */
   readonly share: number;
-  /** The size of a map task's input or a reduce task's output. */
-  readonly bytes: number;
   /** A description of the task in one sentence, without a full stop. */
   readonly title: string;
 }
@@ -36,21 +34,20 @@ export function taskSummaries(
   at: number,
 ): readonly TaskSummary[] {
   const tasks = kind === 'map' ? table.maps : table.reduces;
+  const records = toArray(world.ghost.attempts).filter(({ task }) => task.kind === kind);
   return tasks.map((task) => {
     const { number, attempts } = task;
     const state = taskState(world, task);
     const holders = state === 'done' ? attempts.filter(({ status }) => status === 'done') : runningAttempts(task);
     const workers = holders.map(({ worker }) => worker);
-    const bytes = kind === 'map' ? (world.job?.splits[number]?.bytes ?? 0) : (files.outputs[number]?.bytes ?? 0);
+    const bytes = kind === 'map' ? (world.job?.splits[number]?.bytes ?? 0) : (files.outputs[number]?.file?.bytes ?? 0);
     const share = state === 'done' ? 1 : Math.max(0, ...workers.map((id) => shareOf(world, id, task, at)));
     return {
       kind,
       number,
       state,
-      workers,
-      tries: attempts.length,
+      attempts: records.filter((record) => record.task.number === number),
       share,
-      bytes,
       title: titleOf(task, state, workers, bytes),
     };
   });
@@ -91,25 +88,4 @@ function shareOf(world: World, id: string, { kind, number }: Task, at: number): 
   if (runTimer)
     return flightProgress({ sentAt: runTimer.armedAt, deliverAt: runTimer.firesAt }, runTimer.stoppedAt ?? at);
   return node.phase === 'reading' ? 0 : 1;
-}
-
-/** The combined progress of all map tasks or all reduce tasks. */
-export interface TaskProgress {
-  readonly done: number;
-  readonly running: number;
-  readonly total: number;
-  /** The completed fraction from 0 to 1, including the partial progress of running tasks. */
-  readonly share: number;
-}
-
-export function taskProgressOf(tasks: readonly TaskSummary[]): TaskProgress {
-  const inState = (state: TaskState) => tasks.filter((task) => task.state === state).length;
-  const share = tasks.reduce((sum, task) => sum + task.share, 0) / Math.max(1, tasks.length);
-  return { done: inState('done'), running: inState('running'), total: tasks.length, share };
-}
-
-/** Returns the label of a progress bar: `5 of 8 maps, 3 handed out`. */
-export function taskProgressText({ done, running, total }: TaskProgress, kind: Task['kind']): string {
-  const tasks = kind === 'map' ? count(total, 'map') : count(total, 'reduce');
-  return joinWithCommas(t`${done} of ${tasks} [as tasks done]`, running > 0 && t`${running} handed out`);
 }

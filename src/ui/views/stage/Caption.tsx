@@ -8,14 +8,11 @@ import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { Notes, useNotes } from '../../widgets/recap/Notes.tsx';
 import { Alarm, Alarms, RuleChanges } from './Alarms.tsx';
 import { RequestSteps } from './RequestSteps.tsx';
 import { useHeadline } from './useHeadline.ts';
 import './caption.css';
-
-const JobLegend = lazyView(async () => ({ default: (await import('./job/JobStage.tsx')).JobLegend }));
 
 export const Caption = memo(function Caption(): ReactNode {
   const world = useThrottled('caption', selectWorld);
@@ -53,7 +50,6 @@ function CaptionOf({ world }: { readonly world: World }): ReactNode {
         {steps && <RequestSteps steps={steps} />}
         <RuleChanges processes={world.nodes.filter((node) => 'bugs' in node)} />
         <CaptionsEnded director={world.director} className="replaced-rule" />
-        {world.setup.job && <JobLegend />}
       </div>
     </section>
   );

@@ -2,12 +2,7 @@
 
 import { memo, type ReactNode } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
-import {
-  countJobFiles,
-  type FileState,
-  type JobFileCounts,
-  type TaskFileStatus,
-} from '../../../../model/jobs/jobFileCounts.ts';
+import { countJobFiles, type JobFileCounts } from '../../../../model/jobs/jobFileCounts.ts';
 import type { CoordinatorNode, StoreNode, WorkerNode } from '../../../../model/jobs/jobNodes.ts';
 import { type TaskState, taskState } from '../../../../model/jobs/jobTable.ts';
 import type { Task, TaskKind } from '../../../../model/jobs/mapreduce.ts';
@@ -25,7 +20,6 @@ import {
   workerPhaseLabel,
 } from '../../../../wording/jobs/jobCards.ts';
 import { shortTaskLabel } from '../../../../wording/jobs/taskLabel.ts';
-import { percentText } from '../../../../wording/text/amounts.ts';
 import { round } from '../../../figures/geometry.ts';
 import { flightProgress } from '../../../figures/motion.ts';
 import { taskKindName, taskLabel } from '../../../figures/names.ts';
@@ -34,6 +28,7 @@ import { setAttributeIfChanged, useAnimatedRef } from '../../../store/useAnimate
 import { joinToFit } from '../layout/joinToFit.ts';
 import { cardPlace } from '../layout/layoutStage.ts';
 import type { CardPlace, StageLayout } from '../layout/layoutTypes.ts';
+import { showsProgress } from './layoutJob.ts';
 import './job.css';
 
 interface Props {
@@ -47,7 +42,9 @@ interface Props {
 }
 
 export function JobCards({ world, layout, alarmed, picked, marked, focused }: Props) {
-  const states = (tasks: readonly Task[]) => encodeTaskStates(tasks.map((task) => taskState(world, task)));
+  const hasProgress = showsProgress(layout.size);
+  const states = (tasks: readonly Task[]) =>
+    hasProgress ? encodeTaskStates(tasks.map((task) => taskState(world, task))) : null;
   return world.nodes.map((node) => {
     const place = cardPlace(layout, node.id);
     if (!place) return null;
@@ -61,7 +58,7 @@ export function JobCards({ world, layout, alarmed, picked, marked, focused }: Pr
     } as const;
     switch (node.kind) {
       case 'worker':
-        return <WorkerCard key={id} {...card} worker={node} />;
+        return <WorkerCard key={id} {...card} worker={node} hasProgress={hasProgress} />;
       case 'coordinator': {
         const { maps, reduces } = node.job;
         return (
@@ -126,21 +123,6 @@ function JobCard(props: CardProps & { readonly look: string; readonly name: stri
   );
 }
 
-/** Draws a row of bars as one path for each state, with the state as its CSS class. */
-function ColumnRow(props: {
-  readonly columns: Columns;
-  readonly y: number;
-  readonly height: number;
-  readonly states: readonly string[];
-  readonly stateOf: (column: number) => string;
-}) {
-  const { columns, y, height, states, stateOf } = props;
-  return states.map((state) => {
-    const path = taskBarsPath(columns, y, height, (i) => stateOf(i) === state);
-    return path === '' ? null : <path key={state} className={`column ${state}`} d={path} />;
-  });
-}
-
 /** The font size of a card's texts (job.css). */
 const FONT_SIZE = 12;
 
@@ -151,27 +133,22 @@ export function encodeTaskStates(states: readonly TaskState[]): string {
   return states.map((state) => TASK_STATES.indexOf(state)).join('');
 }
 
-/** The coordinator's card, with a bar for each task. `maps` and `reduces` come from `encodeTaskStates`. */
+/** The coordinator's card, with a bar for each task. `maps` and `reduces` come from `encodeTaskStates`; null hides the bars. */
 const CoordinatorCard = memo(function CoordinatorCard(
   props: CardProps & {
     readonly node: CoordinatorNode;
     readonly tally: World['tally'];
-    readonly maps: string;
-    readonly reduces: string;
+    readonly maps: string | null;
+    readonly reduces: string | null;
   },
 ) {
   const { node, tally, place, maps, reduces } = props;
-  const { health, ended, id } = node;
+  const { health, ended } = node;
   const look = health === 'down' ? (ended ? 'over' : 'gone') : health === 'paused' ? 'paused' : '';
   return (
     <JobCard {...props} look={look} name={coordinatorAriaLabel(node, tally)}>
-      <text className="name" x={12} y={18}>
-        {id}
-      </text>
-      <text className="word" x={39} y={18}>
-        {truncateToWidth(coordinatorStatusText(node, tally), place.width - 44, FONT_SIZE)}
-      </text>
-      {health === 'down' && !ended ? null : (
+      <Title place={place} status={coordinatorStatusText(node, tally)} />
+      {maps === null || reduces === null || look === 'gone' ? null : (
         <>
           <TaskRow kind="map" states={maps} y={26} width={place.width} />
           <TaskRow kind="reduce" states={reduces} y={41} width={place.width} />
@@ -192,18 +169,15 @@ function TaskRow({ kind, states, y, width }: TaskRowProps) {
   const stateOf = (i: number) => TASK_STATES[Number(states[i])] ?? 'idle';
   const done = [...states].filter((_, i) => stateOf(i) === 'done').length;
   const count = `${done}/${states.length}`;
+  const columns = layoutTaskBars(states.length, 58, width - 20 - 6.2 * count.length, 9);
   return (
     <g className={kind}>
       <text className="row-name" x={12} y={y + 8.5}>
         {taskKindName(kind)}
       </text>
-      <ColumnRow
-        columns={layoutTaskBars(states.length, 58, width - 20 - 6.2 * count.length, 9)}
-        y={y}
-        height={9}
-        states={TASK_STATES}
-        stateOf={stateOf}
-      />
+      {TASK_STATES.map((state) => (
+        <path key={state} className={`column ${state}`} d={taskBarsPath(columns, y, 9, (i) => stateOf(i) === state)} />
+      ))}
       <text className="row-count" x={width - 12} y={y + 8.5}>
         {count}
       </text>
@@ -211,105 +185,29 @@ function TaskRow({ kind, states, y, width }: TaskRowProps) {
   );
 }
 
-/** A store card narrower than this has no separate column for its name. */
-const NARROW_STORE = 420;
-const FILE_STATES: readonly FileState[] = ['missing', 'temporary', 'there'];
-
-/** The file store's card, with sections for the input, intermediate and output files. */
 const StoreCard = memo(function StoreCard(
   props: CardProps & { readonly store: StoreNode; readonly files: JobFileCounts },
 ) {
   const { store, files, place } = props;
-  const { id, health } = store;
-  const [splits, reduces] = [files.parts.length, files.outputs.length];
-  const word = storeStatusText(store);
+  const { health } = store;
   const look = health === 'down' ? 'gone' : health === 'paused' ? 'paused' : '';
-  const isNarrow = place.width < NARROW_STORE;
-  const left = isNarrow ? 12 : 84;
-  const room = (place.width - left) / 3;
-  const shelf = { room: room - 14 };
   return (
     <JobCard {...props} look={look} name={storeAriaLabel(store, files)}>
-      {isNarrow ? null : (
-        <>
-          <text className="name" x={12} y={24}>
-            {id}
-          </text>
-          <text className="word" x={12} y={39}>
-            {health === 'up' ? t`file store` : word}
-          </text>
-        </>
-      )}
-      <FileSection
-        {...shelf}
-        x={left}
-        title={isNarrow ? `${id} · ${t`input`}` : t`input`}
-        count={`${splits}`}
-        size={splits}
-      />
-      <FileSection
-        {...shelf}
-        x={left + room}
-        kind="map"
-        title={
-          room < 110 + 15 * `${splits * reduces}`.length
-            ? t`interm. [as files of a job]`
-            : t`intermediate [as files of a job]`
-        }
-        count={
-          // Shows a percentage if the two numbers don't fit. It is 100 only when no file is missing.
-          room < 80 + 15 * `${splits * reduces}`.length
-            ? percentText(10 * Math.floor((100 * files.partsThere) / (splits * reduces)))
-            : `${files.partsThere}/${splits * reduces}`
-        }
-        size={splits}
-        stateOf={(map) => rowState(files.parts[map] ?? [])}
-      />
-      <FileSection
-        {...shelf}
-        x={left + 2 * room}
-        kind="reduce"
-        title={t`output`}
-        count={`${files.outputsThere}/${reduces}`}
-        size={reduces}
-        stateOf={(reduce) => files.outputs[reduce]?.state ?? 'missing'}
-      />
+      <Title place={place} status={health === 'up' ? t`file store` : storeStatusText(store)} />
     </JobCard>
   );
 });
 
-interface FileSectionProps {
-  readonly x: number;
-  readonly room: number;
-  readonly title: string;
-  readonly count: string;
-  /** The number of bars. */
-  readonly size: number;
-  readonly kind?: TaskKind;
-  readonly stateOf?: (column: number) => FileState;
-}
-
-function FileSection({ x, room, title, count, size, kind, stateOf }: FileSectionProps) {
+/** The name and status of the coordinator or the store. */
+function Title({ place: { id, width }, status }: { readonly place: CardPlace; readonly status: string }): ReactNode {
   return (
-    <g className={kind ?? 'input'}>
-      <text className="row-name" x={x} y={18}>
-        {title} <tspan className="file-count">{count}</tspan>
-      </text>
-      <ColumnRow
-        columns={layoutTaskBars(size, x, x + room, 14)}
-        y={25}
-        height={17}
-        states={FILE_STATES}
-        stateOf={stateOf ?? (() => 'there')}
-      />
-    </g>
+    <text x={width / 2} y={19} textAnchor="middle">
+      <tspan className="name">{id}</tspan>
+      <tspan className="word" dx={6}>
+        {truncateToWidth(status, width - 44, FONT_SIZE)}
+      </tspan>
+    </text>
   );
-}
-
-/** Returns the combined state of the files that one map task writes. */
-function rowState(row: readonly TaskFileStatus[]): FileState {
-  if (row.length > 0 && row.every(({ state }) => state === 'there')) return 'there';
-  return row.some(({ state }) => state !== 'missing') ? 'temporary' : 'missing';
 }
 
 /** A lower worker card has only one line, and a narrower card shows only the worker's name. */
@@ -323,8 +221,10 @@ function isTight({ height }: CardPlace): boolean {
 }
 
 /** A worker's card, with its task, status and progress. */
-const WorkerCard = memo(function WorkerCard(props: CardProps & { readonly worker: WorkerNode }) {
-  const { worker, place } = props;
+const WorkerCard = memo(function WorkerCard(
+  props: CardProps & { readonly worker: WorkerNode; readonly hasProgress: boolean },
+) {
+  const { worker, place, hasProgress } = props;
   const facts = workerCardData(worker);
   const { look, task } = facts;
   return (
@@ -334,7 +234,7 @@ const WorkerCard = memo(function WorkerCard(props: CardProps & { readonly worker
       ) : (
         <TwoLines id={worker.id} facts={facts} brief={workerPhaseLabel(worker)} place={place} />
       )}
-      <ProgressBar facts={facts} place={place} />
+      {hasProgress && <ProgressBar facts={facts} place={place} />}
     </JobCard>
   );
 });
@@ -358,7 +258,7 @@ function TwoLines({ id, facts, brief, place }: LinesProps & { readonly brief: st
   const { task, word, remark } = facts;
   const { width } = place;
   const isBeside = remark !== null && width > 140;
-  const [first, second] = isTight(place) ? [16, 31.5] : [20, 37];
+  const [first, second] = isTight(place) ? [18, 33] : [20, 37];
   return (
     <>
       <text className="name" x={11} y={first}>
@@ -452,7 +352,7 @@ function RunLine({ run, x, y, room }: RunLineProps) {
   return <path ref={ref} className="run-line" d={`M${x} ${y}h${room}`} />;
 }
 
-/** A row of bars, one for each task or file. `x` is the first bar's left edge, and `step` the distance between bars. */
+/** A row of bars, one for each task. `x` is the first bar's left edge, and `step` the distance between bars. */
 interface Columns {
   readonly count: number;
   readonly x: number;

@@ -89,6 +89,14 @@ describe('the stage of a job', () => {
     }
   });
 
+  it('has two lines for each worker in the small stage above the table, also below a ring', () => {
+    for (const cast of [{}, { coordinator: null, servers: ids('n', 3) }]) {
+      const layout = jobOf(3, 657, 190, cast);
+      expect(cardOf(layout, 'w3').height).toBeGreaterThanOrEqual(40);
+      expect(bottom(cardOf(layout, 'f1'))).toBeLessThan(190);
+    }
+  });
+
   it('survives a stage that has hardly any room', () => {
     for (const { x, y } of jobOf(9, 40, 30).cards) expect(Number.isFinite(x + y)).toBe(true);
   });

@@ -28,12 +28,14 @@ const MARGIN = 16;
 /** The space above the coordinator on a wide stage. */
 const TOP_PADDING = 24;
 const COORDINATOR = { width: 272, height: 58 };
-const [STORE, LOW_STORE] = [54, 48];
+/** The height of a card with only a name and a status. */
+const TITLE_HEIGHT = 28;
 const CLERK = { width: 156, height: 44, gap: 8 };
 /** The sizes of worker cards, from large to small. The first size that fits is used. */
 const WORKER_CARDS = [
   { width: 164, height: 56, gap: 16 },
   { width: 128, height: 54, gap: 12 },
+  { width: 136, height: 44, gap: 14 },
   { width: 106, height: 44, gap: 10 },
   { width: 78, height: 30, gap: 9 },
   { width: 56, height: 24, gap: 9 },
@@ -43,31 +45,35 @@ const WORKER_CARDS = [
 /** With less height than this, the ring is flattened to leave space for the workers. */
 const LOW_HEIGHT = 240;
 /** The vertical gaps above and below the workers. Messages need these gaps to be visible. */
-const [ROOMY_GAP, MIN_GAP, CRAMPED_GAP] = [44, 30, 14];
+const [ROOMY_GAP, MIN_GAP, CRAMPED_GAP] = [44, 20, 14];
 
 interface Span {
   readonly left: number;
   readonly right: number;
 }
 
+/** Whether the cards show the tasks' progress. On a wide page of Play, the table below the stage does. */
+export const showsProgress = (size: StageSize): boolean => size.isAlone === true || isNarrowForPanels(size);
+
 export function layoutJob(processes: JobProcesses, size: StageSize): StageLayout {
   const narrow = isNarrowForPanels(size);
   const whole: Span = { left: MARGIN, right: size.width - MARGIN };
   const top = narrow || !size.isAlone ? MARGIN / 2 : MARGIN + TOP_PADDING;
   const isLow = (narrow || !size.isAlone) && size.height - top < LOW_HEIGHT;
-  const ringHeight = processes.servers.length === 0 ? 0 : isLow ? 54 : clamp(size.height * 0.3, 84, 190);
-  const storeHeight = processes.store === null ? 0 : isLow ? LOW_STORE : STORE;
-  const bandHeight = Math.max(processes.coordinator === null ? 0 : COORDINATOR.height, ringHeight);
+  const ringHeight = processes.servers.length === 0 ? 0 : isLow ? LOW_RING_HEIGHT : clamp(size.height * 0.3, 84, 190);
+  const storeHeight = processes.store === null ? 0 : TITLE_HEIGHT;
+  const coordinatorHeight = showsProgress(size) ? COORDINATOR.height : TITLE_HEIGHT;
+  const bandHeight = Math.max(processes.coordinator === null ? 0 : coordinatorHeight, ringHeight);
   const clerkRow = processes.clerks.length > 0 ? CLERK.height + CLERK.gap : 0;
-  const floor = size.height - (isLow && clerkRow === 0 ? MARGIN / 4 : MARGIN) - clerkRow - storeHeight;
+  const floor = size.height - (isLow && clerkRow === 0 ? MARGIN / 2 : MARGIN) - clerkRow - storeHeight;
   const rows = workerRows(processes.workers.length, { whole, top: top + bandHeight, floor });
   const middle = (rows.span.left + rows.span.right) / 2;
-  const coordinators = coordinatorCard(processes, { x: middle, y: top + bandHeight / 2 }, whole);
+  const coordinators = coordinatorCard(processes, { x: middle, y: top + bandHeight / 2 }, whole, coordinatorHeight);
   const ring = ringOf(processes.servers, ringSpan(whole, coordinators[0]), top, bandHeight);
   const cards: CardPlace[] = [
     ...coordinators,
     ...processes.workers.map((id, i) => ({ id, kind: 'worker' as const, ...place(rows, i) })),
-    ...storeCard(processes.store, rows.span, floor, storeHeight),
+    ...storeCard(processes.store, rows, floor, storeHeight),
     ...clerkCards(processes.clerks, size),
   ];
   return {
@@ -105,7 +111,7 @@ interface WorkerArea {
 function workerRows(count: number, { whole, top, floor }: WorkerArea): Rows {
   for (const card of WORKER_CARDS) {
     // A few workers give up the gaps before their names get too small to read.
-    const smallGap = count <= FEW_WORKERS && card.height <= WORKER_CARDS[3].height ? CRAMPED_GAP : MIN_GAP;
+    const smallGap = count <= FEW_WORKERS && card.height <= WORKER_CARDS[4].height ? CRAMPED_GAP : MIN_GAP;
     const gap = card === WORKER_CARDS[0] || card === WORKER_CARDS[1] ? ROOMY_GAP : smallGap;
     const rows = tryRows(count, card, whole, top + gap, floor - gap);
     if (rows) return rows;
@@ -162,7 +168,12 @@ function place({ span, card, count, perRow, y }: Rows, i: number): Omit<CardPlac
 }
 
 /** Centres the coordinator's card, or puts it at the right if there are also Raft servers. */
-function coordinatorCard({ coordinator, servers }: JobProcesses, middle: Point, room: Span): CardPlace[] {
+function coordinatorCard(
+  { coordinator, servers }: JobProcesses,
+  middle: Point,
+  room: Span,
+  height: number,
+): CardPlace[] {
   if (coordinator === null) return [];
   const width = Math.min(COORDINATOR.width, (room.right - room.left) * (servers.length > 0 ? 0.45 : 1));
   const x = servers.length > 0 ? room.right - width : middle.x - width / 2;
@@ -171,9 +182,9 @@ function coordinatorCard({ coordinator, servers }: JobProcesses, middle: Point, 
       id: coordinator,
       kind: 'coordinator',
       x,
-      y: middle.y - COORDINATOR.height / 2,
+      y: middle.y - height / 2,
       width,
-      height: COORDINATOR.height,
+      height,
     },
   ];
 }
@@ -183,11 +194,11 @@ function ringSpan(room: Span, coordinator: CardPlace | undefined): Span {
 }
 
 /** On a ring no taller than this, all labels are beside the servers. */
-const LOW_RING_HEIGHT = 60;
+const LOW_RING_HEIGHT = 62;
 
 /** Places the Raft servers on a flat ring. Labels are beside the servers, but the top server's is above it if it fits. */
 function ringOf(servers: readonly NodeId[], { left, right }: Span, top: number, height: number) {
-  const radius = clamp(height * 0.15, 10, 24);
+  const radius = clamp(height * 0.15, 14, 24);
   const label = 92;
   const isUpperAbove = servers.length > 1 && height > LOW_RING_HEIGHT;
   const server: ServerFootprint = { radius, label: 'above', isBrief: false, dense: false, fontSize: 12 };
@@ -213,8 +224,12 @@ function ringOf(servers: readonly NodeId[], { left, right }: Span, top: number, 
   return { rings, radius: Math.max(radius, 24), servers: places };
 }
 
-function storeCard(store: NodeId | null, { left, right }: Span, y: number, height: number): CardPlace[] {
-  return store === null ? [] : [{ id: store, kind: 'store', x: left, y, width: right - left, height }];
+/** The store is below all workers, because their links go straight down. */
+function storeCard(store: NodeId | null, rows: Rows, y: number, height: number): CardPlace[] {
+  const { left, right } = rows.span;
+  const middle = (left + right) / 2;
+  const x = Math.max(left, Math.min(middle - COORDINATOR.width / 2, place(rows, 0).x));
+  return store === null ? [] : [{ id: store, kind: 'store', x, y, width: 2 * (middle - x), height }];
 }
 
 /** Places the clerks in a row at the bottom. */
