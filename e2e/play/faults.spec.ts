@@ -144,7 +144,7 @@ test('each fault by mouse', async ({ playground }) => {
     'partition by a line': {
       does: async (on) => {
         const [top, bottom] = [await middle(on.node('n1')), await middle(on.node('n3'))];
-        await drag(on, { x: top.x + 60, y: top.y - 20 }, { x: top.x + 5, y: bottom.y + 10 });
+        await drag(on, { x: top.x + 60, y: top.y - 20 }, { x: top.x + 35, y: bottom.y + 10 });
       },
       lines: ['partition n2, n3 | rest'],
     },

@@ -9,6 +9,9 @@ const RUN = momentAfter('raft 1\nnodes 3\nseed 7\ntimeout n1\nawait leader\ncras
 const diagram = ({ page }: Playground) => page.getByRole('application', { name: /^Messages and events/ });
 const isPhone = () => test.info().project.name === 'phone';
 
+/** On a lower phone, the ring with its messages gives way to the diagram. */
+const TALL_PHONE = { width: 390, height: 844 };
+
 async function open(playground: Playground) {
   await playground.open(RUN.link);
   await playground.show('Space-time');
@@ -43,6 +46,7 @@ async function isAt(playground: Playground, sent: NonNullable<ReturnType<typeof 
 }
 
 test('is found and walked by keyboard, and Enter goes to a message', { tag: '@phone' }, async ({ playground }) => {
+  if (isPhone()) await playground.page.setViewportSize(TALL_PHONE);
   const { page } = playground;
   const { keyboard } = page;
   await open(playground);
@@ -167,6 +171,7 @@ test('on a phone time runs downwards, and a tap goes to a message', { tag: '@pho
     await page.touchscreen.tap(box.x + box.width / 4, y);
     await playground.frames(4);
   }
+  await page.setViewportSize(TALL_PHONE);
   await expect(page.locator('[data-message][aria-pressed=true]')).toHaveCount(1);
 
   await test.step('which is told below the picture, until another run is opened', async () => {

@@ -1,6 +1,7 @@
 // A small icon for a server's role: a square for a leader, a diamond for a candidate, a circle for a follower.
 import type { ServerNode } from '../../model/world.ts';
 import { termColor } from '../theme/termColor.ts';
+import './roleGlyph.css';
 
 /** The icon has the colour of the server's term. A crashed server is a cross, and a paused server is two bars. */
 export function RoleGlyph({ server }: { server: ServerNode }) {
