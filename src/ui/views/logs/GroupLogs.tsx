@@ -31,7 +31,7 @@ const ROWS_IN_SIGHT = 4;
 export default function GroupLogs({ world, groups, room }: Props): ReactNode {
   const shard = usePage(({ selection }) => (selection?.kind === 'shard' ? selection.shard : null));
   const move = useMemo(() => (shard === null ? null : handoverOf(world, shard)), [world, shard]);
-  const moves = groups.length <= ROWS_IN_SIGHT ? [] : move ? [move] : activeShardMoves(world);
+  const moves = groups.length <= ROWS_IN_SIGHT ? [] : move ? [move] : activeShardMoves(world).slice(0, 1);
   const rank = ({ group }: LogGroup): number =>
     group === CONTROLLER_GROUP ? 0 : moves.some(({ from, to }) => group === from || group === to) ? 1 : 2;
   const list = useRef<HTMLDivElement>(null);

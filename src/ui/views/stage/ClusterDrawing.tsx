@@ -14,7 +14,6 @@ import { areVerdictsHidden, isHiddenByTest } from '../../figures/hiddenVerdicts.
 import { messageAppearance } from '../../figures/messageAppearance.ts';
 import { TailGradients } from '../../figures/TailGradients.tsx';
 import { arrowSteps } from '../../lessons/sideArrows.ts';
-import { selectGroupInFocus, selectLessonGroup } from '../../store/groupInFocus.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
 import { selectIsLesson, selectLessonFocus, selectMissingData, selectSelection } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -94,7 +93,6 @@ export function ClusterDrawing({
   const missing = usePage(selectMissingData);
   const { clerks: someClerks, groups: someGroups, withoutRaft } = world.ghost.services ?? {};
   const ids = useMemo(() => idsOf(processes, someGroups, someClerks), [processes, someGroups, someClerks]);
-  const focusedGroup = usePage(mode === 'lesson' ? selectLessonGroup : selectGroupInFocus);
   const wiring = useMemo(() => ({ setup, link, links, unplugged }), [setup, link, links, unplugged]);
   const clerks = useStable(hides.includes('clients') ? [] : isAlone && isLesson ? clerksInLesson(world) : ids.clerks);
   const split = useStable(useMemo(() => networkPartitionOf(wiring, ids.servers, ids.clerks), [wiring, ids]));
@@ -102,8 +100,8 @@ export function ClusterDrawing({
   const layout = useLayoutTransition(
     useMemo(() => {
       const size = { width: width / unit, height: height / unit, isAlone };
-      return job ? job.layout({ ...ids, clerks }, size) : layoutStage(ids.groups, clerks, size, focusedGroup, split);
-    }, [ids, clerks, split, width, height, unit, job, focusedGroup, isAlone]),
+      return job ? job.layout({ ...ids, clerks }, size) : layoutStage(ids.groups, clerks, size, split);
+    }, [ids, clerks, split, width, height, unit, job, isAlone]),
   );
   const { gesture, handlers, confirm, cancel } = useGestures(layout, wiring, unit);
   const [focus, setFocus] = useState<{ readonly node: NodeId | null; readonly message: string | null }>({

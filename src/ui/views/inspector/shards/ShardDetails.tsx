@@ -37,9 +37,9 @@ export default function ShardDetails({ world, shard }: { readonly world: World; 
   return (
     <>
       <PanelHeader name={t`Shard ${shard}`} phrase={owner === NO_OWNER ? t`no owner` : t`owned by group ${owner}`} />
-      <ControllerRequests world={world} target={{ kind: 'shard', shard }} />
       {alarm && <p className="secondary shard-alarm">{t`At ${secondsText(alarm.at)} s: ${violationText(alarm)}`}</p>}
       {move && move.from !== NO_OWNER && <MoveSteps world={world} move={move} />}
+      <ControllerRequests world={world} target={{ kind: 'shard', shard }} />
       {groupIds(world.processes).map((gid) => {
         const copy = storedShardsOf(world, gid).find((one) => one.shard === shard);
         return copy && <Copy key={gid} world={world} gid={gid} copy={copy} />;

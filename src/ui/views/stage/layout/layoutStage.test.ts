@@ -72,7 +72,7 @@ describe('the ring', () => {
       const [left, right] = [ids.slice(0, count), ids.slice(count)];
       for (const c2 of [['n1'], ['n5'], ['n1', 'n5']]) {
         const split = { sides: [left, right], clerks: { c1: ['n1'], c2 } };
-        const { servers } = layoutStage([{ group: 1, ids }], ['c1', 'c2'], { width: 390, height: 290 }, null, split);
+        const { servers } = layoutStage([{ group: 1, ids }], ['c1', 'c2'], { width: 390, height: 290 }, split);
         expect(Math.min(...servers.map(({ radius }) => 2 * radius))).toBeGreaterThanOrEqual(36);
       }
     }
@@ -153,7 +153,7 @@ describe('a lesson’s stage, whole or split', () => {
       const sides = text.split('|').map((side) => side.split(' '));
       const split = text === '' ? null : { sides, clerks: { c1: ['n1'] } };
       const clerks = height > 200 ? ['c1'] : [];
-      const layout = layoutStage([{ group: 1, ids: IDS }], clerks, { width, height, isAlone: true }, null, split);
+      const layout = layoutStage([{ group: 1, ids: IDS }], clerks, { width, height, isAlone: true }, split);
       return { layout, name: `${text} on ${width} x ${height}`, sides: split?.sides ?? [IDS] };
     }),
   );
@@ -327,7 +327,7 @@ it('keeps the clients clear of the servers', () => {
         const setup = { ...DEFAULT_SETUP, servers: count, clerks: clients };
         const [ids, clerks] = [serverIds(setup), idsOfKind(processesOf(setup), 'clerk')];
         const split = isSplit ? { sides: [ids.slice(0, 1), ids.slice(1)], clerks: { c1: ['n1'] } } : null;
-        const { cards, servers } = layoutStage([{ group: 1, ids }], clerks, { width, height }, null, split);
+        const { cards, servers } = layoutStage([{ group: 1, ids }], clerks, { width, height }, split);
         const covered = servers.filter(({ centre, radius }) =>
           cards.some((card) => distanceToBox(centre, card) < radius),
         );

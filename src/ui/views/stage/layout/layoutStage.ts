@@ -1,8 +1,8 @@
 // Places everything in the drawing: the servers on one ellipse per group, and the clerks' cards. Lengths are in stage
 // units. One unit is one CSS px on a stage of the default size.
-import type { GroupId, NodeId } from '../../../../model/base/ids.ts';
+import type { NodeId } from '../../../../model/base/ids.ts';
 import { clamp, type Point, pointOnEllipse, round } from '../../../figures/geometry.ts';
-import { layoutGroups, layoutGroupsWithFocus, MIN_RADIUS_FOR_NAME } from '../shards/layoutGroups.ts';
+import { layoutGroups } from '../shards/layoutGroups.ts';
 import { layoutCardsAtBottom, layoutCardsAtLeft, layoutCardsInPartition } from './layoutCards.ts';
 import { layoutPartition } from './layoutPartition.ts';
 import { layoutDenseRing, layoutRing, preferredServerRadius } from './layoutRing.ts';
@@ -38,14 +38,13 @@ const MAX_MESSAGE_SCALE = 1.3;
 const MIN_RADIUS_FOR_LABELS = 24;
 
 /**
- * Places the servers clockwise from 12 o'clock. `focus` is the group that may get a larger panel. `split` is the network
+ * Places the servers clockwise from 12 o'clock. `split` is the network
  * partition, and is used only with a single group.
  */
 export function layoutStage(
   groups: readonly GroupServers[],
   clerks: readonly NodeId[],
   size: StageSize,
-  focus: GroupId | null = null,
   split: NetworkPartition | null = null,
 ): StageLayout {
   const several = groups.length > 1;
@@ -55,7 +54,7 @@ export function layoutStage(
   const needsWidth = !size.isAlone && (several || size.height >= MIN_HEIGHT_FOR_CARDS_BELOW);
   const isBelow = narrow || isSplit || needsWidth;
   const cards = isBelow ? layoutCardsAtBottom(clerks, size, several) : layoutCardsAtLeft(clerks, size);
-  const context = { size, narrow, isBelow, cards, focus };
+  const context = { size, narrow, isBelow, cards };
   const placement = several
     ? placeGroups(groups, context)
     : placeCluster(groups[0] ?? { group: 0, ids: [] }, split, context);
@@ -85,7 +84,6 @@ interface LayoutContext extends Pick<StageLayout, 'narrow'> {
   readonly size: StageSize;
   readonly isBelow: boolean;
   readonly cards: ReturnType<typeof layoutCardsAtBottom>;
-  readonly focus: GroupId | null;
 }
 
 type Placement = Pick<StageLayout, 'radius' | 'rings' | 'servers' | 'cards' | 'columns' | 'walls' | 'band'>;
@@ -148,15 +146,12 @@ function placeGroups(groups: readonly GroupServers[], context: LayoutContext): P
 
 function placePanels(
   groups: readonly GroupServers[],
-  { size: { width, height }, narrow, isBelow, cards: { taken }, focus }: LayoutContext,
+  { size: { width, height }, narrow, isBelow, cards: { taken } }: LayoutContext,
 ) {
   if (narrow) {
     const bottom = height - taken - MARGIN / 2 - 2;
     const room = { left: 4, right: width - 4, top: 4, bottom };
-    const alike = layoutGroups(groups, room);
-    if (focus === null || alike.radius >= MIN_RADIUS_FOR_NAME) return alike;
-    const focused = layoutGroupsWithFocus(groups, focus, room);
-    return focused.radius > alike.radius ? focused : alike;
+    return layoutGroups(groups, room);
   }
   const room = {
     left: isBelow ? MARGIN / 4 : taken - MARGIN / 2,

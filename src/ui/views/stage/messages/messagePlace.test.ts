@@ -3,7 +3,7 @@ import { messageCurve } from '../layout/curves.ts';
 import { layoutStage, messageScale, serverPlace } from '../layout/layoutStage.ts';
 
 it('a message keeps to the right of the line between two servers', () => {
-  const layout = layoutStage([{ group: 1, ids: ['n1', 'n2', 'n3'] }], [], { width: 900, height: 600 }, null);
+  const layout = layoutStage([{ group: 1, ids: ['n1', 'n2', 'n3'] }], [], { width: 900, height: 600 });
   const [from, to] = [serverPlace(layout, 'n1')!.centre, serverPlace(layout, 'n2')!.centre];
   const { a, d } = messageCurve(layout, 'n1', 'n2')!;
   // y grows downwards, so a positive cross product means "to the right".

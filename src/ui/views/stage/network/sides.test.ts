@@ -142,7 +142,7 @@ describe('lines between servers', () => {
     Object.fromEntries(
       linkShapes(
         wiring,
-        layoutStage([{ group: 1, ids: IDS }], [], layout.size, null, networkPartitionOf(wiring, IDS, [])),
+        layoutStage([{ group: 1, ids: IDS }], [], layout.size, networkPartitionOf(wiring, IDS, [])),
         partitionSides(wiring, IDS),
       ).map(({ a, b, kind }) => [`${a} ${b}`, kind] as const),
     );

@@ -23,7 +23,7 @@ const stages = SIZES.flatMap((size) =>
       const sides = text.split('|').map((side) => side.split(' '));
       const reached = [...reach].map((side) => sides.filter((_, i) => side === '*' || Number(side) === i));
       const clerks = Object.fromEntries(reached.map((own, i) => [`c${i + 1}`, own.flatMap((side) => side[0] ?? [])]));
-      const layout = layoutStage([{ group: 1, ids: IDS }], Object.keys(clerks), size, null, { sides, clerks });
+      const layout = layoutStage([{ group: 1, ids: IDS }], Object.keys(clerks), size, { sides, clerks });
       return { layout, reached, name: `${text} with ${reach} on ${size.width} x ${size.height}` };
     }),
   ),

@@ -4,7 +4,7 @@ import { clerk, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { layoutStage, serverPlace } from '../layout/layoutStage.ts';
 import { timerCanvasShapes } from './timers.ts';
 
-const layout = layoutStage([{ group: 1, ids: ['n1', 'n2', 'n3'] }], ['c1'], { width: 900, height: 400 }, 1);
+const layout = layoutStage([{ group: 1, ids: ['n1', 'n2', 'n3'] }], ['c1'], { width: 900, height: 400 });
 const electionTimer = { armedAt: 1000, firesAt: 1200, cause: null };
 const setup = { ...worldOf().setup, election: [150, 400] as const };
 

@@ -6,20 +6,13 @@ import { DEFAULT_SETUP, SCENARIO_LIMITS, SETUP_OPTIONS } from '../../../../model
 import { type Box, distance, pointOnCubic } from '../../../figures/geometry.ts';
 import { messageCurve } from '../layout/curves.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
-import { ringOutlinePath } from './layoutGroups.ts';
+import { MIN_RADIUS_FOR_NAME, ringOutlinePath } from './layoutGroups.ts';
 import { fitsShardNumber, layoutShardSquares } from './layoutShelf.ts';
 
-function storeOf(
-  groups: number,
-  servers: number,
-  clerks: number,
-  width: number,
-  height: number,
-  focus: number | null = null,
-) {
+function storeOf(groups: number, servers: number, clerks: number, width: number, height: number) {
   const setup = { ...DEFAULT_SETUP, shards: 10, groups, servers, clerks };
   const all = groupIds(processesOf(setup)).map((group) => ({ group, ids: memberIds(processesOf(setup), group) }));
-  return layoutStage(all, idsOfKind(processesOf(setup), 'clerk'), { width, height }, focus);
+  return layoutStage(all, idsOfKind(processesOf(setup), 'clerk'), { width, height });
 }
 
 type Stage = ReturnType<typeof storeOf>;
@@ -30,16 +23,13 @@ const STAGES = fc
     groups: fc.integer({ min: 1, max: SETUP_OPTIONS.groups.bounds[1] }),
     count: fc.integer({ min: 1, max: 9 }),
     clerks: fc.integer({ min: 0, max: 6 }),
-    focus: fc.oneof(fc.constant(null), fc.constant(0), fc.integer({ min: 100, max: 104 })),
     size: fc.oneof(
       fc.tuple(fc.integer({ min: 800, max: 2200 }), fc.integer({ min: 330, max: 1200 })),
       fc.tuple(fc.integer({ min: 340, max: 430 }), fc.integer({ min: 350, max: 560 })),
     ),
   })
   .filter(({ groups, count }) => groups * count <= SCENARIO_LIMITS.allServers)
-  .map(({ groups, count, clerks, focus, size: [width, height] }) =>
-    storeOf(groups, count, clerks, width, height, focus),
-  );
+  .map(({ groups, count, clerks, size: [width, height] }) => storeOf(groups, count, clerks, width, height));
 
 function checkStages(runs: fc.Parameters<[Stage]>, check: (stage: Stage) => unknown) {
   fc.assert(
@@ -87,26 +77,14 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
       });
     });
 
-    it('are as large as one another, or on a narrow stage one of them, which has the focus, is larger', () => {
-      const sizes = (focus: number | null, width: number) =>
-        storeOf(5, 5, 2, width, 266, focus).rings.map(({ group, radius, panel }) => ({
-          group,
-          radius,
-          area: (panel?.box.width ?? 0) * (panel?.box.height ?? 0),
-        }));
-      const [focused] = [...sizes(101, 375)].sort((a, b) => b.area - a.area);
-      expect(focused?.group).toBe(101);
-      const alike = sizes(null, 375)[0]?.radius ?? 0;
-      expect(focused?.radius).toBeGreaterThan(alike);
-      // Where all names fit, a crash or a selection moves no panel.
-      expect(storeOf(3, 3, 2, 375, 266, 101)).toEqual(storeOf(3, 3, 2, 375, 266));
-      expect(sizes(101, 1200)).toEqual(sizes(null, 1200));
+    it('have room for every name on a phone, even with five groups of five', () => {
+      expect(storeOf(5, 5, 2, 390, 295).radius).toBeGreaterThanOrEqual(MIN_RADIUS_FOR_NAME);
     });
 
     it('have servers with numbers that can be read, on a laptop and on a phone', () => {
       const sizes = ({ rings }: Stage) => rings.map(({ radius }) => Math.round(radius));
       for (const radius of sizes(storeOf(3, 3, 2, 946, 355))) expect(radius).toBeGreaterThanOrEqual(16);
-      const phone = storeOf(3, 3, 2, 390, 335, 101);
+      const phone = storeOf(3, 3, 2, 390, 335);
       for (const radius of sizes(phone)) expect(radius).toBeGreaterThanOrEqual(9);
       expect(phone.radius).toBeGreaterThanOrEqual(15);
     });
@@ -193,13 +171,4 @@ describe('what flies between panels', () => {
     expect(messageCurve(layout, 'n1', 's2')).not.toBeNull();
     expect(messageCurve(layout, 'c1', 's1')).not.toBeNull();
   });
-});
-
-it('draws no server larger than those of the group in focus, however low a phone’s stage is', () => {
-  const processes = processesOf({ ...DEFAULT_SETUP, shards: 6, groups: 2, servers: 3 });
-  const groups = groupIds(processes).map((group) => ({ group, ids: memberIds(processes, group) }));
-  for (let height = 150; height <= 350; height += 10) {
-    const { rings } = layoutStage(groups, ['c1', 'c2'], { width: 390, height, isAlone: true }, 101);
-    expect(Math.max(...rings.map(({ radius }) => radius))).toBe(rings.find(({ group }) => group === 101)?.radius);
-  }
 });

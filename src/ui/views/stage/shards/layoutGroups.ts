@@ -1,5 +1,4 @@
 // Lays out several Raft groups. Each group gets a panel with its name at the top, its shards, and its ring of servers.
-import type { GroupId } from '../../../../model/base/ids.ts';
 import { type Box, clamp, direction, distance, type Point, pointOnEllipse, round } from '../../../figures/geometry.ts';
 import type { Bounds, GroupPanelLayout, GroupRing, GroupServers } from '../layout/layoutTypes.ts';
 
@@ -17,7 +16,7 @@ const MAX_RADIUS_FRACTION = 0.36;
 /** The room around a server for its timer. */
 const RIM = 4;
 /** A larger server or shelf doesn't make a layout better. */
-const AMPLE = { radius: 14, width: 110, height: 110 };
+const AMPLE = { radius: 14, width: 100, height: 110 };
 /** The shares of a panel that its shelf of shards may take. */
 const SHELF_SHARES = [0.56, 0.45, 0.3];
 /** The gap between a server and the line that joins its two neighbours. */
@@ -56,29 +55,6 @@ function meritOf({ rings, radius }: Arrangement): number {
   const { width = 0, height = 0 } = rings[0]?.panel?.shelf ?? {};
   const room = Math.min(1, width / AMPLE.width) ** 2 * Math.min(1, height / AMPLE.height);
   return Math.min(radius, AMPLE.radius) * Math.sqrt(room) * (radius < MIN_RADIUS_FOR_NAME ? 0.5 : 1);
-}
-
-/** The fraction of the height that the group in focus gets. */
-const FOCUS_HEIGHT_FRACTION = 0.52;
-const MAX_UNFOCUSED_GROUPS = 5;
-
-/** Gives the group in focus a large panel, and puts small panels for the other groups below it. */
-export function layoutGroupsWithFocus(groups: readonly GroupServers[], focus: GroupId, bounds: Bounds): Arrangement {
-  const around = groups.filter(({ group }) => group !== focus);
-  if (around.length === groups.length || around.length < 2 || around.length > MAX_UNFOCUSED_GROUPS)
-    return layoutGroups(groups, bounds);
-  const middle = bounds.top + (bounds.bottom - bounds.top) * FOCUS_HEIGHT_FRACTION;
-  const large = layoutGroups(
-    groups.filter(({ group }) => group === focus),
-    { ...bounds, bottom: middle },
-  );
-  const small = layoutGroups(around, { ...bounds, top: middle });
-  // A low stage has no space for the small panels, so all panels get the same size.
-  if (small.radius <= RADIUS_RANGE[0]) return layoutGroups(groups, bounds);
-  // The other servers could grow larger than those in focus, until they touch the shards and leave no room for messages.
-  const others = small.rings.map((ring) => ({ ...ring, radius: Math.min(ring.radius, large.radius) }));
-  const all = new Map([...large.rings, ...others].map((ring) => [ring.group, ring]));
-  return { rings: groups.flatMap(({ group }) => all.get(group) ?? []), radius: large.radius };
 }
 
 function arrange(groups: readonly GroupServers[], bounds: Bounds, columns: number, shelf: Shelf): Arrangement {

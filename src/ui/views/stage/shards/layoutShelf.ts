@@ -98,10 +98,11 @@ export function keyLines(
   return keys
     .filter((key) => chosen.includes(key))
     .map((key, i) => {
-      const more = i === maxLines - 1 && keys.length > maxLines ? ` (+${keys.length - maxLines})` : '';
-      const room = width - textWidth(more, NAME_SIZE, CODE);
       const pair = [key, data[key] ?? ''].map((text) => keyOrValueText(text));
       const whole = pair.join(' = ');
+      const hidden = i === maxLines - 1 ? keys.length - maxLines : 0;
+      const more = hidden === 0 ? '' : fits(`${pair.join('=')} (+${hidden})`, width) ? ` (+${hidden})` : ', …';
+      const room = width - textWidth(more, NAME_SIZE, CODE);
       return (fits(whole, room) ? whole : truncateToWidth(pair.join('='), room, NAME_SIZE, CODE)) + more;
     });
 }

@@ -146,7 +146,7 @@ it('keeps each card on its server’s side of a partition', () => {
   const sides = [390, 620, 940].flatMap((width) =>
     [1, 2, 4].flatMap((n) => {
       const split = { sides: [ids.slice(0, n), ids.slice(n)], clerks: {} };
-      const layout = layoutStage([{ group: 0, ids }], [], { width, height: 360 }, null, split);
+      const layout = layoutStage([{ group: 0, ids }], [], { width, height: 360 }, split);
       const wall = layout.walls[0]?.x ?? Number.NaN;
       return layoutVerdicts(verdicts, layout, {}, [], true).map(({ node, box }) =>
         layout.columns[0]?.ids.includes(node) ? box.x + box.width <= wall : box.x >= wall,
