@@ -40,7 +40,7 @@ test('the words of a whole book are counted, though a worker dies, and every cou
   await expect(job(playground)).toContainText('Word count of moby-dick');
   await playground.command('until job done');
   await expect(job(playground).locator('.job-verdict').filter({ hasText: 'sequential run' })).toHaveText(
-    'correct: same as a sequential run',
+    'The output is the same as that of a sequential run.',
   );
   await page.getByLabel('Follow a word').fill('Queequeg');
   await expect(job(playground).getByRole('row', { name: /^output/ })).toContainText(
@@ -64,26 +64,32 @@ test('the words of a whole book are counted, though a worker dies, and every cou
   await expect(job(playground)).toContainText('No line matches your search.');
 });
 
-test('an output that a broken rule has spoiled is told from the right one', async ({ playground }) => {
+test('an output that a broken rule has spoiled is told from the right one', { tag: '@phone' }, async ({
+  playground,
+  isMobile,
+}) => {
   await playground.open('#v=1&p=appended-output');
   await playground.command('until job done');
-  await expect(job(playground).locator('.job-verdict').filter({ hasText: 'wrong' })).toHaveText(
-    /^wrong\. “.+” is missing from the output\.$/,
+  await expect(job(playground).locator('.job-verdict.differs')).toHaveText(
+    'The output has “ship 2” instead of “ship 1”.',
   );
   await job(playground).getByLabel('Follow a word').fill('ship');
   await expect(job(playground)).toContainText(
     'The file of map 0 has “ship” 2 times instead of once. That task ran on w1 and w2. For “ship”, reduce 2 has read 2 values instead of 1.',
   );
   await job(playground).getByRole('button', { name: 'map 0', exact: true }).press('Enter');
-  await expect(job(playground).getByRole('listitem').first()).toHaveText(/^mr-0-0: written, 12\sbytes$/);
-  await job(playground).getByRole('button', { name: 'sea 1 …' }).click();
+  await expect(job(playground).getByRole('listitem').first()).toHaveText(/^mr-0-0: written, 12\sB$/);
+  if (isMobile) await job(playground).getByLabel('Follow a word').fill('sea ');
+  else await job(playground).getByRole('button', { name: 'sea 1 …' }).click();
   await expect(job(playground)).toContainText('The count was right when reduce 0 read its files.');
 });
 
 test('workers are crashed, paused and slowed down by a click, and it is all taken back', {
   tag: ['@phone', '@quick'],
-}, async ({ playground }) => {
+}, async ({ playground, isMobile }) => {
   const { page } = playground;
+  // A lower phone shows either the workers' cards or the view.
+  if (isMobile) await page.setViewportSize({ width: 390, height: 844 });
   await playground.open(`${WORKING.link}&tab=mapreduce`);
   await show(playground, 'Workers');
   const before = await playground.drawn();
@@ -113,7 +119,7 @@ test('a worker that was crashed by hand is waited for, and the job is done right
   await show(playground, 'Workers');
   await job(playground).getByRole('button', { name: 'Crash w1', exact: true }).click();
   await playground.command('until job done');
-  await expect(job(playground)).toContainText('correct: same as a sequential run');
+  await expect(job(playground)).toContainText('The output is the same as that of a sequential run.');
   // Ten seconds, and not before: the attempt that failed tells when the coordinator gave it up.
   const failed = page.getByRole('button', { name: /^map 0 on w1, / });
   const [, given, late] = /assigned at ([0-9.]+) s: .* gave up on it at ([0-9.]+) s/.exec(
@@ -127,7 +133,9 @@ test('a worker that was crashed by hand is waited for, and the job is done right
 test('the job outlives its coordinator, where Raft replicates it', { tag: '@phone' }, async ({ playground }) => {
   await playground.open('#v=1&p=coordinator-dies');
   await playground.command('until job done');
-  await expect(job(playground)).toContainText('correct: same as a sequential run', { timeout: 60_000 });
+  await expect(job(playground)).toContainText('The output is the same as that of a sequential run.', {
+    timeout: 60_000,
+  });
 });
 
 test('its labs run in the area Find bugs', async ({ playground }) => {

@@ -62,7 +62,7 @@ test('own map and reduce do not run by a link; they run by the button, out of re
   await expect(code).toHaveCount(0);
   expect(started.filter((url) => !ofThePage.has(url))).toHaveLength(1);
   await playground.command('until job done');
-  await expect(verdict(playground)).toHaveText('correct: same as a sequential run');
+  await expect(verdict(playground)).toHaveText('The output is the same as that of a sequential run.');
   await page.getByLabel('Follow a key').fill('to');
   await expect(job(playground)).toContainText('The map function emits “to” 2 times in all.');
   await expect(job(playground).getByRole('row', { name: /^output/ })).toContainText('to 2');
@@ -97,7 +97,7 @@ test('a pasted text is counted', { tag: '@phone' }, async ({ playground }) => {
   await dialog.getByRole('button', { name: 'Start job' }).click();
   await expect(dialog).toHaveCount(0);
   await playground.command('until job done');
-  await expect(verdict(playground)).toHaveText('correct: same as a sequential run');
+  await expect(verdict(playground)).toHaveText('The output is the same as that of a sequential run.');
   await expect((await line(playground, 'be')).getByRole('cell').nth(1)).toHaveText('2');
   await expect((await line(playground, 'To')).getByRole('cell').nth(1)).toHaveText('1');
 });

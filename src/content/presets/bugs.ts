@@ -244,7 +244,7 @@ resume w1
 note All map tasks are done, and w2 starts on the reduce tasks. Now w1 resumes and appends the same words again.
 wait 500
 
-note The remaining reduce tasks read these words twice. Follow “ship” in the table: the input has it once, but its file twice.
+note The remaining reduce tasks read these words twice. Map 0 has “the” four times in its input, but eight times in its file.
 await job done within 30000
 expect violation M2
 wait 1000

@@ -36,6 +36,16 @@ export function findOutputMismatch(expected: readonly string[], outputs: readonl
   for (let i = 0; i < Math.max(found.length, expected.length); i++) {
     const [is, should] = [found[i], expected[i]];
     if (is === should) continue;
+    if (
+      is &&
+      should &&
+      is.split('\t')[0] === should.split('\t')[0] &&
+      !expected.includes(is) &&
+      !found.includes(should)
+    )
+      return should < is
+        ? { code: 'line-missing', line: should, found: is }
+        : { code: 'line-unexpected', line: is, expected: should };
     if (is === undefined || (should !== undefined && should < is)) return { code: 'line-missing', line: should ?? '' };
     if (should === undefined || is < should) return { code: 'line-unexpected', line: is };
   }

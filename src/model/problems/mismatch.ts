@@ -93,6 +93,7 @@ export type JobMismatch = CodedUnion<{
   'no-input': NoValues;
   'input-missing': { missing: MissingInput };
   'tasks-left': { mapsDone: number; maps: number; reducesDone: number; reduces: number };
-  'line-missing': { line: string };
-  'line-unexpected': { line: string };
+  /** `found` and `expected` are the other side's line for the same key, if only the value is wrong. */
+  'line-missing': { line: string; found?: string };
+  'line-unexpected': { line: string; expected?: string };
 }>;

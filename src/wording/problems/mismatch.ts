@@ -144,8 +144,10 @@ const JOBS: TextsByCode<JobMismatch> = {
   'input-missing': ({ missing }) => missingInputText(missing),
   'tasks-left': ({ mapsDone, maps, reducesDone, reduces }) =>
     t`Only ${mapsDone} of ${maps} map tasks and ${reducesDone} of ${reduces} reduce tasks are done.`,
-  'line-missing': ({ line }) => t`“${outputLine(line)}” is missing from the output.`,
-  'line-unexpected': ({ line }) => t`“${outputLine(line)}” shouldn’t be in the output.`,
+  'line-missing': ({ line, found }) =>
+    found ? wrongLineText(found, line) : t`“${outputLine(line)}” is missing from the output.`,
+  'line-unexpected': ({ line, expected }) =>
+    expected ? wrongLineText(line, expected) : t`“${outputLine(line)}” shouldn’t be in the output.`,
 };
 
 /** Shortens a line of a job's output to fit into a sentence. */
@@ -154,3 +156,8 @@ function outputLine(line: string): string {
 }
 
 export const conditionMismatchText = formatterByCode<ConditionMismatch>({ ...CLUSTER, ...CLIENTS, ...SHARDS, ...JOBS });
+
+function wrongLineText(foundLine: string, expectedLine: string): string {
+  const [found, expected] = [outputLine(foundLine), outputLine(expectedLine)];
+  return t`The output has “${found}” instead of “${expected}”.`;
+}

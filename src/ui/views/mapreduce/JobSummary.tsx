@@ -54,7 +54,6 @@ function OutputVerdict({ verdict }: { readonly verdict: JobResult }) {
 /** Whether the job's output equals the output of a sequential run. */
 interface JobResult {
   readonly equal: boolean;
-  /** The verdict as a sentence without a full stop. */
   readonly text: string;
 }
 
@@ -82,6 +81,6 @@ function useVerdict(world: World, files: JobFileCounts): JobResult | null {
 
 function verdictOf(answer: { readonly instead: string | null }): JobResult {
   return answer.instead === null
-    ? { equal: true, text: t`correct: same as a sequential run` }
-    : { equal: false, text: t`wrong. ${answer.instead}` };
+    ? { equal: true, text: t`The output is the same as that of a sequential run.` }
+    : { equal: false, text: answer.instead };
 }

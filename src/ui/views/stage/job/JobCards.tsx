@@ -210,8 +210,8 @@ function Title({ place: { id, width }, status }: { readonly place: CardPlace; re
   );
 }
 
-/** A lower worker card has only one line, and a narrower card shows only the worker's name. */
-const [MIN_TWO_LINE_HEIGHT, MIN_TASK_WIDTH] = [40, 52];
+/** A lower worker card has only one line. */
+const MIN_TWO_LINE_HEIGHT = 40;
 /** A card at least this wide shows a task's full name. */
 const MIN_FULL_LABEL_WIDTH = 110;
 
@@ -286,7 +286,7 @@ function TwoLines({ id, facts, brief, place }: LinesProps & { readonly brief: st
 function OneLine({ id, facts: { task }, place: { width, height } }: LinesProps) {
   const size = Math.min(12, Math.max(4, height * 0.5));
   const base = height / 2 + size * 0.36;
-  if (!task || width < MIN_TASK_WIDTH) {
+  if (!task || width < 16 + textWidth(id + shortTaskLabel(task), size, { font: 'code' })) {
     return (
       <text className="name" style={{ fontSize: size }} x={width / 2} y={base} textAnchor="middle">
         {id}
