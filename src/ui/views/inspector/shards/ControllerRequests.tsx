@@ -31,7 +31,7 @@ export function ControllerRequests({
     );
   if (requests.length === 0) return null;
   return (
-    <div className="action-row controller-requests">
+    <div className="controller-requests">
       <select
         className="field"
         aria-label={t`The client that sends the request`}
