@@ -53,7 +53,7 @@ describe('learners and witnesses', () => {
     expect(completionsAfter('raft 1\nawait ')).toEqual(expect.arrayContaining(['learners', 'witnesses', 'not']));
     expect(completionsAfter('raft 1\nawait n3.')).toEqual(expect.arrayContaining(['role', 'voters', 'leader']));
     expect(completionsAfter('raft 1\nawait n3.role = ')).toContain('learner');
-    expect(completionsAfter('raft 1\nawait not ')).toEqual(['linearizable']);
+    expect(completionsAfter('raft 1\nawait not ')).toEqual(expect.arrayContaining(['linearizable', 'learners']));
   });
 
   it('are still good as names, keys and values', () => {

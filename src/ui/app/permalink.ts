@@ -45,8 +45,9 @@ import {
   withUserCommands,
 } from '../store/selectors.ts';
 import { countCommandsDone, isNote, selectCommandsJson } from '../store/shared.ts';
+import type { SharedMoment } from '../store/sharedMoment.ts';
 import { playgroundUrl } from '../store/storage.ts';
-import type { Notice, PageState, PageStore, SharedMoment } from '../store/store.ts';
+import type { Notice, PageState, PageStore } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
 import { setSheet, showArea, withTab } from '../store/view.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';

@@ -6,8 +6,9 @@ import type { BranchState } from '../session/restore.ts';
 import { type AreaId, PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
 import { readSaved } from '../store/saved.ts';
 import { SAVED_VERSION } from '../store/savedFormat.ts';
+import type { SharedMoment } from '../store/sharedMoment.ts';
 import { STORAGE_KEYS, type StorageKey, writeStorage } from '../store/storage.ts';
-import type { PageState, SharedMoment } from '../store/store.ts';
+import type { PageState } from '../store/store.ts';
 import { SavedSharedMoment } from './savedTexts.ts';
 
 /** A file's name, and its bytes in base64. */

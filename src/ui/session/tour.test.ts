@@ -7,7 +7,8 @@ import type { World } from '../../model/world.ts';
 import { foldRecap, recapLines } from '../../wording/scenario/recapText.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { notesAtMoment, selectShared } from '../store/shared.ts';
-import type { PageState, SharedMoment } from '../store/store.ts';
+import type { SharedMoment } from '../store/sharedMoment.ts';
+import type { PageState } from '../store/store.ts';
 import { read, testSession } from './page.fixture.ts';
 import { showMoment, shownMoment, watchShared } from './tour.ts';
 

@@ -3,7 +3,8 @@ import { commandsBefore } from '../../model/scenario/byHand.ts';
 import type { Annotation } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import { selectAnnotations, selectUserCommands } from './selectors.ts';
-import type { PageState, SharedMoment } from './store.ts';
+import type { SharedMoment } from './sharedMoment.ts';
+import type { PageState } from './store.ts';
 
 export type Note = Annotation & { readonly action: { readonly do: 'note' } };
 

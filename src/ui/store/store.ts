@@ -13,7 +13,6 @@ import type { Operation } from '../../model/kv/operation.ts';
 import type { UserRuleId } from '../../model/raft/userRule.ts';
 import type { RecordedProblem, RecordedRun } from '../../model/recordedRun.ts';
 import type { Breakpoint } from '../../model/scenario/breakpoint.ts';
-import type { Moment } from '../../model/scenario/recap.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { DEFAULT_SETUP, type SetupField } from '../../model/scenario/setup.ts';
 import type { BranchInfo, Milestone, UndoneCommand } from '../../model/timeline.ts';
@@ -23,6 +22,7 @@ import type { Untranslated } from '../../translations/translate.ts';
 import type { LinearizabilityResult } from '../../wire/protocol.ts';
 import type { TestTabId } from './areas.ts';
 import type { DebugScreen, Screen } from './screen.ts';
+import type { SharedMoment } from './sharedMoment.ts';
 import type { TabId } from './tabs.ts';
 import { NO_TEXTS, type TextEdit, type TextHistory } from './texts.ts';
 
@@ -104,14 +104,6 @@ export type Theme = 'light' | 'dark' | 'system';
 export interface JudgedHistory {
   readonly of: List<Operation>;
   readonly judgement: LinearizabilityResult;
-}
-
-/** The moment that a link has opened. */
-export interface SharedMoment extends Moment {
-  /** The sender's commands as JSON, which tell their run from the reader's changes. */
-  readonly commands: string;
-  /** The sender's selection, as the link has it. */
-  readonly selection: string | null;
 }
 
 export interface PageState {

@@ -1,8 +1,12 @@
 // The history of a scenario's text in Play, as the page's state holds it. `script/textHistory.ts` changes it.
-import type { PageState } from './store.ts';
+import type { SharedMoment } from './sharedMoment.ts';
 
 /** A run and the moment shown, to which Undo or Redo returns. */
-export interface RunPlace extends Pick<PageState, 'step' | 'shownAt' | 'preset' | 'shared'> {
+export interface RunPlace {
+  readonly step: number;
+  readonly shownAt: number;
+  readonly preset: string | null;
+  readonly shared: SharedMoment | null;
   /** The run's text. It isn't that of the version if the version has an error, or had no time to run. */
   readonly text: string;
 }

@@ -63,9 +63,9 @@ const TABLE = `
 @500 m1 job refused (the text notes.txt hasn’t been loaded)
   m1 can’t start the job. The text notes.txt hasn’t been loaded.
 @500 w1 start map 2 attempt 4 150000 B until 2000
-  w1 starts map 2 on 150 000 bytes. This takes 1500 ms.
+  w1 starts map 2 on 150 000 bytes. This takes 1500 ms.
 @500 w1 end map 2 attempt 4 10 files 200000 B
-  w1 finishes computing map 2. It now writes 200 000 bytes to 10 files.
+  w1 finishes computing map 2. It now writes 200 000 bytes to 10 files.
 @500 w1 decline map 2
   w1 ignores map 2, because it’s busy with another task.
 @500 w1 exit done
@@ -73,7 +73,7 @@ const TABLE = `
 @500 f1 write begins w1 mr-2-0, mr-2-1, mr-2-2 and 7 more
   f1 starts writing mr-2-0, mr-2-1, mr-2-2 and 7 more for w1.
 @500 f1 written w1 mr-out-0.w1.4 4000 B
-  f1 has written mr-out-0.w1.4 for w1 (4 000 bytes).
+  f1 has written mr-out-0.w1.4 for w1 (4 000 bytes).
 @500 f1 renamed w1 mr-2-0, mr-2-1, mr-2-2 and 7 more
   f1 gives w1’s 10 files their final names: mr-2-0, mr-2-1, mr-2-2 and 7 more.
 @500 m1 assign map 2 attempt 4 w1 late
@@ -87,7 +87,7 @@ const TABLE = `
 @500 m1 ignore map 2 attempt 4 w1 unknown
   m1 ignores w1’s result for map 2: it doesn’t know about this attempt.
 @500 w1 start map 2 attempt 4 150000 B until 2000 missing 1
-  w1 starts map 2 on 150 000 bytes, although 1 input file is missing. This takes 1500 ms.
+  w1 starts map 2 on 150 000 bytes, although 1 input file is missing. This takes 1500 ms.
 @500 w1 exit gone
   w1 exits: the coordinator hasn’t answered for a long time, so it assumes that the job is over.
 @500 w1 exit task

@@ -11,7 +11,7 @@ const DRAWN: { readonly [K in LegendSymbol['kind']]: readonly string[] } = {
   cut: [''],
   'one-way': [''],
   wall: [''],
-  entry: ['memory', 'skipped', 'stored', 'committed', 'applied', 'compacted'],
+  entry: ['memory', 'skipped', 'failed', 'stored', 'committed', 'applied', 'compacted'],
   belief: ['matchIndex', 'nextIndex'],
   decision: ['card', 'check', 'vote', 'copies'],
   fault: ['cut', 'slow', 'bug', 'rule'],

@@ -25,7 +25,7 @@ const DENSE_RADIUS_FRACTION = 0.38;
 /** A ring's maximum ratio of height to width, with labels beside the servers and without. */
 const MAX_TALL_RATIO = { beside: 1.15, upright: 1.6 };
 const WIDE_RATIOS = [1.45, 2.4, Number.POSITIVE_INFINITY];
-const DENSE = { tall: 3, wide: 2.2 };
+const DENSE = { tall: 3, wide: 2 };
 /** The number of pieces used to measure an ellipse's length. */
 const ELLIPSE_SAMPLES = 720;
 

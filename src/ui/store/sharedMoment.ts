@@ -1,0 +1,9 @@
+// The moment that a link has opened.
+import type { Moment } from '../../model/scenario/recap.ts';
+
+export interface SharedMoment extends Moment {
+  /** The sender's commands as JSON, which tell their run from the reader's changes. */
+  readonly commands: string;
+  /** The sender's selection, as the link has it. */
+  readonly selection: string | null;
+}
