@@ -7,16 +7,17 @@ import { useThrottled } from '../../store/throttle.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
 import { EntryPanel } from './EntryPanel.tsx';
 import { PanelHeader } from './Facts.tsx';
-import { JobPanel } from './JobPanels.tsx';
 import { LinkPanel } from './LinkPanel.tsx';
 import { MessagePanel } from './MessagePanel.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';
 import { ServerPanel, StateMachineSection } from './ServerPanel.tsx';
-import { ServiceSection } from './ServiceSection.tsx';
 import { SnapshotPanel } from './SnapshotPanel.tsx';
 import { StorePanel } from './StorePanel.tsx';
 import { WhyCards } from './WhyCards.tsx';
 
+// A plain cluster needs none of these.
+const JobPanel = lazyView(async () => ({ default: (await import('./JobPanels.tsx')).JobPanel }));
+const ServiceSection = lazyView(async () => ({ default: (await import('./ServiceSection.tsx')).ServiceSection }));
 const ShardDetails = lazyView(() => import('./shards/ShardDetails.tsx'));
 const GroupDetails = lazyView(() => import('./shards/GroupDetails.tsx'));
 
@@ -37,7 +38,9 @@ export function SelectionPanel({ selection, world, before }: Props) {
     <>
       <SelectedHead selection={selection} world={world} before={before} />
       <WhyCards selection={selection} world={world} />
-      {node?.kind === 'server' ? <ServiceSection id={node.id} world={world} before={before} /> : null}
+      {node?.kind === 'server' && world.ghost.services ? (
+        <ServiceSection id={node.id} world={world} before={before} />
+      ) : null}
       {node?.kind === 'server' && hasMachine ? (
         <StateMachineSection server={node} world={world} before={before} />
       ) : null}
