@@ -86,7 +86,7 @@ test.describe('with reduced motion', () => {
     await page.keyboard.press('Enter');
     await expect(button(page, 'Next')).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(page.locator('.lesson-title')).toHaveText('The late vote');
+    await expect(page.locator('.lesson-title')).toHaveText('The request that ran twice');
   });
 
   // In the second puzzle, a follower applies the copy after the leader.
@@ -132,6 +132,30 @@ test.describe('with reduced motion', () => {
     await expect(button(page, 'Show me')).toBeVisible();
     for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown');
     await expect(page.locator('.lesson-text')).toHaveText(/^Move 2: n2 doesn’t vote for n3/);
+  });
+
+  test('a lost puzzle says why, and one click leads back @phone', async ({ playground, page }) => {
+    await playground.open('#v=1&p=puzzle-commit-old-term&stop=2');
+    await button(page, 'Deliver').last().click();
+    await expect(page.locator('.puzzle-notice')).toContainText('No log or message has b any more');
+    await expect(button(page, 'Go back to before move 1')).toBeInViewport();
+    expect(await axeViolations(playground)).toEqual([]);
+    await button(page, 'Go back to before move 1').click();
+    await expect(moves(page)).toHaveCount(0);
+    await expect(page.locator('.puzzle-notice')).toHaveCount(0);
+  });
+
+  test('an author plays first, and one click writes the solution', async ({ playground, page }) => {
+    const text = textOf('vote-not-durable');
+    await playground.open('#v=1&p=terms&stop=1');
+    await playground.menu('Write a lesson');
+    await rewrite(page.locator('.cm-content'), text.replace(/ {2}solve .*\n/g, ''));
+    await expect(page.locator('.write-text')).toContainText('This puzzle has no solution yet.');
+    await solve(page, text);
+    await button(page, 'Write my moves as the solution').click();
+    await expect(page.locator('.write-text')).toContainText('It runs to its end');
+    await page.locator('.cm-line', { hasText: 'solve restart n3' }).click();
+    await expect(moves(page)).toHaveCount(4);
   });
 
   test('the manual’s puzzle is solved as homework, previewed in the editor, and graded', async ({

@@ -11,6 +11,7 @@ import type { Scenario, ScriptAction, Statement } from '../model/scenario/scenar
 import { MAIN_GROUP } from '../model/scenario/setup.ts';
 import { statementLines } from '../model/scenario/walkScript.ts';
 import { isCut, nodeOf, type World } from '../model/world.ts';
+import { solveLines } from '../scenario/solveLines.ts';
 import { userCommandLines } from '../scenario/sourceText.ts';
 import type { LineOutcome, LinesProgress, ServerLag } from '../wire/lines.ts';
 import type { LinesReply } from '../wire/protocol.ts';
@@ -27,7 +28,13 @@ export type LineRun = (hasTime?: () => boolean) => LinesReply | LinesProgress;
 export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   const { script, annotations = [] } = scenario;
   const commandLines = userCommandLines(scenario);
-  const log = createVisitLog([...statementLines(script), ...commandLines, ...annotations.map(({ line }) => line)]);
+  const solutions = puzzleSolutionLines(scenario);
+  const log = createVisitLog([
+    ...statementLines(script),
+    ...commandLines,
+    ...[...solutions.values()].flat(),
+    ...annotations.map(({ line }) => line),
+  ]);
   const lateMessages = watchLateMessages();
   const trial = startTrial(scenario, {
     until: null,
@@ -35,7 +42,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     onEvents: (events, world, done) => {
       endWait(world.now);
       const isByHand = done > before.done;
-      if (isByHand) visit(commandLines[before.done] ?? 0, world, commandOutcome(events));
+      if (isByHand) visit(commandLines[before.done] ?? nextSolveLine(before.world), world, commandOutcome(events));
       // Only a goal, or an `await` of a violation, can finish in a command's own step.
       const mayHaveRun = !isByHand || events.some(({ type }) => type === 'GoalReached' || type === 'AwaitEnded');
       if (mayHaveRun && world.director !== before.world.director) visitScript(world, events);
@@ -53,6 +60,10 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   let before: RunPosition = { world: trial.start, done: 0 };
   /** The director leaves a `wait` as soon as it begins, but for the reader it lasts until `at`. */
   let wait: { readonly statement: Statement; readonly at: Tick } | null = null;
+
+  function nextSolveLine({ step, director: { stop } }: World): number {
+    return (stop && solutions.get(stop.line)?.[step - stop.step]) ?? 0;
+  }
 
   function endWait(now: Tick): void {
     if (wait === null || wait.at > now) return;
@@ -109,6 +120,12 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     });
     return { type: 'lineResults', ...results, lines, trial: trialReply(result) };
   };
+}
+
+/** Returns the `solve` lines of each puzzle, by the line of its goal. Moves by hand take their place. */
+function puzzleSolutionLines({ script, source = '', userCommands }: Scenario): Map<number, readonly number[]> {
+  const puzzles = userCommands.length > 0 ? [] : script.filter(({ action }) => action.do === 'goal' && action.puzzle);
+  return new Map(puzzles.map(({ line }) => [line, solveLines(source, line)]));
 }
 
 /** Returns the outcome of a statement that has finished without a failure. */

@@ -1,25 +1,29 @@
 // Replays the winning moves of a puzzle on correct Raft, and finds the decision that prevents the win.
+
 import type { NodeId } from '../model/base/ids.ts';
 import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
 import type { Envelope } from '../model/network/message.ts';
 import type { Command } from '../model/scenario/command.ts';
 import { isGoalOpen, openPuzzle } from '../model/scenario/director.ts';
-import { envelopeOfMove, offeredMove } from '../model/scenario/puzzleMoves.ts';
+import type { Harm } from '../model/scenario/harm.ts';
+import { envelopeOfMove, offeredMove, withoutMessageId } from '../model/scenario/puzzleMoves.ts';
 import type { CorrectReplay, PuzzleReview, ReplayedMove } from '../model/scenario/puzzleReview.ts';
-import type { Scenario, UserCommand } from '../model/scenario/scenario.ts';
+import type { Scenario, Statement, UserCommand } from '../model/scenario/scenario.ts';
 import { USER_LINE } from '../model/scenario/scriptEvent.ts';
-import { actionConditions, userRulesIn } from '../model/scenario/walkScript.ts';
+import { userRulesIn } from '../model/scenario/walkScript.ts';
 import { serversOf, type World } from '../model/world.ts';
 import { checkedPerform } from './check/checkedStep.ts';
 import { advanceRun, type RunPosition } from './timeline/advance.ts';
 import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from './timeline/source.ts';
 import type { Transition } from './world/draft.ts';
-import { findHarm } from './world/harms.ts';
+import { isAboutHarm, staleReadCause } from './world/harmCauses.ts';
+import { goalHarms } from './world/harms.ts';
 
 /** A move of the reader's run. `gist` is that of its message. */
 interface OwnMove {
   readonly move: UserCommand;
+  readonly before: World;
   readonly gist: string;
   readonly events: readonly Event[];
 }
@@ -34,35 +38,38 @@ export function reviewPuzzle(scenario: Scenario, stop: number, data?: JobData): 
     const command = offeredMove(world, given.command);
     if (!command) continue;
     const next = MARKING_STEPPER.perform(world, command, given.tick, USER_LINE);
-    own.push({ move: { ...given, command }, gist: gistOf(envelopeOfMove(world, command)), events: next.events });
+    own.push({
+      move: { ...given, command },
+      before: world,
+      gist: gistOf(envelopeOfMove(world, command)),
+      events: next.events,
+    });
     world = next.world;
   }
   if (!world.director.stop?.isReached) return null;
-  const harms = actionConditions(world.director.stop.action).flatMap(
-    (one) => (one.kind === 'harm' && findHarm(world, one.harm)) || [],
-  );
-  const corrected = correctedAtPuzzle(scenario, start.world);
-  const correct = runToPuzzle(corrected, stop, data);
-  const replay = correct && replayCorrectly(correct.world, start.world, own);
-  if (!replay) return { harms, replay };
-  const possible = own.filter((_, i) => replay.moves[i]?.correct).map(({ move }) => move);
-  const userCommands = [...scenario.userCommands.slice(0, start.done), ...possible];
-  return { harms, replay: { ...replay, scenario: { ...corrected, userCommands } } };
+  const harms = goalHarms(world);
+  const solution = own.map(({ before, move }) => withoutMessageId(before, move.command));
+  const replayed = forReplay(scenario);
+  const replayStart = runToPuzzle(replayed, stop, data);
+  return { harms, solution, replay: replayStart && replayCorrectly(replayed, replayStart, own, harms) };
 }
 
-/** Restores Raft's rules just before the open puzzle. Doing that from the start could change the times that name its messages. */
-function correctedAtPuzzle({ source: _, ...scenario }: Scenario, world: World): Scenario {
-  const bugs = new Set(serversOf(world).flatMap((server) => server.bugs));
-  const repairs = [
-    ...[...bugs].map((bug): Command => ({ type: 'bug', bug, nodes: null, on: false })),
-    ...userRulesIn(scenario).map((command): Command => ({ ...command, code: null })),
-  ].map((command) => ({ do: 'command', command }) as const);
-  const script = scenario.script.flatMap((statement) => {
-    const { line, when, action } = statement;
-    if (action !== world.director.stop?.action) return statement;
-    return [...repairs, action].map((one, i) => ({ line, when: i === 0 ? when : null, action: one }));
+function forReplay({ source: _, ...scenario }: Scenario): Scenario {
+  const script = scenario.script.map((statement): Statement => {
+    const { action } = statement;
+    if (action.do !== 'goal' || !action.puzzle) return statement;
+    return { ...statement, action: { ...action, puzzle: { ...action.puzzle, isReplay: true } } };
   });
   return { ...scenario, script };
+}
+
+/** Returns the commands that restore Raft's rules. */
+function repairsOf(scenario: Scenario, world: World): Command[] {
+  const bugs = new Set(serversOf(world).flatMap((server) => server.bugs));
+  return [
+    ...[...bugs].map((bug): Command => ({ type: 'bug', bug, nodes: null, on: false })),
+    ...userRulesIn(scenario).map((command): Command => ({ ...command, code: null })),
+  ];
 }
 
 function runToPuzzle(scenario: Scenario, stop: number, data: JobData | undefined): RunPosition | null {
@@ -95,8 +102,13 @@ function repeatMove(world: World, { move: { command, tick }, gist }: OwnMove): T
   return isPossible ? checkedPerform(world, command, tick, USER_LINE) : null;
 }
 
-function wins(start: World, moves: readonly OwnMove[]): boolean {
-  return !isGoalOpen(moves.reduce((world, move) => repeatMove(world, move)?.world ?? world, start).director);
+function withCorrectRules(world: World): World {
+  const nodes = world.nodes.map((node) => {
+    if (node.kind !== 'server') return node;
+    const { ownRules: _, ...server } = node;
+    return { ...server, bugs: [] };
+  });
+  return { ...world, nodes };
 }
 
 function withRulesOf(world: World, { nodes }: World): World {
@@ -108,27 +120,74 @@ function withRulesOf(world: World, { nodes }: World): World {
   return { ...world, nodes: withRules };
 }
 
-/**
- * The first difference between the runs may not matter. So the bugs are switched on again after each correct move. The move
- * after which the remaining ones no longer win is the one that prevents the win.
- */
-function replayCorrectly(start: World, buggy: World, own: readonly OwnMove[]): Omit<CorrectReplay, 'scenario'> | null {
-  if (wins(start, own)) return null;
-  const moves: ReplayedMove[] = [];
-  let world = start;
-  let preventing = -1;
-  for (const [i, move] of own.entries()) {
-    const next = repeatMove(world, move);
-    world = next?.world ?? world;
-    moves.push({ own: move.events, correct: next?.events ?? null, step: world.step });
-    if (preventing < 0 && !wins(withRulesOf(world, buggy), own.slice(i + 1))) preventing = i;
+/** Whether the reader's last moves still win if those of them that are `corrected` follow Raft's rules. */
+function stillWins(moves: readonly OwnMove[], corrected: readonly OwnMove[] = moves): boolean {
+  let world = moves[0]?.before;
+  if (!world) return true;
+  for (const move of moves) {
+    const ruled: World = corrected.includes(move) ? withCorrectRules(world) : withRulesOf(world, move.before);
+    world = repeatMove(ruled, move)?.world ?? ruled;
   }
-  return { start: start.step, moves, decisive: firstVisible(moves, preventing) };
+  return !isGoalOpen(world.director);
 }
 
-/** What a server has remembered in a restart only shows in its next different decision. */
-function firstVisible(moves: readonly ReplayedMove[], from: number): number {
-  const [node] = moves[from]?.own.flatMap((event) => ('node' in event && event.node) || []) ?? [];
+const isWrong = ({ events }: OwnMove): boolean => events.some(({ wrong }) => wrong);
+
+/**
+ * Goes backwards from the harm, to the last move at which Raft's rules would still have prevented it. Decisions about the harm
+ * itself are tried first, because correcting another one may spoil the later moves by mere chance.
+ */
+function preventingMove(own: readonly OwnMove[], harms: readonly Harm[]): number {
+  const related = own.filter(({ events, before }) =>
+    harms.some((harm) => events.some((event) => isAboutHarm(harm, event, before))),
+  );
+  const prevents = (from: number): boolean => !stillWins(own.slice(from));
+  const last = own.findLastIndex(
+    (move, i) => related.includes(move) && prevents(i) && !stillWins(own.slice(i), related),
+  );
+  return last >= 0 ? last : own.findLastIndex((_, i) => prevents(i));
+}
+
+/** Wrong decisions before the preventing one stay, so that correct Raft decides in the state that the reader has built. */
+function replayCorrectly(
+  scenario: Scenario,
+  start: RunPosition,
+  own: readonly OwnMove[],
+  harms: readonly Harm[],
+): CorrectReplay | null {
+  if (stillWins(own)) return null;
+  const preventing = preventingMove(own, harms);
+  const correctFrom = own.slice(0, preventing).findLastIndex(isWrong) + 1;
+  const userCommands = scenario.userCommands.slice(0, start.done);
+  const moves: ReplayedMove[] = [];
+  let { world } = start;
+  let firstStep = world.step;
+  for (const [i, move] of own.entries()) {
+    for (const command of i === correctFrom ? repairsOf(scenario, world) : []) {
+      userCommands.push({ tick: world.now, after: world.after, command });
+      world = checkedPerform(world, command, world.now, USER_LINE).world;
+    }
+    if (i === 0) firstStep = world.step;
+    const next = repeatMove(world, move);
+    if (next) userCommands.push(move.move);
+    world = next?.world ?? world;
+    moves.push({ own: move.events, correct: next?.events ?? null, step: world.step });
+  }
+  const { before, move } = own[preventing] as OwnMove;
+  const envelope = harms.some(({ kind }) => kind === 'stale-read') && envelopeOfMove(before, move.command);
+  return {
+    start: firstStep,
+    moves,
+    decisive: firstVisible(moves, preventing, harms),
+    correctFrom,
+    staleRead: envelope ? staleReadCause(before, envelope) : null,
+    scenario: { ...scenario, userCommands },
+  };
+}
+
+/** What a server has remembered in a restart only shows in its next different decision, or in that of a server with its snapshot. */
+function firstVisible(moves: readonly ReplayedMove[], from: number, harms: readonly Harm[]): number {
+  const [node] = [...harms, ...(moves[from]?.own ?? [])].flatMap((one) => ('node' in one && one.node) || []);
   const visible = moves.findIndex(
     ({ own, correct }, i) => i >= from && correct !== null && decisionsOf(node, own) !== decisionsOf(node, correct),
   );

@@ -5,6 +5,7 @@ import { EXERCISES } from '../content/exercises/exercises.ts';
 import { FAILURE_PAGES } from '../content/labs/failures.ts';
 import { LABS } from '../content/labs/labs.ts';
 import { LESSONS } from '../content/lessons/lessons.ts';
+import { PUZZLES_CHAPTER } from '../content/lessons/puzzles.ts';
 import { MEASUREMENTS } from '../content/presets/measurements.ts';
 import { CHAPTER_HEADINGS, type NamedScenario } from '../content/presets/preset.ts';
 import { PRESETS } from '../content/presets/presets.ts';
@@ -38,7 +39,7 @@ const scenarioEntry = (kind: 'lesson' | 'preset', { id, title, summary }: NamedS
   id,
   title: scenarioText(title),
   answer: t(summary),
-  wordings: id,
+  wordings: id === PUZZLES_CHAPTER.lessons[0]?.id ? `${id} | ${t`puzzles`} | ${t(PUZZLES_CHAPTER.title)}` : id,
   target: { scenario: id },
 });
 

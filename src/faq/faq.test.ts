@@ -27,6 +27,10 @@ it.each(['en', 'zh-Hans'] as const)('finds each question first by its own words,
   expect(questions.map(({ title }) => faq.ask(title).entries[0]?.id)).toEqual(QUESTIONS.map(({ id }) => id));
 });
 
+it('leads from “puzzles” to the warm-up', async () => {
+  expect((await ask('puzzles')).entries.map(entryKey)[0]).toBe('lesson puzzle-warm-up');
+});
+
 it.each([
   ['in Raft, why can the master not commit logs of a previous term?', 'question figure-8'],
   ['etcd: is it OK to read from replicas', 'question follower-reads'],

@@ -108,7 +108,11 @@ export function readCondition(reader: Reader): Condition {
     case 'violation':
       return { kind: 'violation', invariant: readInvariant(reader) };
     case 'harm':
-      return { kind: 'harm', harm: readOneOf(reader, HARM_KINDS) };
+      return {
+        kind: 'harm',
+        harm: readOneOf(reader, HARM_KINDS),
+        ...(acceptWord(reader, 'strictly') && { isStrict: true }),
+      };
     case 'linearizable':
       return { kind: 'linearizable' };
     case 'not':

@@ -113,10 +113,12 @@ export interface MissingProcess {
 
 type LessonError =
   | { code: 'no-question' | 'no-reveal' | 'lone-about' | 'about-twice' | 'no-right-choice' | 'no-reach' | 'no-solve' }
-  | { code: 'no-allow' | 'puzzle-selector' | 'puzzle-step' | 'puzzle-not-allowed' }
+  | {
+      code: 'no-allow' | 'no-remark-above' | 'no-hint-above' | 'puzzle-selector' | 'puzzle-step' | 'puzzle-not-allowed';
+    }
   | { code: 'correct-twice' | 'correct-and-if' }
   | { code: 'open-question' | 'no-choice-above'; word: string }
-  | { code: 'stop-of-server' | 'no-because'; found: string }
+  | { code: 'stop-of-server' | 'no-because' | 'no-if'; found: string }
   | { code: 'choice-count'; least: number; most: number; count: number }
   | { code: 'empty-text'; text: LessonTextKind }
   | { code: 'many-words'; most: number; count: number };

@@ -24,7 +24,7 @@ export function printCondition(condition: Condition): string {
     case 'output matches':
       return condition.kind;
     case 'harm':
-      return `harm ${condition.harm}`;
+      return joinWords('harm', condition.harm, condition.isStrict ? 'strictly' : '');
     case 'committed': {
       const key = condition.key === null ? '' : `${quoteIfNeeded(condition.key)}=`;
       return `committed ${key}${quoteIfNeeded(condition.value)} on ${condition.servers}`;

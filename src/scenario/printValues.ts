@@ -78,6 +78,10 @@ function printQuantity(quantity: Quantity): string {
     case 'stored':
     case 'tasks':
       return `${quantity.kind} of ${printSelection(quantity.nodes)}`;
+    case 'in-flight':
+      return quantity.end ? `in-flight ${quantity.end.word} ${printSelection(quantity.end.nodes)}` : 'in-flight';
+    case 'copies':
+      return joinWords(`copies of entry ${quantity.index}`, quantity.term === null ? '' : `term ${quantity.term}`);
     case 'sent':
       return `${quantity.what} of ${printSelection(quantity.nodes)}`;
     case 'received':

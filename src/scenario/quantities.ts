@@ -10,7 +10,7 @@ import {
 } from '../model/scenario/scenario.ts';
 import { JOB_QUANTITY_WORDS, readJobQuantity } from './jobConditions.ts';
 import { acceptWord, errorAt, expectWord, isNext, peek, type Reader, takeToken, unexpectedToken } from './reader.ts';
-import { parseTime, parseWholeNumber, peekTime } from './readValues.ts';
+import { parseTime, parseWholeNumber, peekTime, readInteger } from './readValues.ts';
 import { checkVariable, readAnyCounts, readSelection, readSelector, selectorOfWord, wrapInAny } from './selectors.ts';
 import { checkGroupId, readShardQuantity, SHARD_QUANTITY_WORDS } from './shards.ts';
 import { findIgnoringCase } from './spelling.ts';
@@ -23,6 +23,8 @@ const NODE_QUANTITIES = ['count', 'state', 'snapshotSize', 'stored'] as const;
 /** The first words of all quantities. */
 export const QUANTITY_WORDS: readonly string[] = [
   ...TOTALS,
+  'in-flight',
+  'copies',
   ...CLERK_QUANTITIES,
   ...NODE_QUANTITIES,
   ...SHARD_QUANTITY_WORDS,
@@ -80,6 +82,8 @@ function readQuantity(reader: Reader): Quantity {
   if (token.text.startsWith('$')) return { kind: 'name', name: consume(reader, checkVariable(reader, token)) };
   const total = TOTALS.find((word) => word === token.text);
   if (total) return ofProcesses(reader, consume(reader, total));
+  if (acceptWord(reader, 'in-flight')) return readInFlight(reader);
+  if (acceptWord(reader, 'copies')) return readCopies(reader);
   const ofClerks = CLERK_QUANTITIES.find((word) => word === token.text);
   if (ofClerks) {
     return { kind: consume(reader, ofClerks), clerks: acceptWord(reader, 'of') ? readSelection(reader) : null };
@@ -99,6 +103,22 @@ function ofProcesses(reader: Reader, what: (typeof TOTALS)[number]): Quantity {
   if (acceptWord(reader, 'of')) return { kind: 'sent', what, nodes: readSelection(reader) };
   if (what === 'bytes' || !acceptWord(reader, 'to')) return { kind: what };
   return { kind: 'received', what, nodes: readSelection(reader) };
+}
+
+function readInFlight(reader: Reader): Quantity {
+  const word = (['of', 'to'] as const).find((one) => acceptWord(reader, one));
+  return { kind: 'in-flight', end: word ? { word, nodes: readSelection(reader) } : null };
+}
+
+/** Reads `of entry 2` or `of entry 2 term 1`. */
+function readCopies(reader: Reader): Quantity {
+  expectWord(reader, 'of');
+  expectWord(reader, 'entry');
+  const index = readInteger(reader, 'entry-index', [1, MAX_NUMBER]);
+  const term = acceptWord(reader, 'term')
+    ? readInteger(reader, { kind: 'option', word: 'term' }, [1, MAX_NUMBER])
+    : null;
+  return { kind: 'copies', index, term };
 }
 
 /** Skips the next token and returns `meaning`. */

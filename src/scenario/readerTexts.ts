@@ -2,9 +2,12 @@
 import type { Scenario, ScriptAction } from '../model/scenario/scenario.ts';
 import { allActions } from '../model/scenario/walkScript.ts';
 
-function textsOfAction(action: ScriptAction): readonly string[] {
+export function textsOfAction(action: ScriptAction): readonly string[] {
   if (action.do === 'question') return [action.text, ...action.choices.flatMap(({ text, because }) => [text, because])];
-  if (action.do === 'goal') return [action.text, ...action.hints, action.puzzle?.because ?? ''];
+  if (action.do === 'goal') {
+    const { remarks = [], because } = action.puzzle ?? {};
+    return [action.text, ...action.hints, ...remarks.map(({ text }) => text), because ?? ''];
+  }
   return action.do === 'stop' || action.do === 'note' ? [action.text] : [];
 }
 

@@ -76,7 +76,7 @@ export function lineByHandAt(scenario: Scenario, line: number): LineByHand | und
 
 function setupEdits(source: string, parts: readonly TextPart[], before: Setup, after: Setup): Edit[] {
   const change = diffSetup(parts, before, after);
-  const setup = parts.filter(({ word }) => !['script', 'by', 'hand'].includes(word));
+  const setup = parts.filter(({ word }) => !['script', 'goal', 'solve', 'by', 'hand'].includes(word));
   const last = setup.at(-1) as TextPart; // the header `raft 1` is always a part
   const vary = setup.find(({ word }) => word === 'vary');
   const isVaried = ({ start }: TextPart) => vary !== undefined && start >= vary.start && start < vary.end;
@@ -125,7 +125,7 @@ function byHandEdits(
 }
 
 /** Returns the edit that replaces a part. Deleting the only part of a line deletes the line. */
-function replacePart(source: string, { start, end }: TextPart, text: string): Edit {
+export function replacePart(source: string, { start, end }: TextPart, text: string): Edit {
   const lineStart = source.lastIndexOf('\n', start - 1);
   const isAlone = source.slice(lineStart + 1, start).trim() === '' && /^[^\S\n]*(\n|$)/.test(source.slice(end));
   return { start: text === '' && isAlone && lineStart >= 0 ? lineStart : start, end, text };
@@ -140,7 +140,7 @@ function insertLines(source: string, { end }: TextPart, lines: readonly string[]
   return { start: place, end: place, text: lines.map((line) => `\n${line}`).join('') + (needsBreak ? '\n' : '') };
 }
 
-function applyEdits(source: string, edits: readonly Edit[]): string {
+export function applyEdits(source: string, edits: readonly Edit[]): string {
   let text = '';
   let from = 0;
   for (const edit of edits.toSorted((a, b) => a.start - b.start)) {

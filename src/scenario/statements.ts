@@ -269,7 +269,7 @@ function readLines(
   reader: Reader,
   depth: number,
   block: LessonBlockKind,
-  lines: Readonly<Record<string, () => void>>,
+  lines: Readonly<Record<string, (keyword: Token) => void>>,
 ): void {
   const open = peek(reader);
   if (depth >= SYNTAX_LIMITS.depth) throw errorAt(reader, open, { code: 'deep-blocks', most: SYNTAX_LIMITS.depth });
@@ -277,7 +277,8 @@ function readLines(
   reader.blocks.push(reader.line);
   while (hasStatement(reader, depth + 1)) {
     readOrRecover(reader, () => {
-      lines[readOneOf(reader, Object.keys(lines), 'one-of')]?.();
+      const keyword = peek(reader);
+      lines[readOneOf(reader, Object.keys(lines), 'one-of')]?.(keyword);
       expectEnd(reader);
     });
   }

@@ -159,6 +159,10 @@ describe('a puzzle', () => {
     ['allow restart\nsolve +5 restart n1', /^5 .*without a delay/],
     ['allow restart\nsolve restart n1, n2', /^5 .*one server/],
     ['allow call c1 get x\nsolve call c1 get x', /^5 .*"via"/],
+    ['allow restart\nif leader', /^5 .*"lost" or "remark"/],
+    ['allow restart\nuntil leader', /^5 .*"hint" above/],
+    ['allow restart\nlost Too late.', /^2 Say when "Too late."/],
+    ['solve restart n1\nlost Too late.\nif leader', /^2 Only a puzzle/],
     ['allow partition\nsolve restart n1', /^4 .*timeout/],
     ['solve restart n1\nbecause Votes matter.', /^2 Only a puzzle/],
   ])('says what is wrong with %j', (lines, message) => {

@@ -1,7 +1,15 @@
 // Parses and prints the statements that pause a lesson (`stop`, `question`, `goal`) and their optional `about` line.
 
 import type { AllowedMove } from '../model/scenario/puzzle.ts';
-import type { Condition, LessonFocus, QuestionChoice, SolutionStep, StopAction } from '../model/scenario/scenario.ts';
+import type {
+  Condition,
+  HintEnd,
+  LessonFocus,
+  PuzzleRemark,
+  QuestionChoice,
+  SolutionStep,
+  StopAction,
+} from '../model/scenario/scenario.ts';
 import { checkPuzzleStep, printAllowedMove, readAllowedMove } from './allowedMoves.ts';
 import { SYNTAX_LIMITS } from './bounds.ts';
 import { readCommand } from './commands.ts';
@@ -21,6 +29,7 @@ import {
   isNext,
   peek,
   type Reader,
+  recordPart,
   takeCaption,
   takeToken,
   unexpectedToken,
@@ -30,7 +39,7 @@ import { isSelectorStart, readIntegerOrVariable, readSelection } from './selecto
 import { type Token, valueTokenAt } from './tokens.ts';
 
 /** Reads the block of a question or goal. `lines` maps each keyword to the function that reads the rest of its line. */
-export type BlockReader = (block: LessonBlockKind, lines: Readonly<Record<string, () => void>>) => void;
+export type BlockReader = (block: LessonBlockKind, lines: Readonly<Record<string, (keyword: Token) => void>>) => void;
 
 /** Reads the argument of `about`, such as `leader`, `n1, n2 | n3`, `entry 3 of n1`, `log of n1` or `link n1 <> n2`. */
 export function readFocus(reader: Reader): LessonFocus {
@@ -145,6 +154,11 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
   const hints: string[] = [];
   const steps = new Map<Token, SolutionStep>();
   const puzzle: { allowed: AllowedMove[]; because: string | null } = { allowed: [], because: null };
+  const remarks: (PuzzleRemark & { readonly conditions: Condition[] })[] = [];
+  const hintEnds: HintEnd[] = [];
+  const readRemark = (kind: PuzzleRemark['kind']): void => {
+    remarks.push({ kind, text: readText(reader, 'hint-text'), conditions: [] });
+  };
   readLines('goal-block', {
     reach: () => {
       reach.push(readCondition(reader));
@@ -152,8 +166,9 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
     hint: () => {
       hints.push(readText(reader, 'hint-text'));
     },
-    solve: () => {
+    solve: (keyword) => {
       steps.set(peek(reader), { after: readDelay(reader), command: readCommand(reader) });
+      recordPart(reader, 'solve', keyword);
     },
     allow: () => {
       puzzle.allowed.push(readAllowedMove(reader));
@@ -161,16 +176,32 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
     because: () => {
       puzzle.because = readText(reader, 'because-text');
     },
+    lost: () => readRemark('lost'),
+    remark: () => readRemark('remark'),
+    if: (keyword) => {
+      const remark = remarks.at(-1);
+      if (!remark) throw errorAt(reader, keyword, { code: 'no-remark-above' });
+      remark.conditions.push(readCondition(reader));
+    },
+    until: (keyword) => {
+      if (hints.length === 0) throw errorAt(reader, keyword, { code: 'no-hint-above' });
+      hintEnds.push({ hint: hints.length - 1, condition: readCondition(reader) });
+    },
   });
+  recordPart(reader, 'goal', start);
   const solution = [...steps.values()];
   if (reach.length === 0) throw errorAt(reader, start, { code: 'no-reach' });
-  if (solution.length === 0) throw errorAt(reader, start, { code: 'no-solve' });
+  // A puzzle runs without a solution, so that its author can play it first.
+  if (solution.length === 0 && puzzle.allowed.length === 0) throw errorAt(reader, start, { code: 'no-solve' });
   const goal = { do: 'goal', about, text, reach, hints, solution } as const;
+  const hasPuzzleLines = puzzle.because !== null || remarks.length > 0 || hintEnds.length > 0;
   // After an error, an `allow` line may exist but have failed to parse.
-  if (reader.errors.length > 0 || (puzzle.allowed.length === 0 && puzzle.because === null)) return goal;
+  if (reader.errors.length > 0 || (puzzle.allowed.length === 0 && !hasPuzzleLines)) return goal;
   if (puzzle.allowed.length === 0) throw errorAt(reader, start, { code: 'no-allow' });
   for (const [token, step] of steps) checkPuzzleStep(reader, token, step, puzzle.allowed);
-  return { ...goal, puzzle };
+  const bare = remarks.find(({ conditions }) => conditions.length === 0);
+  if (bare) throw errorAt(reader, start, { code: 'no-if', found: bare.text });
+  return { ...goal, puzzle: { ...puzzle, remarks, hintEnds } };
 }
 
 /** Reads `+200` if it comes next; 0 otherwise. */
@@ -219,7 +250,13 @@ export function printStop(action: StopAction): string[] {
         `goal ${quoteLine(action.text, '{')} {`,
         ...(action.puzzle?.allowed ?? []).map((move) => `  allow ${printAllowedMove(move)}`),
         ...action.reach.map((condition) => `  reach ${printCondition(condition)}`),
-        ...action.hints.map((hint) => `  hint ${quoteLine(hint)}`),
+        ...action.hints.flatMap((text, i) =>
+          printHint(
+            text,
+            action.puzzle?.hintEnds.filter(({ hint }) => hint === i),
+          ),
+        ),
+        ...(action.puzzle?.remarks ?? []).flatMap(printRemark),
         ...action.solution.flatMap(({ after, command }) =>
           `solve ${after === 0 ? '' : `+${after} `}${printCommand(command)}`.split('\n').map((line) => `  ${line}`),
         ),
@@ -227,6 +264,14 @@ export function printStop(action: StopAction): string[] {
         '}',
       ];
   }
+}
+
+function printHint(text: string, ends: readonly HintEnd[] = []): string[] {
+  return [`  hint ${quoteLine(text)}`, ...ends.map(({ condition }) => `    until ${printCondition(condition)}`)];
+}
+
+function printRemark({ kind, text, conditions }: PuzzleRemark): string[] {
+  return [`  ${kind} ${quoteLine(text)}`, ...conditions.map((condition) => `    if ${printCondition(condition)}`)];
 }
 
 function printChoice({ text, condition, isCorrect, because }: QuestionChoice): string[] {

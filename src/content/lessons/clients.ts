@@ -153,7 +153,7 @@ await n2.lastApplied >= 4
 await n3.lastApplied >= 4
 
 about log of servers
-stop The request is in the log twice, in entries 3 and 4. But no server carries it out a second time.
+stop Entries 3 and 4 have the same request number, 2. Each server remembers the last number that it ran, so it skips the repeat.
 
 about link n1 <> c1
 goal The client is still waiting. Repair its connection. {
@@ -313,6 +313,7 @@ goal Now crash n3, so that it misses something. {
 }
 ${writes(6, 12)}
 await n1.snapshotIndex > 6
+await n2.lastApplied = n1.lastApplied
 
 about log of n1, n3
 stop The others went on, and the leader n1 has made another snapshot. It no longer has the next entry that n3 needs.

@@ -6,15 +6,34 @@ import type { Chapter } from './lesson.ts';
 /** No timer fires while a script prepares its puzzle. */
 const TIMING = 'latency 30  election 20000..30000  heartbeat 5000  retry 5000';
 
+const LEADERS_IN_TURN = `remark Two servers have won the same term, but the first had stopped leading by then. Both must lead at the same time.
+    if violation I1`;
+
+const NOT_REPLACED_YET = `remark A leader has another entry in place of the committed one. Now get that entry accepted by a follower, and deliver the reply.
+    if harm lost-commit`;
+
+/** Once n1 knows that a follower has entry 2, its heartbeats to that follower belong after it. */
+const safeOn = (
+  follower: string,
+): string => `lost A majority has x = 1, and no old heartbeat is left that could delete it there.
+    if elections = 1
+    if n1.matchIndex for ${follower} = 2
+    if ${follower}.lastIndex = 2
+    if in-flight to ${follower} = 0`;
+
+const NEVER_COMMITTED = `lost The copy’s leader has stepped down. A new leader needs an entry of its own term to commit it, and no request is left.
+    if in-flight of c1 = 0
+    if commits < 2`;
+
 export const PUZZLES_CHAPTER: Chapter = {
   id: 'puzzles',
-  title: later`Break Raft`,
+  title: later`Puzzles: break Raft`,
   hasNoQuiz: true,
   lessons: [
     {
       id: 'puzzle-warm-up',
       title: 'Warm-up: be the network',
-      summary: later`Deliver each message yourself, until a leader is elected and a write is confirmed.`,
+      summary: later`The first of the puzzles. Deliver each message yourself, until a leader is elected and a write is confirmed.`,
       text: `raft 1
 title Warm-up: be the network
 nodes 3  ${TIMING}  noop off
@@ -24,11 +43,15 @@ stop In these puzzles, you are the network and the clock. No message arrives and
 
 about servers
 goal This Raft is correct. Get a leader elected, and get a write confirmed to the client c1. {
-  allow timeout
+  allow timeout n1, n2, n3, c1
+  allow heartbeat
   allow call c1 put x 1
   reach answer c1 = ok
   hint Let a server time out. Deliver one of its vote requests, and then the vote.
-  hint Send the request of c1 to the leader. Deliver the request, the new entry, the follower’s reply, and the answer.
+    until leader
+  hint Send the request of c1 to the leader.
+    until calls > 0
+  hint Deliver the request, the new entry, the follower’s reply, and the answer. If one is lost, let c1 time out, or send heartbeats.
   solve timeout n1
   solve deliver next RequestVote n1 > n2
   solve deliver next RequestVoteReply n2 > n1
@@ -38,74 +61,6 @@ goal This Raft is correct. Get a leader elected, and get a write confirmed to th
   solve deliver next AppendEntriesReply n2 > n1
   solve deliver next message n1 > c1
   because Two of three servers were enough, for the election and for the write. In each of the next puzzles, Raft lacks one rule.
-}
-end
-`,
-    },
-    {
-      id: 'puzzle-no-dedup',
-      title: 'The request that ran twice',
-      summary: later`These servers don’t recognise a repeated request. Make an append run twice.`,
-      text: `raft 1
-title The request that ran twice
-nodes 3  ${TIMING}  noop off
-bug no-dedup
-
-timeout n1
-await leader n1
-wait 61
-call c1 append x a via n1
-wait 10
-
-about c1, n1
-stop n1 leads, and c1 has just sent it a request to append a to x. A network can lose, delay and duplicate any message.
-
-about servers
-goal These servers don’t recognise a repeated request. Make the one append run twice. {
-  allow duplicate
-  allow heartbeat
-  reach harm double-append
-  hint The leader adds an entry for each request that reaches it.
-  hint Duplicate the request before you deliver it. Then get both entries committed.
-  solve duplicate next message c1 > n1
-  solve deliver next message c1 > n1
-  solve deliver next message c1 > n1
-  solve deliver next AppendEntries n1 > n2
-  solve deliver next AppendEntriesReply n2 > n1
-  solve deliver next AppendEntries n1 > n2
-  solve deliver next AppendEntriesReply n2 > n1
-  because A request can reach the log twice. So each server remembers every client’s last request, and skips a repeat.
-}
-end
-`,
-    },
-    {
-      id: 'puzzle-vote-not-durable',
-      title: 'The forgotten vote',
-      summary: later`These servers don’t save their vote. Get two leaders in one term.`,
-      text: `raft 1
-title The forgotten vote
-nodes 3  clerks 0  ${TIMING}  noop off
-bug vote-not-durable
-
-about servers
-stop A leader needs two of the three votes, and each server votes once per term. So no term should have two leaders.
-
-about servers
-goal These servers don’t save their vote on disk. Get two leaders in one term. {
-  allow timeout
-  allow restart
-  reach harm two-leaders
-  hint Two candidates of the same term both need the third server’s vote.
-  hint Let n1 and n2 time out. Let n3 vote for n1, and restart n3 before n2’s request arrives.
-  solve timeout n1
-  solve deliver next RequestVote n1 > n3
-  solve deliver next RequestVoteReply n3 > n1
-  solve restart n3
-  solve timeout n2
-  solve deliver next RequestVote n2 > n3
-  solve deliver next RequestVoteReply n3 > n2
-  because Any two majorities share a server. That rules out a second leader only if this server remembers its vote, even after a crash.
 }
 end
 `,
@@ -133,15 +88,97 @@ about servers
 goal These servers vote without comparing logs. Get another entry committed in place of x = 1. {
   allow timeout
   allow heartbeat
-  reach harm lost-write
+  reach harm lost-write strictly
   hint Followers copy their leader’s log. Whose log would do harm?
-  hint Get n3 elected. It adds an empty entry at once. Deliver that entry, and the reply.
+    until leader n3
+  hint As the leader, n3 adds an empty entry at once. Deliver that entry, and the reply.
+  lost n3 has caught up. Every log has x = 1 now, so every leader will keep it.
+    if n3.lastIndex >= 2
+    if copies of entry 2 = copies of entry 2 term 1
+  ${NOT_REPLACED_YET}
   solve timeout n3
   solve deliver next RequestVote n3 > n2
   solve deliver next RequestVoteReply n2 > n3
   solve deliver next AppendEntries n3 > n2
   solve deliver next AppendEntriesReply n2 > n3
   because Every majority has a server with the committed entry. That server refuses a candidate with an older log, so every new leader has the entry.
+}
+end
+`,
+    },
+    {
+      id: 'puzzle-no-dedup',
+      title: 'The request that ran twice',
+      summary: later`These servers don’t recognise a repeated request. Make an append run twice.`,
+      text: `raft 1
+title The request that ran twice
+nodes 3  ${TIMING}  noop off
+bug no-dedup
+
+timeout n1
+await leader n1
+wait 61
+call c1 append x a via n1
+wait 10
+
+about c1, n1
+stop n1 leads, and c1 has just sent it a request to append a to x. A network can lose, delay and duplicate any message.
+
+about servers
+goal These servers don’t recognise a repeated request. Make the one append run twice. {
+  allow duplicate
+  allow timeout c1
+  allow heartbeat
+  reach harm double-append
+  hint The leader adds an entry for each request that reaches it.
+    until n1.lastIndex >= 2
+  hint Drop the answer, and let c1 time out, so that it asks again. Or duplicate the request.
+    until n1.lastIndex + in-flight of c1 >= 2
+  hint Get both requests into the log, and both entries committed. If a message is lost, send heartbeats.
+  lost c1 has its answer, so it won’t ask again, and no copy of its request is left.
+    if answered c1
+    if n1.lastIndex + in-flight of c1 < 2
+  solve deliver next message c1 > n1
+  solve deliver next AppendEntries n1 > n2
+  solve deliver next AppendEntriesReply n2 > n1
+  solve drop next message n1 > c1
+  solve timeout c1
+  solve deliver next message c1 > n1
+  solve deliver next AppendEntries n1 > n2
+  solve deliver next AppendEntriesReply n2 > n1
+  because A request can reach the log twice. So each server remembers every client’s last request, and skips a repeat.
+}
+end
+`,
+    },
+    {
+      id: 'puzzle-vote-not-durable',
+      title: 'The forgotten vote',
+      summary: later`These servers don’t save their vote. Get two leaders in one term.`,
+      text: `raft 1
+title The forgotten vote
+nodes 3  clerks 0  ${TIMING}  noop off
+bug vote-not-durable
+
+about servers
+stop A leader needs two of the three votes, and each server votes once per term. So no term should have two leaders.
+
+about servers
+goal These servers don’t save their vote on disk. Get two leaders in one term. {
+  allow timeout
+  allow restart
+  reach harm two-leaders
+  hint Two candidates of the same term both need the third server’s vote.
+  hint Let n1 and n2 time out into the same term. Let n3 vote for n1, and restart n3 before n2’s request arrives.
+  ${LEADERS_IN_TURN}
+  solve timeout n1
+  solve deliver next RequestVote n1 > n3
+  solve deliver next RequestVoteReply n3 > n1
+  solve restart n3
+  solve timeout n2
+  solve deliver next RequestVote n2 > n3
+  solve deliver next RequestVoteReply n3 > n2
+  because Any two majorities share a server. That rules out a second leader only if this server remembers its vote, even after a crash.
 }
 end
 `,
@@ -163,7 +200,8 @@ goal These candidates also count votes from earlier terms. Get two leaders in on
   allow timeout
   reach harm two-leaders
   hint Hold a vote back until its candidate has timed out again.
-  hint Let n1 win term 2 with a vote from term 1. The other two can still vote in term 2.
+  hint Let n1 win a term with a vote from the term before. The other two can still vote in the new term.
+  ${LEADERS_IN_TURN}
   solve timeout n1
   solve deliver next RequestVote n1 > n3
   solve timeout n1
@@ -198,12 +236,25 @@ stop n1 leads, and every server has x = 1. Once a newer write is confirmed, no l
 
 about servers
 goal These leaders answer reads without asking anyone. Get c1’s next write confirmed, and then make c2 read the old value. {
-  allow timeout
+  allow timeout n1, n2, n3, c1, c2
+  allow heartbeat
   allow call c1 put x 2
   allow call c2 get x
   reach harm stale-read
   hint A leader only learns from a message that it has been replaced.
-  hint Elect n2 and write there, but deliver nothing to n1. When c1 has its answer, let c2 ask n1.
+    until answers of c1 >= 2
+  hint Elect n2 and write there, but deliver nothing to n1.
+    until answers of c1 >= 2
+  hint When c1 has its answer, let c2 ask a leader that still has x = 1. If there is none, elect one.
+  lost Every server has x = 2, so no read can return the old value any more.
+    if value x=2 on servers
+    if in-flight to c2 = 0
+  remark c2 read x = 1, but it had asked before the new write was confirmed. Such a read isn’t stale.
+    if answered c2
+    if answer c2 = 1
+  remark c2 read the new value. It has to ask a leader that hasn’t applied the write.
+    if answered c2
+    if answer c2 = 2
   solve timeout n2
   solve deliver next RequestVote n2 > n3
   solve deliver next RequestVoteReply n3 > n2
@@ -215,7 +266,7 @@ goal These leaders answer reads without asking anyone. Get c1’s next write con
   solve call c2 get x via n1
   solve deliver next message c2 > n1
   solve deliver next message n1 > c2
-  because A leader may have been replaced without knowing it. So it must hear from a majority before it answers a read.
+  because A leader’s own data can be out of date. A read that goes through the log is answered only after all earlier writes.
 }
 end
 `,
@@ -250,7 +301,29 @@ goal These snapshots have the data, but not which requests have run. Make the ap
   allow snapshot
   reach harm double-append
   hint A restarted server rebuilds its memory from its snapshot and the rest of its log.
-  hint Let n2 take a snapshot, and restart it. Then get the copy committed. A heartbeat tells n2 about the commit.
+  hint Let a follower take a snapshot before it applies the copy.
+    until n2.snapshotIndex = 1
+    until n3.snapshotIndex = 1
+  hint Restart the server with the snapshot, and get the copy committed. A heartbeat tells the followers about the commit.
+  lost The copy of the request is gone, and c1 won’t ask again.
+    if in-flight of c1 + copies of entry 2 = 0
+    if commits < 2
+  ${NEVER_COMMITTED}
+    if count of leaders = 0
+  ${NEVER_COMMITTED}
+    if n1.currentTerm > 1
+    if copies of entry 2 = copies of entry 2 term 1
+  lost Every server has skipped the copy, and none has a snapshot from before it.
+    if servers.snapshotIndex = 2
+  lost Every server has skipped the copy, and none has a snapshot from before it.
+    if applied 2 on 3
+    if servers.snapshotIndex != 1
+    if count of leaders = 1
+    if leader.matchIndex for followers = 2
+    if in-flight = 0
+  remark A server has skipped the copy, because it remembered the request. Make a server forget the request before it applies the copy.
+    if applied 2 on 1
+    if servers.snapshotIndex != 1
   solve snapshot n2
   solve restart n2
   solve deliver next message c1 > n1
@@ -284,12 +357,27 @@ about messages of n1
 stop n1 has sent heartbeats, and then the entry x = 1. Each of these messages says where in the log it belongs.
 
 about servers
-goal These followers delete all entries beyond the leader’s message. Get x = 1 confirmed to c1, then erase it from every log. {
+goal These followers delete all entries beyond the leader’s message. Get x = 1 confirmed to c1, then get it overwritten. {
   allow timeout
   allow heartbeat
-  reach harm lost-write
+  reach harm lost-write strictly
   hint The heartbeats are older than the entry. What if one arrives after it?
-  hint Deliver the entry to n2, its reply, the answer, and then the old heartbeat. Elect n2, and let it overwrite n1’s log.
+  hint Deliver the entry to n2, its reply, the answer, and then the old heartbeat.
+    until n1.matchIndex for n2 > n2.lastIndex
+    until n1.matchIndex for n3 > n3.lastIndex
+    until n1.currentTerm > 1
+  hint Elect a server that lacks x = 1, and let it overwrite n1’s log.
+  lost n1 has stepped down before it committed x = 1, so it can’t confirm the write to c1.
+    if n1.currentTerm > 1
+    if n1.commitIndex < 2
+  lost The confirmation for c1 is gone, and in this puzzle c1 doesn’t ask again.
+    if n1.commitIndex >= 2
+    if answers + in-flight to c1 = 0
+  ${safeOn('n2')}
+  ${safeOn('n3')}
+  remark The committed entry is lost, but c1 hasn’t been told that it’s saved. Deliver the answer.
+    if harm lost-commit strictly
+  ${NOT_REPLACED_YET}
   solve deliver next AppendEntries n1 > n2
   solve deliver next AppendEntriesReply n2 > n1
   solve deliver next message n1 > c1
@@ -344,9 +432,16 @@ about servers
 goal These leaders commit any entry that a majority has. Get n1’s entry committed, and then another one in its place. {
   allow timeout
   allow heartbeat
-  reach harm lost-commit
+  reach harm lost-commit strictly
   hint Voters compare the terms of the last entries. Who can still win after n2 has n1’s entry?
-  hint Let n1 commit with n2 only. Then elect n3, and deliver its messages and the replies until it commits.
+  hint Let n1 commit with n2 only.
+    until n1.commitIndex >= 1
+  hint Elect n3, and deliver its messages and the replies until it commits.
+  lost No log or message has b any more, so nothing can take the place of n1’s entry.
+    if copies of entry 1 term 2 = 0
+  lost n1’s entry was overwritten before it was committed. That does no harm, and Raft allows it.
+    if copies of entry 1 term 1 = 0
+  ${NOT_REPLACED_YET}
   solve deliver next AppendEntries n1 > n2
   solve deliver next AppendEntriesReply n2 > n1
   solve timeout n3

@@ -10,6 +10,7 @@ import { createRecorder, recordCause, setCauseToStep } from '../base/eventRecord
 import { resumeScriptIfReady } from '../world/director.ts';
 import type { Transition } from '../world/draft.ts';
 import { performCommand } from '../world/perform.ts';
+import { withPuzzleProgress } from '../world/puzzleProgress.ts';
 import { step } from '../world/step.ts';
 import { checkInvariants } from './check.ts';
 
@@ -22,7 +23,7 @@ export function checkedStep(world: World): Transition {
 export function checkedPerform(world: World, command: Command, tick: Tick, line: number): Transition {
   const done = withChecks(world, performCommand(world, command, tick, line));
   // Check the goal now. A user's command can reach it with no step to follow, such as crashing the only server.
-  return isGoalOpen(done.world.director) ? resumeScriptIfReady(done) : done;
+  return isGoalOpen(done.world.director) ? withPuzzleProgress(resumeScriptIfReady(done)) : done;
 }
 
 function withChecks(before: World, done: Transition): Transition {

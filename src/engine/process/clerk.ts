@@ -1,5 +1,6 @@
 // A clerk (client) runs one op at a time. It finds the leader, and retries with the same request id (§8). In a sharded store it
 // first finds the key's group, and fetches the configuration again after a "wrong group" reply (lab 4B).
+
 import { type GroupId, NEVER, type NodeId } from '../../model/base/ids.ts';
 import { append, at, replaceAt } from '../../model/base/list.ts';
 import { type ClientOp, isKvOp, type KvOp } from '../../model/kv/kv.ts';
@@ -8,6 +9,8 @@ import type { Operation } from '../../model/kv/operation.ts';
 import { CONTROLLER_GROUP, FIRST_SHARD_GROUP, isShardOp, NO_OWNER, shardOf } from '../../model/kv/shard.ts';
 import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import type { ClerkReply, ClerkRequest } from '../../model/network/message.ts';
+import { openPuzzle } from '../../model/scenario/director.ts';
+import { mayRetry } from '../../model/scenario/puzzleMoves.ts';
 import type { ClerkNode, PendingOp, QueuedOp, Reconfiguration } from '../../model/world.ts';
 import { recordCause } from '../base/eventRecorder.ts';
 import {
@@ -207,7 +210,10 @@ function backOff(ctx: ProcessContext): number {
 
 /** Handles a "not leader" reply, which may name the leader. */
 function handleNotLeader(node: ClerkNode, ctx: ProcessContext, pending: PendingOp, leaderId: NodeId | null): void {
-  const { via, group, server } = pending;
+  const { group, server } = pending;
+  // A puzzle's reader chooses only the first server. Retries to a former leader would never end.
+  const puzzle = openPuzzle(ctx.world.director);
+  const via = puzzle && mayRetry(puzzle, node.id) ? null : pending.via;
   const { [group]: _forgotten, ...leaders } = node.leaders;
   node.leaders = leaders;
   node.pending = { ...pending, server: via ?? nextServerToAsk(ctx, group, server, leaderId), backingOff: 'not-leader' };
@@ -288,6 +294,11 @@ export function clerkWakes(node: ClerkNode, ctx: ProcessContext): void {
     recordTimerFired(ctx, node.id, 'load', loadTimer);
     startClerkCall(node, ctx, nextWorkloadCall(node, ctx), null);
   }
+}
+
+/** A move of a puzzle: the clerk asks the same server again, or the next one after a refusal. */
+export function forceRetry(node: ClerkNode, ctx: ProcessContext, pending: PendingOp): void {
+  askAgain(node, ctx, { ...pending, via: pending.via && pending.server }, 'no-answer');
 }
 
 /** Retries after a back-off, a timeout or a failed call. If a whole shard group was silent, the clerk asks the controller again. */

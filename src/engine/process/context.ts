@@ -26,6 +26,7 @@ export interface SharedWorldState {
   readonly setup: Setup;
   readonly processes: readonly Process[];
   readonly nodes: World['nodes'];
+  readonly director: World['director'];
   readonly job: JobPlan | null;
   tally: JobTally;
   operations: List<Operation>;

@@ -1,6 +1,8 @@
 // Finds out what the user's and the script's commands have done, by replaying the steps around them.
+
 import { NEVER } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
+import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { type Command, type CommandType, type Selector, valueOfCall } from '../../model/scenario/command.ts';
@@ -8,7 +10,7 @@ import { withTargets } from '../../model/scenario/commandTargets.ts';
 import type { Director } from '../../model/scenario/director.ts';
 import { compareMoments, type Moment, type RecapCommand, type RecapItem } from '../../model/scenario/recap.ts';
 import { NEMESIS_LINE, USER_LINE } from '../../model/scenario/scriptEvent.ts';
-import type { World } from '../../model/world.ts';
+import { clerksOf, type World } from '../../model/world.ts';
 import { resolveSelection } from '../world/selectors.ts';
 import { advanceRun, isAnnotationDue, type RunPosition } from './advance.ts';
 import { checkpointBefore } from './checkpoints.ts';
@@ -19,6 +21,7 @@ export function recapUpTo({ branch, source }: Timeline, end: Moment): RecapItem[
   const { checkpoints, userCommands } = branch;
   const annotations = branch.annotations.filter(({ tick }) => tick <= end.tick);
   const commands = new Map<number, RecapCommand>();
+  const requests = new Map<number, string>();
   const notes: RecapItem[] = [];
   let place = checkpointBefore(checkpoints, { step: 0 });
   let next = 1;
@@ -45,11 +48,19 @@ export function recapUpTo({ branch, source }: Timeline, end: Moment): RecapItem[
     for (const event of result.events) {
       const command = !commands.has(event.step) && commandOf(event, world);
       if (command) commands.set(event.step, command);
+      if (command && event.type === 'CommandPerformed' && event.command.type === 'call')
+        for (const { id, pending, nextRequestId } of clerksOf(world))
+          if (pending && id === event.nodes[0]) requests.set(event.step, `${id}.${nextRequestId}`);
       const envelope = envelopeOf(event);
       const cause = event.cause && commands.get(event.cause.step);
       if (envelope && cause?.outcome === 'waiting')
         commands.set(cause.step, { ...cause, outcome: 'done', envelope, step: event.step, tick: event.at });
     }
+  }
+  const sent = new Set(toArray(place.world.operations).map(({ clerk, op }) => `${clerk}.${op.requestId}`));
+  for (const [step, request] of requests) {
+    const command = commands.get(step);
+    if (command && !sent.has(request)) commands.set(step, { ...command, outcome: 'queued' });
   }
   return [...commands.values(), ...notes].sort(compareMoments);
 }

@@ -111,7 +111,7 @@ export function evaluateCondition(world: World, condition: Condition): Condition
         judgeAnswer(lastAnswered(world, clerk), condition.value),
       );
     case 'harm':
-      return findHarm(world, condition.harm) ? CONDITION_MET : conditionUnmet({ code: 'no-harm' });
+      return findHarm(world, condition.harm, condition.isStrict) ? CONDITION_MET : conditionUnmet({ code: 'no-harm' });
     case 'no violation': {
       const [worst] = sortBySeverity(world.ghost.violations);
       return worst ? conditionUnmet({ code: 'rule-broken', violation: worst }) : CONDITION_MET;

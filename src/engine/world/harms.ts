@@ -1,9 +1,12 @@
 // Finds the harm that a `harm` condition asks for.
+
 import { toArray } from '../../model/base/list.ts';
 import { isKvOp, machineData } from '../../model/kv/kv.ts';
 import { isStoreOperation } from '../../model/kv/operation.ts';
 import { serversInGroup } from '../../model/raft/group.ts';
-import type { Entry } from '../../model/raft/raft.ts';
+import { votingLists } from '../../model/raft/members.ts';
+import { hasMajority } from '../../model/raft/quorum.ts';
+import { type Entry, followerProgress } from '../../model/raft/raft.ts';
 import { sameEntry } from '../../model/raft/sameEntry.ts';
 import type { Harm, HarmKind } from '../../model/scenario/harm.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
@@ -11,10 +14,17 @@ import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { decideLinearizability } from '../history/linearizability.ts';
 import { entryAt } from '../raft/log.ts';
 
-export function findHarm(world: World, kind: HarmKind): Harm | null {
+/** Returns those of the last goal's harms that the world shows. */
+export function goalHarms(world: World): Harm[] {
+  const goal = world.director.stop?.action;
+  if (goal?.do !== 'goal') return [];
+  return goal.reach.flatMap((one) => (one.kind === 'harm' && findHarm(world, one.harm, one.isStrict)) || []);
+}
+
+export function findHarm(world: World, kind: HarmKind, isStrict = false): Harm | null {
   if (kind === 'two-leaders') return twoLeaders(world);
   if (kind === 'stale-read') return staleRead(world);
-  return kind === 'double-append' ? doubleAppend(world) : lostEntry(world, kind);
+  return kind === 'double-append' ? doubleAppend(world) : lostEntry(world, kind, isStrict);
 }
 
 function twoLeaders(world: World): Harm | null {
@@ -28,27 +38,38 @@ function twoLeaders(world: World): Harm | null {
 }
 
 /** An entry that only some logs have lost can still come back, so that doesn't count. */
-function lostEntry(world: World, kind: 'lost-write' | 'lost-commit'): Harm | null {
+function lostEntry(world: World, kind: 'lost-write' | 'lost-commit', isStrict: boolean): Harm | null {
   for (const group of groupIds(world.processes)) {
     const servers = serversInGroup(world, group);
     const committed = world.ghost.groups[group]?.committed;
     for (const { entry, repeated } of committed ? toArray(committed) : []) {
       const without = servers.filter((server) => !mayHave(server, entry));
-      const replacedOn = without.find((server) => hasCommittedAt(server, entry))?.id ?? null;
-      if (replacedOn === null && without.length < servers.length) continue;
-      if (kind === 'lost-commit' || (!repeated && isConfirmedWrite(world, entry))) return { kind, entry, replacedOn };
+      const leaders = without.filter((server) => takesForCommitted(server, entry));
+      const committer = leaders.find((leader) => hasCountedMajority(leader, entry));
+      const isOnlyBelieved = !committer && without.length < servers.length;
+      if (isOnlyBelieved && (isStrict || leaders.length === 0)) continue;
+      const replacedOn = (isOnlyBelieved ? leaders[0] : committer)?.id ?? null;
+      if (kind === 'lost-commit' || (!repeated && isConfirmedWrite(world, entry)))
+        return { kind, entry, replacedOn, isOnlyBelieved };
     }
   }
   return null;
 }
 
 /** Only a leader counts. A follower whose committed entry is overwritten just keeps its old commitIndex. */
-function hasCommittedAt({ raft }: ServerNode, { index }: Entry): boolean {
+function takesForCommitted({ raft }: ServerNode, { index }: Entry): boolean {
   return raft.role.kind === 'leader' && raft.commitIndex >= index && entryAt(raft.log, index) !== undefined;
 }
 
+function hasCountedMajority({ id, raft }: ServerNode, { index }: Entry): boolean {
+  return hasMajority(
+    votingLists(raft.members),
+    (voter) => voter === id || (followerProgress(raft.role, voter)?.matchIndex ?? 0) >= index,
+  );
+}
+
 /** A snapshot doesn't say which entries it was made from. */
-function mayHave({ raft: { log } }: ServerNode, entry: Entry): boolean {
+export function mayHave({ raft: { log } }: ServerNode, entry: Entry): boolean {
   const own = entryAt(log, entry.index);
   return own ? sameEntry(own, entry) : entry.index <= log.base;
 }
@@ -70,7 +91,7 @@ function staleRead({ ghost, operations }: World): Harm | null {
     if (!result || !suspects.some((key) => key.endsWith(`/${clerk}.${op.requestId}`))) continue;
     const withWrites = history.filter((one) => one === read || (one.op.key === op.key && one.op.type !== 'get'));
     if (decideLinearizability(withWrites).verdict === 'illegal')
-      return { kind: 'stale-read', clerk, key: op.key, value: result.value };
+      return { kind: 'stale-read', clerk, requestId: op.requestId, key: op.key, value: result.value };
   }
   return null;
 }

@@ -11,7 +11,7 @@ import type { Selector } from '../../model/scenario/command.ts';
 import type { Amount, ComparisonOperator, Quantity, ServerField } from '../../model/scenario/scenario.ts';
 import { type Node, nodeOf, type ServerNode, serversOf, totalsOf, type World } from '../../model/world.ts';
 import { verbatim } from '../../translations/translate.ts';
-import { lastIndex } from '../raft/log.ts';
+import { entryAt, lastIndex } from '../raft/log.ts';
 import { resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
 import { evaluateShardQuantity } from './shards.ts';
 
@@ -85,6 +85,14 @@ function measureOne(world: World, quantity: Quantity): number | null {
         quantity.kind === 'calls' || (quantity.kind === 'answers') === (o.returnedAt !== null);
       return toArray(world.operations).filter((o) => wanted(o) && (!clerks || clerks.includes(o.clerk))).length;
     }
+    case 'in-flight': {
+      const { end } = quantity;
+      if (end === null) return world.bus.length;
+      const ids = resolveSelection(selectorScopeOf(world), end.nodes);
+      return world.bus.filter(({ from, to }) => ids.includes(end.word === 'of' ? from : to)).length;
+    }
+    case 'copies':
+      return countCopies(world, quantity);
     case 'count':
       return resolveSelection(selectorScopeOf(world), quantity.nodes).length;
     case 'field':
@@ -175,6 +183,12 @@ function measureJob(world: World, quantity: JobQuantity, ids: readonly NodeId[])
     default:
       return tally[quantity.kind][quantity.task];
   }
+}
+
+function countCopies(world: World, { index, term }: Extract<Quantity, { kind: 'copies' }>): number {
+  const stored = serversOf(world).flatMap(({ raft }) => entryAt(raft.log, index) ?? []);
+  const sent = world.bus.flatMap(({ message }) => (message.type === 'AppendEntries' ? message.entries : []));
+  return [...stored, ...sent].filter((entry) => entry.index === index && entry.term === (term ?? entry.term)).length;
 }
 
 function trafficOf(world: World, id: NodeId, { kind, what }: Extract<Quantity, { what: string }>): number {

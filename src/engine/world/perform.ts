@@ -20,7 +20,7 @@ import { countStops, isGoalOpen, openPuzzle, stopScript } from '../../model/scen
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import { type ClerkNode, type Node, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { recordCause } from '../base/eventRecorder.ts';
-import { crashClerk, giveUpCall, restartClerk, startClerkCall } from '../process/clerk.ts';
+import { crashClerk, forceRetry, giveUpCall, restartClerk, startClerkCall } from '../process/clerk.ts';
 import { setClockRate } from '../process/clock.ts';
 import { type ProcessContext, randomDuration, serversOfGroup } from '../process/context.ts';
 import { crashJobNode, restartJobNode } from '../process/jobNode.ts';
@@ -55,7 +55,8 @@ import { resolveSelection, resolveSelector, type SelectorScope } from './selecto
 /** Performs a command at `tick`, which must be between `now` and the next step. `line` is the script line, or 0 for a user. */
 export function performCommand(world: World, command: Command, tick: Tick, line: number): Transition {
   const draft = beginDraft(world, Math.max(tick, world.now), null);
-  const allowed = openPuzzle(world.director) ? offeredMove(world, command) : command;
+  const puzzle = openPuzzle(world.director);
+  const allowed = puzzle && !puzzle.isReplay ? offeredMove(world, command) : command;
   if (allowed) performInDraft(draft, allowed, line);
   else recordCause(draft, { type: 'CommandIgnored', command, refusal: { code: 'not-offered' }, line });
   const { director } = draft.world;
@@ -328,6 +329,10 @@ export function performProcessCommand(
       return null;
     case 'resume':
       return resume(draft, node, ctx);
+    case 'timeout':
+      if (node.kind !== 'clerk' || !node.pending || !openPuzzle(draft.world.director)) return onServer(what, node, ctx);
+      forceRetry(node, ctx, node.pending);
+      return null;
     case 'sync': {
       const refusal = onServer(what, node, ctx);
       if (refusal === null && draft.world.labrpc) failCallsIfStopped(draft, node);

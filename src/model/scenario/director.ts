@@ -2,8 +2,7 @@
 
 import { NEVER, type NodeId, type StepIndex, type Tick } from '../base/ids.ts';
 import type { ScriptProblem } from '../problems/scriptProblem.ts';
-import type { Puzzle } from './puzzle.ts';
-import type { Condition, LessonFocus, Statement, StopAction } from './scenario.ts';
+import type { Condition, LessonFocus, Puzzle, Statement, StopAction } from './scenario.ts';
 
 /** The position in a running block of the script. `option` is the selected branch of a `choose`. */
 export interface BlockFrame {
@@ -55,6 +54,18 @@ export interface LessonStop {
   readonly right: number | null;
   /** For a goal: whether the user has reached it. */
   readonly isReached: boolean;
+  /** For a puzzle, from its first move on. */
+  readonly progress?: PuzzleProgress;
+}
+
+/** What the reader's moves have led to. */
+export interface PuzzleProgress {
+  /** The move of this step has put the goal out of reach. `text` is null if it has left no move at all. */
+  readonly lost: { readonly step: StepIndex; readonly text: string | null } | null;
+  readonly remark: string | null;
+  readonly doneHints: readonly number[];
+  /** After a win, the place of the entry that was lost. */
+  readonly about?: LessonFocus<readonly NodeId[], number>;
 }
 
 /** Returns a director that skips the rest of the script. */

@@ -1,4 +1,5 @@
 // A puzzle is a goal that declares its moves. While it's open, no message arrives and no timer fires without a move.
+
 import type { NodeId, Tick } from '../base/ids.ts';
 import type { Command } from './command.ts';
 
@@ -12,13 +13,7 @@ export type ServerMoveType = (typeof SERVER_MOVES)[number];
 /** An `allow` line. Every puzzle allows `deliver` and `drop`. */
 export type AllowedMove =
   | { readonly type: (typeof MESSAGE_MOVES)[number] }
-  /** Without `servers`, every server can make the move. */
+  /** Without `servers`, every server can make the move. For `timeout`, it can also name clients. */
   | { readonly type: ServerMoveType; readonly servers: readonly NodeId[] | null }
   /** If the request names no server, the reader sends it to any server that takes itself for the leader. */
   | Extract<Command, { readonly type: 'call' }>;
-
-export interface Puzzle {
-  readonly allowed: readonly AllowedMove[];
-  /** What the reader should learn. It's shown after a win. */
-  readonly because: string | null;
-}

@@ -1,14 +1,16 @@
 // The moves that an open puzzle offers. The page lists them, and the engine refuses every other command.
+
 import type { NodeId } from '../base/ids.ts';
 import { isEqual } from '../base/isEqual.ts';
 import { type Envelope, messageId } from '../network/message.ts';
 import { scriptMessageKind } from '../network/messageTraits.ts';
 import { whyNotCampaign } from '../raft/members.ts';
 import { snapshotEnd } from '../raft/raft.ts';
-import { nodeOf, type ServerNode, serversOf, type World } from '../world.ts';
+import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../world.ts';
 import type { Command, NextMessage, SelectorList } from './command.ts';
 import { openPuzzle } from './director.ts';
-import { type AllowedMove, MESSAGE_MOVES, type Puzzle, type ServerMoveType } from './puzzle.ts';
+import { type AllowedMove, MESSAGE_MOVES, type ServerMoveType } from './puzzle.ts';
+import type { Puzzle } from './scenario.ts';
 
 const isUp = ({ health }: ServerNode): boolean => health === 'up';
 const leads = (server: ServerNode): boolean => isUp(server) && server.raft.role.kind === 'leader';
@@ -22,9 +24,9 @@ const IS_POSSIBLE: Readonly<Record<ServerMoveType, (server: ServerNode) => boole
   sync: (server) => isUp(server) && server.disk.writing !== null,
 };
 
-/** A move of a server, or a request to it. */
-export interface ServerMove {
-  readonly server: NodeId;
+/** A move of a process, or a request to it. */
+export interface ProcessMove {
+  readonly node: NodeId;
   readonly command: Command;
   readonly isPossible: boolean;
 }
@@ -32,22 +34,34 @@ export interface ServerMove {
 const names = (selectors: SelectorList, id: NodeId): boolean =>
   selectors.some((one) => one.kind === 'id' && one.id === id);
 
-/** Returns one move for each server that an `allow` line covers, also if it's impossible now. */
-export function serverMoves(world: World, allowed: AllowedMove): ServerMove[] {
-  return serversOf(world).flatMap((node): ServerMove[] => {
+/** Returns one move for each process that an `allow` line covers, also if it's impossible now. */
+export function processMoves(world: World, allowed: AllowedMove): ProcessMove[] {
+  const clerks = clerksOf(world).filter(({ id }) => allowed.type === 'timeout' && allowed.servers?.includes(id));
+  const retries = clerks.map(
+    ({ id, health, pending }): ProcessMove => ({
+      node: id,
+      command: { type: 'timeout', nodes: [{ kind: 'id', id }] },
+      isPossible: health === 'up' && pending !== null,
+    }),
+  );
+  return [...serverMoves(world, allowed), ...retries];
+}
+
+function serverMoves(world: World, allowed: AllowedMove): ProcessMove[] {
+  return serversOf(world).flatMap((node): ProcessMove[] => {
     const server = node.id;
     const selector = { kind: 'id', id: server } as const;
     if ('servers' in allowed) {
       const { type, servers } = allowed;
       if (servers && !servers.includes(server)) return [];
-      return [{ server, command: { type, nodes: [selector] }, isPossible: IS_POSSIBLE[type](node) }];
+      return [{ node: server, command: { type, nodes: [selector] }, isPossible: IS_POSSIBLE[type](node) }];
     }
     if (allowed.type !== 'call' || allowed.clerk.kind !== 'id') return [];
     const clerk = nodeOf(world, allowed.clerk.id);
     const isIdle = clerk?.kind === 'clerk' && clerk.health === 'up' && clerk.pending === null;
     const named = allowed.via ?? allowed.first;
-    if (named) return names([named], server) ? [{ server, command: allowed, isPossible: isIdle }] : [];
-    return [{ server, command: { ...allowed, via: selector }, isPossible: isIdle && leads(node) }];
+    if (named) return names([named], server) ? [{ node: server, command: allowed, isPossible: isIdle }] : [];
+    return [{ node: server, command: { ...allowed, via: selector }, isPossible: isIdle && leads(node) }];
   });
 }
 
@@ -63,7 +77,7 @@ export function offeredMoves(world: World): Command[] {
   for (const type of messageMoveTypes(puzzle))
     for (const envelope of world.bus) moves.push({ type, message: messageId(envelope) });
   for (const allowed of puzzle.allowed)
-    for (const { command, isPossible } of serverMoves(world, allowed)) if (isPossible) moves.push(command);
+    for (const { command, isPossible } of processMoves(world, allowed)) if (isPossible) moves.push(command);
   return moves;
 }
 
@@ -76,7 +90,9 @@ export function offeredMove(world: World, command: Command): Command | null {
     const type = messageMoveTypes(puzzle).find((one) => one === command.type);
     return envelope && type ? { type, message: messageId(envelope) } : null;
   }
-  const moves = puzzle.allowed.flatMap((allowed) => (allowed.type === command.type ? serverMoves(world, allowed) : []));
+  const moves = puzzle.allowed.flatMap((allowed) =>
+    allowed.type === command.type ? processMoves(world, allowed) : [],
+  );
   return moves.some((move) => move.isPossible && isEqual(move.command, command)) ? command : null;
 }
 
@@ -87,9 +103,24 @@ export function envelopeOfMove({ bus }: World, command: Command): Envelope | und
   return bus.find((one) => (typeof message === 'string' ? messageId(one) === message : isMeant(message, one)));
 }
 
+/** Names a move's message with `next`, if that means the same one. Unlike an id, this survives a change of the times. */
+export function withoutMessageId(world: World, command: Command): Command {
+  const envelope = envelopeOfMove(world, command);
+  if (!envelope || !('message' in command)) return command;
+  const only = (id: NodeId): SelectorList => [{ kind: 'id', id }];
+  const message = { next: scriptMessageKind(envelope.message), from: only(envelope.from), to: only(envelope.to) };
+  const named = { ...command, message };
+  return envelopeOfMove(world, named) === envelope ? named : command;
+}
+
 function isMeant({ next, from, to }: NextMessage, envelope: Envelope): boolean {
   const { message } = envelope;
   if (!names(from, envelope.from) || !names(to, envelope.to)) return false;
   if (next === 'answer') return message.type === 'ClerkReply' && message.result !== null;
   return next === 'message' || next === scriptMessageKind(message);
+}
+
+/** Whether the reader can let this client time out. */
+export function mayRetry({ allowed }: Puzzle, clerk: NodeId): boolean {
+  return allowed.some((move) => move.type === 'timeout' && move.servers?.includes(clerk));
 }

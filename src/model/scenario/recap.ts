@@ -16,8 +16,11 @@ export interface RecapCommand extends Moment {
   readonly command: Command;
   /** A line of the script gave the command, and not the user. */
   readonly isScripted: boolean;
-  /** `waiting`: it's for a message that hasn't been sent. Once that is sent, the command has the moment of its effect. */
-  readonly outcome: 'done' | 'ignored' | 'waiting';
+  /**
+   * `queued`: the client hasn't sent this request, because it waits for an earlier one.
+   * `waiting`: it's for a message that hasn't been sent. Once that is sent, the command has the moment of its effect.
+   */
+  readonly outcome: 'done' | 'ignored' | 'waiting' | 'queued';
   /** The message that it acted on. */
   readonly envelope?: Envelope;
 }

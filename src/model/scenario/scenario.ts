@@ -5,7 +5,7 @@ import type { Drawing } from '../drawing/drawing.ts';
 import type { TaskKind } from '../jobs/mapreduce.ts';
 import { type Command, MEMBER_LISTS, type MemberList, type Selector, type SelectorList } from './command.ts';
 import type { HarmKind } from './harm.ts';
-import type { Puzzle } from './puzzle.ts';
+import type { AllowedMove } from './puzzle.ts';
 import type { Setup } from './setup.ts';
 
 /** When a statement runs: at a time (`@900`; at once if that has passed), or after a delay from the previous line (`+200`). */
@@ -25,6 +25,10 @@ export type Quantity =
   /** The total that the selected processes have sent. The next kind is the total that they have received. */
   | { readonly kind: 'sent'; readonly what: 'messages' | 'requests' | 'bytes'; readonly nodes: SelectorList }
   | { readonly kind: 'received'; readonly what: 'messages' | 'requests'; readonly nodes: SelectorList }
+  /** The messages in the network: all, or those of or to the selected processes. */
+  | { readonly kind: 'in-flight'; readonly end: { readonly word: 'of' | 'to'; readonly nodes: SelectorList } | null }
+  /** The logs and the messages in the network that have an entry at `index`, of `term` unless that is null. */
+  | { readonly kind: 'copies'; readonly index: number; readonly term: number | null }
   /** The number of calls of these clerks (null: all clerks) that were made, are answered, or are still open. */
   | { readonly kind: 'calls' | 'answers' | 'open'; readonly clerks: SelectorList | null }
   /** The number of processes that the selectors match. */
@@ -97,8 +101,8 @@ export type Condition =
   | { readonly kind: 'answered'; readonly clerks: SelectorList | null }
   /** The clerk's latest answer is `value`: the value read, null for a missing key, or `ok` for a write. */
   | { readonly kind: 'answer'; readonly clerk: Selector; readonly value: string | null }
-  /** The cluster shows this harm, in any term and with any value. */
-  | { readonly kind: 'harm'; readonly harm: HarmKind }
+  /** The cluster shows this harm, in any term and with any value. `isStrict`: a leader's belief alone doesn't lose an entry. */
+  | { readonly kind: 'harm'; readonly harm: HarmKind; readonly isStrict?: true }
   /** No invariant has been violated. */
   | { readonly kind: 'no violation' }
   /** The given invariant has been violated, or any invariant if it is null. */
@@ -190,6 +194,29 @@ export interface QuestionChoice {
 export interface SolutionStep {
   readonly after: Tick;
   readonly command: Command;
+}
+
+/** A `lost` or `remark` line. It applies while all its conditions hold. */
+export interface PuzzleRemark {
+  readonly kind: 'lost' | 'remark';
+  readonly text: string;
+  readonly conditions: readonly Condition[];
+}
+
+/** An `until` line. `hint` counts the goal's hints from 0. */
+export interface HintEnd {
+  readonly hint: number;
+  readonly condition: Condition;
+}
+
+export interface Puzzle {
+  readonly allowed: readonly AllowedMove[];
+  /** What the reader should learn. It's shown after a win. */
+  readonly because: string | null;
+  readonly remarks: readonly PuzzleRemark[];
+  readonly hintEnds: readonly HintEnd[];
+  /** The replay of a win takes any command, so that it can switch the bugs off between two moves. No text can set this. */
+  readonly isReplay?: true;
 }
 
 /** A statement that pauses a lesson: a text, a question, or a goal that the user must reach. */

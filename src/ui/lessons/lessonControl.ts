@@ -58,12 +58,12 @@ export function selectIsGraded(state: PageState): boolean {
 export function selectIsHeldBack(state: PageState): boolean {
   if (!state.world || !selectIsGraded(state)) return false;
   const { phase, stop } = lessonState(state.world, countStops(state.scenario.script));
-  const { choice, hints } = selectLessonHelp(state);
+  const { choice } = selectLessonHelp(state);
   if (phase === 'ask') return choice === null;
   return (
     phase === 'act' &&
     stop?.action.do === 'goal' &&
-    hints === stop.action.hints.length &&
+    selectHintsPassed(state) === stop.action.hints.length &&
     !hasPendingReplayCommands(state)
   );
 }

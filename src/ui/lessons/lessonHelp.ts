@@ -16,12 +16,16 @@ export function updateHelp(change: Partial<LessonHelp>): void {
 export const selectIsLecture = (state: PageState): boolean =>
   isForLecture(state.scenario) || (selectIsPresenting(state) && !isForStudents(state.scenario));
 
-/** A presentation skips the hints about the mouse, which a hall doesn't have. `index` counts the goal's hints from 0. */
+/**
+ * A puzzle skips the hints that are done, and all once it's lost. A presentation skips those about the mouse, which a hall doesn't
+ * have. `index` counts the goal's hints from 0.
+ */
 export function isHintSkipped(state: PageState, index: number): boolean {
-  const goal = state.world?.director.stop?.action;
-  return (
-    selectIsPresenting(state) && selectIsLecture(state) && goal?.do === 'goal' && isAboutMouse(goal.hints[index] ?? '')
-  );
+  const { action, progress } = state.world?.director.stop ?? {};
+  const hint = action?.do === 'goal' ? action.hints[index] : undefined;
+  if (hint === undefined) return false;
+  if (progress?.lost || progress?.doneHints.includes(index)) return true;
+  return selectIsPresenting(state) && selectIsLecture(state) && isAboutMouse(hint);
 }
 
 /** Returns the number of hints that are shown or skipped before the next press. */

@@ -44,6 +44,11 @@ export const makeMove = (command: Command): Promise<void> =>
 
 export const startPuzzleAgain = (): Promise<void> => inTurn(({ step }) => session.seek({ step }));
 
+export const undoLosingMove = (): Promise<void> =>
+  inTurn(async ({ progress }) => {
+    if (progress?.lost) await session.seek({ step: progress.lost.step - 1 });
+  });
+
 export const chooseRun = (run: 'own' | 'correct'): Promise<void> =>
   inTurn(() => (run === 'own' ? showOwnRun() : showCorrectRun(isHurried)));
 
@@ -65,16 +70,24 @@ export function selectNextMove(state: PageState): Command | null {
 export async function forwardInPuzzle(): Promise<boolean> {
   // A press during the replay only skips to its end.
   const { isExplained } = winAt(getState().world?.director.stop);
+  const progress = getState().world?.director.stop?.progress;
   const isHandled = await inTurn(async (stop) => {
     if (stop.isReached) {
       await reviewWin(stop);
       if (isExplained || !winAt(stop).review?.replay) return false;
       const isSkipping = winAt(stop).correct !== null;
       if (!winAt(stop).isExplained) await showCorrectRun(() => isSkipping || isHurried());
-    } else await helpWith(stop);
+    } else if (stop.progress === progress || !skipsLastHint(stop)) await helpWith(stop);
     return true;
   });
   return isHandled ?? true;
+}
+
+/** A move that was still playing can take away the hint that a press asked for. That press mustn't give the puzzle up. */
+function skipsLastHint({ action }: LessonStop): boolean {
+  const count = action.do === 'goal' ? action.hints.length : 0;
+  const state = getState();
+  return selectNextMove(state) === null && selectLessonHelp(state).hints < count && selectHintsPassed(state) >= count;
 }
 
 /** Shows the next hint. After the last one, each press makes one move of the solution. */

@@ -18,6 +18,8 @@ export interface LessonSceneSpec {
   readonly hides: readonly HiddenFeature[];
   /** The logs show this in place of each server's data. */
   readonly variable?: ShownVariable | undefined;
+  /** The logs show each request's number, and each server's table against duplicates in place of its data. */
+  readonly showsRequests?: true;
   /** The servers, terms and entries that the stop's text and choices mention. */
   readonly named: readonly MentionTarget[];
 }
@@ -43,6 +45,8 @@ const TIMER_WORDS = /\b(timers?|time ?outs?|out of time)\b/i;
 /** Words that show that a text needs the messages in flight. */
 const MESSAGE_WORDS = /\b(messages?|heartbeats?|sends?|sent|asks?|requests?|answers?|votes?|reach(es)?|arrives?)\b/i;
 
+const REQUEST_WORDS = /\b(request numbers?|which requests have run)\b/i;
+
 /** Matches non-Latin text. The English patterns can't analyse such text, so nothing is hidden after it. */
 const OTHER_SCRIPT = /(?:(?!\p{Script=Latin})\p{L}){2}/u;
 
@@ -58,18 +62,19 @@ export function lessonScenes(script: readonly Statement[]): readonly LessonScene
   return stops.map((stop, i) => {
     textSoFar += ` ${wholeText(stop)}${needsClient(stop) ? ' client' : ''}`;
     const own = needs[i] as Needs;
+    const always = { named: own.named, ...(REQUEST_WORDS.test(stop.text) && { showsRequests: true as const }) };
     // A puzzle's moves can lead anywhere, and its timers stand still.
-    if (stop.do === 'goal' && stop.puzzle) return { shown: 'both', named: own.named, hides: ['timers'] };
+    if (stop.do === 'goal' && stop.puzzle) return { shown: 'both', ...always, hides: ['timers'] };
     // Keep the logs visible if the next stop needs them again.
     shown = nextLayout(shown, { ...own, logs: own.logs || (shown !== 'servers' && needs[i + 1]?.logs === true) });
-    if (OTHER_SCRIPT.test(textSoFar)) return { shown, named: own.named, hides: [] };
+    if (OTHER_SCRIPT.test(textSoFar)) return { shown, ...always, hides: [] };
     const hides = (['terms', 'timers', 'clients'] as const).filter((what) =>
       what === 'timers' && LEASE_WORDS.test(textSoFar)
         ? !TIMER_WORDS.test(wholeText(stop))
         : !INTRODUCED_BY[what].test(textSoFar),
     );
     const isStill = stop.do === 'stop' && !isAboutNetwork(stop) && !MESSAGE_WORDS.test(stop.text);
-    return { shown, named: own.named, hides: isStill ? [...hides, 'messages'] : hides };
+    return { shown, ...always, hides: isStill ? [...hides, 'messages'] : hides };
   });
 }
 
@@ -162,7 +167,7 @@ export function lessonSceneAt(scenes: readonly LessonSceneSpec[], world: World, 
   const scene = phase === 'left' ? { ...EVERYTHING, shown: ownRun(planned) } : (planned ?? EVERYTHING);
   const hasEntries = serversOf(world).some(({ raft: { log } }) => log.base + log.entries.size > 0);
   return {
-    named: scene.named,
+    ...scene,
     shown: hasEntries ? scene.shown : 'servers',
     hides: isAtStop ? scene.hides : scene.hides.filter((what) => what !== 'messages'),
   };

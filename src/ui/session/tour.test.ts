@@ -128,3 +128,12 @@ it('finds every note and command of a random run at the moment where it was made
     }
   }
 });
+
+it('says that a client has sent a request only once it has left the queue', async () => {
+  const byHand =
+    '@1000 crash n1, n2, n3\n@1001 call c1 put x 1\n@1002 call c1 put x 2\n@1003 call c1 put x 3\n@2000 restart n1';
+  const textsAt = async (tick: number): Promise<string[]> =>
+    (await share(byHand, tick)).lines.slice(1).map(({ text }) => text);
+  expect(await textsAt(1500)).toEqual(['c1 sent “put x 1”.', 'c1 queued 2 more requests.']);
+  expect(await textsAt(9000)).toEqual(['c1 sent 3 writes.', 'Restarted n1.']);
+});

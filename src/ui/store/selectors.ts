@@ -115,6 +115,7 @@ export const selectLessonFocus = (state: PageState) => {
   const { world } = state;
   if (world === null) return null;
   const { stop, handStep } = world.director;
+  if (handStep === null && stop?.progress?.about) return stop.progress.about;
   const isUntried = isGoalOpen(world.director) && !selectLastLessonCommand(state);
   const isCurrent = handStep === null && (stop?.step === world.step || isUntried);
   return (isCurrent && stop?.about) || null;

@@ -99,6 +99,15 @@ describe('the caption says', () => {
     expect(seen(run)).toContain('n3 and n5 can’t exchange messages with a majority either.');
   });
 
+  it('nothing against a side that has a majority of its own configuration', () => {
+    const run = startSampleRun({ servers: 3, spares: 1, seed: 1 });
+    runToTick(run, 1000);
+    performNow(run, { type: 'partition', sides: [idSelectors('n2', 'n4'), idSelectors('n1', 'n3')] });
+    performNow(run, { type: 'add', nodes: idSelectors('n4'), as: 'voter' });
+    expect(seen(run)).toContain('can only reach n4');
+    expect(seen(run)).not.toContain('either');
+  });
+
   it('why a request is in the log several times', () => {
     const run = led();
     performNow(run, { type: 'crash', nodes: idSelectors('n3', 'n4', 'n5') });

@@ -381,3 +381,9 @@ function silentVoters(world: World, candidate: ServerNode): NodeId[] {
   };
   return allVoters(members).filter((voter) => !(voter in role.votes) && !mayAnswer(voter));
 }
+
+/** Judges a server by its own configuration, which can differ from the leader's while the members change. */
+export function reachesOwnMajority(world: World, from: ServerNode): boolean {
+  const reach = serversOf(world).filter((s) => s === from || canReach(world, from, s.id));
+  return formQuorum(votingLists(from.raft.members), reach);
+}

@@ -12,6 +12,7 @@ import {
   currentTermOf,
   majorityText,
   reachableVoters,
+  reachesOwnMajority,
   removedServersText,
   serverListText,
   stoppedServersText,
@@ -106,9 +107,9 @@ function withoutMajority(summary: ClusterSummary, leader: ServerNode, reach: rea
 }
 
 /** Says that the servers beyond the leader's reach have no majority either. '' if one has, or if none of them runs. */
-function noOtherMajorityText({ world, servers, lists }: ClusterSummary, reach: readonly ServerNode[]): string {
+function noOtherMajorityText({ world, servers }: ClusterSummary, reach: readonly ServerNode[]): string {
   const others = servers.filter((s) => s.health === 'up' && !reach.includes(s));
-  const hasMajority = (s: ServerNode) => s.health === 'up' && formQuorum(lists, reachableVoters(world, s));
+  const hasMajority = (s: ServerNode) => s.health === 'up' && reachesOwnMajority(world, s);
   if (others.length === 0 || servers.some(hasMajority)) return '';
   return t`${serverListText(others)} can’t exchange messages with a majority either.`;
 }

@@ -3,7 +3,7 @@ import type { Event, EventType } from '../../model/event.ts';
 import type { Message } from '../../model/network/message.ts';
 import type { Harm } from '../../model/scenario/harm.ts';
 import type { ServerMoveType } from '../../model/scenario/puzzle.ts';
-import type { CorrectReplay } from '../../model/scenario/puzzleReview.ts';
+import type { CorrectReplay, StaleReadCause } from '../../model/scenario/puzzleReview.ts';
 import { splitSentences } from '../../translations/spacing.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { describeEvent } from '../events/sentence.ts';
@@ -35,9 +35,10 @@ export function briefMessageText(message: Message): string {
       return message.voteGranted ? t`Vote granted, term ${term}` : t`Vote refused, term ${term}`;
     }
     case 'AppendEntries': {
-      const { term, entries } = message;
+      const { term, entries, prevLogIndex } = message;
       const [entry] = entries;
-      if (!entry) return t`Heartbeat, term ${term}`;
+      if (!entry)
+        return prevLogIndex === 0 ? t`Heartbeat, term ${term}` : t`Heartbeat after entry ${prevLogIndex}, term ${term}`;
       const [first, last] = [entry.index, entry.index + entries.length - 1];
       const op = truncatedOpText(entry.op);
       return first === last ? t`Entry ${first} (${op})` : t`Entries ${first} to ${last}`;
@@ -134,6 +135,18 @@ export function impossibleMovesText({ moves, decisive }: CorrectReplay): string 
   return decisive < moves.length - 1 ? t`The later moves are still possible, but they no longer reach the goal.` : '';
 }
 
+export function staleReadText({ kind, node, index, commitTerm }: StaleReadCause): string {
+  return kind === 'replaced'
+    ? t`${node} has been replaced without knowing it: the leader of term ${commitTerm} has committed entry ${index}. So a leader must hear from a majority before it answers a read.`
+    : t`${node} is a new leader, and doesn’t know yet that entry ${index} is committed. So a leader must commit an entry of its own term before it answers a read (§8).`;
+}
+
+/** `correctFrom` is the index of the first move without the bug. */
+export function replayTitle({ correctFrom }: CorrectReplay): string {
+  const number = correctFrom + 1;
+  return number === 1 ? t`The same moves on correct Raft` : t`The same moves, on correct Raft from move ${number}`;
+}
+
 export function harmText(harm: Harm): string {
   switch (harm.kind) {
     case 'two-leaders':
@@ -142,6 +155,8 @@ export function harmText(harm: Harm): string {
     case 'lost-commit': {
       const { index } = harm.entry;
       const op = truncatedOpText(harm.entry.op);
+      if (harm.isOnlyBelieved && harm.replacedOn !== null)
+        return t`Entry ${index} (${op}) was committed, and now ${harm.replacedOn} leads with another entry in its place.`;
       return harm.replacedOn === null
         ? t`Entry ${index} (${op}) was committed, and now no log has it.`
         : t`Entry ${index} (${op}) was committed, and now ${harm.replacedOn} has committed another entry in its place.`;

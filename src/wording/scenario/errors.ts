@@ -198,7 +198,11 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   'correct-and-if': () => t`This question has both "correct" and "if". Mark the right choice, or let the run decide.`,
   'no-reach': () => t`Say what has to be true when the goal is reached.`,
   'no-solve': () => t`A goal needs a solution, so that it can be tested.`,
-  'no-allow': () => t`Only a puzzle has "because". Add an "allow" line, or write a "stop" after the goal.`,
+  'no-allow': () =>
+    t`Only a puzzle has "because", "lost", "remark" and "until". Add an "allow" line, or write a "stop" after the goal.`,
+  'no-remark-above': () => t`Write a "lost" or "remark" line above this "if".`,
+  'no-hint-above': () => t`Write the "hint" above this "until".`,
+  'no-if': ({ found }) => t`Say when "${found}" is shown: write "if" and a condition on the line below it.`,
   'puzzle-selector': () => t`In a puzzle’s moves, write names such as n1 or c1.`,
   'puzzle-step': () =>
     t`In a puzzle, a "solve" line is one move on one server, without a delay. A request needs "via".`,

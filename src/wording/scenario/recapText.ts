@@ -53,8 +53,10 @@ const sharesSentence = (a: RecapItem, b: RecapItem): boolean =>
 
 /** Returns null for an item that has a sentence of its own. */
 function kindOf(item: RecapItem): string | null {
-  if ('note' in item || item.outcome !== 'done') return null;
-  const { command } = item;
+  if ('note' in item) return null;
+  const { command, outcome } = item;
+  if (outcome === 'queued' && command.type === 'call') return `${selectorText(command.clerk)} ${outcome}`;
+  if (outcome !== 'done') return null;
   if (command.type !== 'call')
     return ['crash', 'restart', 'pause', 'resume', 'drop'].includes(command.type) ? command.type : null;
   if (!('key' in command.call) || command.via || command.first) return null;
@@ -66,6 +68,10 @@ function groupText(first: RecapCommand, all: readonly RecapCommand[], bugTitle: 
   const n = all.length;
   if (outcome === 'ignored') return t`${commandText(command)} (no effect).`;
   if (outcome === 'waiting') return t`${commandText(command)} (none sent yet).`;
+  if (outcome === 'queued' && command.type === 'call') {
+    const [clerk, request] = [selectorText(command.clerk), `“${truncate(opText(command.call))}”`];
+    return n > 1 ? t`${clerk} queued ${n} more requests.` : t`${clerk} queued ${request}.`;
+  }
   if (n > 1 && command.type === 'drop') return t`Dropped ${n} messages.`;
   if (n > 1 && command.type === 'call') {
     // A write that was sent may never be committed, so this doesn't say "wrote".

@@ -31,7 +31,12 @@ export function SnapshotPanel({ server, world }: { readonly server: ServerNode; 
       <div className="long-names">
         <FactList facts={facts} />
       </div>
-      <SnapshotContents snapshot={snapshot} world={world} store={groupStores(world, group)?.byServer.get(node)} />
+      <SnapshotContents
+        snapshot={snapshot}
+        world={world}
+        store={groupStores(world, group)?.byServer.get(node)}
+        lacksSessions={server.bugs.includes('sessions-not-saved')}
+      />
     </>
   );
 }
@@ -41,9 +46,11 @@ interface ContentsProps {
   readonly world: World;
   /** The present store of the snapshot's server, to show what has changed since. */
   readonly store?: Store | undefined;
+  /** The server's bug leaves the table out. The engine drops it only when the server reads the snapshot back. */
+  readonly lacksSessions?: boolean;
 }
 
-export function SnapshotContents({ snapshot, world, store }: ContentsProps): ReactNode {
+export function SnapshotContents({ snapshot, world, store, lacksSessions }: ContentsProps): ReactNode {
   if (!snapshot || world.setup.isRecorded)
     return <p className="secondary">{t`The recording doesn’t have the snapshot’s contents.`}</p>;
   const data = snapshotData(snapshot, world.setup);
@@ -61,7 +68,13 @@ export function SnapshotContents({ snapshot, world, store }: ContentsProps): Rea
           <FactList facts={machineFacts(snapshot)} />
         )}
       </PanelSection>
-      <Sessions machine={snapshot.machine} />
+      {lacksSessions && snapshot.machine.kind === 'kv' ? (
+        <PanelSection title={t`Last write of each client`}>
+          <p className="secondary">{t`This table is missing, because the bug doesn’t save it. After a restart, a retry can run twice.`}</p>
+        </PanelSection>
+      ) : (
+        <Sessions machine={snapshot.machine} />
+      )}
     </>
   );
 }

@@ -20,6 +20,7 @@ import { LessonSentence } from './LessonSentence.tsx';
 import { PauseButton } from './PauseButton.tsx';
 import { PuzzleHistory } from './PuzzleHistory.tsx';
 import { PuzzleMoves } from './PuzzleMoves.tsx';
+import { PuzzleNotice } from './PuzzleNotice.tsx';
 import { PuzzleResult } from './PuzzleResult.tsx';
 import { useIsCramped } from './useIsCramped.ts';
 import './puzzle.css';
@@ -57,6 +58,7 @@ export function PuzzleBody({ world }: Props): ReactNode {
           {!showsSolution && <GoalHints hints={hints.map((hint) => scenarioText(hint))} />}
           {giveUp}
           <PuzzleMoves world={world} puzzle={puzzle} />
+          {!showsSolution && <PuzzleNotice world={world} />}
         </>
       )}
     </div>

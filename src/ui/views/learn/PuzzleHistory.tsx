@@ -5,7 +5,7 @@ import type { Event } from '../../../model/event.ts';
 import type { CorrectReplay } from '../../../model/scenario/puzzleReview.ts';
 import type { World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
-import { decisionText, moveText } from '../../../wording/puzzle/puzzleTexts.ts';
+import { decisionText, moveText, replayTitle } from '../../../wording/puzzle/puzzleTexts.ts';
 import { announce, useAnnouncement } from '../../announcer/announce.ts';
 import { selectShowsSolution } from '../../lessons/puzzleControl.ts';
 import type { PuzzleWin } from '../../lessons/puzzleWin.ts';
@@ -19,19 +19,21 @@ interface Row {
   readonly look?: 'wrong' | 'impossible' | undefined;
 }
 
+const lookOf = (events: readonly Event[]): Row['look'] => (events.some(({ wrong }) => wrong) ? 'wrong' : undefined);
+
 function ownRows(events: readonly Event[], start: number): Row[] {
   return events
     .filter(({ type, step }) => type === 'CommandPerformed' && step > start)
     .map(({ step }) => {
       const own = events.filter((event) => event.step === step);
-      const look = own.some(({ wrong }) => wrong) ? 'wrong' : undefined;
-      return { number: step - start, move: moveText(own), outcome: decisionText(own), look };
+      return { number: step - start, move: moveText(own), outcome: decisionText(own), look: lookOf(own) };
     });
 }
 
-function correctRows({ moves }: CorrectReplay): Row[] {
+function correctRows({ moves, correctFrom }: CorrectReplay): Row[] {
   return moves.map(({ own, correct }, i) => {
     const row = { number: i + 1, move: moveText(correct ?? own) };
+    if (i < correctFrom) return { ...row, outcome: decisionText(own), look: lookOf(own) };
     if (correct) return { ...row, outcome: decisionText(correct) };
     const isOfMessage = own[0]?.type === 'CommandPerformed' && 'message' in own[0].command;
     const outcome = isOfMessage ? t`Impossible: there is no such message.` : t`This move is impossible now.`;
@@ -79,7 +81,7 @@ export function PuzzleHistory({ world, win, className, isAnnounced }: Props): Re
     if (row instanceof HTMLElement) list.current?.scrollTo(0, row.offsetTop);
   }, [current, rows.length]);
   const ownTitle = showsSolution ? t`A solution` : t`Your moves`;
-  const title = replay ? t`The same moves on correct Raft` : ownTitle;
+  const title = replay ? replayTitle(replay) : ownTitle;
   return (
     <section className={className}>
       <h3 className="heading">{title}</h3>

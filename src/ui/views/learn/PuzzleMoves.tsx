@@ -1,9 +1,11 @@
 // The buttons for the moves that a puzzle offers: those of the servers, and those of each message in the network.
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import { messageId } from '../../../model/network/message.ts';
-import type { AllowedMove, Puzzle } from '../../../model/scenario/puzzle.ts';
-import { messageMoveTypes, serverMoves } from '../../../model/scenario/puzzleMoves.ts';
-import type { World } from '../../../model/world.ts';
+import type { AllowedMove } from '../../../model/scenario/puzzle.ts';
+import { messageMoveTypes, processMoves } from '../../../model/scenario/puzzleMoves.ts';
+import type { Puzzle } from '../../../model/scenario/scenario.ts';
+import { type Node, nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { briefMessageText, MOVE_LABELS } from '../../../wording/puzzle/puzzleTexts.ts';
 import { opText } from '../../../wording/text/op.ts';
@@ -18,7 +20,8 @@ export function PuzzleMoves({ world, puzzle }: { readonly world: World; readonly
   const network = useRef<HTMLDivElement>(null);
   // On a phone, the messages that a move has sent can be out of sight. The keyboard's focus scrolls by itself.
   useEffect(() => {
-    if (world.step === world.director.stop?.step || focusSource() === 'key') return;
+    if (world.step === world.director.stop?.step || world.director.stop?.progress?.lost || focusSource() === 'key')
+      return;
     const sent = world.bus.filter(({ sentAt }) => sentAt === world.now).length;
     const rows = [...(network.current?.querySelectorAll('li') ?? [])].slice(0, sent);
     for (const row of rows.reverse()) row.scrollIntoView({ block: 'nearest' });
@@ -54,7 +57,8 @@ function labelOf(allowed: AllowedMove): string {
 }
 
 /** Says when a move is possible. */
-function conditionOf({ type }: AllowedMove): string {
+function conditionOf({ type }: AllowedMove, node: Node | undefined): string {
+  if (node?.kind === 'clerk') return t`Only a client that waits for an answer can time out and ask again.`;
   if (type === 'call') return t`A client sends to a leader, and waits for the answer before it sends again.`;
   if (type === 'timeout') return t`Only a running follower or candidate can start an election.`;
   if (type === 'heartbeat') return t`Only a leader sends heartbeats.`;
@@ -63,22 +67,22 @@ function conditionOf({ type }: AllowedMove): string {
 
 /** Impossible moves keep their buttons, so that nothing shifts and the focus stays. */
 function ServerButtons({ world, allowed }: { readonly world: World; readonly allowed: AllowedMove }): ReactNode {
-  const moves = serverMoves(world, allowed);
+  const moves = processMoves(world, allowed);
   if (moves.length === 0) return null;
   const label = labelOf(allowed);
   return (
     <p>
       <span>{label}</span>
-      {moves.map(({ server, command, isPossible }) => (
+      {moves.map(({ node, command, isPossible }) => (
         <Button
-          key={server}
+          key={node}
           className="small"
-          aria-label={`${label} ${server}`}
+          aria-label={`${label} ${node}`}
           aria-disabled={!isPossible || undefined}
-          title={isPossible ? undefined : conditionOf(allowed)}
+          title={isPossible ? undefined : conditionOf(allowed, nodeOf(world, node))}
           onClick={() => void makeMove(command)}
         >
-          <span translate="no">{server}</span>
+          <span translate="no">{node}</span>
         </Button>
       ))}
     </p>

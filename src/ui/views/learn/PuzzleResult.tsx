@@ -5,7 +5,13 @@ import { serversOf, type World } from '../../../model/world.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
-import { contrastTexts, harmText, impossibleMovesText } from '../../../wording/puzzle/puzzleTexts.ts';
+import {
+  contrastTexts,
+  harmText,
+  impossibleMovesText,
+  replayTitle,
+  staleReadText,
+} from '../../../wording/puzzle/puzzleTexts.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncedContent } from '../../announcer/useAnnouncedContent.ts';
 import { chooseRun } from '../../lessons/puzzleControl.ts';
@@ -51,7 +57,7 @@ export function PuzzleResult({ world, win, goal, because }: Props): ReactNode {
             {replay ? <p className="lesson-note">{t`How would correct Raft prevent this?`}</p> : lesson}
           </>
         )}
-        {correct && !isExplained && <p className="lesson-text">{t`The same moves on correct Raft`}</p>}
+        {correct && !isExplained && replay && <p className="lesson-text">{replayTitle(replay)}</p>}
         {correct && isExplained && replay && <Prevention world={world} replay={replay} lesson={lesson} />}
         {problem && <p className="lesson-note">{problem}</p>}
       </div>
@@ -71,13 +77,14 @@ function Prevention(props: {
   const number = replay.decisive + 1;
   const later = impossibleMovesText(replay);
   const bugs = new Set(serversOf(world).flatMap((server) => server.bugs));
+  const rules = replay.staleRead ? [staleReadText(replay.staleRead)] : [...bugs].map((bug) => t(BUG_TEXTS[bug].right));
   return (
     <>
       <p className="lesson-text">{t`Move ${number}: ${correct}`}</p>
       {later && <p>{later}</p>}
       <div className="puzzle-rule">
-        {[...bugs].map((bug) => (
-          <strong key={bug}>{t(BUG_TEXTS[bug].right)}</strong>
+        {rules.map((rule) => (
+          <strong key={rule}>{rule}</strong>
         ))}
         {lesson}
       </div>

@@ -64,7 +64,7 @@ export function Legend({ looks, led, hasTerms, hasConflicts, isBehind, isImplied
           <b>≠</b> {t`servers have different entries`}
         </span>
       )}
-      {isBehind && <b className="log-behind">{t`store is behind`}</b>}
+      {isBehind && <b className="log-behind">{t`data is behind`}</b>}
       {hasTerms && !led && <span>{t`A cell’s number is its term`}</span>}
     </div>
   );

@@ -101,7 +101,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const hidesOld = usePage(({ events }) => isHiddenByTest('old leader', world, events));
   const hidesApplied = usePage(({ events }) => isHiddenByTest('applied', world, events));
   const selected = usePage(({ selection }) => (selection?.kind === 'entry' ? selection.index : null));
-  const { variable } = scene;
+  const { variable, showsRequests } = scene;
   const splits = servers.filter((_, i) => isAlone && isSplitAbove(world, servers, i));
   const unit = rootFontScale();
   const { rows, layout } = boardTable(
@@ -191,7 +191,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
             ))}
             {layout.data > 0 && (
               <th scope="col" className="board-data">
-                {variable ?? t`data`}
+                {variable ?? (showsRequests ? t`ran [as last request]` : t`data`)}
               </th>
             )}
           </tr>
@@ -243,11 +243,11 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
                   ),
                 )}
               {layout.data > 0 && (
-                <td className={variable || data.includes('=') ? 'board-data' : 'board-data none'}>
+                <td className={variable || showsRequests || data.includes('=') ? 'board-data' : 'board-data none'}>
                   <span
                     translate="no"
                     className={isBehind ? 'behind' : undefined}
-                    title={isBehind ? t`store is behind` : undefined}
+                    title={isBehind ? t`data is behind` : undefined}
                   >
                     {data}
                   </span>

@@ -74,6 +74,7 @@ export function lessonKeys(
 
 /** Returns a text such as `x = 1  no y`, or `not applied`. It's empty for a crashed server. */
 export function storeText(server: ServerNode, store: Store | null, keys: readonly string[]): string {
+  if (store?.status === 'lost' && keys.length > 0) return t`gone [as a crashed server’s data]`;
   if (!store || !hasData(store)) return '';
   if (keys.some((key) => awaitsReplay(server, key))) return t`not applied [as a restarted server’s data]`;
   const textOf = (key: string): string =>

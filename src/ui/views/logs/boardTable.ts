@@ -11,6 +11,7 @@ import type { LogCell } from './cells.ts';
 import { ineffectiveEntries } from './ineffective.ts';
 import { type BoardContent, type BoardLayout, layoutBoard } from './layoutBoard.ts';
 import { logShape } from './logShape.ts';
+import { lastRequestsText, withRequestNumber } from './requestTexts.ts';
 import { drawnIndexes, type RowCell, rowCells } from './rowCells.ts';
 import { type RowSnapshot, serverRow } from './serverRow.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from './storeTexts.ts';
@@ -72,7 +73,7 @@ function allowedOverflow({ isUnfolded, isCramped, isAsking, scene }: BoardSource
 export function boardTable(source: BoardSource, size: Size): BoardTable {
   const { world, scene, servers, keepsSessions, replaced, isAsking, hidesApplied } = source;
   const { setup } = world;
-  const { variable } = scene;
+  const { variable, showsRequests } = scene;
   const isAlone = scene.shown === 'logs';
   const named = isAlone || scene.named.length > 0 ? scene.named : firstConflict(servers);
   const indexes = indexesByImportance(
@@ -84,6 +85,10 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
   const stores = groupStores(world, source.group);
   const asShown = (cell: LogCell): LogCell =>
     hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
+  const textOf = (server: ServerNode, cell: LogCell): string => {
+    const text = cellText(server, cell, setup);
+    return showsRequests ? withRequestNumber(text, cell.entry) : text;
+  };
   const whole = servers.map((server) => {
     const { snapshot, entries, store } = serverRow(server, { world, stores, indexes, keepsSessions, replaced });
     return {
@@ -92,7 +97,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
       snapshot: snapshot && isAsking ? { ...snapshot, data: null } : snapshot,
       entries: entries.map((cell) => ({
         ...asShown(cell),
-        text: cellText(server, cell, setup),
+        text: textOf(server, cell),
       })),
     };
   });
@@ -117,7 +122,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
     isAlone,
     overflow: allowedOverflow(source, size),
   };
-  const variables = variable ? variableTexts(servers, variable) : [];
+  const variables = variable ? variableTexts(servers, variable) : showsRequests ? servers.map(lastRequestsText) : [];
   const tableWith = (shown: readonly string[]): BoardTable => {
     const rows = whole.map(({ store, ...row }, i) => ({
       ...row,
@@ -132,7 +137,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
     };
     return { rows: rows.map((row) => ({ ...row, cells: cellsOf(row.server) })), layout };
   };
-  const keys = stores && !variable && !hidesApplied ? lessonKeys(world, servers, stores, scene.named) : [];
+  const keys = stores && variables.length === 0 && !hidesApplied ? lessonKeys(world, servers, stores, scene.named) : [];
   // The ring shows one key. Beside it, a store is only worth its room if it has more.
   const plain = tableWith(keys.slice(0, isAlone ? 1 : 0));
   if (isAsking || plain.layout.isNarrow) return plain;

@@ -14,6 +14,7 @@ import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import type { CodeEditorHandle } from '../../widgets/editor/CodeEditor.tsx';
 import { ScriptEditor } from '../../widgets/editor/ScriptEditor.tsx';
+import { KeepSolution } from './KeepSolution.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { LessonToolbar } from './LessonToolbar.tsx';
 import { useLessonCheck, useLessonPreview } from './preview.ts';
@@ -96,6 +97,7 @@ export default function LessonEditor() {
         ) : (
           <main className="write-empty">{latest && t`Your lesson appears here as soon as it runs.`}</main>
         )}
+        {review && <KeepSolution text={text} />}
       </div>
     </div>
   );

@@ -1,5 +1,7 @@
 // Finds which stop a line of a lesson belongs to, and where the editor inserts a new part.
+
 import type { Statement } from '../../../model/scenario/scenario.ts';
+import { solveLines } from '../../../scenario/solveLines.ts';
 
 /** What the preview shows for a line of the lesson. */
 export interface PreviewTarget {
@@ -9,6 +11,8 @@ export interface PreviewTarget {
   readonly shows: 'text' | 'answer' | 'hints';
   /** The index of the choice whose explanation is on this line. */
   readonly choice?: number | null;
+  /** On a puzzle's `solve` line: the number of moves up to and including it. */
+  readonly moves?: number;
 }
 
 export const lessonStopsIn = (script: readonly Statement[]): readonly Statement[] =>
@@ -21,6 +25,9 @@ export function previewTargetAt(text: string, script: readonly Statement[], line
   const offset = stops.findIndex((stop) => line <= lastLineOf(stop, script, lines));
   const stop = stops[offset];
   if (!stop) return { stop: stops.length, shows: 'text' };
+  const isPuzzle = stop.action.do === 'goal' && stop.action.puzzle !== undefined;
+  const moves = isPuzzle && line > stop.line ? solveLines(text, stop.line).lastIndexOf(line) + 1 : 0;
+  if (moves > 0) return { stop: offset + 1, shows: 'text', moves };
   const word = /[a-z]+/.exec(lines[line - 1] ?? '')?.[0];
   const isAnswer = stop.action.do === 'question' && (word === 'because' || line > closingLine(stop, lines));
   if (isAnswer && word === 'because') {

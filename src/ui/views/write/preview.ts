@@ -35,8 +35,8 @@ export function useLessonCheck(text: string): readonly [ScriptCheck | null, () =
 export function useLessonPreview(check: ScriptCheck | null, line: number): void {
   const ran = check?.kind === 'ran' ? check : null;
   const place = useMemo(() => ran && previewTargetAt(ran.text, ran.scenario.script, line), [ran, line]);
-  const { stop = 0, shows = 'text', choice = null } = place ?? {};
+  const { stop = 0, shows = 'text', choice = null, moves = 0 } = place ?? {};
   useEffect(() => {
-    if (ran) void showPreview(session, withoutLinesByHand(ran.scenario), ran.run.trial, { stop, shows, choice });
-  }, [ran, stop, shows, choice]);
+    if (ran) void showPreview(session, withoutLinesByHand(ran.scenario), ran.run.trial, { stop, shows, choice, moves });
+  }, [ran, stop, shows, choice, moves]);
 }

@@ -3,6 +3,7 @@
 import { countStops } from '../../../model/scenario/director.ts';
 import type { Statement } from '../../../model/scenario/scenario.ts';
 import { SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
+import { textsOfAction } from '../../../scenario/readerTexts.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
 import { scriptProblemText } from '../../../wording/problems/scriptProblem.ts';
@@ -42,6 +43,8 @@ const ADVICE: Readonly<Partial<Record<Statement['action']['do'], Untranslated>>>
 };
 
 function adviceFor(failed: Statement | undefined): string {
+  if (failed?.action.do === 'goal' && failed.action.puzzle)
+    return t`Win the puzzle in the preview. One click then writes your moves as “solve” lines.`;
   const advice = failed && ADVICE[failed.action.do];
   return advice ? t(advice) : '';
 }
@@ -55,6 +58,9 @@ export function lessonRunProblems(text: string, script: readonly Statement[], ru
   });
   const stops = lessonStopsIn(script);
   if (stops.length === 0) return [at(1, t`Nothing waits for the student yet. Add a stop, a question or a goal.`)];
+  const unsolved = stops[run.stops.length - 1];
+  if (run.failures.length === 1 && unsolved?.action.do === 'goal' && unsolved.action.solution.length === 0)
+    return [at(unsolved.line, t`This puzzle has no solution yet.`)];
   if (run.failures.length > 0) return run.failures.map(({ line, problem }) => at(line, scriptProblemText(problem)));
   const missed = stops[run.stops.length];
   if (!missed) return stops.flatMap((stop) => longTexts(stop, lines));
@@ -70,18 +76,12 @@ function wordsIn(text: string): number {
   return others + Math.ceil((text.match(HAN)?.length ?? 0) / 2);
 }
 
-function textsOf({ action }: Statement): readonly string[] {
-  if (action.do === 'question') return [action.text, ...action.choices.flatMap(({ text, because }) => [text, because])];
-  if (action.do === 'goal') return [action.text, ...action.hints, action.puzzle?.because ?? ''];
-  return action.do === 'stop' ? [action.text] : [];
-}
-
 /**
  * Finds texts that are too long in Chinese. The parser only counts spaces, and can't be stricter because shared links must still
  * open.
  */
 function longTexts(stop: Statement, lines: readonly string[]): LessonProblem[] {
-  return textsOf(stop).flatMap((text) => {
+  return textsOfAction(stop.action).flatMap((text) => {
     const words = wordsIn(text);
     if (words <= SYNTAX_LIMITS.words) return [];
     const line = Math.max(stop.line, lines.findIndex((one, i) => i + 1 >= stop.line && one.includes(text)) + 1);

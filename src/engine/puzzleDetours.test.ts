@@ -1,0 +1,250 @@
+// A reader who leaves a puzzle's intended path is told how to go on, and gets the explanation of their own win.
+
+import { assert, describe, expect, it } from 'vitest';
+import { bySuite } from '../../scripts/suites.ts';
+import { builtInScenario } from '../content/builtInScenario.ts';
+import { LINKED_TEXTS } from '../links/linkedTexts.ts';
+import type { Event } from '../model/event.ts';
+import { messageId } from '../model/network/message.ts';
+import type { Command } from '../model/scenario/command.ts';
+import { isGoalOpen } from '../model/scenario/director.ts';
+import type { Harm } from '../model/scenario/harm.ts';
+import { offeredMove, offeredMoves } from '../model/scenario/puzzleMoves.ts';
+import type { CorrectReplay, PuzzleReview } from '../model/scenario/puzzleReview.ts';
+import type { Scenario } from '../model/scenario/scenario.ts';
+import { serversOf, type World } from '../model/world.ts';
+import { printCommand } from '../scenario/printCommand.ts';
+import { withSolution } from '../scenario/solveLines.ts';
+import { progressText } from '../wording/puzzle/progressText.ts';
+import { contrastTexts, decisionText, harmText, moveText } from '../wording/puzzle/puzzleTexts.ts';
+import { rand } from './base/rand.ts';
+import {
+  CASES,
+  copy,
+  grade,
+  move,
+  movesOf,
+  puzzleOf,
+  send,
+  solutionOf,
+  startOf,
+  textOf,
+  vote,
+  withMoves,
+} from './puzzles.fixture.ts';
+import { entryAt } from './raft/log.ts';
+import { reviewPuzzle } from './reviewPuzzle.ts';
+import { advanceRun, type RunPosition } from './timeline/advance.ts';
+import { CHECKED_STEPPER } from './timeline/source.ts';
+
+const isWon = ({ director }: World): boolean => !isGoalOpen(director);
+const lostAt = ({ director: { stop } }: World): number | null =>
+  stop?.progress?.lost ? stop.progress.lost.step - stop.step : null;
+const after = (start: World, moves: readonly Command[]): World =>
+  moves.reduce((world, one) => move(world, one).world, start);
+const played = (puzzle: Scenario, lines: string): World => after(startOf(puzzle), movesOf(puzzle, lines));
+const reviewOf = (puzzle: Scenario, lines: string): PuzzleReview | null =>
+  reviewPuzzle(withMoves(puzzle, movesOf(puzzle, lines)), 2);
+
+/** Mostly delivers, and mixes in the moves of `guide`. It plays on when the goal is said to be out of reach. */
+function randomPlay(
+  start: World,
+  guide: readonly Command[],
+  seed: number,
+): { moves: Command[]; world: World; wasLost: boolean } {
+  const moves: Command[] = [];
+  let [world, wasLost] = [start, false];
+  for (let i = 0, followed = 0; i < 40 && !isWon(world); i++) {
+    const draw = (n: number, range: number): number => rand(seed, 'choose', i, n) % range;
+    const guided = draw(0, 4) < seed % 4 ? guide[followed++] : undefined;
+    const offered = offeredMoves(world);
+    const deliveries = offered.filter(({ type }) => type === 'deliver');
+    const pool = deliveries.length > 0 && draw(1, 2) === 0 ? deliveries : offered;
+    const command = (guided && offeredMove(world, guided)) ?? pool[draw(2, pool.length)];
+    if (!command) break;
+    moves.push(command);
+    world = move(world, command).world;
+    wasLost ||= lostAt(world) !== null;
+  }
+  return { moves, world, wasLost };
+}
+
+/** The number is the move that loses the puzzle. Without one, it can still be won. */
+it.each([
+  ['warm-up', 'deliver', null, 'A client can send a request'],
+  ['warm-up', 'drop', null, 'A server can time out'],
+  ['no-log-check', 'deliver', 10, 'n3 has caught up'],
+  ['no-log-check', 'drop', null, 'A server can time out'],
+  ['no-dedup', 'deliver', 6, 'c1 has its answer'],
+  ['no-dedup', 'drop', null, 'c1 can time out'],
+  ['vote-not-durable', 'deliver', null, 'A server can time out'],
+  ['vote-not-durable', 'drop', null, 'A server can time out'],
+  ['stale-votes', 'deliver', null, 'A server can time out'],
+  ['stale-votes', 'drop', null, 'A server can time out'],
+  ['local-read', 'deliver', null, 'A client can send a request'],
+  ['local-read', 'drop', null, 'A client can send a request'],
+  ['sessions-not-saved', 'deliver', null, 'Make a server forget'],
+  ['sessions-not-saved', 'drop', 1, 'The copy of the request is gone'],
+  ['truncate-always', 'deliver', 7, 'no old heartbeat is left'],
+  ['truncate-always', 'drop', null, 'A leader can send heartbeats'],
+  ['commit-old-term', 'deliver', 2, 'No log or message has b'],
+  ['commit-old-term', 'drop', null, 'A leader can send heartbeats'],
+] as const)('%s says how to go on to a reader who only presses %s', (bug, type, lost, text) => {
+  const puzzle = puzzleOf(bug);
+  let world = startOf(puzzle);
+  if (world.bus.length === 0) world = played(puzzle, 'timeout n2');
+  let lastGood = world;
+  while (world.bus[0]) {
+    world = move(world, { type, message: messageId(world.bus[0]) }).world;
+    if (lostAt(world) === null) lastGood = world;
+  }
+  expect([lostAt(world), progressText(world)]).toEqual([lost, expect.stringContaining(text)]);
+  const seeds = Array.from({ length: 3000 }, (_, seed) => seed);
+  expect(seeds.some((seed) => isWon(randomPlay(lastGood, solutionOf(puzzle), seed).world))).toBe(true);
+});
+
+it('skips the hints that are done, and lets a refused client ask the new leader', () => {
+  const puzzle = puzzleOf('warm-up');
+  const dropped = `timeout n2; ${vote('n2', 'n3')}; call c1 put x 1 via n2; drop next message c1 > n2`;
+  expect(played(puzzle, dropped).director.stop?.progress?.doneHints).toEqual([0, 1]);
+  const ask = (server: string): string => `timeout c1; ${send('c1', server)}`;
+  const refused = `timeout n3; ${vote('n3', 'n2')}; ${copy('n3', 'n2', 'heartbeat')}; ${ask('n2')}; ${send('n2', 'c1')}`;
+  expect(isWon(played(puzzle, `${dropped}; ${refused}; ${ask('n3')}; ${copy('n3', 'n2')}; ${send('n3', 'c1')}`))).toBe(
+    true,
+  );
+});
+
+describe('a near miss', () => {
+  const released = (bug: string): Scenario =>
+    builtInScenario(LINKED_TEXTS[`puzzle-${bug}`]?.findLast(({ text }) => !text.includes('    if '))?.text ?? '');
+  const gradeOf = (puzzle: Scenario, lines: string): string => grade(withMoves(puzzle, movesOf(puzzle, lines))).kind;
+  const inTurn = `timeout n1; timeout n2; ${vote('n1', 'n3')}; restart n1; ${vote('n2', 'n1')}`;
+  const confirmed = `${copy('n1', 'n2')}; ${send('n1', 'c1')}; heartbeat n1`;
+  const newHeartbeat = `deliver n1>n2@${played(puzzleOf('truncate-always'), confirmed).now}`;
+  const uncommitted = `${confirmed}; ${newHeartbeat}; ${send('n1', 'n2')}; timeout n2; ${vote('n2', 'n3')}`;
+
+  it.each([
+    ['vote-not-durable', inTurn, 'Both must lead at the same time', 'missed'],
+    ['truncate-always', uncommitted, 'Now get that entry accepted', 'reached'],
+  ])('gets a sentence in %s, and keeps its grade with the released text', (bug, lines, text, earlier) => {
+    expect(progressText(played(puzzleOf(bug), lines))).toContain(text);
+    expect([gradeOf(puzzleOf(bug), lines), gradeOf(released(bug), lines)]).toEqual(['missed', earlier]);
+  });
+
+  it('claims no commit where a released text counts it as a win', () => {
+    expect(reviewOf(released('truncate-always'), uncommitted)?.harms.map(harmText).join()).toContain(
+      'n2 leads with another entry',
+    );
+  });
+
+  it('gets no new move in a released text', () => {
+    expect(gradeOf(released('no-dedup'), 'timeout c1')).toBe('not-allowed');
+  });
+});
+
+const NEW_LEADER_READS = `call c1 put x 2 via n1; ${send('c1', 'n1')}; ${copy('n1', 'n2')}; ${send('n1', 'c1')}; timeout n2; ${vote('n2', 'n3')}; call c2 get x via n2; ${send('c2', 'n2')}; ${send('n2', 'c2')}`;
+
+it('tells a new leader’s stale read from a replaced one’s, and passes over a harmless read', () => {
+  const replayOf = (lines = ''): unknown => reviewOf(puzzleOf('local-read'), lines)?.replay;
+  expect(replayOf(NEW_LEADER_READS)).toMatchObject({
+    correctFrom: 0,
+    staleRead: { kind: 'commit-unknown', node: 'n2', index: 2 },
+  });
+  expect(replayOf(CASES.find(({ bug }) => bug === 'local-read')?.other)).toMatchObject({
+    decisive: 12,
+    staleRead: { kind: 'replaced', node: 'n1' },
+  });
+});
+
+/** `before` is the correct run just before the deciding move, and `events` are that move's. */
+function checkDecision(
+  bug: string,
+  harm: Harm,
+  { staleRead }: CorrectReplay,
+  before: World,
+  events: readonly Event[],
+): void {
+  const [envelope] = events.flatMap((event) => (event.type === 'MessageDelivered' ? event.envelope : []));
+  const [server, sender] = [envelope?.to, envelope?.from].map((node) =>
+    serversOf(before).find(({ id }) => id === node),
+  );
+  assert(envelope && server);
+  const { message, from } = envelope;
+  const { raft, machine } = server;
+  const decides = (decision: object): void => expect(events).toContainEqual(expect.objectContaining(decision));
+  if (harm.kind === 'two-leaders') {
+    expect(raft.currentTerm).toBe(harm.term);
+    expect(harm.leaders).toContain(bug === 'stale-votes' ? server.id : from);
+    if (bug === 'stale-votes') assert(message.type === 'RequestVoteReply' && message.electionTerm < harm.term);
+    else expect([null, from]).not.toContain(raft.votedFor);
+    decides(bug === 'stale-votes' ? { type: 'ReplyIgnored' } : { type: 'VoteRefused', reason: 'already-voted' });
+  } else if (harm.kind === 'double-append') {
+    expect([server.id, machine.kind]).toEqual([harm.node, 'kv']);
+    decides({ type: 'EntryApplied', repeated: true });
+  } else if (harm.kind === 'stale-read') {
+    expect(message).toMatchObject({ op: { clientId: harm.clerk, requestId: harm.requestId } });
+    expect(machine).toMatchObject({ data: { x: harm.value } });
+    assert(staleRead?.node === server.id && raft.commitIndex < staleRead.index);
+    if (staleRead.kind === 'replaced')
+      expect(serversOf(before).filter((one) => one.raft.currentTerm > raft.currentTerm)).toHaveLength(2);
+    else expect(entryAt(raft.log, staleRead.index)?.term).toBeLessThan(raft.currentTerm);
+  } else {
+    const { index, term } = harm.entry;
+    expect(entryAt(raft.log, index)?.term).toBe(term);
+    if (bug === 'commit-old-term') decides({ type: 'CommitWithheld', index, entryTerm: term });
+    else if (bug === 'truncate-always')
+      assert(message.type === 'AppendEntries' && message.prevLogIndex + message.entries.length < index);
+    else {
+      decides({ type: 'VoteRefused', reason: 'log-behind' });
+      expect(sender && entryAt(sender.raft.log, index)?.term).not.toBe(term);
+    }
+  }
+}
+
+describe.each(CASES)('generated wins of $bug', ({ bug, other }) => {
+  const puzzle = puzzleOf(bug);
+  const guides = [
+    solutionOf(puzzle),
+    movesOf(puzzle, other),
+    ...(bug === 'local-read' ? [movesOf(puzzle, NEW_LEADER_READS)] : []),
+  ];
+
+  function checkWin(moves: readonly Command[]): void {
+    const { harms = [], replay, solution = [] } = reviewPuzzle(withMoves(puzzle, moves), 2) ?? {};
+    const decisive = replay?.moves[replay.decisive];
+    assert(harms[0] && replay && decisive?.correct);
+    // The page shows the replay's scenario, so the state comes from there.
+    let place: RunPosition = { world: startOf(replay.scenario), done: 0 };
+    while (place.world.step < decisive.step - 1)
+      place = advanceRun(place, replay.scenario.userCommands, CHECKED_STEPPER);
+    checkDecision(
+      bug,
+      harms[0],
+      replay,
+      place.world,
+      advanceRun(place, replay.scenario.userCommands, CHECKED_STEPPER).events,
+    );
+    const { own, correct } = contrastTexts(decisive.own, decisive.correct);
+    expect([own, '']).not.toContain(correct);
+    for (const one of replay.moves) expect(moveText(one.own) + decisionText(one.own)).not.toMatch(/^$|undefined/);
+    const written = builtInScenario(withSolution(textOf(bug), place.world.director.stop?.line ?? 0, solution));
+    expect(solutionOf(written)).toHaveLength(moves.length);
+    expect(isWon(after(startOf(written), solutionOf(written)))).toBe(true);
+  }
+
+  for (const [[count = 0], suite] of bySuite([3, 200], (n) => n === 3)) {
+    it(`are explained by their own decision, and were never out of reach: ${count} wins`, suite, () => {
+      const start = startOf(puzzle);
+      const wins = new Set<string>();
+      for (let seed = 1; wins.size < count && seed < 20_000; seed++) {
+        const { moves, world, wasLost } = randomPlay(start, guides[(seed >> 2) % guides.length] ?? [], seed);
+        if (!isWon(world)) continue;
+        const lines = moves.map(printCommand).join('; ');
+        expect(wasLost, lines).toBe(false);
+        if (!wins.has(lines)) expect(() => checkWin(moves), lines).not.toThrow();
+        wins.add(lines);
+      }
+      expect(wins.size).toBe(count);
+    });
+  }
+});
