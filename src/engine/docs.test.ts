@@ -29,3 +29,19 @@ it.each(['README.md', 'README.zh-CN.md'])('the scenario in %s passes', (file) =>
   const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 5000 } });
   expect([failures, world.director.frames, world.operations.size]).toEqual([[], [], 2]);
 });
+
+it('each row of the guide’s table of phrases passes, on several seeds', () => {
+  const guide = readFileSync('docs/learn/write-a-scenario.md', 'utf8');
+  const section = /## From a description.*?\n## /s.exec(guide)?.[0] ?? '';
+  const start = /runs after\s`(.+?)`/.exec(section)?.[1];
+  const rows = [...section.matchAll(/`([^`]+)` \|$/gm)].map(([, row = '']) => row.replaceAll('\\|', '|'));
+  expect(rows.length).toBeGreaterThan(10);
+  for (const row of rows)
+    for (const seed of [1, 2, 3, 4, 5]) {
+      const text = `raft 1\nseed ${seed}\n${row.startsWith('logs') ? '' : start}\n${row}`;
+      const parsed = parse(text);
+      if (!parsed.ok) throw new Error(JSON.stringify([row, parsed.errors]));
+      const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
+      expect.soft([failures, world.director.frames], text).toEqual([[], []]);
+    }
+});

@@ -30,6 +30,15 @@ cut n1 n2 ⇒ cut n1 <> n2
 cut n1 -> n2 ⇒ cut n1 > n2
 cut n1 <-> n2 # both ⇒ cut n1 <> n2 # both
 heal n1 n2 ⇒ mend n1 <> n2
+repeat 4 call c1 put x 1 ⇒ repeat 4 { call c1 put x 1 }
+repeat 4 times put x 1 # all ⇒ repeat 4 { call c1 put x 1 } # all
+repeat 4 times { heal } ⇒ repeat 4 { heal }
+await n1 steps down ⇒ await n1.role = follower
+await n2.nextIndex[n1] = 2 ⇒ await n2.nextIndex for n1 = 2
+expect leader.matchIndex[S3] >= 2 ⇒ expect leader.matchIndex for n3 >= 2
+expect n4.votedFor = n4 or n5 ⇒ if not n4.votedFor = n4 { expect n4.votedFor = n5 }
+nodes 3 / log n1 4 5 5 / log n2 4 6 6 6 / log n3 4 6 6 6 / heal ⇒ nodes 3 / logs 4 5 5 | 4 6 6 6 | 4 6 6 6 / heal
+nodes 3 / n2.log = [1, 1] # old / n1.log = [1] / n3.log = [] ⇒ nodes 3 / logs 1 | 1 1 | - # old
 heal all ⇒ heal
 crash S1 ⇒ crash n1
 +5 kill S1 and S2 ⇒ +5 crash n1, n2
@@ -104,6 +113,18 @@ it.each([
   expect(adviceFor(textOf(lines))).toMatchObject([
     { correction: null, message: expect.not.stringContaining('Did you mean') },
   ]);
+});
+
+it.each([
+  ['await n3.log = n1.log', 'n3.commitIndex = n1.commitIndex'],
+  ['await n1 rejects AppendEntries', 'Only a breakpoint can wait for an event'],
+  ['await leader steps down', 'Only a breakpoint can wait for an event'],
+  ['await n4.votedFor = n4 or n5', 'can’t have “or”'],
+  ['committed x=1 on n1', 'value x=1 on n1'],
+  ['expect committed x=1 on n1', 'value x=1 on n1'],
+  ['log n1 1 / log n3 1', 'one line of the setup'],
+])('explains %s, which no line can say', (lines, hint) => {
+  expect(adviceFor(textOf(lines))[0]).toMatchObject({ correction: null, message: expect.stringContaining(hint) });
 });
 
 it('gives only advice that parses', LONG, () => {

@@ -95,6 +95,13 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`((?:await|expect) leader (?:= )?[n\d, ]+) or (?:leader (?:= )?)?(n\d+.*)`, '$1, $2'],
   [phrase`(expect|always) (.+) (?:and|&&) (.+)`, '$1 $2; $1 $3'],
   [phrase`repeat (\d+) ?(?:times|x)`, 'repeat $1'],
+  [phrase`repeat (\d+)(?: ?times| ?x)?:? (?!times\b|x\b)([a-z].*)`, 'repeat $1 { $2 }'],
+  [phrase`await (n\d+|\$\w+) (?:steps|to step) down( within .+)?`, 'await $1.role = follower$2'],
+  [
+    phrase`expect (SERVER\.\w+) ?= ?(\w+) or (?:\1 ?= ?)?(n?\d+|none|follower|candidate|leader|down)`,
+    ([, field, one, other], above) =>
+      /^\s*by\s+hand\b/im.test(above) ? null : `if not ${field} = ${one} { expect ${field} = ${other} }`,
+  ],
   [phrase`(?:let \$(\w+)|\$?(old\w*)) ?= ?(.+)`, 'let $1$2 = $3'],
   [phrase`(.*?)//(.*)`, '$1#$2'],
 ];
@@ -155,6 +162,7 @@ const WORDS: readonly Rewrite[] = [
   [/\bclient (?:c|(?=\d+ \w))/, 'c'],
   [/(?<!any) (\d+) (followers|servers|nodes)$/, ' any $1 $2'],
   [/(?<=\bn\d+|leader) and (?=([nsS]\d+|[A-G])(?![.\w])|any )/, ', '],
+  [/\b(nextIndex|matchIndex)(?:[[(]([$\w]+)[\])]|\.(n\d+))/i, '$1 for $2$3'],
   [/\bothers\b/, 'rest'],
   [/\ball nodes\b/, 'servers'],
   [/(?<=votedFor ?!?= ?)(null|nil)$/, 'none'],

@@ -37,6 +37,8 @@ export function repairsOf(text: string, error: ScenarioError): Repair[] {
   const span = spanOf(text, error);
   if (error.code === 'unexpected' && error.wanted === 'user-command-time') return untimedRepairs(text, line, span);
   const statement = statementAround(text, span.from, span.from - error.column + 1);
+  // Respelled as `logs`, one server's line would describe the whole cluster.
+  if (/^log [ns]\d[^a-z|]*$/i.test(text.slice(statement.from, statement.to))) return joinedLogs(text, line);
   const above = text.slice(0, statement.from);
   const name = nameMeant(text.slice(span.from, span.to), above);
   const inPlace = [
@@ -44,7 +46,28 @@ export function repairsOf(text: string, error: ScenarioError): Repair[] {
     ...rewritesOf(text.slice(statement.from, statement.to), above).map((meant) => replaced(text, statement, meant)),
     ...wordRepairs(text, error, span),
   ];
-  return [...inPlace.map((repaired) => ({ text: repaired, line })), ...otherLineRepairs(text, error)];
+  return [
+    ...inPlace.map((repaired) => ({ text: repaired, line })),
+    ...joinedLogs(text, line),
+    ...otherLineRepairs(text, error),
+  ];
+}
+
+/** Joins neighbouring lines such as `log n1 4 5 5` into one `logs` line, if they give each log from n1 on once. */
+function joinedLogs(text: string, line: number): Repair[] {
+  const lines = text.split('\n');
+  const rows = lines.flatMap((one, index) => {
+    const [, before, after, terms = '', comment = []] =
+      /^\s*(?:logs? [ns](\d+)\b|[ns](\d+)[. ]log)([\d ,:=[\]]*)(#.*)?$/i.exec(one) ?? [];
+    const server = Number(before ?? after);
+    return server ? { index, server, log: terms.match(/\d+/g)?.join(' ') ?? '-', comment } : [];
+  });
+  const first = rows[0]?.index ?? 0;
+  const sorted = rows.toSorted((a, b) => a.server - b.server);
+  const isWhole = sorted.every(({ server, index }, i) => server === i + 1 && index < first + rows.length);
+  if (rows.length < 2 || !isWhole || !rows.some(({ index }) => index === line - 1)) return [];
+  const joined = ['logs', sorted.map(({ log }) => log).join(' | '), ...sorted.flatMap(({ comment }) => comment)];
+  return [{ text: lines.toSpliced(first, rows.length, joined.join(' ')).join('\n'), line: first + 1 }];
 }
 
 /** Returns the statement at an offset, without its time, block and comment. */

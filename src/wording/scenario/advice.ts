@@ -4,6 +4,7 @@ import type { ScenarioError } from '../../scenario/errors.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../text/richText.ts';
 import { syntaxErrorHint, syntaxErrorText } from './errors.ts';
+import { missingPhraseHint } from './missingPhrases.ts';
 
 export interface Advice {
   readonly error: ScenarioError;
@@ -16,18 +17,19 @@ const CHARACTERS_TO_CORRECT = 50_000;
 
 /** The lines of `text` must end with LF. */
 export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice[] {
+  const lines = text.split('\n');
   return errors.map((found, i) => {
     const correction = i * text.length < CHARACTERS_TO_CORRECT ? correctionOf(text, found) : null;
     const error = withWorkingSuggestions(text, found, correction);
-    return { error, correction, message: messageOf(error, correction) };
+    return { error, correction, message: messageOf(error, correction, lines[error.line - 1] ?? '') };
   });
 }
 
-function messageOf(error: ScenarioError, correction: Correction | null): string {
+function messageOf(error: ScenarioError, correction: Correction | null, line: string): string {
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
-  return sentences(syntaxErrorText(error), correction ? null : syntaxErrorHint(error));
+  return sentences(syntaxErrorText(error), correction ? null : (missingPhraseHint(line) ?? syntaxErrorHint(error)));
 }
 
 export function correctionText({ label, movedTo }: Correction): string {
