@@ -21,6 +21,7 @@ import { roleText } from './boardFacts.ts';
 import { type BoardRow, boardTable } from './boardTable.ts';
 import { cellStateText } from './cells.ts';
 import { lastIndexOf } from './columns.ts';
+import { logChanges } from './logChanges.ts';
 import { type LogGroup, logGroups } from './logGroups.ts';
 import { serverFaults } from './serverFaults.ts';
 import { keysByImportance, PAIR_GAP, pairText, shortened } from './storeTexts.ts';
@@ -73,10 +74,12 @@ export function describeLogs(source: PictureSource): readonly string[] {
     AMPLE_ROOM,
   );
   const logs = sharedTexts(rows.map((row) => [row.server.id, logText(row, scene)]));
+  const [index] = scene ? [] : logChanges(shown.servers, world).conflicts;
   const withStores = missing.includes('applied') ? [] : logGroups(world);
   return [
     ...(scene ? describeDataColumn(rows, scene) : withStores.flatMap((group) => describeStores(world, group))),
     ...logs.map(({ ids, text }) => t`Log of ${andList(ids)}: ${text}`),
+    ...(index === undefined ? [] : [t`The logs differ at index ${index}.`]),
     ...describeDecision(source, shown),
   ];
 }

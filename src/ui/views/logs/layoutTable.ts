@@ -66,7 +66,7 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
   const look = isNarrow ? NARROW : WIDE;
   const maxLetters = isThin ? 0 : look.maxLetters;
   const gauge = setup.snapshot > 0 && !isThin ? look.gauge : 0;
-  const shape = logShape(servers, ineffectiveEntries(servers, world.ghost, content.replaced));
+  const shape = logShape(servers, ineffectiveEntries(servers, world.ghost, content.replaced), world);
   const widthOf = columnWidths(servers, shape, setup, maxLetters);
   const leader = servers[0] && actingLeaders(world, servers[0].group)[0];
   const hasContents = !isNarrow && !setup.isRecorded && Boolean(stores?.keys.length);

@@ -3,8 +3,9 @@ import type { LogIndex } from '../../../model/base/ids.ts';
 import { at, commonPrefixLength } from '../../../model/base/list.ts';
 import type { Entry, Log } from '../../../model/raft/raft.ts';
 import { sameEntry } from '../../../model/raft/sameEntry.ts';
-import type { ServerNode } from '../../../model/world.ts';
+import type { ServerNode, World } from '../../../model/world.ts';
 import type { ColumnRange } from './columns.ts';
+import { type CompactedTerms, changedTerms, compactedTerms, contradictsSnapshot } from './compactedTerms.ts';
 
 /** Both lists are sorted. */
 export interface LogChanges {
@@ -14,25 +15,31 @@ export interface LogChanges {
   readonly conflicts: readonly LogIndex[];
 }
 
+interface Source {
+  readonly logs: readonly Log[];
+  readonly compacted: CompactedTerms | null;
+}
+
 const entriesAt = (logs: readonly Log[], index: LogIndex): readonly (Entry | undefined)[] =>
   logs.map(({ entries, base }) => at(entries, index - base - 1));
 
-function differ(entries: readonly (Entry | undefined)[]): boolean {
+function differ(entries: readonly (Entry | undefined)[], compacted: CompactedTerms | null): boolean {
   const first = entries.find(Boolean);
+  if (first && compacted && contradictsSnapshot(first, compacted)) return true;
   return entries.some((entry) => entry && first && !sameEntry(entry, first));
 }
 
 const continues = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a?.term === b?.term && a?.op.type !== 'config' && b?.op.type !== 'config';
 
-function reread(known: LogChanges, logs: readonly Log[], { first, last }: ColumnRange): LogChanges {
+function reread(known: LogChanges, { logs, compacted }: Source, { first, last }: ColumnRange): LogChanges {
   const starts: LogIndex[] = [];
   const conflicts: LogIndex[] = [];
   let before = entriesAt(logs, first - 1);
-  let wasConflict = differ(before);
+  let wasConflict = differ(before, compacted);
   for (let index = first; index <= last; index++) {
     const entries = entriesAt(logs, index);
-    const isConflict = differ(entries);
+    const isConflict = differ(entries, compacted);
     if (isConflict !== wasConflict || entries.some((entry, row) => !continues(before[row], entry))) {
       starts.push(index);
       if (isConflict) conflicts.push(index);
@@ -55,19 +62,25 @@ function changedRanges(log: Log, old: Log | undefined): ColumnRange[] {
 }
 
 /** The last result for each set of servers. It only saves time: any earlier logs lead to the same result. */
-const lastRead = new Map<string, { readonly logs: readonly Log[]; readonly changes: LogChanges }>();
+const lastRead = new Map<string, Source & { readonly changes: LogChanges }>();
 
-export function logChanges(servers: readonly ServerNode[]): LogChanges {
+/** With `world`, an entry also conflicts with the one that another server's snapshot has replaced. */
+export function logChanges(servers: readonly ServerNode[], world?: World): LogChanges {
   const sorted = servers.toSorted((a, b) => (a.id < b.id ? -1 : 1));
-  const [key, logs] = [sorted.map(({ id }) => id).join(), sorted.map(({ raft }) => raft.log)];
+  const logs = sorted.map(({ raft }) => raft.log);
+  const compacted = world ? compactedTerms(sorted, world) : null;
+  const key = [compacted !== null, ...sorted.map(({ id }) => id)].join();
   const known = lastRead.get(key);
-  const ranges = logs.flatMap((log, row) => changedRanges(log, known?.logs[row])).sort((a, b) => a.first - b.first);
+  const ranges = logs
+    .flatMap((log, row) => changedRanges(log, known?.logs[row]))
+    .concat(compacted ? changedTerms(compacted, known?.compacted) : [])
+    .sort((a, b) => a.first - b.first);
   let changes = known?.changes ?? { starts: [], conflicts: [] };
   let done = 0;
   for (const { first, last } of ranges) {
-    if (last > done) changes = reread(changes, logs, { first: Math.max(first, done + 1), last });
+    if (last > done) changes = reread(changes, { logs, compacted }, { first: Math.max(first, done + 1), last });
     done = Math.max(done, last);
   }
-  lastRead.set(key, { logs, changes });
+  lastRead.set(key, { logs, compacted, changes });
   return changes;
 }

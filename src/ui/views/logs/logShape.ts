@@ -3,7 +3,7 @@
 import type { LogIndex } from '../../../model/base/ids.ts';
 import { lastIndexOnDisk, mayLoseWrites } from '../../../model/raft/onDisk.ts';
 import { snapshotEnd } from '../../../model/raft/raft.ts';
-import type { ServerNode } from '../../../model/world.ts';
+import type { ServerNode, World } from '../../../model/world.ts';
 import { type ColumnRange, lastIndexOf, lastUpTo } from './columns.ts';
 import { logChanges } from './logChanges.ts';
 
@@ -20,8 +20,12 @@ export interface LogShape {
 }
 
 /** `exceptions` are sorted lists of the entries that are drawn unlike their neighbours, such as skipped ones. */
-export function logShape(servers: readonly ServerNode[], exceptions: readonly (readonly LogIndex[])[] = []): LogShape {
-  const { starts, conflicts } = logChanges(servers);
+export function logShape(
+  servers: readonly ServerNode[],
+  exceptions: readonly (readonly LogIndex[])[] = [],
+  world?: World,
+): LogShape {
+  const { starts, conflicts } = logChanges(servers, world);
   const logEnds = servers.map(lastIndexOf).sort((a, b) => b - a);
   const bases = servers.map(({ raft }) => raft.log.base).sort((a, b) => b - a);
   const ends = [...new Set([...logEnds, ...bases])];
