@@ -47,6 +47,24 @@ it('a click in the past keeps a failing check as it was written, and the dropped
   expect(selectRunText(state())).toBe(typed);
 });
 
+it('each click that takes typed lines away says so, and offers Undo', async () => {
+  const { session, state, type, text, settle } = await editorWith('raft 1');
+  await type(`${START}by hand\n@400 note Early\n@800 crash n2\n@900 expect leader\n`);
+  for (const tick of [2000, 600]) await session.seek({ tick });
+  await session.perform(crash('n3'));
+  await session.perform(crash('n1'));
+  expect(state().notices).toMatchObject([
+    { title: '1 line left the script', detail: 'Undo brings back “@800 crash n2”.' },
+  ]);
+  const before = text();
+  await session.seek({ tick: 100 });
+  await session.perform(crash('n3'));
+  expect(state().notices.at(-1)?.title).toBe('3 lines left the script');
+  state().notices.at(-1)?.action?.run();
+  await settle();
+  expect(text()).toBe(before);
+});
+
 it('undoes and redoes a click at its moment, without loading the run again', async () => {
   const { session, state, requests } = await editorWith(START);
   const moment = (): unknown => [state().world, state().shownAt];

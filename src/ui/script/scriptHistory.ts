@@ -8,12 +8,14 @@ import { parse } from '../../scenario/parse.ts';
 import { print } from '../../scenario/print.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { selectIsSourceHidden } from '../lessons/hiddenSource.ts';
+import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
 import { addBackups } from '../store/saved.ts';
-import { selectAnnotations, selectArea, withUserCommands } from '../store/selectors.ts';
+import { selectAnnotations, selectArea, selectUserCommands, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { currentVersion, type RunPlace, type TextEdit, type TextHistory } from '../store/texts.ts';
+import { droppedLinesNotice } from './droppedLines.ts';
 import { selectRunText, selectScriptText } from './scriptText.ts';
 import { keepsAllLines, withChangesByHand } from './textChanges.ts';
 import { movedBy, respelled, withEarlierVersion, withTyped, withVersion } from './textHistory.ts';
@@ -51,6 +53,12 @@ export function createScriptHistory(session: Session): ScriptHistory {
     const isWritingNote =
       state.dialog === 'share' && selectAnnotations(state).length >= selectAnnotations(before).length;
     const next = withVersion(texts, { text, reached: to }, from, isWritingNote ? 'note' : null);
+    // Only somebody who has typed in the text will miss its lines.
+    if (state.draft === shown && hasOtherCommands(state, before))
+      notify(
+        session.store,
+        droppedLinesNotice(shown, text, () => void session.undo()),
+      );
     if (texts.typed === null || keepsAllLines(texts.typed, text)) return setHistory(next, shown);
     // The history has limits, and ends with the browser tab.
     addBackups([{ of: 'draft', text: texts.typed }]);
@@ -104,6 +112,9 @@ export function createScriptHistory(session: Session): ScriptHistory {
   session.connectHistory(move);
   return { type, move, moving: () => moving };
 }
+
+const hasOtherCommands = (state: PageState, before: PageState): boolean =>
+  state.scenario.script === before.scenario.script && !isEqual(selectUserCommands(state), selectUserCommands(before));
 
 export const mayHaveOtherText = (state: PageState, before: PageState): boolean =>
   state.scenario !== before.scenario || state.branches !== before.branches || state.branch !== before.branch;

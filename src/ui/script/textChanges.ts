@@ -81,7 +81,13 @@ export function lastScriptLine(text: string): number {
 }
 
 /** Whether each line of `before` is still in `after`. */
-export function keepsAllLines(before: string, after: string): boolean {
+export const keepsAllLines = (before: string, after: string): boolean => missingLines(before, after).length === 0;
+
+/** The lines of `before` that `after` lacks, trimmed. */
+export function missingLines(before: string, after: string): string[] {
   const kept = new Set(['', ...after.split('\n').map((line) => line.trim())]);
-  return before.split('\n').every((line) => kept.has(line.trim()));
+  return before
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !kept.has(line));
 }

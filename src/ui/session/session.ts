@@ -203,6 +203,8 @@ export function createSession({
         // Only the first new branch of a run gets a notice. The timeline shows the others. Lessons and presentations show none.
         if (screen.kind === 'presentation' || countStops(scenario.script) > 0) return;
         if (hasAbandonedBranch(before.branches) || !hasAbandonedBranch(branches)) return;
+        // A notice about the lines that left the script already offers the way back.
+        if (getState().notices.some((notice) => notice.action && !before.notices.includes(notice))) return;
         const parent = branches.find(({ id }) => id === branch)?.parent ?? null;
         notify(notices.newBranchNotice(parent === null ? null : () => void switchBranch(parent)));
       },

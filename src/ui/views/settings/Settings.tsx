@@ -5,7 +5,7 @@ import { isCheck } from '../../../model/scenario/byHand.ts';
 import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import { DEFAULT_SETUP, type Setup, type SetupField } from '../../../model/scenario/setup.ts';
 import { t } from '../../../translations/translate.ts';
-import { andList, count } from '../../../wording/text/richText.ts';
+import { andList, count, sentences } from '../../../wording/text/richText.ts';
 import { selectHasHistory } from '../../script/scriptHistory.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectAnnotations, selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
@@ -16,6 +16,7 @@ import { Dialog } from '../../widgets/Dialog.tsx';
 import { ActiveBugs, BugPicker } from './Bugs.tsx';
 import { changesNeedingNewRun, scenarioWithSetup, setupChangeCommands, withoutScriptChanges } from './changes.ts';
 import { parseSettingsDraft, type SettingsDraft, settingsDraftOf, withBug, withSettingsChange } from './draft.ts';
+import { newRunLossText } from './newRunLoss.ts';
 import { COMMON_FIELDS, usesRareFields } from './rareFields.ts';
 import { MoreFields, SettingsFields, SettingsFormContext, useSettingsForm } from './SettingsFields.tsx';
 import { setupWarnings } from './warnings.ts';
@@ -141,6 +142,8 @@ function Foot(props: {
   const newRunOptions = next ? changesNeedingNewRun(running, next) : [];
   const commands = next ? setupChangeCommands(running, next) : [];
 
+  // Not a selector, which would print the scenario in every frame. The text can't change behind the dialog.
+  const loss = again?.ok && newRunLossText(pageStore.getState(), again.scenario);
   const misfit = again && !again.ok ? again.reason : null;
   const newRunBlocker = !next
     ? t`Some values aren’t valid.`
@@ -169,12 +172,7 @@ function Foot(props: {
     <>
       <ScriptChoice withScript={withScript} onChange={setWithScript} />
       <p className="settings-message" role="status">
-        {newRunBlocker ??
-          (newRunOptions.length > 0
-            ? applyBlocker
-            : userCommands.length > 0
-              ? t`A new run drops your ${count(userCommands.length, 'command')}.`
-              : '')}
+        {newRunBlocker ?? sentences(newRunOptions.length > 0 && applyBlocker, loss)}
       </p>
       <Button
         aria-disabled={applyBlocker !== null}
