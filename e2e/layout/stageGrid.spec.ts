@@ -112,3 +112,11 @@ test('the ring keeps its form, and the request line opens from a button @phone-o
   await button(page, 'Type a request').tap();
   await expect(request).toBeHidden();
 });
+
+test('Figure 7 opens with its seven logs @phone-only', async ({ playground, page }) => {
+  await playground.open(ELECTED.link);
+  await playground.scenarioButton.click();
+  await page.getByRole('menuitemradio', { name: /^Figure 7/ }).click();
+  await expect(button(page, 'Open the logs').getByText('n7')).toBeInViewport({ ratio: 0.99 });
+  await expect(playground.node('n7')).toBeInViewport();
+});

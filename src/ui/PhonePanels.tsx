@@ -21,7 +21,7 @@ import { useMedia } from './widgets/useMedia.ts';
 const LogStrip = lazyView(() => import('./views/logs/LogStrip.tsx'));
 
 /** A larger cluster, a sharded store and a job need all the height for the stage. */
-const MAX_THIN_LOGS = 5;
+const MAX_THIN_LOGS = 7;
 
 function selectThinLogCount({ world }: PageState): number {
   const count = world?.setup.shards === 0 && world.setup.job === null ? serversOf(world).length : 0;
