@@ -143,7 +143,7 @@ it('gives only advice that parses', LONG, () => {
   const above = fc.constantFrom('nodes 5', 'let old = leader', 'heal / by hand / @5 note Look', 'by hand / @5 heal');
   let checked = 0;
   const parses = fc.property(above, spoiled, (start, line) => {
-    const text = textOf(`${start} / ${line}`);
+    const text = `${textOf(start)}\n${line}`;
     for (const { error, message, correction } of adviceFor(text)) {
       const words = /Did you mean (.*)\?/.exec(message)?.[1]?.match(/"[^"]+"/g) ?? [];
       const advised = words.map((word) => replaced(text, spanOf(text, error), word.slice(1, -1)));

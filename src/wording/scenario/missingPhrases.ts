@@ -11,12 +11,12 @@ export function missingPhraseHint(line: string): string | null {
   if (!/^\s*([@+]\S+ +)?(await|expect|always|if|committed)\b/i.test(code)) return null;
   if (/ or |\|\|/.test(code)) return t`A condition in a script can’t have “or”. Only a breakpoint can.`;
   const [, one, other] = /([$\w]+)\.log *!?=+ *([$\w]+)\.log\b/.exec(code) ?? [];
-  if (one) {
+  if (one && other) {
     const example = verbatim`${one}.commitIndex = ${other}.commitIndex`;
     return t`A script can’t compare whole logs, but it can compare lastIndex or commitIndex: ${example}`;
   }
   const [, pair, server] = /\bcommitted (\w+ ?= ?\w+) on (n\d+|leader)\b/.exec(code) ?? [];
-  if (pair) {
+  if (pair && server) {
     const example = verbatim`value ${pair} on ${server}`;
     return t`“committed” takes a number of servers. To check the store of one server, use this condition: ${example}`;
   }
