@@ -114,9 +114,7 @@ test('the ring keeps its form, and the request line opens from a button @phone-o
 });
 
 test('Figure 7 opens with its seven logs @phone-only', async ({ playground, page }) => {
-  await playground.open(ELECTED.link);
-  await playground.scenarioButton.click();
-  await page.getByRole('menuitemradio', { name: /^Figure 7/ }).click();
+  await playground.open('#v=1&p=figure-7');
   await expect(button(page, 'Open the logs').getByText('n7')).toBeInViewport({ ratio: 0.99 });
   await expect(playground.node('n7')).toBeInViewport();
 });
