@@ -9,42 +9,54 @@ import { formatRecord, parseRecords } from './records.ts';
 const SHOWN_VALUES = 12;
 const FREQUENT_KEYS = 8;
 /** Frequent keys are chosen from about this many records, so that a book needn't be counted first. */
-const SAMPLE_RECORDS = 10_000;
+const SAMPLE_RECORDS = 5000;
 /** The most characters of the input that are quoted before and after the key. */
 const [QUOTED_BEFORE, QUOTED_AFTER] = [12, 100];
 
-/** Leaves out the lines without `part`. That is much faster than parsing them. */
-function linesWith(text: string, part: string): string {
+/** Cuts a text after each `separator`, and leaves out the pieces without `part`. That is much faster than mapping them. */
+function piecesWith(text: string, part: string, separator: string): string {
   if (part === '') return text;
-  const lines: string[] = [];
+  const pieces: string[] = [];
   for (let at = text.indexOf(part); at >= 0; ) {
-    const end = text.indexOf('\n', at) + 1 || text.length;
-    lines.push(text.slice(text.lastIndexOf('\n', at) + 1, end));
+    const end = text.indexOf(separator, at) + 1 || text.length;
+    pieces.push(text.slice(text.lastIndexOf(separator, at) + 1, end));
     at = text.indexOf(part, end);
   }
-  return lines.join('');
+  return pieces.join('');
 }
 
+/** Only the records that are shown are parsed. */
 export function keyInFiles(files: readonly TextFile[], key: string): KeyRecords {
   const written = formatRecord(key, '').slice(0, -1);
-  const records = files.flatMap(({ text }) => parseRecords(linesWith(text, written)).filter((one) => one.key === key));
+  const lines: string[] = [];
+  for (const { text } of files)
+    for (let at = text.indexOf(written); at >= 0 && at < text.length; ) {
+      const end = text.indexOf('\n', at) + 1 || text.length;
+      const next = text[at + written.length] ?? '\n';
+      if ((at === 0 || text[at - 1] === '\n') && (next === '\t' || next === '\n')) lines.push(text.slice(at, end));
+      at = text.indexOf(written, end);
+    }
   return {
-    count: records.length,
-    values: records.slice(0, SHOWN_VALUES).map(({ value }) => value),
-    isUniform: records.every(({ value }) => value === records[0]?.value),
+    count: lines.length,
+    values: lines
+      .slice(0, SHOWN_VALUES)
+      .flatMap(parseRecords)
+      .map(({ value }) => value),
+    isUniform: lines.every((line) => line === lines[0]),
   };
 }
 
 /** `inputs` are the texts of the job's splits. */
 export function keyInInputs(job: JobSetup, plan: JobPlan, inputs: readonly string[], key: string): KeyInInput[] {
   const functions = jobFunctionsOf(job);
-  const continuation = job.name === 'sort' || job.name === 'grep' ? /[^\n]/ : /[\p{L}\p{M}]/u;
+  const isLine = job.name === 'sort' || job.name === 'grep';
+  const continuation = isLine ? /[^\n]/ : /[\p{L}\p{M}]/u;
   return inputs.map((input, map) => {
     const documents = parseDocuments(input, '');
     let count = plan.results?.maps[map]?.filter((record) => record.key === key).length ?? 0;
-    // Every key of a built-in job is a part of one line.
+    // Every key of a built-in job is a whole line, or has no space.
     for (const { name, text } of documents)
-      functions?.map(name, linesWith(text, key), (emitted) => {
+      functions?.map(name, piecesWith(text, key, isLine ? '\n' : ' '), (emitted) => {
         if (emitted === key) count++;
       });
     const text = documents.map((document) => document.text).join('');
