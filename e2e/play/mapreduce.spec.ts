@@ -86,10 +86,8 @@ test('an output that a broken rule has spoiled is told from the right one', { ta
 
 test('workers are crashed, paused and slowed down by a click, and it is all taken back', {
   tag: ['@phone', '@quick'],
-}, async ({ playground, isMobile }) => {
+}, async ({ playground }) => {
   const { page } = playground;
-  // A lower phone shows either the workers' cards or the view.
-  if (isMobile) await page.setViewportSize({ width: 390, height: 844 });
   await playground.open(`${WORKING.link}&tab=mapreduce`);
   await show(playground, 'Workers');
   const before = await playground.drawn();

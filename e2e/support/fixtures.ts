@@ -147,8 +147,8 @@ export function playgroundOn(page: Page): Playground {
         await expect(root).toHaveAttribute('data-step', goal === null ? /^\d+$/ : String(goal));
       else await page.waitForFunction(() => history.state !== null);
       await expect(page.locator('#poster')).toHaveCount(0);
-      // The picture of causes hides the cluster, and so does a job's view on a phone.
-      const picture = linkOrScenario.includes('&sel=why') ? '.why-main' : '[data-node], [data-taller=view] .job';
+      // The picture of causes hides the cluster.
+      const picture = linkOrScenario.includes('&sel=why') ? '.why-main' : '[data-node]';
       await expect(page.locator(picture).first()).toBeVisible();
     },
     async answersLate(ms) {

@@ -48,7 +48,9 @@ export default function PhonePanels({ timeline }: { readonly timeline: ReactNode
   const isFolded = canFold && !hasDetails;
   const large = isFolded ? 'stage' : enlarged;
   const isShared = usePage(selectShared) !== null;
-  const needsHeight = viewHeight(useTabs(true).open?.id, usePage(selectScenario).setup) !== 'usual';
+  const tab = useTabs(true).open?.id;
+  // A job opens with its view, so that view must leave the workers in sight.
+  const needsHeight = viewHeight(tab, usePage(selectScenario).setup) !== 'usual' && tab !== 'mapreduce';
   const taller = needsHeight && large === null && !hasProblem ? 'view' : isShared ? 'stage' : undefined;
   return (
     <main

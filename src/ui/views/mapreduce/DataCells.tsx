@@ -37,7 +37,7 @@ export function InputQuote({
 }): ReactNode {
   return (
     <div className="data-line data-input">
-      <span className="data-text" translate="no">
+      <span className="data-text code" translate="no">
         {[...excerpt.entries()].map(([i, text]) => (
           <Fragment key={i}>
             {i > 0 && <mark>{name}</mark>}
@@ -100,7 +100,7 @@ export function Records({ name, records: { count, values, isUniform }, amount, l
   const shown = isOne ? values[0] : [...values, ...(count > values.length ? ['…'] : [])].join(', ');
   return (
     <>
-      <span className="data-text" translate="no">
+      <span className="data-text code" translate="no">
         {count > 0 && (
           <>
             {name} <b>{shown}</b>
@@ -120,7 +120,7 @@ export function FirstRecord(props: { readonly file: StoredFile; readonly onFollo
   return (
     <button
       type="button"
-      className="data-text"
+      className="data-text code"
       translate="no"
       title={t`Follow “${key}”`}
       onClick={() => props.onFollow(key)}
