@@ -37,14 +37,14 @@ export function InputQuote({
 }): ReactNode {
   return (
     <div className="data-line data-input">
-      <span className="data-text code" translate="no">
+      <code className="data-text" translate="no">
         {[...excerpt.entries()].map(([i, text]) => (
           <Fragment key={i}>
             {i > 0 && <mark>{name}</mark>}
             {text}
           </Fragment>
         ))}
-      </span>{' '}
+      </code>{' '}
       <span className="data-amount">{timesText(count)}</span>
     </div>
   );
@@ -100,13 +100,13 @@ export function Records({ name, records: { count, values, isUniform }, amount, l
   const shown = isOne ? values[0] : [...values, ...(count > values.length ? ['…'] : [])].join(', ');
   return (
     <>
-      <span className="data-text code" translate="no">
+      <code className="data-text" translate="no">
         {count > 0 && (
           <>
             {name} <b>{shown}</b>
           </>
         )}
-      </span>{' '}
+      </code>{' '}
       <span className="data-amount">{amount}</span>
     </>
   );
@@ -120,12 +120,12 @@ export function FirstRecord(props: { readonly file: StoredFile; readonly onFollo
   return (
     <button
       type="button"
-      className="data-text code"
+      className="data-text"
       translate="no"
       title={t`Follow “${key}”`}
       onClick={() => props.onFollow(key)}
     >
-      {`${key} ${value}${hasOthers ? ' …' : ''}`}
+      <code>{`${key} ${value}${hasOthers ? ' …' : ''}`}</code>
     </button>
   );
 }
