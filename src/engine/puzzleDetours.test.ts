@@ -114,6 +114,11 @@ it('skips the hints that are done, and lets a refused client ask the new leader'
   );
 });
 
+it('points at the lost write after a win', () => {
+  const puzzle = puzzleOf('no-log-check');
+  expect(after(startOf(puzzle), solutionOf(puzzle)).director.stop?.progress?.about).toMatchObject({ index: 2 });
+});
+
 describe('a near miss', () => {
   const released = (bug: string): Scenario =>
     builtInScenario(LINKED_TEXTS[`puzzle-${bug}`]?.findLast(({ text }) => !text.includes('    if '))?.text ?? '');

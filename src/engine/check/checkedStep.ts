@@ -23,7 +23,8 @@ export function checkedStep(world: World): Transition {
 export function checkedPerform(world: World, command: Command, tick: Tick, line: number): Transition {
   const done = withChecks(world, performCommand(world, command, tick, line));
   // Check the goal now. A user's command can reach it with no step to follow, such as crashing the only server.
-  return isGoalOpen(done.world.director) ? withPuzzleProgress(resumeScriptIfReady(done)) : done;
+  const judged = isGoalOpen(done.world.director) ? resumeScriptIfReady(done) : done;
+  return isGoalOpen(world.director) ? withPuzzleProgress(judged) : judged;
 }
 
 function withChecks(before: World, done: Transition): Transition {

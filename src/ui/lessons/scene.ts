@@ -73,7 +73,8 @@ export function lessonScenes(script: readonly Statement[]): readonly LessonScene
         ? !TIMER_WORDS.test(wholeText(stop))
         : !INTRODUCED_BY[what].test(textSoFar),
     );
-    const isStill = stop.do === 'stop' && !isAboutNetwork(stop) && !MESSAGE_WORDS.test(stop.text);
+    const isStill =
+      stop.do === 'stop' && !isAboutNetwork(stop) && !MESSAGE_WORDS.test(stop.text.replace(REQUEST_WORDS, ''));
     return { shown, ...always, hides: isStill ? [...hides, 'messages'] : hides };
   });
 }

@@ -9,7 +9,7 @@ import type { ReplacedEntries } from '../../store/replacedEntries.ts';
 import { cellText, firstConflict, indexesByImportance, lessonKeys, storeText } from './boardFacts.ts';
 import type { LogCell } from './cells.ts';
 import { ineffectiveEntries } from './ineffective.ts';
-import { type BoardContent, type BoardLayout, layoutBoard } from './layoutBoard.ts';
+import { type BoardContent, type BoardLayout, layoutBoard, NARROW_BELOW } from './layoutBoard.ts';
 import { logShape } from './logShape.ts';
 import { lastRequestsText, withRequestNumber } from './requestTexts.ts';
 import { drawnIndexes, type RowCell, rowCells } from './rowCells.ts';
@@ -87,7 +87,7 @@ export function boardTable(source: BoardSource, size: Size): BoardTable {
     hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
   const textOf = (server: ServerNode, cell: LogCell): string => {
     const text = cellText(server, cell, setup);
-    return showsRequests ? withRequestNumber(text, cell.entry) : text;
+    return showsRequests ? withRequestNumber(text, cell.entry, size.width >= (isAlone ? NARROW_BELOW : 0)) : text;
   };
   const whole = servers.map((server) => {
     const { snapshot, entries, store } = serverRow(server, { world, stores, indexes, keepsSessions, replaced });

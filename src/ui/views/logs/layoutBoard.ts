@@ -47,7 +47,7 @@ export interface BoardLayout {
   readonly data: number;
 }
 
-const NARROW_BELOW = 560;
+export const NARROW_BELOW = 560;
 const PITCH = { min: 20, tall: 52, max: 96 };
 /**
  * With lanes, a row's header and check marks may reach into the lanes, so its entries need less room. The

@@ -3,8 +3,11 @@ import { isKvOp } from '../../../model/kv/kv.ts';
 import type { Entry } from '../../../model/raft/raft.ts';
 import type { ServerNode } from '../../../model/world.ts';
 
-export const withRequestNumber = (text: string, { op }: Entry): string =>
-  isKvOp(op) ? `#${op.requestId} ${text}` : text;
+/** Without room for both, the number takes the command's place, so that the entries of a repeat stay side by side. */
+export function withRequestNumber(text: string, { op }: Entry, hasRoom: boolean): string {
+  if (!isKvOp(op)) return text;
+  return hasRoom ? `#${op.requestId} ${text}` : `#${op.requestId}`;
+}
 
 /** Returns the number of each client's last write that the server has run. */
 export function lastRequestsText({ health, machine }: ServerNode): string {
