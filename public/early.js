@@ -4,6 +4,11 @@
 const embed = new URLSearchParams(location.search).get('embed');
 document.documentElement.toggleAttribute('data-embedded', embed !== null);
 
+// A frame shrinks its content to fit. One that is too narrow for that is laid out like a phone's window, and may scroll.
+const wide = matchMedia('(min-width: 30rem)');
+wide.onchange = () => document.documentElement.toggleAttribute('data-fitted', embed !== null && wide.matches);
+wide.onchange();
+
 // The theme: in a frame `?embed=dark` or `?embed=light`, otherwise what the reader has chosen. The page reads and writes the same
 // preferences in src/ui/store/preferences.ts.
 try {

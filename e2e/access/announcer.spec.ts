@@ -16,7 +16,8 @@ test.beforeEach(({ page }) =>
           const region = node.parentElement?.closest('[aria-live=polite], [role=status], [role=alert]');
           const isHeard =
             region && !region.closest('[inert], [hidden], [aria-hidden=true]') && (dialog?.contains(node) ?? true);
-          if (isHeard && node.textContent) texts.push(node.textContent.replace(/\s+/g, ' '));
+          if (isHeard && node.textContent)
+            texts.push(...node.textContent.split('\n').map((line) => line.replace(/\s+/g, ' ')));
         }
     }).observe(document, { subtree: true, childList: true, characterData: true });
   }),
@@ -90,7 +91,7 @@ test('a test says each question and verdict, and ends on its score', async ({ pa
     await expect(choice.or(ending)).toBeVisible();
   } while (await choice.isVisible());
   await expect(ending).toBeFocused();
-  await hears(page, /^(Passed|Not passed yet)$/);
+  await hears(page, /^(Passed|Not passed yet)\.$/);
 });
 
 test('a puzzle says moves, decisions, Undo, the win and the correct run', async ({ playground, page }) => {
@@ -171,6 +172,27 @@ test('the script says its error, verdict, line and seeds', async ({ playground, 
   await hears(page, 'All 100 seeds pass.');
 });
 
+test('each key of the debugger gets one response in words, wherever the focus is', async ({ playground, page }) => {
+  await playground.open(`#v=1&t=${encodeURIComponent('raft 1\nwait 10\nwait 20\nexpect leader\n')}&at=0.0`);
+  await playground.show('Script');
+  const editor = page.getByRole('textbox', { name: 'Scenario text' });
+  await expect(page.locator('.script-verdict')).toHaveAttribute('data-tone', 'failed');
+  await hears(page, 'No leader');
+  for (const [focused, key, response] of [
+    [playground.node('n1'), 'F8', 'Not available: no breakpoint is on.'],
+    [playground.node('n1'), 'F10', 'Line 2, wait 10. Done at 0.010 seconds.'],
+    [editor, 'F10', 'Line 3, wait 20. Done at 0.030 seconds.'],
+    [editor, 'F9', 'Line 3 has a breakpoint.'],
+    [editor, 'F9', 'Line 3 has no breakpoint.'],
+    [playground.node('n1'), 'F10', 'Line 4, expect leader. It fails at 0.030 seconds.'],
+  ] as const) {
+    await page.evaluate('spoken.length = 0');
+    await focused.press(key);
+    await hears(page, response);
+    expect(await spoken(page)).toHaveLength(1);
+  }
+});
+
 test('an answer from the search says its stops, and nothing of the lesson behind it', async ({ playground, page }) => {
   const question = 'How does Raft prevent split brain?';
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -220,7 +242,7 @@ test('a switch of the area says only what it opens', async ({ playground, page }
   await page.waitForTimeout(500); // as on a slow network
   bring();
   await hears(page, 'Your cluster');
-  expect((await spoken(page))[0]).toBe('Your cluster');
+  expect((await spoken(page))[0]).toBe('Your cluster.');
   await playground.area('Learn');
   await hears(page, 'Look at the arcs');
   await hears(page, 'Your cluster');

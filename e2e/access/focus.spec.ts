@@ -47,7 +47,7 @@ test('a menu takes the focus when it first opens, and gives it back', async ({ p
 
 test('Tab leads from a word with an open definition to the next word', async ({ playground, page }) => {
   await playground.open('#v=1&q=split-brain');
-  await page.locator('.live-word', { hasText: 'n5' }).press('Tab');
+  await button(page, 'committed').press('Shift+Tab');
   await expect(page.locator('.term-meaning')).toBeVisible();
   await press(page, 'Tab');
   await expect(button(page, 'committed')).toBeFocused();

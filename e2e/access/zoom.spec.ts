@@ -46,13 +46,18 @@ function findLost(page: Page, controls: string) {
 const entriesOf = (page: Page) =>
   page.locator('.board [data-entry]').evaluateAll((all) => all.map(({ dataset }) => dataset.entry));
 
-async function expectWhole({ page, frames }: Playground, name: string, entries: readonly unknown[] = []) {
+async function expectWhole(
+  { page, frames }: Playground,
+  name: string,
+  entries: readonly unknown[] = [],
+  sizes = SIZES,
+) {
   // The check of the layout skips what is scrolled out of sight.
   const setOverflow = (value: string) =>
     page.locator('body, .page, .learn').evaluateAll((all, value) => {
       for (const { style } of all) style.overflow = value;
     }, value);
-  for (const size of SIZES) {
+  for (const size of sizes) {
     const message = `${name}, ${size.width}x${size.height}`;
     await page.setViewportSize(size);
     await frames(2);
@@ -104,6 +109,33 @@ for (const { id } of sample(
     await expectWhole(playground, id);
   });
 }
+
+test('an embedded lesson reflows below 480 px, and shrinks to fit from there', async ({ playground, page }) => {
+  await page.goto('./?embed#v=1&p=choose-a-leader&stop=2');
+  await expect(page.locator('.lesson-choice')).toHaveCount(5);
+  await expectWhole(
+    playground,
+    'embedded',
+    [],
+    [SMALL_PHONE, AT_400_PERCENT, { width: 390, height: 580 }, { width: 479, height: 270 }],
+  );
+  await expect(page.locator('html')).toHaveCSS('font-size', '16px');
+  await page.setViewportSize({ width: 480, height: 270 });
+  await expect(page.locator('html')).toHaveCSS('font-size', '13px');
+  await expect(page.locator('.lesson-forward')).toBeInViewport({ ratio: 1 });
+});
+
+test('wider text spacing leaves a decision’s words in their places', async ({ playground, page }) => {
+  await playground.open('#v=1&p=newest-log&stop=4');
+  const words = page.locator('.decision text').filter({ hasText: /\w \w/ });
+  await expect(words.first()).toBeVisible();
+  const widths = () => words.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().width));
+  const before = await widths();
+  await words.evaluateAll((all) => {
+    for (const { style } of all) Object.assign(style, { letterSpacing: '0.12em', wordSpacing: '0.16em' });
+  });
+  for (const [i, width] of (await widths()).entries()) expect(width).toBeLessThan((before[i] ?? 0) + 2);
+});
 
 test('in a low window, a question’s servers, choices and button are in sight together', async ({
   playground,

@@ -105,7 +105,7 @@ test('all labs can be started and stopped again, and one can be watched', async 
   await page.getByRole('button', { name: 'Stop Raft 2A (3A since 2024)' }).click();
   await expect(page.getByRole('button', { name: 'Run Raft 2A (3A since 2024)' })).toBeVisible();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
-  await expect(page.locator('.announcer > *').filter({ hasText: /^Stopped\./ })).toHaveCount(1);
+  await expect(page.locator('.announcer > *').filter({ hasText: /^Stopped\./m })).toHaveCount(1);
   await expect(page.getByRole('button', { name: /^Run all/ })).toBeVisible();
 
   await page.getByRole('button', { name: 'Watch InitialElection' }).click();

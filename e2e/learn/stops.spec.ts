@@ -94,7 +94,7 @@ about n3, c1
 stop Look at n3, and its log.
 `;
   await playground.open(`#v=1&t=${encodeURIComponent(lesson)}&stop=1`);
-  const name = (text: string) => page.locator('.lesson-text').getByRole('button', { name: text, exact: true });
+  const name = (text: string) => page.locator('.lesson-text').getByText(text, { exact: true });
   const lit = (where: string) => page.locator(`${where} [data-lit]`);
   const colourOf = (selector: string) => page.locator(selector).evaluate((it) => getComputedStyle(it).borderTopColor);
   await expect(name('b')).toHaveCSS('color', await colourOf('[data-entry="n1@1"] .entry-box'));
@@ -103,10 +103,8 @@ stop Look at n3, and its log.
   await (isMobile ? page.touchscreen.tap(4, 60) : page.mouse.move(0, 0));
   await expect(lit('.learn')).toHaveCount(0);
   if (isMobile) return;
-  await name('b').focus();
-  await page.keyboard.press('Tab');
+  await name('n3').hover();
   await expect(lit('.learn-logs')).toHaveText([/^n3/]);
-  await name('n3').blur();
   await page.locator('[data-entry="n2@1"]').hover();
   await expect(lit('.lesson-text')).toHaveText(['b']);
   await page.keyboard.press('PageDown');

@@ -3,6 +3,8 @@
 import { useEffect } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
+import { t } from '../../translations/translate.ts';
+import { announce } from '../announcer/announce.ts';
 import { areaOpened } from '../app/areas.ts';
 import { selectIsGraded } from '../lessons/lessonControl.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
@@ -119,7 +121,11 @@ export default function Keys(): null {
           return;
         // The key would give a clicked button a focus ring.
         if (event.code === 'Space' && focusSource() === 'pointer' && target instanceof HTMLElement) releaseFocus();
-        if (runByKey(action, event.repeat)) event.preventDefault();
+        if (runByKey(action, event.repeat)) return event.preventDefault();
+        // Without sight, a step that can't be taken is like a key that wasn't noticed. Shift+F10 goes on to open a menu.
+        const unavailable =
+          action.group === 'time' && key !== 'Shift+F10' && !event.repeat && action.unavailable?.(state);
+        if (unavailable) announce(t`Not available: ${unavailable}`);
       };
     }
     const handle = createKeybindingsHandler(bindings);

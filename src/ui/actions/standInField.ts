@@ -1,4 +1,5 @@
 // An invisible field that has the focus while the search is loading. Pasting, input methods and a phone's keyboard need one.
+import { t } from '../../translations/translate.ts';
 
 let standIn: { readonly field: HTMLInputElement; readonly opener: HTMLElement | null } | null = null;
 
@@ -11,6 +12,7 @@ export function addStandInField(onText: (text: string) => void): void {
   if (standIn) return;
   const field = document.createElement('input');
   field.className = 'stand-in-field';
+  field.ariaLabel = t`Ask or search`;
   // iOS zooms in on a field with a font below 16px.
   field.style.cssText = 'position: fixed; top: 0; opacity: 0; font-size: 16px; pointer-events: none';
   const passOn = () => {

@@ -25,7 +25,7 @@ function watchRun(reword: (text: string) => string): () => void {
     const news = nextNews(heard, state, performance.now());
     heard = news.heard;
     // The editor announces the line that the reader has stepped to.
-    if (document.querySelector('.script-editor[data-at-line]:focus-within')) return;
+    if (document.querySelector('.script-editor[data-at-line]:is(:focus-within, [data-chosen])')) return;
     for (const text of news.texts) announce(state.screen.kind === 'lesson' ? reword(text) : text);
   }
   lookSoon();

@@ -1,9 +1,13 @@
 // Tells screen readers the result of what the reader did.
 import { useEffect, useState } from 'react';
+import { withFullStop } from '../../wording/text/richText.ts';
 import { isEmbedded } from '../store/embedded.ts';
 
-/** Lets a dialog finish opening or closing, so that the text goes to a region that is heard. */
-const DELAY_MS = 50;
+/**
+ * Lets a dialog finish opening or closing, so that the text goes to a region that is heard. It also lets a screen reader work off
+ * the page's other changes: Orca drops a text that arrives among more than 50 of them.
+ */
+const DELAY_MS = 300;
 /** A screen reader has queued a text by then, and a reader who browses the page shouldn't find old news. */
 const KEEP_MS = 7000;
 /** A text that changes sooner was only passed, as in typing or dragging. */
@@ -15,6 +19,8 @@ const waiting = new Set<string>();
 
 export function registerRegion(region: HTMLElement | null): (() => void) | undefined {
   if (region === null) return undefined;
+  // When the dialog closes, the regions behind it reappear, and a screen reader would say their old texts again.
+  for (const behind of regions) behind.replaceChildren();
   regions.add(region);
   return () => {
     regions.delete(region);
@@ -23,7 +29,7 @@ export function registerRegion(region: HTMLElement | null): (() => void) | undef
   };
 }
 
-/** Says a text after those before it. Each gets its own element, so none replaces another, and a repeated result is heard again. */
+/** Says a text after those before it. None replaces another, and a repeated result is heard again. */
 export function announce(text: string): void {
   // A frame must not talk while the reader is elsewhere in the page around it.
   if (text === '' || (isEmbedded && !document.hasFocus())) return;
@@ -31,14 +37,13 @@ export function announce(text: string): void {
   waiting.add(text);
 }
 
+/** The texts share one element, because Chromium reports elements that are added together in any order. */
 function flush(): void {
   const region = [...regions].findLast((one) => one.closest('[inert], dialog:not([open])') === null);
-  for (const text of waiting) {
-    const line = document.createElement('div');
-    line.textContent = text;
-    region?.append(line);
-    setTimeout(() => line.remove(), KEEP_MS);
-  }
+  const element = document.createElement('div');
+  element.textContent = [...waiting].map((text) => withFullStop(text.replace(/\n+/g, ' '))).join('\n');
+  region?.append(element);
+  setTimeout(() => element.remove(), KEEP_MS);
   waiting.clear();
 }
 

@@ -118,6 +118,22 @@ describe('the news of a run', () => {
     expect(page.look()).toEqual([]);
   });
 
+  it('tells what happens during an open goal, but not on the way to a later stop', () => {
+    const lesson =
+      'raft 1\nnodes 3\nstop Look.\ngoal Elect n2. {\nreach leader n2\nsolve timeout n2\n}\nwait 50\nstop Who leads?';
+    const page = listenTo(lesson, { screen: { kind: 'lesson' } });
+    const goOn = () => page.ask({ type: 'jump', kinds: LESSON_WAIT_KINDS, forward: true, horizon: 60_000 });
+    goOn();
+    goOn();
+    expect(page.look()).toEqual(['Your turn: Elect n2.']);
+    page.act('crash n3');
+    expect(page.look().join()).toMatch(/^n3 crashes/);
+    page.act('timeout n2');
+    goOn();
+    goOn();
+    expect(page.look()).toEqual(['Who leads?', 'The lesson is finished.']);
+  });
+
   it('quotes the note of a shared moment', () => {
     const page = listenTo('raft 1\nby hand\n@100 note Look at n2');
     page.run(100);

@@ -1,7 +1,7 @@
 // Draws the shapes of a decision, for the logs and the legend.
 import { useId } from 'react';
 import { termColor } from '../theme/termColor.ts';
-import { lengthOf, type Shape } from './shapes.ts';
+import { lengthOf, lettersWidth, type Shape } from './shapes.ts';
 import './decision.css';
 
 /** The contents of an SVG. Every shape has absolute coordinates, because a changing transform would rebuild the page's layers. */
@@ -24,9 +24,10 @@ function ShapeElement({ shape, hatch }: { readonly shape: Shape; readonly hatch:
   const style = shape.term === undefined ? undefined : { '--c': termColor(shape.term) };
   const look = { className: `as-${shape.look}`, style };
   if (shape.kind === 'line') return <path {...look} d={shape.path} />;
+  // `textLength` keeps a text in its place if the reader's own style sheet widens the spacing.
   if (shape.kind === 'text')
     return (
-      <text {...look} x={shape.x} y={shape.y} fontSize={shape.size}>
+      <text {...look} x={shape.x} y={shape.y} fontSize={shape.size} textLength={lettersWidth(shape, shape.size)}>
         {shape.text}
       </text>
     );

@@ -109,10 +109,11 @@ export function badge(word: Word & { readonly look: BoxLook }, x: number, y: num
 export const isPill = (look: TextLook): look is 'yes' | 'no' | 'wrong' =>
   look === 'yes' || look === 'no' || look === 'wrong';
 
-function wordWidth({ text: letters, look }: Word, size: number): number {
-  const font = look === 'code' ? 'code' : 'text';
-  return textWidth(letters, size, { font, weight: look === 'muted' ? 420 : 650 }) + (isPill(look) ? size * 1.2 : 0);
+export function lettersWidth({ text: letters, look }: Word, size: number): number {
+  return textWidth(letters, size, { font: look === 'code' ? 'code' : 'text', weight: look === 'muted' ? 420 : 650 });
 }
+
+const wordWidth = (word: Word, size: number): number => lettersWidth(word, size) + (isPill(word.look) ? size * 1.2 : 0);
 
 const WORD_GAP_EM = 0.4;
 

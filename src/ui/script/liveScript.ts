@@ -152,16 +152,22 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
   }
 
   async function stepLine(forward: boolean): Promise<LineVisit | undefined> {
-    if (currentCheck()?.kind === 'running') return undefined;
+    const refuse = (detail: string): undefined =>
+      void notify(store, {
+        tone: 'info',
+        title: forward ? t`No next line` : t`No previous line`,
+        detail,
+        action: null,
+      });
+    if (currentCheck()?.kind === 'running') return refuse(t`The script is still being checked.`);
     await checkNow();
     const check = currentCheck();
-    if (check?.kind !== 'ran') return undefined;
+    if (check?.kind !== 'ran') return refuse(t`This text hasn’t run.`);
     const visits = visitsToShow(check);
     const from = approached ?? visitAt(visits, getState(), chosen.getState()) ?? getState();
     const visit = neighbourVisit(visits, from, forward);
     if (visit) await goTo(visit);
-    else if (forward)
-      notify(store, { tone: 'info', title: t`No next line`, detail: whyNoNextLine(check), action: null });
+    else refuse(forward ? whyNoNextLine(check) : t`No line runs before this moment.`);
     return visit;
   }
 

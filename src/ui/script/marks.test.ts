@@ -4,6 +4,7 @@ import { builtInScenario } from '../../content/builtInScenario.ts';
 import { startLineRun } from '../../engine/lineRun.ts';
 import type { FinishedCheck } from './checker.ts';
 import { lineMarks, lineNotes } from './marks.ts';
+import { visitText } from './visitText.ts';
 
 /** ` / ` separates lines. The first is line 2. */
 function checked(lines: string): FinishedCheck {
@@ -58,4 +59,18 @@ it('whenever a server of the minority wins, the line that healed the network say
     expect(lineNotes(check)[0]?.line).toBe(9);
     expect(minority(check.scenario.setup.seed, 'wait 100 / heal').run.trial.ok).toBe(true);
   }
+});
+
+it('a line is spoken with the result of its own round, in words', () => {
+  const check = checked('repeat 2 { / restart down / crash n1 / expect now < 5 / wait 10 / }');
+  const spoken = (line: number): string[] =>
+    check.run.visits.filter((visit) => visit.line === line).map((visit) => visitText(check, visit).replace(/\s/g, ' '));
+  expect(spoken(3)).toEqual([
+    'Line 3, restart down. Round 1 of 2. It has no effect at 0.000 seconds. Nothing matches its selector at this moment.',
+    'Line 3, restart down. Round 2 of 2. Done at 0.010 seconds. It refers to n1.',
+  ]);
+  expect(spoken(5)).toEqual([
+    'Line 5, expect now < 5. Round 1 of 2. It passes at 0.000 seconds.',
+    expect.stringMatching(/Round 2 of 2\. It fails at 0\.010 seconds\. .*10/),
+  ]);
 });

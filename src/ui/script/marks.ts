@@ -105,8 +105,7 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   return check.run.lines.flatMap(({ line, visit, late }): LineNote[] => {
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
-    const text =
-      visit && reasonText(visit.outcome, check.scenario.annotations?.some((one) => one.line === line) ?? false);
+    const text = visit && reasonText(check, visit);
     if (!visit || !(text || late)) return [];
     return [
       { line, tone: text ? TONES[visit.outcome.kind] : 'plain', text: sentences(text, late ? lateText(late) : null) },
@@ -114,7 +113,7 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   });
 }
 
-function lateText({ total, first: { type, from, to, at } }: LateMessages): string {
+export function lateText({ total, first: { type, from, to, at } }: LateMessages): string {
   const time = secondsText(at);
   return plural(
     total,
@@ -123,7 +122,9 @@ function lateText({ total, first: { type, from, to, at } }: LateMessages): strin
   );
 }
 
-function reasonText(outcome: LineOutcome, isByHand: boolean): string | null {
+/** Says why a line failed or had no effect. */
+export function reasonText({ scenario }: FinishedCheck, { line, outcome }: LineVisit): string | null {
+  const isByHand = scenario.annotations?.some((one) => one.line === line) ?? false;
   if (outcome.kind === 'ignored' && outcome.refusal.code === 'nobody')
     return t`Nothing matches its selector at this moment.`;
   if (outcome.kind === 'ignored') return withFullStop(commandRefusalText(outcome.refusal));

@@ -1,7 +1,10 @@
-// Renders a lesson's text. On hover, focus or tap, a technical term shows its definition, and a name highlights its item in the
-// picture.
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+// Renders a lesson's text. On hover or tap, a technical term shows its definition, and a name highlights its item in the picture.
+// Only the terms are buttons, because a highlight gives a screen reader nothing.
+import { type HTMLAttributes, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { isGoalOpen } from '../../model/scenario/director.ts';
 import type { World } from '../../model/world.ts';
+import { type GlossaryTerm, glossaryDefinition } from '../../wording/glossary.ts';
+import { announce } from '../announcer/announce.ts';
 import { findMentions, type MentionHighlight, mentionHighlight, vocabularyOf } from '../lessons/mentions.ts';
 import { usePageAtStop } from '../lessons/rewind.ts';
 import { useLessonScene } from '../lessons/useLessonScene.ts';
@@ -22,10 +25,22 @@ export function ExplainedText({ text }: { readonly text: string }) {
   return world ? <Pieces key={text} text={text} world={world} /> : text;
 }
 
+/** A goal or its hint may say "Click the leader". A button called "leader" would be taken for the one to click. */
+const CLICKED_TERMS: readonly GlossaryTerm[] = [
+  'leader',
+  'follower',
+  'candidate',
+  'learner',
+  'client',
+  'worker',
+  'coordinator',
+];
+
 function Pieces({ text, world }: { readonly text: string; readonly world: World }) {
   const { script } = usePage(selectScenario);
   const pieces = useMemo(() => splitLessonText(text, findMentions(text, vocabularyOf(script))), [text, script]);
   const hasLogs = useLessonScene(world).shown !== 'servers';
+  const clicked = isGoalOpen(world.director) ? CLICKED_TERMS.map(glossaryDefinition) : [];
   return pieces.map((piece, i) =>
     typeof piece === 'string' ? (
       piece
@@ -33,7 +48,11 @@ function Pieces({ text, world }: { readonly text: string; readonly world: World 
       // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of one text never move
       <span key={i} className="term-whole">
         {piece.before}
-        <InteractiveWord word={piece} referent={piece.named && mentionHighlight(piece.named, world, hasLogs)} />
+        <InteractiveWord
+          word={piece}
+          isButton={piece.meaning !== null && !clicked.includes(piece.meaning)}
+          referent={piece.named && mentionHighlight(piece.named, world, hasLogs)}
+        />
         {piece.after}
       </span>
     ),
@@ -42,9 +61,11 @@ function Pieces({ text, world }: { readonly text: string; readonly world: World 
 
 function InteractiveWord({
   word,
+  isButton,
   referent,
 }: {
   readonly word: AnnotatedWord;
+  readonly isButton: boolean;
   readonly referent: MentionHighlight | null;
 }) {
   const { text, meaning } = word;
@@ -71,24 +92,37 @@ function InteractiveWord({
   if (meaning === null && things.length === 0) return text;
   const point = () => setPointed({ kind: 'several', things });
   const term = referent?.term ?? null;
+  const shared: HTMLAttributes<HTMLElement> = {
+    className: `live-word${meaning === null ? '' : ' term-word'}${things.length > 0 ? ' is-name' : ''}`,
+    style: term === null ? undefined : termColors(term),
+    onPointerEnter: ({ pointerType }) => pointerType === 'mouse' && point(),
+    onPointerLeave: ({ pointerType }) => pointerType === 'mouse' && setPointed(null),
+  };
   return (
     <>
-      <button
-        ref={anchor}
-        type="button"
-        className={`live-word${meaning === null ? '' : ' term-word'}${things.length > 0 ? ' is-name' : ''}`}
-        style={term === null ? undefined : termColors(term)}
-        data-lit={isLit || undefined}
-        aria-describedby={meaning === null ? undefined : id}
-        onPointerEnter={({ pointerType }) => pointerType === 'mouse' && point()}
-        onPointerLeave={({ pointerType }) => pointerType === 'mouse' && setPointed(null)}
-        onFocus={({ target }) => target.matches(':focus-visible') && point()}
-        onBlur={() => setPointed(null)}
-        onClick={point}
-      >
-        {text}
-      </button>
-      {meaning !== null && (
+      {isButton ? (
+        <button
+          {...shared}
+          ref={anchor}
+          type="button"
+          data-lit={isLit || undefined}
+          aria-describedby={id}
+          onFocus={({ target }) => target.matches(':focus-visible') && point()}
+          onBlur={() => setPointed(null)}
+          onClick={() => {
+            point();
+            announce(meaning ?? '');
+          }}
+        >
+          {text}
+        </button>
+      ) : (
+        // With `onClick`, a screen reader would call the word clickable.
+        <span {...shared} ref={anchor} data-lit={isLit || undefined} onPointerUp={point}>
+          {text}
+        </span>
+      )}
+      {isButton && (
         <span id={id} hidden>
           {meaning}
         </span>

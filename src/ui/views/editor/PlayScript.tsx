@@ -9,6 +9,7 @@ import type { LineVisit } from '../../../wire/lines.ts';
 import { runAction } from '../../actions/action.ts';
 import { NEXT_BREAKPOINT_ACTION, PREVIOUS_BREAKPOINT_ACTION } from '../../actions/breakpointActions.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
+import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/replacedDraft.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
@@ -46,6 +47,7 @@ export default function PlayScript(): ReactNode {
   const text = usePage(selectScriptText);
   const check = useStore(liveScript.checks, (latest) => (latest?.text === text ? latest : null));
   const { line, visit } = useShownLine(check);
+  const isVisitChosen = useStore(liveScript.chosen, (chosen) => chosen === visit);
   const waitingLine = usePage((state) => (visit || selectIsTextAhead(state) ? null : lineWaitedAt(state)));
   const seeds = useSeedTrials(check);
   useEffect(() => liveScript.watch(), []);
@@ -68,7 +70,8 @@ export default function PlayScript(): ReactNode {
   };
   const runToBreakpoint = (forward: boolean): void => {
     cursorFollows.current = true;
-    runAction(forward ? NEXT_BREAKPOINT_ACTION : PREVIOUS_BREAKPOINT_ACTION);
+    const unavailable = runAction(forward ? NEXT_BREAKPOINT_ACTION : PREVIOUS_BREAKPOINT_ACTION);
+    if (unavailable) announce(t`Not available: ${unavailable}`);
   };
 
   const wantsFocus = usePage(selectWantsFocus);
@@ -122,6 +125,7 @@ export default function PlayScript(): ReactNode {
         check={check}
         activeLine={line || null}
         visit={visit}
+        isVisitChosen={isVisitChosen}
         extension={extension}
         onChange={(edited, cursorLine) => {
           cursorFollows.current = false;
@@ -210,6 +214,8 @@ function toggleLineBreakpoint(shown: number): void {
   const isStatement = check?.kind !== 'ran' || check.run.lines.some((result) => result.line === line);
   const isSet = state.breakpoints.some((one) => lineOfBreakpoint(one) === line);
   if (line !== null && (isStatement || isSet)) toggleBreakpoint(lineBreakpoint(line));
+  const isOn = line !== null && pageStore.getState().breakpoints.some((one) => lineOfBreakpoint(one) === line);
+  announce(isOn ? t`Line ${shown} has a breakpoint.` : t`Line ${shown} has no breakpoint.`);
 }
 
 /** Offers the saved draft beside another run. */

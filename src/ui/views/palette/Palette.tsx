@@ -53,6 +53,7 @@ export default function Palette() {
     return true;
   };
   const isEmpty = typed.trim() === '';
+  const isMap = isEmpty && list === 'map';
   const found = useMemo(
     () => (isEmpty ? listResults(list, items, setList) : resultsFor(typed, items, setup, faq)),
     [isEmpty, list, typed, items, setup, faq],
@@ -86,7 +87,7 @@ export default function Palette() {
     const text = key.currentTarget.value;
     if (text.trim() !== '' && !hasMoved.current) return void runFirst(text);
     const marked = combobox.item(combobox.getState().activeId)?.value;
-    const result = results.find(({ id }) => id === marked) ?? results[0];
+    const result = results.find(({ id }) => id === marked) ?? (isMap ? undefined : results[0]);
     if (result) runResult(result);
   };
 
@@ -135,7 +136,9 @@ export default function Palette() {
           <Search aria-hidden />
           <Combobox
             ref={field}
-            autoSelect="always"
+            // A screen reader says the marked line in place of the field's name, so none is marked at first.
+            autoSelect={isMap ? false : 'always'}
+            aria-label={t`Ask about Raft, or search`}
             className="palette-input"
             placeholder={t`Ask about Raft, or search`}
             enterKeyHint="go"
@@ -153,11 +156,7 @@ export default function Palette() {
           </Button>
         </div>
         <div className={hasPreview ? 'palette-body with-preview' : 'palette-body'}>
-          <ComboboxList
-            className={isEmpty && list === 'map' ? 'palette-list map' : 'palette-list'}
-            aria-label={t`Results`}
-            alwaysVisible
-          >
+          <ComboboxList className={isMap ? 'palette-list map' : 'palette-list'} aria-label={t`Results`} alwaysVisible>
             <ResultList results={results} isCompact={isEmpty} unfolded={phone ? active : undefined} point={point} />
           </ComboboxList>
           {hasPreview && active && <Preview result={active} />}

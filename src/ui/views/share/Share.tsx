@@ -297,7 +297,7 @@ export function iframeHtml(address: string): string {
   const embedded = address.replace('#', '?embed#');
   const named = currentLanguage() === 'en' ? embedded : urlWithLanguage(embedded, currentLanguage());
   const source = named.replaceAll('&', '&amp;').replaceAll('"', '%22');
-  return `<iframe src="${source}" title="Raft Playground" width="800" height="580"></iframe>`;
+  return `<iframe src="${source}" title="Raft Playground" width="800" height="580" style="max-width: 100%"></iframe>`;
 }
 
 export function nonEmptyLineCount(text: string): number {

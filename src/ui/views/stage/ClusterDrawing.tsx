@@ -19,6 +19,7 @@ import { selectIsLesson, selectLessonFocus, selectMissingData, selectSelection }
 import { usePage } from '../../store/store.ts';
 import { groupBorderColor } from '../../theme/groupColor.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
+import { ARROW_KEY_GROUP } from './arrowKeyGroup.ts';
 import { ClerkCard, isStaleRead, lastOperations, shardNeedOf } from './clients/ClerkCard.tsx';
 import { looksLikeAnswer } from './clients/earlierRead.ts';
 import { EventEffects } from './effects/Effects.tsx';
@@ -178,10 +179,8 @@ export function ClusterDrawing({
           <RequestLine key={from} layout={layout} clerk={from} server={to} cut={isCut(wiring, from, to)} />
         ))}
         {layout.rings.length > 1 && <GroupPanels layer="content" layout={layout} world={world} />}
-        {/* biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture */}
-        {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself */}
         <g
-          role="group"
+          {...ARROW_KEY_GROUP}
           aria-label={job ? t`Coordinator, workers and store` : t`Servers and clients`}
           aria-description={t`The up and down arrow keys move among them. Enter acts on one.`}
         >

@@ -74,8 +74,10 @@ export function describeMessages(source: PictureSource): readonly string[] {
   const drawn = world.bus.filter(({ from, to }) => ids.has(from) && ids.has(to));
   const texts = drawn.slice(0, MAX_MESSAGES).map((envelope) => {
     const { from, to } = envelope;
+    // Speech synthesizers may have no sound for these signs.
+    const label = messageLabel(envelope).replace(/✓$/, t`(yes)`).replace(/✗$/, t`(no)`);
     return sentences(
-      withFullStop(t`Message from ${from} to ${to}: ${messageLabel(envelope)}`),
+      withFullStop(t`Message from ${from} to ${to}: ${label}`),
       !currentPuzzle(world.director) && isLostAtCut(world, envelope) && t`Its link is cut.`,
     );
   });

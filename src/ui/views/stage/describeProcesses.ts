@@ -73,7 +73,8 @@ function describeGroup(group: GroupId, source: PictureSource): readonly string[]
       isOldLeader: old?.has(server.id) ?? false,
       part: parts.get(server.id) ?? 'voter',
       hasTerm: !scene?.hides.includes('terms'),
-      timerAt: scene?.hides.includes('timers') ? null : shownAt,
+      // A running timer would keep rewriting the text, and be wrong by the time that it's read out.
+      timerAt: source.isPlaying || scene?.hides.includes('timers') ? null : shownAt,
       data: missing.includes('applied') ? null : serverDataOf(server, key),
     });
     return sentences(

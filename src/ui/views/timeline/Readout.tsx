@@ -1,4 +1,5 @@
-// Shows the current time of the run and its next event.
+// Shows the current time of the run and its next event. During playback, both change so often that they would flood a screen
+// reader, so they are hidden from it.
 
 import type { ReactNode } from 'react';
 import { NEVER } from '../../../model/base/ids.ts';
@@ -10,6 +11,7 @@ import {
   selectIsRecording,
   selectNextEvent,
   selectNextStepTime,
+  selectPlaying,
   selectSearching,
   selectShownTime,
 } from '../../store/selectors.ts';
@@ -21,8 +23,9 @@ import { countdownText, nextText } from './nextText.ts';
 /** Shows the time, such as `2.164 s`. */
 export function CurrentTime() {
   const shownAt = useThrottled('timeline', selectShownTime);
+  const playing = usePage(selectPlaying);
   return (
-    <div className="readout">
+    <div className="readout" aria-hidden={playing}>
       <p className="readout-now">
         <span className="readout-instant">{secondsText(shownAt)}</span>
         <span className="faint"> s</span>
@@ -33,8 +36,9 @@ export function CurrentTime() {
 
 /** Shows what happens next, and how soon. */
 export function NextEventLine() {
+  const playing = usePage(selectPlaying);
   return (
-    <div className="readout-line">
+    <div className="readout-line" aria-hidden={playing}>
       <NextText />
     </div>
   );

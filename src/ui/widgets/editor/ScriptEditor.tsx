@@ -25,6 +25,8 @@ interface Props {
   /** The line that the picture shows, and its visit if the line has just finished. */
   readonly activeLine: number | null;
   readonly visit?: LineVisit | undefined;
+  /** The user went to this very line, and not just to its moment. */
+  readonly isVisitChosen?: boolean;
   readonly waitingLine?: number | null;
   readonly onChange: (text: string, line: number) => void;
   readonly onCursor: (line: number) => void;
@@ -46,7 +48,7 @@ interface Props {
 const NO_ERRORS: readonly never[] = [];
 
 export function ScriptEditor(props: Props): ReactNode {
-  const { field, text, check, review, visit, waitingLine, onRun } = props;
+  const { field, text, check, review, visit, isVisitChosen = false, waitingLine, onRun } = props;
   const [hasReference, setHasReference] = useState(false);
   const marks = useMemo(
     () => (check?.kind === 'ran' ? lineMarks(check, visit, waitingLine) : null),
@@ -72,9 +74,15 @@ export function ScriptEditor(props: Props): ReactNode {
     props.onCursor(line);
   };
   const words = `${TONE_SIGNS[tone]} ${verdict.text}`.trim();
-  const root = useScriptAnnouncements({ text, check, verdict, visit, remarks: [...(marks ?? []), ...(notes ?? [])] });
+  const root = useScriptAnnouncements({ check, verdict, visit, isVisitChosen, notes: notes ?? [] });
   return (
-    <div className="script-editor" ref={root} data-at-line={visit?.line || undefined} onMouseDownCapture={keepTyping}>
+    <div
+      className="script-editor"
+      ref={root}
+      data-at-line={visit?.line || undefined}
+      data-chosen={isVisitChosen || undefined}
+      onMouseDownCapture={keepTyping}
+    >
       <div className="script-tools">
         {props.tools}
         <Button

@@ -33,7 +33,7 @@ export const EventEffects = memo(function EventEffects({ layout }: { layout: Sta
     return last.current;
   });
   return (
-    <g className="effects">
+    <g className="effects" aria-hidden>
       {effects.map((effect) => (
         <EffectMark
           key={`${effect.event.step}.${effect.event.n}`}

@@ -24,6 +24,7 @@ import {
   selectShownTime,
 } from '../../../store/selectors.ts';
 import { type Selection, usePage } from '../../../store/store.ts';
+import { ARROW_KEY_GROUP } from '../arrowKeyGroup.ts';
 import { hasSpaceForMessageLabels, messageScale } from '../layout/layoutStage.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import { type PlacedMessage, placeMessage, routesOf } from '../layout/routes.ts';
@@ -146,10 +147,10 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
     return { id, x, y, radius: messageAppearance(envelope.message).radius * scaleOf(envelope) };
   });
   const labelled = messagesWithLabelSpace(candidates, [...labelObstacles(layout), ...taken], figures);
+  // Messages that come and go would flood a screen reader. One that the keyboard is on must stay until it arrives.
+  const isUnspoken = shown.length === 0 || (playing && !shown.some(({ id }) => id === focused));
   return (
-    // biome-ignore lint/a11y/useSemanticElements: there are no field sets in a picture
-    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive itself
-    <g className="messages" role="group" aria-label={t`Messages in flight`}>
+    <g className="messages" {...ARROW_KEY_GROUP} aria-label={t`Messages in flight`} aria-hidden={isUnspoken}>
       {shown.map(({ envelope, id, placed, isCut, text }) => (
         <MessageMark
           key={id}
@@ -160,7 +161,7 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
           scale={scaleOf(envelope)}
           label={labelled.has(id) ? text : null}
           selected={mine(selection, id)}
-          tabIndex={envelope === tabbed ? 0 : -1}
+          tabIndex={envelope === tabbed && !isUnspoken ? 0 : -1}
         />
       ))}
       {followed && <FollowedLabels op={followed} layout={layout} />}

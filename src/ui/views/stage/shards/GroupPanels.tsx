@@ -12,6 +12,7 @@ import { showMenu } from '../../../menu/showMenu.ts';
 import { selectSelection } from '../../../store/selectors.ts';
 import { usePage } from '../../../store/store.ts';
 import { groupBackgroundColor, groupBorderColor, groupColor } from '../../../theme/groupColor.ts';
+import { ARROW_KEY_GROUP } from '../arrowKeyGroup.ts';
 import type { GroupPanelLayout, StageLayout } from '../layout/layoutTypes.ts';
 import {
   type GroupPanelContent,
@@ -35,7 +36,7 @@ interface Props {
 export default function GroupPanels({ layer, layout, world }: Props): ReactNode {
   const isAsking = usePage(({ events }) => areVerdictsHidden(world, events));
   const selection = usePage(selectSelection);
-  return layout.rings.map(({ group, panel }) => {
+  const panels = layout.rings.map(({ group, panel }) => {
     if (!panel) return null;
     if (layer === 'ground')
       return (
@@ -57,6 +58,13 @@ export default function GroupPanels({ layer, layout, world }: Props): ReactNode 
       />
     );
   });
+  return layer === 'ground' ? (
+    panels
+  ) : (
+    <g {...ARROW_KEY_GROUP} aria-label={t`Groups and shards`}>
+      {panels}
+    </g>
+  );
 }
 
 const coloursOf = (group: GroupId): CSSProperties => ({
