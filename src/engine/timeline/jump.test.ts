@@ -16,8 +16,9 @@ import {
   type Milestones,
   milestonesOf,
 } from './milestones.ts';
-import { simulatedSource, UNCHECKED_STEPPER } from './source.ts';
+import { simulatedSource } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { UNCHECKED_STEPPER } from './uncheckedStepper.fixture.ts';
 import { performUserCommand } from './userCommands.ts';
 import { explain } from './why.ts';
 

@@ -8,8 +8,9 @@ import { type RunSegment, SEGMENT_BLOCK_STEPS } from '../../wire/segment.ts';
 import { advanceRun, replayEvents } from './advance.ts';
 import { DENSE_RANGE_STEPS, SPARSE_INTERVAL_STEPS } from './checkpoints.ts';
 import { segmentAfter } from './segment.ts';
-import { simulatedSource, UNCHECKED_STEPPER } from './source.ts';
+import { simulatedSource } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { UNCHECKED_STEPPER } from './uncheckedStepper.fixture.ts';
 import { performUserCommand } from './userCommands.ts';
 
 const STORMY =

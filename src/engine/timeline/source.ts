@@ -43,9 +43,6 @@ export const MARKING_STEPPER: Stepper = {
     ),
 };
 
-/** The simulator without invariant checks, for benchmarks and for tests that don't need them. */
-export const UNCHECKED_STEPPER: Stepper = { nextAt: nextStepAt, step, perform: performCommand };
-
 /** Creates the simulated run of a scenario. `data` is the input of its MapReduce job, if any. */
 export function simulatedSource(scenario: Scenario, stepper: Stepper = CHECKED_STEPPER, data?: JobData): RunSource {
   const { userCommands, annotations = [] } = scenario;

@@ -13,8 +13,9 @@ import { nextStepAt } from '../world/step.ts';
 import { advanceRun, nextStepTick } from './advance.ts';
 import { branchInfo } from './branch.ts';
 import { restoreBranches } from './restoreBranches.ts';
-import { simulatedSource, UNCHECKED_STEPPER } from './source.ts';
+import { simulatedSource } from './source.ts';
 import { createTimeline, seek, type Timeline } from './timeline.ts';
+import { UNCHECKED_STEPPER } from './uncheckedStepper.fixture.ts';
 import { MAX_BRANCHES, performUserCommand, redo, switchBranch, undo } from './userCommands.ts';
 
 const command = (c: Command): Statement => ({ line: 1, when: null, action: { do: 'command', command: c } });

@@ -13,6 +13,7 @@ export type StoreData = KvState['data'];
  * behind: a committed entry that it hasn't applied will change a value. different: it has applied as much as another server, with
  * another result, which takes a bug. outside: the server isn't a member, so it isn't compared. lost: the server is down.
  * unrecorded: the recording has no state of it yet.
+ * Values are compared, because applied indexes would make the followers flash as behind for every read and no-op.
  */
 export type StoreStatus = 'current' | 'behind' | 'different' | 'outside' | 'lost' | 'unrecorded';
 

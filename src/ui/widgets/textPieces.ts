@@ -1,7 +1,10 @@
 // A lesson's text in pieces: plain words, names, and technical terms with their meaning.
 import { annotateGlossaryTerms } from '../../wording/glossary.ts';
 import type { MentionTarget, TextMention } from '../lessons/mentions.ts';
-import { CLOSING_PUNCTUATION, OPENING_PUNCTUATION } from './attachPunctuation.ts';
+
+/** The patterns include Chinese full-width punctuation. */
+const OPENING_PUNCTUATION = /[(“‘\uff08\u300a]+$/;
+const CLOSING_PUNCTUATION = /^[.,:;!?)’”\u3001\u3002\u300b\uff01\uff09\uff0c\uff1a\uff1b\uff1f]+/;
 
 /** A mention, a glossary term, or both (`term 2`). `before` and `after` are punctuation that stays on its line. */
 export interface AnnotatedWord {

@@ -15,11 +15,17 @@ import { parse } from '../../scenario/parse.ts';
 import { worldCaption } from '../captions/caption.ts';
 import {
   clerksRequestingConfig,
-  findCutLeaderLink,
+  cutBetween,
   groupOutageReason,
   shardsNotHandedOver,
   usableShards,
 } from '../shards/shardSummary.ts';
+
+/** Whether a link is cut between any two leaders of the groups and the shard controller. */
+function hasCutLeaderLink(world: World): boolean {
+  const groups = [...new Set([CONTROLLER_GROUP, ...groupIds(world.processes)])];
+  return groups.some((one, i) => groups.slice(i + 1).some((other) => cutBetween(world, one, other)));
+}
 
 const ofShards = PRESETS.filter(({ text }) => /^nodes .*shards /m.test(text));
 
@@ -67,7 +73,7 @@ it.each(ofShards)('shards that are said to work do answer, in $id', LONG, ({ id,
     const idle = clerksOf(world).find(({ pending, health }) => pending === null && health === 'up');
     if (!idle || draw('look', 40) !== 0 || groupOutageReason(world, CONTROLLER_GROUP) !== null) continue;
     // The next configuration may take shards from their groups, and not all may arrive.
-    if (clerksRequestingConfig(world).length > 0 || findCutLeaderLink(world, groupIds(world.processes))) continue;
+    if (clerksRequestingConfig(world).length > 0 || hasCutLeaderLink(world)) continue;
     const silent = [...usable].filter((shard) => !answers(world, idle.id, shard));
     expect(silent, `${world.now} ms: ${title} ${detail}`).toEqual([]);
     checked += usable.size;

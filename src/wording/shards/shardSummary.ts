@@ -179,13 +179,6 @@ export function cutLinkBlockingMove(
   return cutBetween(world, from, to);
 }
 
-/** Returns a cut link between any two leaders of these groups and the shard controller, or null. */
-export function findCutLeaderLink(world: LinkedWorld, gids: readonly GroupId[]): CutLeaderLink | null {
-  const groups = [...new Set([CONTROLLER_GROUP, ...gids])];
-  const pairs = groups.flatMap((one, i) => groups.slice(i + 1).map((other) => cutBetween(world, one, other)));
-  return pairs.find(Boolean) ?? null;
-}
-
 /**
  * Returns the shards that an old owner still serves, against the newest configuration. Empty when clients move the shards,
  * because they freeze a shard before they publish the configuration.

@@ -1,4 +1,5 @@
 // The entries that a new snapshot has replaced slide into it. They do so only during playback, so a paused moment stays exact.
+// The slide runs in real time, because compaction takes no virtual time.
 import { type ReactNode, useState } from 'react';
 import { selectIsTooFast } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';

@@ -10,7 +10,7 @@ import { capitalGroupName, groupName, keyCountText } from '../../../../wording/s
 import { copyStateText } from '../../../../wording/shards/shardCopies.ts';
 import { storedShardsOf } from '../../../../wording/shards/shardSummary.ts';
 import { joinWithCommas } from '../../../../wording/text/richText.ts';
-import { MentionButton } from '../../../widgets/SentenceText.tsx';
+import { MentionButton } from '../../../widgets/MentionButton.tsx';
 import { ActionRow } from '../ActionRow.tsx';
 import { PanelHeader, PanelSection } from '../Facts.tsx';
 import { ConfigHistory } from './ConfigHistory.tsx';
