@@ -1,32 +1,45 @@
 // `npm run picture`: takes the pictures of the manual, and the link preview, from the built page.
 // `npm run picture -- play debug` takes only those whose file names contain one of these words.
 import { writeFileSync } from 'node:fs';
-import { type Browser, chromium } from '@playwright/test';
+import { type Browser, chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { findChromium } from '../setup.mjs';
+import { film } from './film.ts';
 import { SCREENSHOTS, type Screenshot } from './screenshots.ts';
 
+/** The browser's window on a small laptop. */
+const LAPTOP = { width: 1366, height: 640 };
 /** High enough to keep small text sharp. */
 const WEBP_QUALITY = 80;
 /** Longer than any of the page's transitions. */
 const SETTLE_MS = 1200;
 
+async function still(page: Page, file: string, scale: number): Promise<Buffer> {
+  const { width, height } = page.viewportSize() ?? LAPTOP;
+  const devTools = await page.context().newCDPSession(page);
+  const { data } = await devTools.send('Page.captureScreenshot', {
+    clip: { x: 0, y: 0, width, height, scale },
+    ...(file.endsWith('.webp') ? { format: 'webp', quality: WEBP_QUALITY } : { format: 'png' }),
+  });
+  return Buffer.from(data, 'base64');
+}
+
 async function take(browser: Browser, url: string, screenshot: Screenshot): Promise<void> {
-  const { file, size, link, prepare, scale = 1.5, colorScheme = 'light', locale = 'en-US' } = screenshot;
-  const [width, height] = size;
-  const page = await browser.newPage({ viewport: { width, height }, deviceScaleFactor: scale, colorScheme, locale });
+  const { file, link, prepare, filmUntilMs, scale = 1.5, colorScheme = 'light', locale = 'en-US' } = screenshot;
+  const page = await browser.newPage({
+    viewport: screenshot.size ?? LAPTOP,
+    deviceScaleFactor: scale,
+    colorScheme,
+    locale,
+  });
+  if (filmUntilMs) await page.clock.install();
   await page.goto(url + link, { waitUntil: 'networkidle' });
   await page.locator('#poster').waitFor({ state: 'detached' });
   await page.waitForTimeout(SETTLE_MS);
   await prepare?.(page);
   await page.mouse.move(0, 0);
   await page.waitForTimeout(SETTLE_MS);
-  const devTools = await page.context().newCDPSession(page);
-  const { data } = await devTools.send('Page.captureScreenshot', {
-    clip: { x: 0, y: 0, width, height, scale },
-    ...(file.endsWith('.webp') ? { format: 'webp', quality: WEBP_QUALITY } : { format: 'png' }),
-  });
-  const bytes = Buffer.from(data, 'base64');
+  const bytes = filmUntilMs ? await film(page, filmUntilMs) : await still(page, file, scale);
   writeFileSync(file, bytes);
   console.log(`${file}: ${Math.round(bytes.length / 1000)} kB`);
   await page.close();
