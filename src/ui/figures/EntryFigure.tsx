@@ -26,6 +26,8 @@ export interface EntryFigureProps {
   readonly whole?: string | undefined;
   /** The entry changes the cluster's members. Its text is a little smaller. */
   readonly isConfigEntry?: boolean;
+  /** The cell around it has a name. Orca would say the box's short texts in place of that. */
+  readonly isUnspoken?: boolean;
 }
 
 /** A check mark, a dash and a cross. */
@@ -39,7 +41,11 @@ const MARKS: Readonly<Record<AppliedState, string>> = {
 export function EntryFigure(props: EntryFigureProps) {
   const { term, state, isInMemory, hasTerm, isTall, op, whole, isConfigEntry } = props;
   return (
-    <span className={`entry-box ${state}${isInMemory ? ' in-memory' : ''}`} style={termColors(term)}>
+    <span
+      className={`entry-box ${state}${isInMemory ? ' in-memory' : ''}`}
+      style={termColors(term)}
+      aria-hidden={props.isUnspoken}
+    >
       {hasTerm && <span className="entry-term">{isTall ? t`term ${term}` : `t${term}`}</span>}
       {op && (
         <span className={isConfigEntry ? 'entry-op of-members' : 'entry-op'} data-whole={whole}>

@@ -188,6 +188,7 @@ const Cell = memo(function Cell({ node, cell, isSelected, isMarked, isHome }: Ce
           state={cell.state}
           isInMemory={cell.unsafe}
           hasTerm
+          isUnspoken
           op={command}
           isConfigEntry={entry.op.type === 'config'}
         />

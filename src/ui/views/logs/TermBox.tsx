@@ -12,7 +12,7 @@ export function TermBox({ cell, hasTerms }: { readonly cell: RowCell; readonly h
   if (column.kind === 'mixed') return <span className="entry-box term-box mixed">{text}</span>;
   const looks = `${state}${unsafe ? ' in-memory' : ''}${entry.op.type === 'config' ? ' of-members' : ''}`;
   return (
-    <span className={`entry-box term-box ${looks}`} style={termColors(entry.term)}>
+    <span className={`entry-box term-box ${looks}`} style={termColors(entry.term)} aria-hidden>
       {text}
     </span>
   );
