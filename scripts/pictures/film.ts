@@ -3,21 +3,26 @@ import type { Page } from '@playwright/test';
 import { animatedWebp, type Frame } from './animatedWebp.ts';
 
 const FRAME_MS = 100;
+/** The page's player advances by at most this much at a time. */
+const PLAYER_FRAME_MS = 50;
 /** The result stays in sight before the animation starts again. */
 const LAST_FRAME_MS = 2500;
 const MAX_FRAMES = 250;
 
+/** The part of the window that is filmed. */
+type Clip = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
+
 /** Runs in the browser. Encodes the blocks in which two PNGs differ, and leaves the rest transparent. All images are in base64. */
-async function encodeChanges([png, pngBefore]: readonly [string, string | null]): Promise<string> {
+async function encodeChanges([png, pngBefore, clip]: readonly [string, string | null, Clip]): Promise<string> {
   const QUALITY = 0.6;
   /** WebP compresses squares of this many pixels a side. */
   const BLOCK = 16;
   async function draw(data: string): Promise<CanvasRenderingContext2D> {
     const image = Object.assign(new Image(), { src: `data:image/png;base64,${data}` });
-    await image.decode();
-    const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height });
+    await new Promise((resolve, reject) => Object.assign(image, { onload: resolve, onerror: reject }));
+    const canvas = Object.assign(document.createElement('canvas'), { width: clip.width, height: clip.height });
     const context = canvas.getContext('2d') as CanvasRenderingContext2D;
-    context.drawImage(image, 0, 0);
+    context.drawImage(image, -clip.x, -clip.y);
     return context;
   }
   const context = await draw(png);
@@ -39,7 +44,7 @@ async function encodeChanges([png, pngBefore]: readonly [string, string | null])
 export async function film(page: Page, untilMs: number): Promise<Buffer> {
   const side = await page.locator('.side-column').boundingBox();
   if (!side) throw new Error('The film ends at the side column, which isn’t visible.');
-  const clip = { x: 0, y: Math.ceil(side.y), width: Math.floor(side.x) - 1, height: Math.floor(side.height), scale: 1 };
+  const clip = { x: 0, y: Math.ceil(side.y), width: Math.floor(side.x) - 1, height: Math.floor(side.height) };
   const devTools = await page.context().newCDPSession(page);
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
   await page.keyboard.press('Space');
@@ -47,10 +52,10 @@ export async function film(page: Page, untilMs: number): Promise<Buffer> {
   const frames: Frame[] = [];
   let before: string | null = null;
   while (frames.length < MAX_FRAMES) {
-    await page.clock.runFor(FRAME_MS);
+    for (let ms = 0; ms < FRAME_MS; ms += PLAYER_FRAME_MS) await page.clock.fastForward(PLAYER_FRAME_MS);
     const isLast = Number(await page.locator('.readout-instant').textContent()) * 1000 >= untilMs;
-    const { data } = await devTools.send('Page.captureScreenshot', { clip, optimizeForSpeed: true });
-    const webp = Buffer.from(await page.evaluate(encodeChanges, [data, before] as const), 'base64');
+    const { data } = await devTools.send('Page.captureScreenshot', { optimizeForSpeed: true });
+    const webp = Buffer.from(await page.evaluate(encodeChanges, [data, before, clip] as const), 'base64');
     frames.push({ webp, durationMs: isLast ? LAST_FRAME_MS : FRAME_MS });
     if (isLast) return animatedWebp(frames, clip.width, clip.height);
     before = data;

@@ -117,12 +117,12 @@ function momentOfNote(text: string): string {
 
 /** In the order of the legend in docs/learn/stage.md. */
 const PARTS_OF_PLAY: readonly NumberPlace[] = [
-  ['.caption', 0.5, 0.75],
+  ['.caption', 0.9, 0.12],
   ['.server.leader .body', -0.3, 0.5],
-  ['.partition .wall', 0.5, 0.85],
-  ['.clerk .card', 0.6, 0.5],
+  ['.partition .wall', 0.5, 0.2],
+  ['.clerk .card', 0.72, 0.5],
   ['.request-form', 0.5, -0.3],
-  ['.log-row .snapshot-box', 0.2, -0.6],
+  ['.log-row .snapshot-box', 0.94, 0.5],
   ['.log-index >> nth=-1', 0.2, 0.3],
   ['.log-head .log-gauge', 0.5, -0.5],
   ['.store-title', 0.8, 0.3],
