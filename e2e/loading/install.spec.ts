@@ -78,7 +78,9 @@ function checkTools(): void {
     const help = run(tool, '--help');
     expect(help).toMatchObject(said(0, new RegExp(`^raft-playground ${tool} `)));
     expect(help.stdout).not.toContain('npm run');
-    expect(readFileSync(join(ROOT, 'docs/reference/commands.md'), 'utf8')).toContain(`\n## ${tool}\n`);
+    expect(readFileSync(join(ROOT, 'docs/reference/commands.md'), 'utf8')).toMatch(
+      new RegExp(`^(## ${tool}$|\\| \\[\`${tool}\`\\])`, 'm'),
+    );
   }
   for (const words of [['--version'], ['merge', '--version']]) expect(run(...words).stdout).toBe(`${version}\n`);
   for (const words of [[], ['nothing'], ['scenario'], ['open', 'missing.raft'], ['open', '#v=1&s=x']])
