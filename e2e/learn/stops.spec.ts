@@ -76,10 +76,7 @@ for (const chapter of CHAPTERS) {
   });
 }
 
-test('a name and its thing light up together, by mouse, keyboard and finger @phone', async ({
-  playground,
-  isMobile,
-}) => {
+test('a name and its thing light up together, by mouse and finger @phone', async ({ playground, isMobile }) => {
   const { page } = playground;
   const lesson = `raft 1
 nodes 3  noop off

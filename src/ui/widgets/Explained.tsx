@@ -10,7 +10,7 @@ import { usePageAtStop } from '../lessons/rewind.ts';
 import { useLessonScene } from '../lessons/useLessonScene.ts';
 import { isHovered } from '../store/hover.ts';
 import { selectHover, selectScenario, selectWorld } from '../store/selectors.ts';
-import { type HoverTarget, usePage } from '../store/store.ts';
+import { type HoverTarget, pageStore, usePage } from '../store/store.ts';
 import { setHover } from '../store/view.ts';
 import { termColors } from '../theme/termColor.ts';
 import { lazyView } from './lazyView.ts';
@@ -86,7 +86,8 @@ function InteractiveWord({
     document.addEventListener('pointerdown', elsewhere);
     return () => {
       document.removeEventListener('pointerdown', elsewhere);
-      setHover(null);
+      // The pointer may have reached something in the picture already.
+      if (selectHover(pageStore.getState()) === pointed) setHover(null);
     };
   }, [pointed]);
   if (meaning === null && things.length === 0) return text;
