@@ -7,8 +7,6 @@ import { useThrottled } from '../../store/throttle.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
 import { EntryPanel } from './EntryPanel.tsx';
 import { PanelHeader } from './Facts.tsx';
-import { LinkPanel } from './LinkPanel.tsx';
-import { MessagePanel } from './MessagePanel.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';
 import { ServerPanel, StateMachineSection } from './ServerPanel.tsx';
 import { SnapshotPanel } from './SnapshotPanel.tsx';
@@ -20,6 +18,9 @@ const JobPanel = lazyView(async () => ({ default: (await import('./JobPanels.tsx
 const ServiceSection = lazyView(async () => ({ default: (await import('./ServiceSection.tsx')).ServiceSection }));
 const ShardDetails = lazyView(() => import('./shards/ShardDetails.tsx'));
 const GroupDetails = lazyView(() => import('./shards/GroupDetails.tsx'));
+// A shared moment rarely opens with one of these.
+const LinkPanel = lazyView(async () => ({ default: (await import('./LinkPanel.tsx')).LinkPanel }));
+const MessagePanel = lazyView(async () => ({ default: (await import('./MessagePanel.tsx')).MessagePanel }));
 
 interface Props {
   readonly selection: Selection;
