@@ -177,7 +177,7 @@ export const LEGEND: readonly LegendGroup[] = [
       { sign: { kind: 'entry', state: 'memory' }, meaning: later`Dashed: only in memory. A crash would lose it.` },
       {
         sign: { kind: 'entry', state: 'stored' },
-        meaning: later`Outlined: stored on disk, but as far as this server knows, not committed yet.`,
+        meaning: later`Tinted: stored on disk, but as far as this server knows, not committed yet.`,
       },
       { sign: { kind: 'entry', state: 'committed' }, meaning: later`Filled: committed. It can’t be lost any more.` },
       { sign: { kind: 'entry', state: 'applied' }, meaning: later`With a tick: applied to the state machine.` },
