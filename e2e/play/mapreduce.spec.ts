@@ -73,6 +73,7 @@ test('an output that a broken rule has spoiled is told from the right one', { ta
   await expect(job(playground).locator('.job-verdict.differs')).toHaveText(
     'The output has “ship 2” instead of “ship 1”.',
   );
+  await expect(job(playground).locator('[data-wrong=true]').last()).toContainText('the 10');
   await job(playground).getByLabel('Follow a word').fill('ship');
   await expect(job(playground)).toContainText(
     'The file of map 0 has “ship” 2 times instead of once. That task ran on w1 and w2. For “ship”, reduce 2 has read 2 values instead of 1.',
@@ -164,4 +165,18 @@ test('everybody can use what a job shows', { tag: '@phone' }, async ({ playgroun
     await page.getByRole('radio', { name: /^Your own text/ }).check();
     expect(await axeViolations(playground, 'dialog')).toEqual([]);
   });
+});
+
+test('a low phone shows the alarm, the headline and the whole table', { tag: '@phone-only' }, async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.open('#v=1&p=appended-output');
+  await playground.command('until job done');
+  await expect(page.locator('.job-verdict.differs')).toBeAttached();
+  await page.getByRole('button', { name: /^(Dismiss|Close)/ }).click();
+  await expect(playground.node('w2')).toContainText('reduce 2');
+  for (const part of ['.alarm-line', '.caption-text > h2', '.job-data table'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 });

@@ -21,6 +21,11 @@ export function temporaryFileName(name: string, worker: NodeId, life: number, at
   return `${name}.${worker}.${life}.${attempt}`;
 }
 
+/** Undoes `temporaryFileName`. A file that a bug wrote directly has its final name already. */
+export function finalFileName(name: string): string {
+  return name.replace(/\..*/, '');
+}
+
 /** Returns true for a final file name, and false for a temporary one. */
 export function isFinalFileName(name: string): boolean {
   return !name.includes('.');

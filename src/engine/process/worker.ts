@@ -10,7 +10,7 @@ import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { recordCause } from '../base/eventRecorder.ts';
 import { rand, randomInRange } from '../base/rand.ts';
 import { jobRulesWith } from '../mapreduce/bugs.ts';
-import { temporaryFileName } from '../mapreduce/records.ts';
+import { finalFileName, temporaryFileName } from '../mapreduce/records.ts';
 import { tallyComputed, tallyExit, tallyStarted, tallyStopped } from '../mapreduce/tally.ts';
 import { runTask } from '../mapreduce/task.ts';
 import {
@@ -202,7 +202,7 @@ function runEnds(node: WorkerNode, ctx: ProcessContext): void {
 function written(node: WorkerNode, ctx: ProcessContext): void {
   const { output } = node;
   if (!output || !jobRulesWith(node.bugs).usesTemporaryFile()) return report(node, ctx);
-  const renames = output.map(({ name }) => ({ from: name, to: name.slice(0, name.indexOf('.')) }));
+  const renames = output.map(({ name }) => ({ from: name, to: finalFileName(name) }));
   node.phase = 'renaming';
   ask(node, ctx, FILE_STORE_ID, { type: 'RenameFiles', requestId: nextId(node), renames });
 }

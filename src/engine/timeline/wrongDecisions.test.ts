@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { loadJobBook } from '../../content/books/books.ts';
 import { bugScenario } from '../../content/bugs/bugScripts.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
 import type { Event } from '../../model/event.ts';
 import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
 import { nextStatement } from '../../model/scenario/director.ts';
@@ -193,4 +194,17 @@ describe('wrong decisions', () => {
     const done = CHECKED_STEPPER.step(world);
     expect(markWrongDecisions(world, done, () => expect.unreachable())).toBe(done);
   });
+});
+
+it('names the whole files that a correct worker would rename', () => {
+  let world = createWorld(scenarioOf(PRESETS.find(({ id }) => id === 'appended-output')?.text ?? ''), BOOKS);
+  const marked: Event[] = [];
+  while (world.tally.doneAt === null && world.step < 5000) {
+    const next = MARKING_STEPPER.step(world);
+    marked.push(...next.events.filter(({ wrong }) => wrong));
+    world = next.world;
+  }
+  const texts = marked.map((event) => correctDecisionText(event)).join();
+  expect(texts).toContain('rename to mr-1-0, mr-1-1 and mr-1-2');
+  expect(texts).toContain('rename to mr-out-2');
 });

@@ -10,7 +10,15 @@ import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { attemptText } from './attemptBars.ts';
 import { Attempts, FileBox, FirstRecord, InputQuote, Marks, Progress, Records } from './DataCells.tsx';
 import type { TaskSummary } from './tasks.ts';
-import { fileText, isPartWrong, isShuffleWrong, needsExplaining, timesText, trailText } from './trailText.ts';
+import {
+  fileText,
+  isPartWrong,
+  isShuffleWrong,
+  isSumWrong,
+  needsExplaining,
+  timesText,
+  trailText,
+} from './trailText.ts';
 import type { FollowedKey } from './useKeyTrail.ts';
 import './dataTable.css';
 
@@ -146,8 +154,9 @@ const OUTPUT_TEXTS: Readonly<Record<JobName, Untranslated>> = {
 const hasRead = (task: TaskSummary | undefined): boolean =>
   task?.attempts.some(({ startedAt }) => startedAt !== null) ?? false;
 
-function ReduceRows({ job, followed: { trail, files }, reduces, columns, onFollow }: RowProps): ReactNode {
+function ReduceRows({ job, followed, reduces, columns, onFollow }: RowProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
+  const { trail, files } = followed;
   const { key, shuffled, output } = trail;
   const shuffleCell = ({ kind, from, to }: Column): ReactNode => {
     if (kind === 'marks') {
@@ -175,7 +184,13 @@ function ReduceRows({ job, followed: { trail, files }, reduces, columns, onFollo
     if (column.kind !== 'marks' && task?.state === 'running' && !files.outputs[column.from]?.file)
       return <Progress task={task} />;
     return (
-      <Files column={column} files={files.outputs} nameOf={outputFileName} onFollow={onFollow}>
+      <Files
+        column={column}
+        files={files.outputs}
+        nameOf={outputFileName}
+        isWrong={isSumWrong(job, followed)}
+        onFollow={onFollow}
+      >
         {output && (
           <Records name={key} records={output} amount={output.count === 1 ? '' : count(output.count, 'line')} />
         )}

@@ -1,6 +1,7 @@
 // The texts about a followed key and its files.
 import type { TaskFileStatus } from '../../../model/jobs/jobFileCounts.ts';
 import type { KeyTrail } from '../../../model/jobs/keyTrail.ts';
+import type { JobName } from '../../../model/jobs/mapreduce.ts';
 import { utf8Length } from '../../../model/kv/kv.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
@@ -25,6 +26,13 @@ export function isPartWrong({ trail, files }: FollowedKey, map: number): boolean
 
 export const isShuffleWrong = (trail: KeyTrail): boolean =>
   trail.shuffled !== null && trail.shuffled.count !== totalInInput(trail);
+
+/** Whether a counting job's complete output has another sum than its input. Other jobs' results aren't judged here. */
+export function isSumWrong(job: JobName, { trail, files }: FollowedKey): boolean {
+  if ((job !== 'wordcount' && job !== 'urls') || files.outputs[trail.reduce]?.state !== 'there') return false;
+  const total = totalInInput(trail);
+  return trail.output !== null && trail.output.values.join() !== (total === 0 ? '' : `${total}`);
+}
 
 /** Whether the key doesn't occur, or a count is wrong. Otherwise, the table speaks for itself. */
 export function needsExplaining(followed: FollowedKey): boolean {

@@ -24,10 +24,13 @@ export function StageGrid({ children }: { readonly children: ReactNode }): React
   const shared = usePage(selectShared);
   const hasNotes = usePage(selectHasNotes);
   const hasBugs = usePage(({ scenario }) => scenario.setup.bugs.length > 0);
+  const isJob = usePage(({ scenario }) => scenario.setup.job !== null);
   const takesRequests = usePage(selectTakesRequests);
   return (
     <section className="stage-frame" aria-label={t`The cluster`}>
-      <div className={`stage-grid${hasBugs ? ' with-bugs' : ''}${hasNotes ? ' with-notes' : ''}`}>
+      <div
+        className={`stage-grid${hasBugs ? ' with-bugs' : ''}${hasNotes ? ' with-notes' : ''}${isJob ? ' with-job' : ''}`}
+      >
         <Caption />
         {shared && (
           <div className="tour-cell">
