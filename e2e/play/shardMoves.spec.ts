@@ -148,3 +148,49 @@ test('a group that is killed keeps what its logs hold, and comes back with it', 
   await playground.hasByHand();
   expect(await playground.drawn()).toEqual(before);
 });
+
+test('a tap on the stage presses nothing that appears under the finger', { tag: '@phone-only' }, async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await playground.open(STUCK.link);
+  await page.evaluate(() =>
+    window.addEventListener(
+      'pointerup',
+      () => {
+        const cover = Object.assign(document.createElement('input'), { type: 'checkbox', id: 'cover' });
+        cover.style.cssText = 'position: fixed; inset: 0; width: 100%; height: 100%; z-index: 999';
+        document.body.append(cover);
+      },
+      { once: true },
+    ),
+  );
+  await boxes(playground, 100, 'leaving').tap();
+  await expect(page).toHaveURL(/sel=shard0/);
+  await expect(page.locator('#cover')).not.toBeChecked();
+  await page.locator('#cover').tap();
+  await expect(page.locator('#cover')).toBeChecked();
+});
+
+test('a shard stays selected through a group’s menu and an Escape that closes a menu', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open(STUCK.link);
+  await boxes(playground, 100, 'leaving').click();
+  await choose(playground, 100, 'Crash group 100');
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.speed-menu')).toBeHidden();
+  await expect(page.locator('.move-steps')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.move-steps')).toBeHidden();
+});
+
+test('a lesson’s logs keep the group’s name apart from the first index', { tag: '@phone-only' }, async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.open('#v=1&p=moving-a-shard&stop=2');
+  const name = page.getByRole('columnheader', { name: 'group 100' });
+  await expect.poll(() => name.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});

@@ -42,6 +42,8 @@ function isForPage(press: KeyboardEvent): boolean {
   if (press.defaultPrevented || isComposing(press)) return false;
   // An open dialog blocks the page's shortcuts, even while the dialog is still loading.
   if (pageStore.getState().dialog !== null && press.key !== 'Escape') return false;
+  // The browser closes the popover, and the selection stays.
+  if (press.key === 'Escape' && document.querySelector('[popover=auto]:popover-open')) return false;
   const target = targetOf(press);
   if (!(target instanceof Element)) return true;
   // A field has no use for the debugger's function keys.

@@ -28,6 +28,7 @@ import {
   processesBesideLine,
   processesInLasso,
 } from './gestureCommands.ts';
+import { ignoreStrayClick } from './strayClick.ts';
 
 const IDLE: Gesture = { kind: 'none' };
 /** A press that moves this far is a drag, not a click. */
@@ -154,6 +155,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
       const gesture = latest.current;
       endPress();
       if (!held || held.pointerId !== event.pointerId || !layout || !network) return;
+      ignoreStrayClick(event.nativeEvent);
       if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
       if (gesture.kind === 'shard') {
         setGesture(IDLE);
