@@ -103,6 +103,30 @@ it.each([
   expect(seeds.some((seed) => isWon(randomPlay(lastGood, solutionOf(puzzle), seed).world))).toBe(true);
 });
 
+describe('when every server skips the copy', () => {
+  const puzzle = puzzleOf('sessions-not-saved');
+  const committed = `${send('c1', 'n1')}; ${copy('n1', 'n2')}; ${copy('n1', 'n3')}; ${send('n1', 'c1')}`;
+  const beforeLast = `${committed}; heartbeat n1; ${send('n1', 'n2')}`;
+
+  it('the last skip loses, and the advice before it wins', () => {
+    expect(lostAt(played(puzzle, `${beforeLast}; ${send('n1', 'n3')}; ${send('n2', 'n1')}`))).toBe(9);
+    expect(progressText(played(puzzle, beforeLast))).toContain('Make a server forget');
+    expect(isWon(played(puzzle, `${beforeLast}; snapshot n3; restart n3; ${send('n1', 'n3')}`))).toBe(true);
+  });
+
+  it('the advice is to undo, while heartbeats are left', () => {
+    expect(progressText(played(puzzle, `${beforeLast}; heartbeat n1; ${send('n1', 'n3')}`))).toContain('Undo');
+  });
+});
+
+it('advises a restart and a snapshot only where they are allowed', () => {
+  const dropped = 'drop next message n1 > n2; drop next message n1 > n3';
+  const advice = (bug: string, first: string): string => progressText(played(puzzleOf(bug), `${first}; ${dropped}`));
+  expect(advice('sessions-not-saved', send('c1', 'n1'))).toContain('can take a snapshot, or restart.');
+  expect(advice('vote-not-durable', 'timeout n1')).toContain('can restart.');
+  expect(advice('warm-up', 'timeout n1')).toMatch(/start an election\.$/);
+});
+
 it('skips the hints that are done, and lets a refused client ask the new leader', () => {
   const puzzle = puzzleOf('warm-up');
   const dropped = `timeout n2; ${vote('n2', 'n3')}; call c1 put x 1 via n2; drop next message c1 > n2`;

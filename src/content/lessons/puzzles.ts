@@ -320,7 +320,11 @@ goal These snapshots have the data, but not which requests have run. Make the ap
     if servers.snapshotIndex != 1
     if count of leaders = 1
     if leader.matchIndex for followers = 2
-    if in-flight = 0
+    if terms agree
+    if in-flight of leader = 0
+  remark Every server has skipped the copy. Undo your moves until one of them hasn’t applied it yet.
+    if applied 2 on 3
+    if servers.snapshotIndex != 1
   remark A server has skipped the copy, because it remembered the request. Make a server forget the request before it applies the copy.
     if applied 2 on 1
     if servers.snapshotIndex != 1

@@ -8,7 +8,7 @@ export const SHARDS: readonly PresetSource[] = [
     id: 'join-and-leave',
     summary: later`Three groups share the data. One of them leaves while a client works.`,
     text: `raft 1
-title Groups join and leave
+title Shards move between groups
 nodes 3  shards 4  clerks 2
 
 note There are three groups of three servers, and a controller that records which group owns which shard. Each elects a leader.

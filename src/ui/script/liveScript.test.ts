@@ -156,5 +156,6 @@ it('suggests waiting only if the expected value is committed, and waiting then h
   expect(await notesOf('pause n3; expect value x=1 on n3')).toEqual([expect.stringMatching(/paused\.$/)]);
   expect(await notesOf('await value x=1 on n3')).toEqual([]);
   expect(await notesOf('expect value x=2 on n3')).toEqual(['n3 has no key x.']);
+  expect(await notesOf('expect value x=2 on c1')).toEqual([expect.stringContaining('write “on servers”')]);
   expect(await notesOf('by hand\n@900.1 expect value x=1 on n3')).toEqual([expect.stringMatching(/later time/)]);
 });

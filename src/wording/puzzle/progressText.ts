@@ -13,21 +13,25 @@ export function progressText(world: World): string {
   if (lost)
     return sentences(t`The goal is out of reach.`, lost.text === null ? t`No move is left.` : scenarioText(lost.text));
   if (remark !== null) return scenarioText(remark);
-  return world.bus.length === 0 ? newMessagesText(world) : '';
+  return world.bus.length === 0 ? nextMovesText(world) : '';
 }
 
-/** Names the moves that put a message into the empty network. */
-function newMessagesText(world: World): string {
+/** Names the moves that lead on from an empty network. */
+function nextMovesText(world: World): string {
   const moves = offeredMoves(world);
   const timeouts = moves
     .flatMap((move) => (move.type === 'timeout' ? move.nodes : []))
     .flatMap((one) => (one.kind === 'id' && nodeOf(world, one.id)) || []);
   const clerk = timeouts.find(({ kind }) => kind === 'clerk')?.id;
+  const [canRestart, canSnapshot] = ['restart', 'snapshot'].map((one) => moves.some(({ type }) => type === one));
   const ways = [
     clerk !== undefined && t`${clerk} can time out and ask again.`,
     moves.some(({ type }) => type === 'call') && t`A client can send a request.`,
     moves.some(({ type }) => type === 'heartbeat') && t`A leader can send heartbeats.`,
     timeouts.some(({ kind }) => kind === 'server') && t`A server can time out and start an election.`,
+    canRestart && canSnapshot && t`A server can take a snapshot, or restart.`,
+    canRestart && !canSnapshot && t`A server can restart.`,
+    !canRestart && canSnapshot && t`A server can take a snapshot.`,
   ];
   return sentences(...ways);
 }
