@@ -187,6 +187,8 @@ function cardToServer(layout: StageLayout, card: CardPlace, server: ServerPlace,
       const before = at;
       at = pointOnCubic(curve, i / 20);
       if (texts.some((box) => distanceToBox(at, box) === 0)) clear -= TEXT_PENALTY;
+      // Otherwise, a curve could dive behind its own card just to avoid a name.
+      if (layout.areCardsBelow) room = Math.min(room, card.y + 2 * CLEARANCE - at.y);
       room = Math.min(room, at.x - lane, at.y - lane, width - at.x - lane, height - at.y - lane);
       for (const { centre, radius } of others) room = Math.min(room, distance(at, centre) - radius - lane);
       for (const { x, bottom } of walls) {
