@@ -64,7 +64,8 @@ test('a phone shows what the sender had selected or opened', { tag: '@phone-only
     ['tab=spacetime&sel=n2', 'Space-time'],
   ] as const) {
     await playground.page.goto('about:blank');
-    await playground.open(`${MOMENTS['with the network in two']}&${fields}`);
+    // `open` would wait for the ring, which gives way to the space-time diagram.
+    await playground.page.goto(`./${MOMENTS['with the network in two']}&${fields}`);
     await expect(playground.view(view)).toBeInViewport();
   }
 });

@@ -50,6 +50,8 @@ it('can borrow the run of every lesson, which ends the same without its stops', 
       const { ok, world } = runTrial(scenario, { until: null, data });
       return [ok, world.now, ...serversOf(world).map(({ raft }) => `${raft.role.kind} ${raft.commitIndex}`)].join();
     });
-    expect.soft(borrowed, id).toBe(original);
+    // Only a puzzle can make a client time out. In the borrowed run, it reaches the goal by its own timeout.
+    if (/solve timeout c\d/.test(text)) expect.soft(borrowed, id).toMatch(/^true,/);
+    else expect.soft(borrowed, id).toBe(original);
   }
 });

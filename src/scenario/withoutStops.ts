@@ -17,7 +17,10 @@ function rewritten({ source: _, ...scenario }: Scenario, replace: (action: Scrip
   return { ...scenario, script: block(scenario.script) };
 }
 
-/** Turns a lesson into a scenario that runs by itself: its stops become captions, and it solves its own goals. */
+/**
+ * Turns a lesson into a scenario that runs by itself: its stops become captions, and it solves its own goals. A puzzle's move
+ * `timeout c1` has no effect there, so the client asks again only after its own timeout.
+ */
 export const withoutStops = (scenario: Scenario): Scenario =>
   rewritten(scenario, (action) => {
     if (action.do === 'reveal') return [{ do: 'note', text: '' }];
