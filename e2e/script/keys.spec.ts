@@ -40,6 +40,21 @@ test('Tab completes or indents, Enter keeps a correct line, and Escape leaves', 
   expect(await text.locator('.cm-line').allTextContents()).toEqual(written);
 });
 
+test('Escape closes suggestions that are shown, and otherwise leaves, also right after typing', async ({
+  playground,
+  page,
+}) => {
+  const text = await openEditor(playground);
+  await page.keyboard.type('cra');
+  await expect(page.getByRole('option', { name: 'crash' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('option', { name: 'crash' })).toBeHidden();
+  await expect(text).toBeFocused();
+  await page.keyboard.type(' ');
+  await page.keyboard.press('Escape');
+  await expect(text).not.toBeFocused();
+});
+
 test('the debugger’s keys work from the request line, without the browser’s menu', async ({ playground, page }) => {
   const text = await openEditor(playground);
   const editor = page.locator('.script-editor');

@@ -126,8 +126,8 @@ export default function CodeEditor(props: Props) {
         EditorView.scrollMargins.of(() => (language === 'scenario' ? { bottom: NOTE_PX } : null)),
         lineNumbers(),
         bracketMatching(),
-        autocompletion({ icons: false }),
         editorKeys,
+        autocompletion({ icons: false }),
         EditorView.lineWrapping,
         typingOver,
         // The page opens dropped files. CodeMirror would also paste them into the text.

@@ -1,5 +1,5 @@
 // Tab and Escape in the code editor. Tab stays in the text, because outside it the next letters would be the page's shortcuts.
-import { acceptCompletion } from '@codemirror/autocomplete';
+import { acceptCompletion, closeCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { type Extension, Prec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
@@ -21,7 +21,15 @@ function leave(): boolean {
   return true;
 }
 
+/** CodeMirror would spend an Escape on suggestions that it's still looking for, or of which none matches. */
+function dropUnseenSuggestions(view: EditorView): false {
+  if (!view.contentDOM.hasAttribute('aria-controls')) closeCompletion(view);
+  return false;
+}
+
+/** Put it before `autocompletion`, whose keys have the highest precedence, too. */
 export const editorKeys: Extension = [
+  Prec.highest(keymap.of([{ key: 'Escape', run: dropUnseenSuggestions }])),
   passingThrough,
   Prec.high(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
   Prec.low(keymap.of([indentWithTab, { key: 'Escape', run: leave }])),
