@@ -109,3 +109,15 @@ stop Look at n3, and its log.
   await playground.node('n3').hover();
   await expect(lit('.lesson-text')).toHaveText(['n3']);
 });
+
+test('a stop that is chosen while a link is on its way to another is the one that stays', async ({
+  playground,
+  page,
+}) => {
+  await playground.answersLate(200);
+  await page.goto('./#v=1&p=log-and-commit&stop=10');
+  const dot = page.getByRole('button', { name: /^Step 2 of/ });
+  await dot.dispatchEvent('click');
+  await page.waitForFunction(() => history.state !== null);
+  await expect(dot).toHaveAttribute('aria-current', 'step');
+});

@@ -145,7 +145,8 @@ export function playgroundOn(page: Page): Playground {
       // An answer plays beside the page's own run, and needs none.
       if (!linkOrScenario.includes('&q='))
         await expect(root).toHaveAttribute('data-step', goal === null ? /^\d+$/ : String(goal));
-      else await page.waitForFunction(() => history.state !== null);
+      // The page marks its history entry when it has opened the link. Before that, a lesson passes its earlier stops.
+      if (/&(q|stop)=/.test(linkOrScenario)) await page.waitForFunction(() => history.state !== null);
       await expect(page.locator('#poster')).toHaveCount(0);
       // The picture of causes hides the cluster.
       const picture = linkOrScenario.includes('&sel=why') ? '.why-main' : '[data-node]';

@@ -20,7 +20,7 @@ import { NEVER, type StepIndex } from '../../model/base/ids.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { type LinkProblem, mayBeNewer } from '../../model/problems/linkProblem.ts';
-import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
+import { countStops } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { countText } from '../../translations/formats.ts';
@@ -28,8 +28,8 @@ import { t } from '../../translations/translate.ts';
 import { seedsRefusal } from '../../wording/measure/measureText.ts';
 import { linkMismatchText, linkProblemText, reloadAdvice } from '../../wording/problems/linkProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
-import { LESSON_STOP_KINDS } from '../lessons/lesson.ts';
 import { isLiveGoal } from '../lessons/oneClick.ts';
+import { runToLessonStop } from '../lessons/runToStop.ts';
 import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
@@ -246,17 +246,6 @@ export function scenarioFromFragment(hash: string): Scenario | null {
   const decoded = decodeLink(hash);
   const read = decoded.ok ? scenarioOfLink(decoded.link) : null;
   return read?.ok ? read.scenario : null;
-}
-
-/** Runs a lesson to the stop with this number, or to its last stop. Goals on the way are solved automatically. */
-export async function runToLessonStop(session: Session, number: number): Promise<void> {
-  const { getState } = session.store;
-  const last = Math.min(number, countStops(getState().scenario.script));
-  for (let reached = 0; reached < last; reached++) {
-    const { world } = getState();
-    if (world && isGoalOpen(world.director)) await session.solve();
-    await session.jump(LESSON_STOP_KINDS, true);
-  }
 }
 
 function showView(store: PageStore, { cursor, view, breakpoints = [] }: Link): void {

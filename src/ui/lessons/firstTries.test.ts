@@ -4,11 +4,12 @@ import { chapterQuiz } from '../../content/lessons/quiz.ts';
 import { LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
 import { lessonRevision, studentLink } from '../../links/studentLink.ts';
-import { currentLink, openLink, runToLessonStop } from '../app/permalink.ts';
+import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
 import { quizUnderWay } from './quizUnderWay.ts';
+import { runToLessonStop } from './runToStop.ts';
 
 let stored: Map<string, string>;
 

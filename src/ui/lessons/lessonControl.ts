@@ -26,6 +26,7 @@ import { selectHintsPassed, selectIsLecture, selectLessonHelp, updateHelp } from
 import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
+import { arrivalAtStop, runToLessonStop } from './runToStop.ts';
 
 const { getState, setState } = pageStore;
 
@@ -170,6 +171,7 @@ async function goToPreviousLesson(): Promise<void> {
 
 /** Goes to the lesson stop with this 1-based number, and runs the simulation further if needed. */
 export async function showLessonStop(wanted: number): Promise<void> {
+  await arrivalAtStop(session); // or its remaining jumps would start from the stop chosen here
   // A student can't jump past an open task, because later stops give its answer away.
   const [open] = isForStudents(getState().scenario) ? (await import('./firstTries.ts')).openTasks(getState()) : [];
   const number = Math.min(wanted, open?.stop ?? wanted);
@@ -179,8 +181,7 @@ export async function showLessonStop(wanted: number): Promise<void> {
   const known = getState().milestones.filter(({ kind }) => LESSON_STOP_KINDS.includes(kind));
   const target = known[number - 1] ?? known.at(-1);
   await session.seek({ step: target?.step ?? 0 });
-  if (known.length < number)
-    await (await import('../app/permalink.ts')).runToLessonStop(session, number - known.length);
+  if (known.length < number) await runToLessonStop(session, number - known.length);
 }
 
 /** Reloads the lesson without user commands, and goes to the stop with this number. */

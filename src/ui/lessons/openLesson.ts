@@ -6,7 +6,6 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { parse } from '../../scenario/parse.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
-import { runToLessonStop } from '../app/permalink.ts';
 import { fetchJobData, session } from '../session/pageSession.ts';
 import { createSession } from '../session/session.ts';
 import { readLessonProgress } from '../store/progress.ts';
@@ -20,6 +19,7 @@ import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectIsLecture } from './lessonHelp.ts';
 import { quizUnderWay } from './quizUnderWay.ts';
 import { currentLessonId, nextLessonId, previousLessonId } from './route.ts';
+import { runToLessonStop } from './runToStop.ts';
 
 /** Returns the scenario text of a lesson or quiz. A new quiz gets a random seed. A lecture goes on until a quiz is chosen. */
 function textOf(id: string): string | undefined {
