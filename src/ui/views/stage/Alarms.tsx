@@ -16,6 +16,7 @@ import { pageStore, usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { lazyView } from '../../widgets/lazyView.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { replacedRules } from './servers/serverTexts.ts';
 
 // Loaded only when a run has a bug or a user's rule.
@@ -44,10 +45,12 @@ export function Alarms({ violations, step }: AlarmsProps): ReactNode {
   const [worst] = sortBySeverity(violations);
   // If the worst invariant was broken again in this step, shows this violation instead of the first.
   const first = violations.find((one) => one.step === step && one.invariant === worst?.invariant) ?? worst;
+  // On a phone, a second line would push the headline out of sight.
+  const isShort = useMedia(ONE_PANEL_QUERY);
   const judgement = usePage(selectIllegalVerdict);
   return (
     <>
-      {first ? <Alarm violation={first} others={brokenRules(violations).length - 1} /> : null}
+      {first ? <Alarm violation={first} others={brokenRules(violations).length - 1} isShort={isShort} /> : null}
       {judgement?.verdict === 'illegal' ? <HistoryAlarm step={judgement.at} /> : null}
     </>
   );
@@ -75,10 +78,12 @@ interface AlarmProps {
   readonly violation: Violation;
   /** How many other guarantees are broken. */
   readonly others?: number;
+  readonly isShort?: boolean;
 }
 
-export function Alarm({ violation, others = 0 }: AlarmProps) {
+export function Alarm({ violation, others = 0, isShort }: AlarmProps) {
   const name = invariantName(violation.invariant);
+  const whole = others > 0 ? t`Broken guarantee: ${name} and ${others} more` : t`Broken guarantee: ${name}`;
   const show = async () => {
     await session.seek({ step: violation.step });
     const broke = pageStore.getState().events.findLast((event) => isOf(event, violation));
@@ -87,7 +92,7 @@ export function Alarm({ violation, others = 0 }: AlarmProps) {
   return (
     <div className="alarm-line" role="alert" title={violationText(violation)}>
       <TriangleAlert aria-hidden="true" />
-      <h2>{others > 0 ? t`Broken guarantee: ${name} and ${others} more` : t`Broken guarantee: ${name}`}</h2>
+      <h2>{isShort ? t`Broken: ${name}` : whole}</h2>
       <Button className="small" onClick={show}>{t`Show`}</Button>
     </div>
   );
