@@ -14,6 +14,7 @@ import {
   outcomeWord,
   reasonWords,
   repairWords,
+  strong,
   titleLines,
 } from './decisionTexts.ts';
 import { type Exchange, isGranted, isTrouble } from './exchange.ts';
@@ -339,11 +340,26 @@ function atRowEnd(id: NodeId, word: Word | null, reason: readonly Word[], grid: 
   const { font, rows, column, x: room, rowEnd } = grid;
   const row = rows[id];
   if (!word || !row) return [];
+  if (grid.isBesideRing) return behindAllLogs(row, word, reason, grid);
   const end = row.lastIndex > 0 ? column(row.lastIndex).to : column(1).from;
   const left = Math.max(room.from, minLeft, end) + font * 0.7;
   const sign = isPill(word.look) ? [[{ ...word, text: word.text.slice(0, 1) }]] : [];
   const choices = [[word, ...reason], [word], ...sign];
   const words = choices.find((one) => left + wordsWidth(one, font) <= rowEnd);
+  return words ? wordsAt(words, left, middle(row), font) : [];
+}
+
+/** The room for the arrow of an AppendEntries and its `+3`. */
+const ARROW_ROOM_EM = 3.5;
+
+/** Words without a frame, and where no log has an entry, can't be taken for one. */
+function behindAllLogs(row: Span, word: Word, reason: readonly Word[], grid: LogGrid): Shape[] {
+  const { font, rows, column, rowEnd, isPaused } = grid;
+  if (!isPaused || word.look === 'wrong') return [];
+  const newest = Math.max(1, ...Object.values(rows).map(({ lastIndex }) => lastIndex));
+  const left = column(newest).to + ARROW_ROOM_EM * font;
+  const name = strong(word.text);
+  const words = [[name, ...reason], [name]].find((one) => left + wordsWidth(one, font) <= rowEnd);
   return words ? wordsAt(words, left, middle(row), font) : [];
 }
 

@@ -28,6 +28,8 @@ export interface LogGrid {
   readonly isEvidence?: boolean;
   /** Playback is paused, so the reader sees a still picture. */
   readonly isPaused?: boolean;
+  /** The table stands beside the ring, as in Play. It has only the words that the ring lacks, and only while paused. */
+  readonly isBesideRing?: boolean;
 }
 
 /** The two rows of an exchange. `sign` is 1 if the request goes down, and -1 if it goes up. */

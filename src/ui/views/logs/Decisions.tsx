@@ -17,14 +17,12 @@ import {
 import { selectIsStill } from '../../store/stillPicture.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useMedia } from '../../widgets/useMedia.ts';
-import { shownDecision } from './visiblePart.ts';
+import { partBesideRing, shownDecision } from './visiblePart.ts';
 import './decisions.css';
 
 interface Props {
   readonly grid: LogGrid;
   readonly className?: string | undefined;
-  /** The ring has the words, and in a row they would look like entries. So only entries on their way are drawn. */
-  readonly isWordless?: boolean;
   /** The servers that a lesson's stop names. */
   readonly named?: readonly NodeId[];
   /** Set if a lesson's stop doesn't speak of messages: the index that it is about, or null. */
@@ -39,7 +37,7 @@ export default function Decisions(props: Props) {
   return usePage(selectIsTooFast) ? null : <Current {...props} />;
 }
 
-function Current({ grid, named, onlyIndex, isWordless, className }: Props) {
+function Current({ grid, named, onlyIndex, className }: Props) {
   const world = usePage(selectWorld);
   const events = usePage(selectEvents);
   const selection = usePage(selectSelection);
@@ -49,16 +47,11 @@ function Current({ grid, named, onlyIndex, isWordless, className }: Props) {
   const decision = useMemo(() => {
     if (!world) return null;
     const servers = serversOf(world).filter(({ id }) => id in grid.rows);
-    return shownDecision(world, events, { servers, named: named ?? [], selection, isRecording, onlyIndex });
+    const shown = shownDecision(world, events, { servers, named: named ?? [], selection, isRecording, onlyIndex });
+    return shown && grid.isBesideRing ? partBesideRing(shown) : shown;
   }, [world, events, selection, isRecording, grid, named, onlyIndex]);
-  if (!decision || (isWordless && (!decision.exchange || decision.exchange.card.kind === 'vote'))) return null;
-  return (
-    <Moving
-      decision={decision}
-      className={className}
-      grid={{ ...grid, isEvidence, isPaused, rowEnd: isWordless ? 0 : grid.rowEnd }}
-    />
-  );
+  if (!decision) return null;
+  return <Moving decision={decision} className={className} grid={{ ...grid, isEvidence, isPaused }} />;
 }
 
 function Moving({ decision, grid, className }: Props & { readonly decision: Decision }) {

@@ -210,7 +210,7 @@ export function LogTable({
           />
         ))}
         <div className="log-overlay" ref={overlay}>
-          <Decisions grid={tableGrid(servers, body.height / unit, columns, layout.axis)} isWordless />
+          <Decisions grid={{ ...tableGrid(servers, body.height / unit, columns, layout.axis), isBesideRing: true }} />
         </div>
       </div>
       {name === null && (

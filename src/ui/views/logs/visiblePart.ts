@@ -1,4 +1,4 @@
-// Leaves out the parts of a decision that a lesson's stop doesn't speak of, or that would answer its question.
+// Leaves out the parts of a decision that a lesson's stop doesn't speak of, that would answer its question, or that the ring shows.
 
 import type { LogIndex, NodeId } from '../../../model/base/ids.ts';
 import type { Event } from '../../../model/event.ts';
@@ -24,6 +24,13 @@ export function visiblePart(
       : NO_DECISION;
   if (onlyIndex === undefined) return decision;
   return tally?.outcome && tally.index === onlyIndex ? { ...NO_DECISION, tally } : NO_DECISION;
+}
+
+/** Leaves out what the ring shows: votes, a commit that is withheld, and the two counts of joint consensus. */
+export function partBesideRing(decision: Decision): Decision | null {
+  const exchange = decision.exchange?.card.kind === 'vote' ? null : decision.exchange;
+  const tally = decision.tally?.outcome?.isCommitted && decision.tally.voters !== null ? decision.tally : null;
+  return exchange || tally ? { ...decision, exchange, tally, otherVotes: [] } : null;
 }
 
 interface TableFocus {
