@@ -70,3 +70,17 @@ test('the search opens on its field, and ↓ leads to the first line', async ({ 
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('dialog').getByRole('option').first()).toHaveAttribute('data-active-item');
 });
+
+test('the page becomes inert behind the search, but not in the update that opens it', async ({ playground, page }) => {
+  await playground.open('raft 1\n');
+  const opening = await page.evaluateHandle(() => ({
+    isInert: new Promise((resolve) => {
+      const look = () => document.querySelector('.palette-input') && resolve(document.getElementById('root')?.inert);
+      new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+    }),
+  }));
+  await page.keyboard.press('ControlOrMeta+k');
+  expect(await opening.evaluate(({ isInert }) => isInert)).toBe(false);
+  await expect(playground.root).toHaveJSProperty('inert', true);
+  await expect(page.getByRole('combobox', { name: 'Ask about Raft' })).toBeFocused();
+});

@@ -2,7 +2,7 @@
 
 import { Combobox, ComboboxList, ComboboxProvider, Dialog, useComboboxStore, useStoreState } from '@ariakit/react';
 import { Search, X } from 'lucide-react';
-import { Fragment, type KeyboardEvent as ReactKeyboardEvent, useMemo, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent as ReactKeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { languageOfQuestion } from '../../../faq/faq.ts';
 import { t, verbatim } from '../../../translations/translate.ts';
 import { isPaletteShortcut, takeBufferedKeys, typedText } from '../../actions/pendingKeys.ts';
@@ -32,6 +32,9 @@ const EXAMPLES = [
   verbatim`until n3.commitIndex >= 5`,
 ];
 
+/** Orca says nothing if the focus moves in the same update that makes the page inert. So the dialog becomes modal this much later. */
+const MODAL_DELAY_MS = 400;
+
 const close = () => pageStore.getState().dialog === 'palette' && openDialog(null);
 
 /** The actions come from the state at the time the palette opened, even if playback continues. */
@@ -42,6 +45,11 @@ export default function Palette() {
   const items = useMemo(() => paletteItems(state), [state]);
   const [typed, setTyped] = useState('');
   const [list, setList] = useState<ListId>('map');
+  const [isModal, setModal] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setModal(true), MODAL_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
   const faq = useFaq(typed);
   const phone = useMedia(ONE_PANEL_QUERY);
   const field = useRef<HTMLInputElement>(null);
@@ -124,6 +132,10 @@ export default function Palette() {
   return (
     <Dialog
       open
+      modal={isModal}
+      portal
+      preventBodyScroll
+      preserveTabOrder={false}
       className="palette"
       aria-label={t`Ask or search`}
       hideOnEscape={(press) => !isComposing('nativeEvent' in press ? press.nativeEvent : press)}
