@@ -49,7 +49,9 @@ async function tab(page: Page, key: string): Promise<void> {
 /** Stands in for many presses of Tab, which would spend most of the walk in the top bar. */
 async function jumpToControl(page: Page, random: number): Promise<void> {
   await page.evaluate((n) => {
-    const layer = [...document.querySelectorAll('dialog, [role=menu]')].findLast((one) => one.checkVisibility());
+    const layer = [...document.querySelectorAll('dialog, .palette, [role=menu]')].findLast((one) =>
+      one.checkVisibility(),
+    );
     const stops = [...(layer ?? document).querySelectorAll<HTMLElement>('*')].filter(
       (one) =>
         (one.tabIndex >= 0 || one.matches('[role^=menuitem]')) &&
