@@ -47,6 +47,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'ui/lessons/lesson.ts',
     'ui/lessons/oneClick.ts',
     'ui/lessons/rewind.ts',
+    'ui/lessons/runToStop.ts',
     'ui/store/preferences.ts',
     'ui/store/problem.ts',
     'ui/widgets/recap/Notes.tsx',
