@@ -81,7 +81,7 @@ test('on a phone the button that leads to a broken guarantee is whole', { tag: '
   playground,
 }) => {
   await playground.open('#v=1&p=figure-8-broken&at=254.1210');
-  const alarm = playground.page.getByRole('alert').filter({ hasText: 'Broken guarantee' });
+  const alarm = playground.page.getByRole('alert').filter({ hasText: 'Broken:' });
   await expect(alarm.getByRole('button', { name: 'Show' })).toBeInViewport({ ratio: 1 });
 });
 
