@@ -1,7 +1,7 @@
 // How busy Play keeps the browser's main thread at the default speed.
 import type { Page } from '@playwright/test';
 import { againstBaseline } from './baseline.ts';
-import { momentWith } from './frame.ts';
+import { momentWith, OPEN_TIMEOUT_MS } from './frame.ts';
 import { onPage } from './onPage.ts';
 import type { Benchmark, Measured } from './row.ts';
 
@@ -70,7 +70,7 @@ export const manyKeys: Benchmark = {
     measure(0.5, async (page, url) => {
       const { step, now } = momentWith(0, MANY_KEYS, FILLED_AT);
       await page.goto(`${url}#v=1&tab=logs&at=${step}.${now}&t=${encodeURIComponent(MANY_KEYS)}`);
-      await page.locator(`#root[data-step="${step}"]`).waitFor();
+      await page.locator(`#root[data-step="${step}"]`).waitFor({ timeout: OPEN_TIMEOUT_MS });
       await page
         .getByRole('toolbar', { name: 'Playback controls' })
         .getByRole('button', { name: 'Play', exact: true })

@@ -1,8 +1,10 @@
 // What drawing costs: the built page in a real Chromium, playing a busy cluster.
+import type { Page } from '@playwright/test';
 import { createWorld } from '../src/engine/world/create.ts';
 import { step } from '../src/engine/world/step.ts';
 import { serversOf, type World } from '../src/model/world.ts';
 import { parse } from '../src/scenario/parse.ts';
+import { againstBaseline } from './baseline.ts';
 import { onPage } from './onPage.ts';
 import { type Benchmark, percentile95 } from './row.ts';
 import { frameCosts } from './trace.ts';
@@ -37,17 +39,24 @@ export function momentWith(messages: number, text: string, from: number): World 
   return world;
 }
 
+/** A link to a late moment replays its whole run, which can outlast Playwright's 30 s on a slow machine. */
+export const OPEN_TIMEOUT_MS = 120_000;
+
+interface Playback {
+  readonly text: string;
+  readonly moment: World;
+  readonly tab: string;
+  readonly seconds: number;
+}
+
 /** Returns each frame's time, in ms, during playback at a tenth of real time. */
-async function playedCosts(text: string, moment: World, tab: string, seconds: number): Promise<number[]> {
-  return onPage(async (page, address) => {
-    await page.goto(
-      `${address}#v=1&speed=0.1&tab=${tab}&at=${moment.step}.${moment.now}&t=${encodeURIComponent(text)}`,
-    );
-    await page.locator(`#root[data-step="${moment.step}"]`).waitFor();
-    await page.locator('[data-node]').first().waitFor(); // shortcuts work once the stage is shown
-    await page.keyboard.press('Space');
-    return frameCosts(page, seconds * 1000);
-  });
+async function playedCosts(page: Page, url: string, { text, moment, tab, seconds }: Playback): Promise<number[]> {
+  await page.goto('about:blank');
+  await page.goto(`${url}#v=1&speed=0.1&tab=${tab}&at=${moment.step}.${moment.now}&t=${encodeURIComponent(text)}`);
+  await page.locator(`#root[data-step="${moment.step}"]`).waitFor({ timeout: OPEN_TIMEOUT_MS });
+  await page.locator('[data-node]').first().waitFor(); // shortcuts work once the stage is shown
+  await page.keyboard.press('Space');
+  return frameCosts(page, seconds * 1000);
 }
 
 /** Seven servers, all panels open. */
@@ -56,15 +65,26 @@ export const frame: Benchmark = {
   budget: 38,
   aim: 21,
   unit: 'ms',
-  run: () => playedCosts(MANY_MESSAGES, momentWith(200, MANY_MESSAGES, 0), 'logs', 8).then(percentile95),
+  run() {
+    const playback = { text: MANY_MESSAGES, moment: momentWith(200, MANY_MESSAGES, 0), tab: 'logs', seconds: 8 };
+    return onPage((page, url) => playedCosts(page, url, playback)).then(percentile95);
+  },
 };
 
-/** A sharded store while shards change hands, with its logs. */
+/** A sharded store while shards change hands. In every version, `tab=shards` opens the view that shows it. */
 export const groups: Benchmark = {
   name: 'main thread per frame, 25 servers in 5 groups, 95th percentile',
   budget: 38,
   unit: 'ms',
-  run: () => playedCosts(MANY_GROUPS, momentWith(55, MANY_GROUPS, 1900), 'logs', 8).then(percentile95),
+  run() {
+    const playback = { text: MANY_GROUPS, moment: momentWith(55, MANY_GROUPS, 1900), tab: 'shards', seconds: 8 };
+    return onPage((page, address) =>
+      againstBaseline(address, 1, async (url) => {
+        const costs = await playedCosts(page, url, playback);
+        return { value: percentile95(costs), detail: `${Math.round(costs.length / playback.seconds)} frames/s` };
+      }),
+    );
+  },
 };
 
 /** Returns the mean frame time, in ms, while entries are appended to logs that have `entries` already. */
@@ -79,7 +99,7 @@ repeat 1000 { start n1 b; wait 10 }
 `;
   const moment = momentWith(0, text, entries / 10 + 300);
   if (serversOf(moment).some(({ raft }) => raft.log.entries.size < entries)) throw new Error('the logs are too short');
-  const costs = await playedCosts(text, moment, 'logs', 6);
+  const costs = await onPage((page, url) => playedCosts(page, url, { text, moment, tab: 'logs', seconds: 6 }));
   return costs.reduce((sum, cost) => sum + cost, 0) / costs.length;
 }
 
