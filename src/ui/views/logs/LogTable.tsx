@@ -133,6 +133,8 @@ export function LogTable({
   const headed = columns.filter(
     ({ kind, first }) => kind !== 'small' || !numbered.some(({ index }) => index === first),
   );
+  // A request or a count of copies needs the other servers' rows. Looking for one would cost each group time at every step.
+  const isClosedGroup = name !== null && servers.length === 1;
   const handlers = tableHandlers(servers, reveal);
 
   return (
@@ -210,7 +212,9 @@ export function LogTable({
           />
         ))}
         <div className="log-overlay" ref={overlay}>
-          <Decisions grid={{ ...tableGrid(servers, body.height / unit, columns, layout.axis), isBesideRing: true }} />
+          {!isClosedGroup && (
+            <Decisions grid={{ ...tableGrid(servers, body.height / unit, columns, layout.axis), isBesideRing: true }} />
+          )}
         </div>
       </div>
       {name === null && (
