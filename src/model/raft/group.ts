@@ -133,7 +133,7 @@ export function clusterMembers(world: Pick<World, 'nodes'>): ServerNode[] {
 }
 
 export function serversInGroup(world: Pick<World, 'nodes'>, group: GroupId): ServerNode[] {
-  return serversOf(world).filter((server) => server.group === group);
+  return world.nodes.filter((node): node is ServerNode => node.kind === 'server' && node.group === group);
 }
 
 /** Returns the group's most advanced state machine. It uses the ghost state, so it stays correct when all servers have crashed. */

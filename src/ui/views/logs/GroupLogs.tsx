@@ -1,6 +1,6 @@
 // The logs of a sharded store: one row for each group, which opens to its servers and their stores.
 import { ChevronRight } from 'lucide-react';
-import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { memo, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { LogIndex } from '../../../model/base/ids.ts';
 import { slice } from '../../../model/base/list.ts';
 import { type Handover, handoverOf } from '../../../model/kv/handover.ts';
@@ -12,6 +12,7 @@ import { activeShardMoves } from '../../../wording/shards/shardSummary.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
 import { selectSelection } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { haveSameTable } from './drawnWorld.ts';
 import { Legend, legendLooks } from './Legend.tsx';
 import { LogTable, selectIsMarked } from './LogTable.tsx';
 import type { LogGroup } from './logGroups.ts';
@@ -53,7 +54,11 @@ interface RowProps extends LogGroup, Omit<Props, 'groups'> {
   readonly move: Handover | null;
 }
 
-function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactNode {
+/** A step changes one group, so the rows of the others needn't be laid out again. */
+const isSameRow = (a: RowProps, b: RowProps): boolean =>
+  a.name === b.name && a.room === b.room && a.move === b.move && haveSameTable(a.world, b.world, a.group);
+
+const GroupRow = memo(function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactNode {
   const selection = usePage(selectSelection);
   const problemNodes = usePage(selectProblemNodes);
   const isMarked = usePage(selectIsMarked);
@@ -95,7 +100,7 @@ function GroupRow({ world, group, name, servers, room, move }: RowProps): ReactN
       {isOpen && <Legend looks={legendLooks(servers, ['skipped', 'failed'])} led={isMarked} />}
     </section>
   );
-}
+}, isSameRow);
 
 const SEARCHED_ENTRIES = 500;
 const SHOWN_CHANGES = 3;

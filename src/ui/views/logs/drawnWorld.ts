@@ -1,4 +1,5 @@
 // Keeps Play's table from being drawn again for a step that changes nothing in it, such as a heartbeat.
+import type { GroupId } from '../../../model/base/ids.ts';
 import type { Node, ServerNode, World } from '../../../model/world.ts';
 import type { PageState } from '../../store/store.ts';
 
@@ -17,8 +18,18 @@ export function isDrawnAlike(a: Node, b: Node | undefined): boolean {
   return a.kind === 'server' && b?.kind === 'server' ? areSame(serverParts(a), serverParts(b)) : a.kind === b?.kind;
 }
 
-function worldParts({ setup, link, links, unplugged, operations, nodes, ghost }: World): unknown[] {
-  return [setup, link, links, unplugged, operations, nodes.length, ghost.services, ghost.groups];
+function worldParts({ setup, link, links, unplugged, operations, nodes, ghost }: World, group?: GroupId): unknown[] {
+  const history = group === undefined ? ghost.groups : ghost.groups[group];
+  return [setup, link, links, unplugged, operations, nodes.length, ghost.services, ghost.violations.length, history];
+}
+
+/** Whether two worlds give the same table of one group or, without a group, the same tables of all. */
+export function haveSameTable(a: World, b: World, group?: GroupId): boolean {
+  const isElsewhere = (node: Node): boolean => group !== undefined && node.kind === 'server' && node.group !== group;
+  return (
+    areSame(worldParts(a, group), worldParts(b, group)) &&
+    a.nodes.every((node, i) => isElsewhere(node) || isDrawnAlike(node, b.nodes[i]))
+  );
 }
 
 /** Returns a selector of the world. It goes on returning an earlier one for as long as that gives the same table. */
@@ -28,12 +39,7 @@ export function drawnWorldSelector(): (state: Pick<PageState, 'world'>) => World
     if (world === seen) return drawn;
     const last = seen;
     seen = world;
-    const isAlike =
-      world &&
-      last &&
-      areSame(worldParts(world), worldParts(last)) &&
-      world.nodes.every((node, i) => isDrawnAlike(node, last.nodes[i]));
-    if (!isAlike) drawn = world;
+    if (!world || !last || !haveSameTable(world, last)) drawn = world;
     return drawn;
   };
 }
