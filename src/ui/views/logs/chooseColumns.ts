@@ -21,8 +21,8 @@ export interface ColumnRequest {
   readonly focused?: LogIndex | undefined;
   /** A fold that the user has opened. As much of its end as fits is unfolded. */
   readonly opened?: ColumnRange | null;
-  /** The widths that a snapshot at the start would like: for its name, and for its contents. */
-  readonly snapshotWidths?: readonly [name: number, contents: number];
+  /** The widths that a snapshot at the start would like: for its name, its first contents, and more of them. */
+  readonly snapshotWidths?: readonly [name: number, contents: number, more?: number];
   /** The columns up to the one under the pointer. They stay in place, unless that would hide some of the shape. */
   readonly held?: readonly Column[];
 }
@@ -87,7 +87,8 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
     if (!fold || !unfold(Math.max(fold.first, fold.last - ((fold.last - 1) % FOLD_STEP)), fold.last)) break;
   }
   widenSnapshot(snapshotWidths[1]);
-  for (const { kind, first } of columns().toReversed()) if (kind === 'small' && !show(first)) break;
+  for (const { kind, first } of columns().toReversed()) if (kind === 'small' && !show(first)) return columns();
+  widenSnapshot(snapshotWidths[2] ?? 0);
   return columns();
 }
 

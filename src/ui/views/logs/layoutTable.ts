@@ -57,7 +57,7 @@ const NARROW = { names: 54, gauge: 12, spare: 12, maxLetters: 12 };
 const NARROW_BELOW = 560;
 /** The free space at the end of a row (store.css). */
 const TAIL_MARGIN = 8;
-const SNAPSHOT_WIDTHS = { name: 72, contents: 184 };
+const SNAPSHOT_WIDTHS = { name: 72, contents: 184, severalKeys: 300 };
 
 export function layoutTable(content: TableContent, width: number): TableLayout {
   const { world, servers, stores, markedKey, isThin } = content;
@@ -69,7 +69,7 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
   const shape = logShape(servers, ineffectiveEntries(servers, world.ghost, content.replaced), world);
   const widthOf = columnWidths(servers, shape, setup, maxLetters);
   const leader = servers[0] && actingLeaders(world, servers[0].group)[0];
-  const hasContents = !isNarrow && !setup.isRecorded && Boolean(stores?.keys.length);
+  const snapshotKeys = isNarrow || setup.isRecorded ? 0 : (stores?.keys.length ?? 0);
 
   function layoutWith(storeColumns: StoreColumns | null): TableLayout {
     const tail = (storeColumns?.width ?? 0) + gauge + TAIL_MARGIN;
@@ -80,7 +80,11 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
       room,
       widthOf,
       preferred: leader ? [lastIndexOf(leader)] : [],
-      snapshotWidths: [SNAPSHOT_WIDTHS.name, hasContents ? SNAPSHOT_WIDTHS.contents : 0],
+      snapshotWidths: [
+        SNAPSHOT_WIDTHS.name,
+        snapshotKeys > 0 ? SNAPSHOT_WIDTHS.contents : 0,
+        snapshotKeys > 1 ? SNAPSHOT_WIDTHS.severalKeys : 0,
+      ],
     });
     const columns = placeColumns(chosen, shape, isThin ? 0 : room);
     return { isNarrow, names: look.names, axis, tail, shape, columns, storeColumns, maxLetters, leader };
