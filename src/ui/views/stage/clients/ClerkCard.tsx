@@ -50,6 +50,8 @@ interface Props extends ShardNeed {
 
 /** The width of one letter of the request, in stage units. */
 const LETTER_WIDTH = 7.8;
+/** A card with room for fewer letters shows only the verb of an open request, if that fits. */
+const MIN_CALL_LETTERS = 5;
 const CHECK_MARK_WIDTH = 22;
 const PADDING = 5.5;
 /** The font size of the status (clerk.css). */
@@ -105,6 +107,9 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
   // Without room for both, it matters more that the client isn't running than what it has asked.
   const showsOnlyState = small && !isRow && (state === 'crashed' || state === 'paused');
   const call = op === null || showsOnlyState ? noRequestText(state, small && !isRow) : fitCallText(op, letters - taken);
+  const whole = small && !isRow && got !== undefined ? withAnswer(call, got, letters) : call;
+  const verb = state === 'waiting' && op && op.type.length <= letters ? op.type : '';
+  const callText = letters >= MIN_CALL_LETTERS ? whole : verb;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a shape in a picture cannot be a <button>
     <g
@@ -122,9 +127,9 @@ export const ClerkCard = memo(function ClerkCard(props: Props) {
       <text className="name" x={10} y={line}>
         {id}
       </text>
-      {letters > 4 && (
+      {callText && (
         <text className="call" x={callX} y={line}>
-          {small && !isRow && got !== undefined ? withAnswer(call, got, letters) : call}
+          {callText}
         </text>
       )}
       {!small && op && (

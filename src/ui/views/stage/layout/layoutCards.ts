@@ -17,8 +17,8 @@ const MIN_HEIGHT_FOR_FULL_CARDS = 330;
 /** `min` is the minimum width, used when it lets one more card fit in a row. */
 export const CLERK_CARD_SIZE = { width: 156, min: 130, height: 44, gap: 8 };
 export const SMALL_CLERK_CARD_SIZE = { width: 120, min: 98, height: 24, gap: 6 };
-/** The size of a card that shows only the clerk's name. */
-const NAME_CARD_SIZE = { width: 60, min: 60, height: 24, gap: 6 };
+/** The size of a card that shows only the clerk's name and, at its full width, a verb such as `get`. */
+const NAME_CARD_SIZE = { width: 66, min: 60, height: 24, gap: 6 };
 /** Users' own keys and values are longer than those of the lessons. */
 const WIDTH_FOR_TYPED_REQUESTS = 310;
 
