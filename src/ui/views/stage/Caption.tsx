@@ -1,6 +1,6 @@
 // The caption and the alarms on the stage. The caption is the scenario's own text, or a generated description.
 
-import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { memo, type ReactNode, type Ref, useLayoutEffect, useRef } from 'react';
 import type { World } from '../../../model/world.ts';
 import { spaceBetween } from '../../../translations/spacing.ts';
 import { t } from '../../../translations/translate.ts';
@@ -14,13 +14,18 @@ import { RequestSteps } from './RequestSteps.tsx';
 import { useHeadline } from './useHeadline.ts';
 import './caption.css';
 
-export const Caption = memo(function Caption(): ReactNode {
+interface Props {
+  /** Gets the list in which the drawing writes the verdicts that have no room on the ring. */
+  readonly verdictListRef: Ref<HTMLUListElement>;
+}
+
+export const Caption = memo(function Caption(props: Props): ReactNode {
   const world = useThrottled('caption', selectWorld);
-  return world && <CaptionOf world={world} />;
+  return world && <CaptionOf world={world} {...props} />;
 });
 
 /** If the caption tells of a broken invariant, its alarm is the headline. */
-function CaptionOf({ world }: { readonly world: World }): ReactNode {
+function CaptionOf({ world, verdictListRef }: Props & { readonly world: World }): ReactNode {
   const { title, detail, violation, steps } = useHeadline(world);
   const notes = useNotes();
   const cell = useRef<HTMLElement>(null);
@@ -50,6 +55,8 @@ function CaptionOf({ world }: { readonly world: World }): ReactNode {
         {steps && <RequestSteps steps={steps} />}
         <RuleChanges processes={world.nodes.filter((node) => 'bugs' in node)} />
         <CaptionsEnded director={world.director} className="replaced-rule" />
+        {/* Screen readers get these texts from the drawing. */}
+        <ul className="verdict-list" ref={verdictListRef} aria-hidden />
       </div>
     </section>
   );

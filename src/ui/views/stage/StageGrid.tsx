@@ -1,11 +1,12 @@
 // The cells of Play's stage: the caption, the buttons of a shared run, the request line and the drawing.
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { selectAnnotations, selectArea, selectIsRecording } from '../../store/selectors.ts';
 import { isNote, selectShared } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
 import { TourButtons } from '../../widgets/recap/Notes.tsx';
+import { StageNotesContext } from '../../widgets/StageNotes.tsx';
 import './stageGrid.css';
 
 // Lessons have neither of these.
@@ -26,18 +27,19 @@ export function StageGrid({ children }: { readonly children: ReactNode }): React
   const hasBugs = usePage(({ scenario }) => scenario.setup.bugs.length > 0);
   const isJob = usePage(({ scenario }) => scenario.setup.job !== null);
   const takesRequests = usePage(selectTakesRequests);
+  const [verdictList, setVerdictList] = useState<HTMLElement | null>(null);
   return (
     <section className="stage-frame" aria-label={t`The cluster`}>
       <div
         className={`stage-grid${hasBugs ? ' with-bugs' : ''}${hasNotes ? ' with-notes' : ''}${isJob ? ' with-job' : ''}`}
       >
-        <Caption />
+        <Caption verdictListRef={setVerdictList} />
         {shared && (
           <div className="tour-cell">
             <TourButtons shared={shared} />
           </div>
         )}
-        {children}
+        <StageNotesContext value={verdictList}>{children}</StageNotesContext>
         {takesRequests && <RequestCell fallback={<div className="request-cell" />} />}
       </div>
     </section>

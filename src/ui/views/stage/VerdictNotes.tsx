@@ -1,4 +1,4 @@
-// Writes the verdicts that have no room on the ring below it.
+// Writes the verdicts that have no room on the ring: below a lesson's ring, or below Play's caption.
 import { type ReactNode, useContext, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { plainLines } from '../../figures/decisionTexts.ts';
@@ -11,6 +11,8 @@ import type { RingVerdict } from './verdicts/ringVerdicts.ts';
 interface Props {
   readonly verdicts: readonly RingVerdict[];
   readonly placed: readonly PlacedVerdict[];
+  /** The notes take their room from the stage, as in a lesson. */
+  readonly resizesStage: boolean;
 }
 
 /** Only for a still picture, because each note moves what is below it. */
@@ -20,13 +22,13 @@ export function VerdictNotes(props: Props): ReactNode {
   return list && isStill && createPortal(<Notes {...props} />, list);
 }
 
-function Notes({ verdicts, placed }: Props): ReactNode {
-  // A note resizes the stage, where its card may then fit. It stays all the same, or the two would take turns forever.
+function Notes({ verdicts, placed, resizesStage }: Props): ReactNode {
+  // If a note resizes the stage, its card may then fit. It stays all the same, or the two would take turns forever.
   const [kept, setKept] = useState<readonly RingVerdict[]>([]);
   const noted = verdicts.filter(
     (one) => kept.includes(one) || !placed.some(({ node, isWhole }) => node === one.node && isWhole),
   );
-  if (noted.some((one) => !kept.includes(one))) setKept(noted);
+  if (resizesStage && noted.some((one) => !kept.includes(one))) setKept(noted);
   return noted.map(({ node, answer, reasons }) => (
     <li key={node}>
       <b translate="no">{node}</b> <span>{plainLines([[answer], ...reasons])}</span>

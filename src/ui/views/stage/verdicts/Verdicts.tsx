@@ -85,7 +85,7 @@ const Cards = memo(function Cards({
   return (
     <>
       {cards}
-      <VerdictNotes verdicts={verdicts} placed={placed} />
+      <VerdictNotes verdicts={verdicts} placed={placed} resizesStage={Boolean(layout.size.isAlone)} />
     </>
   );
 });

@@ -45,6 +45,8 @@ const GAPS = [8, 12, 16, 28, 44, 64, 90];
 const DIRECTIONS = 24;
 /** The limit for a card's distance to its own server, divided by that to any other. It can exceed 1 because a line joins the two. */
 const MAX_DISTANCE_RATIO = 2;
+/** If more cards than this lack room, the stage counts as full, and no other order is tried. */
+const MAX_RETRIED = 2;
 
 /** What a card must keep clear of, besides texts. `maxRatio` is as in `MAX_DISTANCE_RATIO`. */
 interface Limits {
@@ -65,8 +67,7 @@ export function layoutVerdicts(
   notes: readonly Box[] = [],
 ): readonly PlacedVerdict[] {
   if (verdicts.length === 0) return [];
-  const taken = [...cardObstacles(layout, longLabels), ...notes];
-  const earlier: JoinedCard[] = [];
+  const obstacles = [...cardObstacles(layout, longLabels), ...notes];
   const clear: readonly Limits[] = [
     { discs: [...messages, ...serverRouteSpace(layout)], maxRatio: 1 },
     { discs: messages, maxRatio: 1 },
@@ -74,6 +75,23 @@ export function layoutVerdicts(
   ];
   const beneath = [1, MAX_DISTANCE_RATIO].map((maxRatio): Limits => ({ discs: [], maxRatio }));
   const rounds = keepsWords ? [clear, beneath] : [clear];
+  const placed = placeInOrder(verdicts, layout, obstacles, rounds);
+  const cramped = verdicts.filter(({ node }) => !placed.some((one) => one.node === node && one.isWhole));
+  if (cramped.length === 0 || cramped.length > MAX_RETRIED) return placed;
+  // An earlier card may have taken a later one's only place.
+  const again = placeInOrder([...new Set([...cramped, ...verdicts])], layout, obstacles, rounds);
+  return again.filter(({ isWhole }) => isWhole).length === verdicts.length ? again : placed;
+}
+
+/** Gives each verdict in turn the best place that is still free. */
+function placeInOrder(
+  verdicts: readonly RingVerdict[],
+  layout: StageLayout,
+  obstacles: readonly Box[],
+  rounds: readonly (readonly Limits[])[],
+): readonly PlacedVerdict[] {
+  const taken = [...obstacles];
+  const earlier: JoinedCard[] = [];
   return verdicts.flatMap((verdict) => {
     const place = serverPlace(layout, verdict.node);
     if (!place) return [];
