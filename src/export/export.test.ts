@@ -123,3 +123,9 @@ describe('in another language', () => {
     expect([...body.matchAll(new RegExp(form, 'g'))].map(([whole]) => `${whole}\n`).join('')).toBe(body);
   });
 });
+
+it.each(['trace', 'mermaid', 'shiviz'] as const)('a delete is in the export as %s', (format) => {
+  const text =
+    'raft 1\nnodes 3\nawait leader\ncall c1 put lock me\ncall c1 delete lock\nawait answered\nwait 200\nend\n';
+  expect(exported(text, format, 1000)).toMatch(/\bdel(ete)?\b.{0,12}lock/);
+});
