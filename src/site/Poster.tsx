@@ -24,7 +24,7 @@ export function WithState(props: { readonly state: Partial<PageState>; readonly 
   return <StoreContext value={{ ...store, getInitialState: store.getState }}>{props.children}</StoreContext>;
 }
 
-/** The room that learn.css gives the picture at 390×664 and at 1366×640, in px. Other screens scale the picture. */
+/** The room that learnGrid.css gives the picture at 390×664 and at 1366×640, in px. Other screens scale the picture. */
 function sizesOf({ logRows, textHeight }: PosterScreen, isPhone: boolean): Prerender['sizes'] {
   const [width, page] = isPhone ? [390, 611] : [878, 594];
   const height = isPhone ? page - textHeight : page;

@@ -19,6 +19,7 @@ import { PauseButton } from './PauseButton.tsx';
 import { StopDots } from './StopDots.tsx';
 import { useIsCramped } from './useIsCramped.ts';
 import './learn.css';
+import './learnGrid.css';
 import './lesson.css';
 import './answerScreen.css';
 

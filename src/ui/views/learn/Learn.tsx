@@ -10,6 +10,7 @@ import { LessonPanel } from './LessonPanel.tsx';
 import { LessonScene } from './LessonScene.tsx';
 import { PuzzleScene } from './lazyPuzzle.ts';
 import './learn.css';
+import './learnGrid.css';
 
 export default function Learn() {
   const world = usePage(selectWorld);
