@@ -8,7 +8,7 @@ import { findChromium } from './scripts/setup.mjs';
 
 const port = Number(process.env.E2E_PORT ?? 4173);
 const address = `http://127.0.0.1:${port}/`;
-const preview = `npx vite preview --host 127.0.0.1 --port ${port} --strictPort`;
+const preview = `node e2e/support/serveBuild.mjs ${port}`;
 
 const chromium = findChromium();
 
@@ -48,6 +48,16 @@ const SWITCHED_OFF = [
   'ThirdPartyStoragePartitioning',
 ];
 
+/**
+ * A test's page lives for seconds, which is too short for most of V8's optimizing to pay off. So V8 waits longer before it optimizes a
+ * function, and collects garbage less often (the size is in MB). browsers.spec.ts and the benchmark run Chromium without these flags.
+ */
+const V8_FLAGS: readonly string[] = [
+  '--invocation-count-for-maglev=5000',
+  '--invocation-count-for-turbofan=30000',
+  '--min-semi-space-size=32',
+];
+
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
@@ -82,6 +92,7 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         `--disable-features=${SWITCHED_OFF.join()}`,
+        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },
