@@ -62,9 +62,11 @@ function start(...words: string[]): Promise<string> {
   });
 }
 
+/** The copy builds no static pages, which take most of a build's time. The test of `npm pack` builds and checks them. */
 function copyRepository(): string {
   const repository = join(scratch, 'repository');
   cpSync(ROOT, repository, { recursive: true, filter: (path) => path === ROOT || !NOT_IN_GIT.test(basename(path)) });
+  writeFileSync(join(repository, 'src/site/site.ts'), 'export const siteFiles = () => new Map();\n');
   return repository;
 }
 
@@ -110,6 +112,7 @@ test('the archive of npm pack has every tool, and opens files and links in its p
   const notices = readFileSync(join(folder, 'node_modules/raft-playground/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
   for (const name of ['react ', '@fontsource-variable/inter ', 'quickjs-emscripten-core '])
     expect(notices).toContain(name);
+  expect(readdirSync(join(folder, 'node_modules/raft-playground/dist/page/en'))).toContain('lesson-ask-again.html');
   writeFileSync(join(folder, 'good.raft'), 'raft 1\nnodes 7\nawait leader\n');
   checkTools();
 
