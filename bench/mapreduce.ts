@@ -76,7 +76,7 @@ export const counted: Benchmark = {
 
 /** In relation to one loop in one process, which neither sorts nor sends. */
 export const slowdown: Benchmark = {
-  name: 'the same, times as long as a plain loop over that book',
+  name: 'word count of a book, times as long as a plain loop',
   budget: 4.2,
   unit: 'x',
   isAlone: true,
