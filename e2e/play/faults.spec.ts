@@ -29,7 +29,7 @@ async function doAndUndo(playground: Playground, faults: Readonly<Record<string,
         await playground.hasByHand(...lines.slice(0, left));
       }
       await playground.atStep(ELECTED.step);
-      expect(await playground.drawn()).toEqual(before);
+      await expect.poll(playground.drawn).toEqual(before);
     });
   }
 }

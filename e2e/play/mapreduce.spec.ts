@@ -107,7 +107,7 @@ test('workers are crashed, paused and slowed down by a click, and it is all take
   for (let i = 0; i < 3; i++) await page.keyboard.press('u');
   await playground.hasByHand();
   await playground.atStep(WORKING.step);
-  expect(await playground.drawn()).toEqual(before);
+  await expect.poll(playground.drawn).toEqual(before);
 });
 
 test('a worker that was crashed by hand is waited for, and the job is done right all the same', async ({

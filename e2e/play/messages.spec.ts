@@ -71,7 +71,7 @@ for (const way of ['mouse', 'keyboard'] as const) {
         await seen(playground, arrives);
         await page.keyboard.press('u');
         await playground.hasByHand();
-        expect(await playground.drawn()).toEqual(before);
+        await expect.poll(playground.drawn).toEqual(before);
       });
     }
   });

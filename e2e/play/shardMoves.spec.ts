@@ -146,7 +146,7 @@ test('a group that is killed keeps what its logs hold, and comes back with it', 
   await page.keyboard.press('u');
   await page.keyboard.press('u');
   await playground.hasByHand();
-  expect(await playground.drawn()).toEqual(before);
+  await expect.poll(playground.drawn).toEqual(before);
 });
 
 test('a tap on the stage presses nothing that appears under the finger', { tag: '@phone-only' }, async ({

@@ -78,7 +78,7 @@ test('a group is killed, and that is taken back', { tag: '@phone' }, async ({ pl
       await page.keyboard.press('u');
       await playground.hasByHand();
       await playground.atStep(SETTLED.step);
-      expect(await playground.drawn()).toEqual(before);
+      await expect.poll(playground.drawn).toEqual(before);
     });
   }
 });

@@ -234,7 +234,7 @@ test('what was done by hand can be copied out as a scenario and run again', asyn
   const { text } = await openScript(playground, '#v=1&p=split-vote');
   await rewrite(text, whole);
   await playground.atStep(ELECTED.step + 1);
-  expect(await playground.drawn()).toEqual(drawn);
+  await expect.poll(playground.drawn).toEqual(drawn);
 });
 
 test('a breakpoint moves with its line', async ({ playground }) => {
