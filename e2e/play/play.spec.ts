@@ -43,6 +43,8 @@ test('one press of a tool splits, writes, crashes or heals, and the tools stay a
   await page.keyboard.press('Tab');
   await expect(playground.tool('Crash')).toBeFocused();
   await page.keyboard.press('Enter');
+  // Heal repairs the faults that the picture shows.
+  await expect(playground.node('n1')).toHaveAttribute('data-role', 'crashed');
   await press('Heal');
   await playground.hasByHand('partition n1, n2 | n3, n4, n5', 'call c1 put x 1', 'crash n1', 'heal', 'restart down');
   expect(await looks()).toEqual(before);

@@ -15,9 +15,11 @@ const STATEMENTS = [
 ];
 const RESTART = ['raft 1', '# my comment', 'nodes 3', ...STATEMENTS].join('\n');
 
-async function openScript(playground: Playground, link = ELECTED.link) {
+async function openScript(playground: Playground, link = ELECTED.link, title = '') {
   const { page } = playground;
   await playground.open(link);
+  // A link chooses its own view, so wait until its scenario has replaced the one before.
+  if (title) await expect(playground.scenarioButton).toContainText(title);
   await playground.show('Script');
   const text = page.getByRole('textbox', { name: 'Scenario text' });
   const lines = text.locator('.cm-line');
@@ -177,7 +179,7 @@ test('what was written is still there after a reload, and only offered beside a 
   await page.reload();
   await expect(lines).toHaveText(mine);
   await expect(playground.node('n4')).toHaveCount(0);
-  await openScript(playground, '#v=1&p=split-vote');
+  await openScript(playground, '#v=1&p=split-vote', 'A split vote');
   await page.reload();
   await expect(text).toContainText('split');
   await page.getByRole('button', { name: 'Continue draft' }).click();
@@ -231,7 +233,7 @@ test('what was done by hand can be copied out as a scenario and run again', asyn
   const drawn = await playground.drawn();
   const { text: whole } = await playground.shared();
   expect(whole).toContain('by hand\n@');
-  const { text } = await openScript(playground, '#v=1&p=split-vote');
+  const { text } = await openScript(playground, '#v=1&p=split-vote', 'A split vote');
   await rewrite(text, whole);
   await playground.atStep(ELECTED.step + 1);
   await expect.poll(playground.drawn).toEqual(drawn);
