@@ -20,7 +20,7 @@ const isSingleRun = process.argv.includes('run') || process.argv.includes('--run
 /** These run in a process of their own, in which Vitest imports every file. */
 const ISOLATED_TESTS = [
   // It replaces a file of the engine.
-  'src/engine/undecided.test.ts',
+  'src/engine/tests/undecided.test.ts',
   // It keeps the syntax trees of all files, which would slow down every later garbage collection.
   'src/tidy.test.ts',
 ];

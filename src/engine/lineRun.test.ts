@@ -5,7 +5,7 @@ import { LONG } from '../../scripts/suites.ts';
 import { parse } from '../scenario/parse.ts';
 import { MAX_VISITS } from '../wire/lines.ts';
 import { startLineRun } from './lineRun.ts';
-import { byHandLines, scriptText } from './randomScript.fixture.ts';
+import { byHandLines, scriptText } from './tests/randomScript.fixture.ts';
 import { reportTrial, runTrial } from './trial.ts';
 
 function scenarioOf(...lines: string[]) {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { RaftState } from '../../model/raft/raft.ts';
 import type { PriorityOrder } from '../../model/scenario/setupOption.ts';
-import { scenarioFailures } from '../scenarioFailures.fixture.ts';
+import { scenarioFailures } from '../tests/scenarioFailures.fixture.ts';
 import {
   deliverUntilQuiet,
   elect,

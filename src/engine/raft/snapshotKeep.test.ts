@@ -1,6 +1,6 @@
 // The option `snapshot-keep`: some of the entries that a snapshot covers stay in the log.
 import { expect, it } from 'vitest';
-import { scenarioFailures } from '../scenarioFailures.fixture.ts';
+import { scenarioFailures } from '../tests/scenarioFailures.fixture.ts';
 
 const AWAY = `timeout n1
 await leader n1

@@ -1,6 +1,6 @@
 // Conditions and amounts that name several servers or clients.
 import { expect, it } from 'vitest';
-import { scenarioFailures } from '../scenarioFailures.fixture.ts';
+import { scenarioFailures } from '../tests/scenarioFailures.fixture.ts';
 
 // n1 leads. n2, n3 and n4 have committed 3 entries. n5, the last follower, has committed 1 and has forgotten the leader.
 const LAGGING = `clerks 2

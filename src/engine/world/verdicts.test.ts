@@ -1,6 +1,6 @@
 // Verdicts that depend on what is still under way: a last wait, or entries that aren't applied yet.
 import { expect, it } from 'vitest';
-import { scenarioFailures } from '../scenarioFailures.fixture.ts';
+import { scenarioFailures } from '../tests/scenarioFailures.fixture.ts';
 
 it('checks the whole of a last wait', () => {
   const script = 'nodes 3  election 1500..3000; timeout n1; await leader n1; partition n1 | n2, n3; always leader n1';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../content/lessons/lessons.ts';
-import { lessonPausesOf } from '../../engine/lessonPauses.fixture.ts';
+import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';
 import { commandOfClick, isLiveGoal } from './oneClick.ts';

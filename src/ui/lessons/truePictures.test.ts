@@ -1,7 +1,7 @@
 // At every stop of every lesson, the picture doesn't contradict the sentence, and shows no change that the texts leave unexplained.
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../content/lessons/lessons.ts';
-import { lessonPausesOf } from '../../engine/lessonPauses.fixture.ts';
+import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
 import { actingLeaders } from '../../model/raft/group.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';

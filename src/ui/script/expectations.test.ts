@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
-import { byHandLines } from '../../engine/randomScript.fixture.ts';
+import { byHandLines } from '../../engine/tests/randomScript.fixture.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { read, testSession } from '../session/page.fixture.ts';

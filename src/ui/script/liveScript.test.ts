@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { lessonTemplate } from '../../content/lessons/template.ts';
-import { byHandLines, scriptText } from '../../engine/randomScript.fixture.ts';
+import { byHandLines, scriptText } from '../../engine/tests/randomScript.fixture.ts';
 import { runTrial } from '../../engine/trial.ts';
 import { read } from '../session/page.fixture.ts';
 import { crash, editorWith, runLines } from './editor.fixture.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { noteLines } from '../../cli/scenarios/scenarioReport.ts';
-import { scriptText } from '../../engine/randomScript.fixture.ts';
+import { scriptText } from '../../engine/tests/randomScript.fixture.ts';
 import { DEFAULT_LINK_VIEW, decodeLink, encodeLink, linkSource, textOfLink } from '../../links/link.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { selectAnnotations, withUserCommands } from '../store/selectors.ts';

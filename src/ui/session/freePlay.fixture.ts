@@ -1,6 +1,6 @@
 // For tests and the benchmark: a seeded user presses Play's four tools, and watches at the default speed. Real time is counted in
 // frames, so the result is the same on every machine.
-import { seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import type { World } from '../../model/world.ts';
 import { crashTool, healTool, partitionTool, writeTool } from '../actions/tools.ts';
 import type { PageState } from '../store/store.ts';

@@ -1,7 +1,7 @@
 // A shared run: what its reader is told, and where watching it waits.
 import { afterEach, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
-import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { encodeLink } from '../../links/link.ts';
 import type { World } from '../../model/world.ts';
 import { foldRecap, recapLines } from '../../wording/scenario/recapText.ts';

@@ -6,7 +6,7 @@ import { lostEntriesText } from '../captions/lostEntries.ts';
 import { invariantById } from '../rules/invariants.ts';
 import '../../engine/history/linearizability.ts'; // for `expect linearizable`
 import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';
-import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { nextStepAt, step } from '../../engine/world/step.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import { at, toArray } from '../../model/base/list.ts';

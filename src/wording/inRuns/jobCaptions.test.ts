@@ -5,7 +5,7 @@ import type { Lab } from '../../content/labs/lab.ts';
 import { labScenario } from '../../content/labs/labScenario.ts';
 import { LABS } from '../../content/labs/labs.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
-import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { CHECKED_STEPPER, type RunSource, simulatedSource } from '../../engine/timeline/source.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import { jobTable } from '../../model/jobs/jobTable.ts';

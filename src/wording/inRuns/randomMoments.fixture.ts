@@ -2,7 +2,7 @@
 import { runMixedPlan } from '../../cli/randomRuns/mixed/mixedRun.ts';
 import { randomMixedPlan } from '../../cli/randomRuns/mixed/plan.ts';
 import { randomShardScenario } from '../../cli/randomRuns/shardScenario.ts';
-import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';

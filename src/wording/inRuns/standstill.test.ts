@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
-import { randomCommand, seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { type RunSource, simulatedSource } from '../../engine/timeline/source.ts';
 import { NEVER, type NodeId } from '../../model/base/ids.ts';
 import { last } from '../../model/base/list.ts';

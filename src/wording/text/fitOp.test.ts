@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { seededRandomInt } from '../../engine/randomCommand.fixture.ts';
+import { seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import type { Op } from '../../model/kv/kv.ts';
 import { fitOpText } from './fitOp.ts';
 import { opCellText, truncate } from './op.ts';

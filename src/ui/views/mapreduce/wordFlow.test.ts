@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findPresetOrLesson } from '../../../content/presets/presets.ts';
-import { lessonPausesOf } from '../../../engine/lessonPauses.fixture.ts';
+import { lessonPausesOf } from '../../../engine/tests/lessonPauses.fixture.ts';
 import type { KeyValue } from '../../../model/jobs/mapreduce.ts';
 import { read } from '../../session/page.fixture.ts';
 import { wordFlowOf } from './wordFlow.ts';

@@ -1,15 +1,15 @@
 // `not`, `leader =` and `leader !=`, in scripts and breakpoints.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
-import type { World } from '../model/world.ts';
-import { conditionArbitrary } from '../scenario/arbitrary.fixture.ts';
-import { parse, parseCondition } from '../scenario/parse.ts';
-import { printCondition } from '../scenario/printCondition.ts';
-import { parseTrigger } from '../scenario/triggers.ts';
-import { runTrial } from './trial.ts';
-import { evaluateCondition } from './world/conditions.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
+import type { World } from '../../model/world.ts';
+import { conditionArbitrary } from '../../scenario/arbitrary.fixture.ts';
+import { parse, parseCondition } from '../../scenario/parse.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
+import { parseTrigger } from '../../scenario/triggers.ts';
+import { runTrial } from '../trial.ts';
+import { evaluateCondition } from '../world/conditions.ts';
 
 const worldAfter = (script: string): World =>
   runTrial(builtInScenario(`raft 1; ${script}; end`), { until: null }).world;

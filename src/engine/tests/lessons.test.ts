@@ -1,24 +1,24 @@
 // Every lesson does what it says, whatever the seed: the run shows the answers, solutions reach their goals, and it ends.
 
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { CHAPTERS, LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
-import { chapterQuiz } from '../content/lessons/quiz.ts';
-import { PRESETS } from '../content/presets/presets.ts';
-import type { Event } from '../model/event.ts';
-import { machineData } from '../model/kv/kv.ts';
-import { countStops } from '../model/scenario/director.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
-import { serversOf } from '../model/world.ts';
-import { parse } from '../scenario/parse.ts';
-import { print } from '../scenario/print.ts';
-import { FIRST_LESSON } from '../ui/app/firstScenario.ts';
-import { speedOnLoad } from '../ui/session/speed.ts';
-import { violationText } from '../wording/breaches/violation.ts';
-import { scriptProblemLine } from '../wording/problemLine.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { CHAPTERS, LESSONS, QUIZ_CHAPTERS } from '../../content/lessons/lessons.ts';
+import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
+import type { Event } from '../../model/event.ts';
+import { machineData } from '../../model/kv/kv.ts';
+import { countStops } from '../../model/scenario/director.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
+import { serversOf } from '../../model/world.ts';
+import { parse } from '../../scenario/parse.ts';
+import { print } from '../../scenario/print.ts';
+import { FIRST_LESSON } from '../../ui/app/firstScenario.ts';
+import { speedOnLoad } from '../../ui/session/speed.ts';
+import { violationText } from '../../wording/breaches/violation.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
+import { runTrial } from '../trial.ts';
 import { lessonPausesOf, sendersWithOverlappingMessages } from './lessonPauses.fixture.ts';
-import { runTrial } from './trial.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
 

@@ -1,9 +1,9 @@
 // For tests: the moments at which a lesson pauses for the reader.
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { World } from '../model/world.ts';
-import { advanceRun, type RunPosition } from './timeline/advance.ts';
-import { CHECKED_STEPPER, simulatedSource } from './timeline/source.ts';
-import { runTrial } from './trial.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { World } from '../../model/world.ts';
+import { advanceRun, type RunPosition } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
+import { runTrial } from '../trial.ts';
 
 export interface LessonPause {
   /** The script line of the stop or of the `reveal`. */

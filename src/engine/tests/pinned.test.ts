@@ -2,16 +2,16 @@
 // all its events, in full. One that is another by intent is another version of the engine: ENGINE_VERSION is raised with it.
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { loadJobBook } from '../content/books/books.ts';
-import { labScenario } from '../content/labs/labScenario.ts';
-import { findLab } from '../content/labs/labs.ts';
-import { findPresetOrLesson } from '../content/presets/presets.ts';
-import type { Event } from '../model/event.ts';
-import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { parse } from '../scenario/parse.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { findLab } from '../../content/labs/labs.ts';
+import { findPresetOrLesson } from '../../content/presets/presets.ts';
+import type { Event } from '../../model/event.ts';
+import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { parse } from '../../scenario/parse.ts';
 
 /** Draws of all kinds, lines that look at the world, links changed by hand, a process taken off the network. */
 const DRAWN = `raft 1

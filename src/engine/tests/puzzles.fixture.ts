@@ -1,18 +1,18 @@
 // For tests: plays the built-in puzzles.
 
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { PUZZLES_CHAPTER } from '../content/lessons/puzzles.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { isGoalOpen } from '../model/scenario/director.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { StopReplay } from '../model/scenario/stopReplay.ts';
-import { actionCommands } from '../model/scenario/walkScript.ts';
-import type { World } from '../model/world.ts';
-import { parseCommand } from '../scenario/parse.ts';
-import { checkedPerform, checkedStep } from './check/checkedStep.ts';
-import { replayToStop } from './replayToStop.ts';
-import { createWorld } from './world/create.ts';
-import type { Transition } from './world/draft.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { PUZZLES_CHAPTER } from '../../content/lessons/puzzles.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { isGoalOpen } from '../../model/scenario/director.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { StopReplay } from '../../model/scenario/stopReplay.ts';
+import { actionCommands } from '../../model/scenario/walkScript.ts';
+import type { World } from '../../model/world.ts';
+import { parseCommand } from '../../scenario/parse.ts';
+import { checkedPerform, checkedStep } from '../check/checkedStep.ts';
+import { replayToStop } from '../replayToStop.ts';
+import { createWorld } from '../world/create.ts';
+import type { Transition } from '../world/draft.ts';
 
 export const textOf = (bug: string): string =>
   PUZZLES_CHAPTER.lessons.find(({ id }) => id === `puzzle-${bug}`)?.text ?? '';

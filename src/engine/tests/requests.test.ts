@@ -1,13 +1,13 @@
 // Asking a chosen server first, giving up, and losing an answer.
 
 import { expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { toArray } from '../model/base/list.ts';
-import type { Event } from '../model/event.ts';
-import { isMessageOfRequest, skipsOfRequest } from '../model/kv/requestTrail.ts';
-import { parse } from '../scenario/parse.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { toArray } from '../../model/base/list.ts';
+import type { Event } from '../../model/event.ts';
+import { isMessageOfRequest, skipsOfRequest } from '../../model/kv/requestTrail.ts';
+import { parse } from '../../scenario/parse.ts';
+import { runTrial } from '../trial.ts';
 import { seededRandomInt } from './randomCommand.fixture.ts';
-import { runTrial } from './trial.ts';
 
 function run(text: string) {
   const parsed = parse(`raft 1\n${text}`);

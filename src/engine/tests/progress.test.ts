@@ -1,14 +1,14 @@
 // Warnings about progress: each appears where a cluster is getting nowhere, and none in runs that are well.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { PRESETS } from '../content/presets/presets.ts';
-import { parse } from '../scenario/parse.ts';
-import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
-import { progressWarnings } from '../wording/captions/progressWarnings.ts';
-import { checkedStep } from './check/checkedStep.ts';
-import { setUserRuleRunner } from './raft/ownRules.ts';
-import { createUserRuleRunner } from './raft/userRuleRunner.ts';
-import { createWorld } from './world/create.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
+import { parse } from '../../scenario/parse.ts';
+import { startRuleSandbox } from '../../userCode/quickjs/startRules.ts';
+import { progressWarnings } from '../../wording/captions/progressWarnings.ts';
+import { checkedStep } from '../check/checkedStep.ts';
+import { setUserRuleRunner } from '../raft/ownRules.ts';
+import { createUserRuleRunner } from '../raft/userRuleRunner.ts';
+import { createWorld } from '../world/create.ts';
 
 beforeAll(async () => setUserRuleRunner(createUserRuleRunner(await startRuleSandbox())));
 afterAll(() => setUserRuleRunner(null));

@@ -1,17 +1,17 @@
 // Every preset runs to its end with everything that it expects, on its own seed and on others.
 
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { type HeadlessResult, runHeadless } from '../cli/scenarios/headless.ts';
-import { loadJobBook } from '../content/books/books.ts';
-import { PRESETS } from '../content/presets/presets.ts';
-import type { Event, EventOf, EventType } from '../model/event.ts';
-import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
-import type { Command } from '../model/scenario/command.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { parse } from '../scenario/parse.ts';
-import { violationText } from '../wording/breaches/violation.ts';
-import { scriptProblemLine } from '../wording/problemLine.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { type HeadlessResult, runHeadless } from '../../cli/scenarios/headless.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
+import type { Event, EventOf, EventType } from '../../model/event.ts';
+import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { parse } from '../../scenario/parse.ts';
+import { violationText } from '../../wording/breaches/violation.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -1,8 +1,8 @@
 // Disks that fail, lie, or come back older than they were: what a server does, and what the checks say about it.
 import { describe, expect, it } from 'vitest';
-import { parse } from '../scenario/parse.ts';
+import { parse } from '../../scenario/parse.ts';
+import { runTrial } from '../trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
-import { runTrial } from './trial.ts';
 
 const CALM = `nodes 3  election 800..1200
     timeout n1

@@ -1,23 +1,27 @@
 // A reader who leaves a puzzle's intended path is told how to go on, and gets the explanation of their own win.
 
 import { assert, describe, expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { LINKED_TEXTS } from '../links/linkedTexts.ts';
-import type { Event } from '../model/event.ts';
-import { messageId } from '../model/network/message.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { isGoalOpen } from '../model/scenario/director.ts';
-import type { Harm } from '../model/scenario/harm.ts';
-import { offeredMove, offeredMoves } from '../model/scenario/puzzleMoves.ts';
-import type { CorrectReplay, PuzzleReview } from '../model/scenario/puzzleReview.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { serversOf, type World } from '../model/world.ts';
-import { printCommand } from '../scenario/printCommand.ts';
-import { withSolution } from '../scenario/solveLines.ts';
-import { progressText } from '../wording/puzzle/progressText.ts';
-import { contrastTexts, decisionText, harmText, moveText } from '../wording/puzzle/puzzleTexts.ts';
-import { rand } from './base/rand.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { LINKED_TEXTS } from '../../links/linkedTexts.ts';
+import type { Event } from '../../model/event.ts';
+import { messageId } from '../../model/network/message.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { isGoalOpen } from '../../model/scenario/director.ts';
+import type { Harm } from '../../model/scenario/harm.ts';
+import { offeredMove, offeredMoves } from '../../model/scenario/puzzleMoves.ts';
+import type { CorrectReplay, PuzzleReview } from '../../model/scenario/puzzleReview.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { serversOf, type World } from '../../model/world.ts';
+import { printCommand } from '../../scenario/printCommand.ts';
+import { withSolution } from '../../scenario/solveLines.ts';
+import { progressText } from '../../wording/puzzle/progressText.ts';
+import { contrastTexts, decisionText, harmText, moveText } from '../../wording/puzzle/puzzleTexts.ts';
+import { rand } from '../base/rand.ts';
+import { entryAt } from '../raft/log.ts';
+import { reviewPuzzle } from '../reviewPuzzle.ts';
+import { advanceRun, type RunPosition } from '../timeline/advance.ts';
+import { CHECKED_STEPPER } from '../timeline/source.ts';
 import {
   CASES,
   copy,
@@ -32,10 +36,6 @@ import {
   vote,
   withMoves,
 } from './puzzles.fixture.ts';
-import { entryAt } from './raft/log.ts';
-import { reviewPuzzle } from './reviewPuzzle.ts';
-import { advanceRun, type RunPosition } from './timeline/advance.ts';
-import { CHECKED_STEPPER } from './timeline/source.ts';
 
 const isWon = ({ director }: World): boolean => !isGoalOpen(director);
 const lostAt = ({ director: { stop } }: World): number | null =>

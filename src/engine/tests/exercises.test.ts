@@ -1,27 +1,27 @@
 // The exercises: each solution is the paper's rule, and typical mistakes are found with a message that helps.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { demoScenarioFor } from '../content/exercises/demos.ts';
-import { EXERCISES, paperRule } from '../content/exercises/exercises.ts';
-import { firstFailedCase } from '../content/exercises/failedCase.ts';
-import { withOwnRules } from '../content/exercises/ownRules.ts';
-import { findLab } from '../content/labs/labs.ts';
-import type { CallRule, UserRuleId } from '../model/raft/userRule.ts';
-import { USER_RULE_IDS } from '../model/raft/userRule.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { serversOf } from '../model/world.ts';
-import { parse } from '../scenario/parse.ts';
-import { withoutBugs } from '../scenario/withoutBugs.ts';
-import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
-import { ruleFaultLine, scriptProblemLine } from '../wording/problemLine.ts';
-import { exerciseFailureText } from '../wording/problems/codeFault.ts';
-import { firstRunDifference } from './compare.ts';
-import { setUserRuleRunner } from './raft/ownRules.ts';
-import { createUserRuleRunner } from './raft/userRuleRunner.ts';
-import { MARKING_STEPPER, simulatedSource } from './timeline/source.ts';
-import { createTimeline, seek } from './timeline/timeline.ts';
-import { runTrial } from './trial.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { demoScenarioFor } from '../../content/exercises/demos.ts';
+import { EXERCISES, paperRule } from '../../content/exercises/exercises.ts';
+import { firstFailedCase } from '../../content/exercises/failedCase.ts';
+import { withOwnRules } from '../../content/exercises/ownRules.ts';
+import { findLab } from '../../content/labs/labs.ts';
+import type { CallRule, UserRuleId } from '../../model/raft/userRule.ts';
+import { USER_RULE_IDS } from '../../model/raft/userRule.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { serversOf } from '../../model/world.ts';
+import { parse } from '../../scenario/parse.ts';
+import { withoutBugs } from '../../scenario/withoutBugs.ts';
+import { startRuleSandbox } from '../../userCode/quickjs/startRules.ts';
+import { ruleFaultLine, scriptProblemLine } from '../../wording/problemLine.ts';
+import { exerciseFailureText } from '../../wording/problems/codeFault.ts';
+import { firstRunDifference } from '../compare.ts';
+import { setUserRuleRunner } from '../raft/ownRules.ts';
+import { createUserRuleRunner } from '../raft/userRuleRunner.ts';
+import { MARKING_STEPPER, simulatedSource } from '../timeline/source.ts';
+import { createTimeline, seek } from '../timeline/timeline.ts';
+import { runTrial } from '../trial.ts';
 
 let call: CallRule;
 

@@ -1,14 +1,14 @@
 // Figure 2 in our words, held against the runs that come with the page.
 
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../content/lessons/lessons.ts';
-import { PRESETS } from '../content/presets/presets.ts';
-import type { Event } from '../model/event.ts';
-import { parse } from '../scenario/parse.ts';
-import { t } from '../translations/translate.ts';
-import { FIGURE2_SECTIONS, type Figure2LineId, figure2LineOfEvent } from '../wording/rules/figure2.ts';
-import { createRunHandler } from '../worker/run.ts';
-import { runTrial } from './trial.ts';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import { PRESETS } from '../../content/presets/presets.ts';
+import type { Event } from '../../model/event.ts';
+import { parse } from '../../scenario/parse.ts';
+import { t } from '../../translations/translate.ts';
+import { FIGURE2_SECTIONS, type Figure2LineId, figure2LineOfEvent } from '../../wording/rules/figure2.ts';
+import { createRunHandler } from '../../worker/run.ts';
+import { runTrial } from '../trial.ts';
 
 const LINES = FIGURE2_SECTIONS.flatMap(({ lines }) => lines);
 

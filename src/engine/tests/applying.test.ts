@@ -1,17 +1,17 @@
 // A state machine that takes time: what waits for it, and what doesn't.
 import { expect, it } from 'vitest';
-import { longUnless } from '../../scripts/suites.ts';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { loadJobBook } from '../content/books/books.ts';
-import { labScenario } from '../content/labs/labScenario.ts';
-import { LABS } from '../content/labs/labs.ts';
-import type { Event } from '../model/event.ts';
-import { parse } from '../scenario/parse.ts';
-import { applyLagText } from '../wording/captions/waiting.ts';
-import { describeEvent } from '../wording/events/sentence.ts';
-import { toPlainText } from '../wording/text/richText.ts';
+import { longUnless } from '../../../scripts/suites.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { LABS } from '../../content/labs/labs.ts';
+import type { Event } from '../../model/event.ts';
+import { parse } from '../../scenario/parse.ts';
+import { applyLagText } from '../../wording/captions/waiting.ts';
+import { describeEvent } from '../../wording/events/sentence.ts';
+import { toPlainText } from '../../wording/text/richText.ts';
+import { runTrial } from '../trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
-import { runTrial } from './trial.ts';
 
 const ledByN1 = (options: string, script: string): string =>
   `nodes 3  latency 10  retry 5000  ${options}\ntimeout n1\nawait applied 1 on 3\n${script}\nexpect linearizable\nend`;

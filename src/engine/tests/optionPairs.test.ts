@@ -1,7 +1,7 @@
 // Where two options meet, or an option and a kind of member. Each scenario says what correct Raft does, with no bug switched on.
 import { describe, expect, it } from 'vitest';
-import { loadJobBook } from '../content/books/books.ts';
-import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 
 const books = await loadJobBook({ job: DEFAULT_JOB });

@@ -1,18 +1,21 @@
 // Each puzzle can be won in several ways, but not by accident, and never on correct Raft.
 
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { PUZZLES_CHAPTER } from '../content/lessons/puzzles.ts';
-import { NEVER } from '../model/base/ids.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { isGoalOpen } from '../model/scenario/director.ts';
-import { HARM_KINDS } from '../model/scenario/harm.ts';
-import { offeredMove, offeredMoves } from '../model/scenario/puzzleMoves.ts';
-import type { World } from '../model/world.ts';
-import { withoutBugs } from '../scenario/withoutBugs.ts';
-import { contrastTexts, harmText } from '../wording/puzzle/puzzleTexts.ts';
-import { rand } from './base/rand.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { PUZZLES_CHAPTER } from '../../content/lessons/puzzles.ts';
+import { NEVER } from '../../model/base/ids.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { isGoalOpen } from '../../model/scenario/director.ts';
+import { HARM_KINDS } from '../../model/scenario/harm.ts';
+import { offeredMove, offeredMoves } from '../../model/scenario/puzzleMoves.ts';
+import type { World } from '../../model/world.ts';
+import { withoutBugs } from '../../scenario/withoutBugs.ts';
+import { contrastTexts, harmText } from '../../wording/puzzle/puzzleTexts.ts';
+import { rand } from '../base/rand.ts';
+import { reviewPuzzle } from '../reviewPuzzle.ts';
+import { findHarm } from '../world/harms.ts';
+import { nextStepAt } from '../world/step.ts';
 import {
   CASES,
   copy,
@@ -27,9 +30,6 @@ import {
   vote,
   withMoves,
 } from './puzzles.fixture.ts';
-import { reviewPuzzle } from './reviewPuzzle.ts';
-import { findHarm } from './world/harms.ts';
-import { nextStepAt } from './world/step.ts';
 
 /** Mixes random offered moves with those of a solution, because random moves alone rarely get near the harm. */
 function playAtRandom(start: World, solution: readonly Command[], seed: number) {

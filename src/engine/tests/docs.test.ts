@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { MANUAL_EXAMPLES } from '../scenario/manual.fixture.ts';
-import { parse } from '../scenario/parse.ts';
-import { scriptProblemLine } from '../wording/problemLine.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { MANUAL_EXAMPLES } from '../../scenario/manual.fixture.ts';
+import { parse } from '../../scenario/parse.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
 
 describe('the examples of the language’s manual', () => {
   it('are many', () => expect(MANUAL_EXAMPLES.length).toBeGreaterThan(10));

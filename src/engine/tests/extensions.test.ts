@@ -1,12 +1,12 @@
 // PreVote, CheckQuorum and transfers change who leads and when, never what Raft promises.
 import { expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { firstFailureLines } from '../cli/scenarios/scenarioReport.ts';
-import { labScenario } from '../content/labs/labScenario.ts';
-import { LABS } from '../content/labs/labs.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { parse } from '../scenario/parse.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { firstFailureLines } from '../../cli/scenarios/scenarioReport.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { LABS } from '../../content/labs/labs.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { parse } from '../../scenario/parse.ts';
 
 function faults(scenario: Scenario): readonly string[] {
   const outcome = runHeadless(scenario, { until: null });

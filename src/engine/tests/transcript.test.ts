@@ -1,11 +1,11 @@
 // Golden transcripts: a scenario, and every event of its run as a line. `UPDATE=1 npx vitest run
-// src/engine/transcript.test.ts` writes them anew; the difference is then read as prose before it is committed.
+// src/engine/tests/transcript.test.ts` writes them anew; the difference is then read as prose before it is committed.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { parse } from '../scenario/parse.ts';
-import { eventLine } from '../wording/line.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { parse } from '../../scenario/parse.ts';
+import { eventLine } from '../../wording/line.ts';
 
 const FILES = import.meta.glob<string>('./testdata/*.txt', { query: '?raw', import: 'default', eager: true });
 const RULE = '----\n';

@@ -1,10 +1,10 @@
 // What "Why?" rests on: a line that fails, a broken rule and a lost election are each put down to what led to them.
 import { expect, it } from 'vitest';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import type { Event } from '../model/event.ts';
-import { parse } from '../scenario/parse.ts';
-import { describeEvent } from '../wording/events/sentence.ts';
-import { toPlainText } from '../wording/text/richText.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import type { Event } from '../../model/event.ts';
+import { parse } from '../../scenario/parse.ts';
+import { describeEvent } from '../../wording/events/sentence.ts';
+import { toPlainText } from '../../wording/text/richText.ts';
 
 function eventsOf(text: string): Event[] {
   const parsed = parse(`raft 1\nnodes 3  clerks 1  seed 5\n${text}\nend\n`);

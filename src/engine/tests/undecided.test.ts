@@ -1,7 +1,7 @@
 // A verdict about a history that could not be reached is never a good one: here the search always gives up.
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { later } from '../translations/translate.ts';
+import { later } from '../../translations/translate.ts';
 
 const UNDECIDED = { code: 'too-many-orders', key: 'x', budget: 7 };
 
@@ -9,14 +9,14 @@ const UNDECIDED = { code: 'too-many-orders', key: 'x', budget: 7 };
 async function loadAnew() {
   vi.resetModules();
   const judge = () => ({ verdict: 'unknown', key: 'x', budget: 7 });
-  vi.doMock('./history/linearizability.ts', () => ({ decideLinearizability: judge }));
+  vi.doMock('../history/linearizability.ts', () => ({ decideLinearizability: judge }));
   return {
-    ...(await import('../cli/scenarios/headless.ts')),
-    ...(await import('../cli/batch/labRun.ts')),
-    ...(await import('../cli/scenarios/scenarioReport.ts')),
-    ...(await import('./trial.ts')),
-    ...(await import('../content/labs/labScenario.ts')),
-    ...(await import('../content/labs/labs.ts')),
+    ...(await import('../../cli/scenarios/headless.ts')),
+    ...(await import('../../cli/batch/labRun.ts')),
+    ...(await import('../../cli/scenarios/scenarioReport.ts')),
+    ...(await import('../trial.ts')),
+    ...(await import('../../content/labs/labScenario.ts')),
+    ...(await import('../../content/labs/labs.ts')),
   };
 }
 
@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 
 afterAll(() => {
-  vi.doUnmock('./history/linearizability.ts');
+  vi.doUnmock('../history/linearizability.ts');
   vi.resetModules();
 });
 

@@ -1,13 +1,13 @@
 // The store does what its clients were told, whatever the keys and the network, and the checks agree.
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { toArray } from '../model/base/list.ts';
-import { KV_OP_TYPES } from '../model/kv/kv.ts';
-import { parse } from '../scenario/parse.ts';
-import { rand } from './base/rand.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { toArray } from '../../model/base/list.ts';
+import { KV_OP_TYPES } from '../../model/kv/kv.ts';
+import { parse } from '../../scenario/parse.ts';
+import { rand } from '../base/rand.ts';
+import { runTrial } from '../trial.ts';
+import { evaluateCondition } from '../world/conditions.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
-import { runTrial } from './trial.ts';
-import { evaluateCondition } from './world/conditions.ts';
 
 const PLAIN = 'nodes 3  clients 2  latency 10; timeout n1; await applied 1 on 3';
 const SHARDED = 'shards 2  groups 2  controllers 1  nodes 3  clients 2; await leader; call c1 join 100; await answered';

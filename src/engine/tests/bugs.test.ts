@@ -1,12 +1,12 @@
 // Every bug is caught by its script, and by nothing when the bug is off.
 import { expect, it } from 'vitest';
-import { loadJobBook } from '../content/books/books.ts';
-import { bugScenario } from '../content/bugs/bugScripts.ts';
-import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
-import { BUG_IDS, type BugId } from '../model/scenario/setup.ts';
-import { parse } from '../scenario/parse.ts';
-import { BUG_TEXTS } from '../wording/bugs/bugTexts.ts';
-import { runTrial } from './trial.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { bugScenario } from '../../content/bugs/bugScripts.ts';
+import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
+import { BUG_IDS, type BugId } from '../../model/scenario/setup.ts';
+import { parse } from '../../scenario/parse.ts';
+import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
+import { runTrial } from '../trial.ts';
 
 const BOOKS = await loadJobBook({ job: DEFAULT_JOB });
 

@@ -2,21 +2,21 @@
 // checks that the labs' own harness makes; H9 are figures, which are reported and not judged.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { bySuite } from '../../scripts/suites.ts';
-import { runLabTest } from '../cli/batch/labRun.ts';
-import { type HeadlessResult, runHeadless } from '../cli/scenarios/headless.ts';
-import { loadJobBook } from '../content/books/books.ts';
-import type { Lab } from '../content/labs/lab.ts';
-import { labScenario } from '../content/labs/labScenario.ts';
-import { findLab } from '../content/labs/labs.ts';
-import type { Event } from '../model/event.ts';
-import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { BugId } from '../model/scenario/setup.ts';
-import { print } from '../scenario/print.ts';
-import { violationText } from '../wording/breaches/violation.ts';
-import { scriptProblemLine } from '../wording/problemLine.ts';
-import { PAPER_RULES } from './raft/rules.ts';
+import { bySuite } from '../../../scripts/suites.ts';
+import { runLabTest } from '../../cli/batch/labRun.ts';
+import { type HeadlessResult, runHeadless } from '../../cli/scenarios/headless.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import type { Lab } from '../../content/labs/lab.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { findLab } from '../../content/labs/labs.ts';
+import type { Event } from '../../model/event.ts';
+import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { BugId } from '../../model/scenario/setup.ts';
+import { print } from '../../scenario/print.ts';
+import { violationText } from '../../wording/breaches/violation.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
+import { PAPER_RULES } from '../raft/rules.ts';
 
 const SEED = 1;
 

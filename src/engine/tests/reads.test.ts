@@ -1,7 +1,7 @@
 // Leases depend on clocks. (What breaks a read without any fault of the clocks is in content/bugs/reads.ts.)
 import { expect, it } from 'vitest';
-import { runHeadless } from '../cli/scenarios/headless.ts';
-import { parse } from '../scenario/parse.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { parse } from '../../scenario/parse.ts';
 
 /** The ids of the broken rules when the clock of a leader that is cut off runs at this speed. */
 function brokenAt(rate: string): string[] {

@@ -1,10 +1,10 @@
 // For tests: random commands, as from a user who clicks around.
 
-import { CONTROLLER_GROUP } from '../model/kv/shard.ts';
-import type { Command, ControllerCall, Selector } from '../model/scenario/command.ts';
-import { groupIds } from '../model/scenario/processes.ts';
-import { clerksOf, serversOf, type World } from '../model/world.ts';
-import { rand } from './base/rand.ts';
+import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
+import type { Command, ControllerCall, Selector } from '../../model/scenario/command.ts';
+import { groupIds } from '../../model/scenario/processes.ts';
+import { clerksOf, serversOf, type World } from '../../model/world.ts';
+import { rand } from '../base/rand.ts';
 
 /** Returns a random integer from 0 to `below` - 1. Each `what` gets its own number. */
 export type RandomInt = (what: string, below: number) => number;

@@ -1,7 +1,7 @@
 // A script acts on messages that it cannot name yet: the next AppendEntries from one server to another.
 
 import { expect, it } from 'vitest';
-import { parseErrorsOf } from '../scenario/errors.fixture.ts';
+import { parseErrorsOf } from '../../scenario/errors.fixture.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 
 /** n1 leads, and nothing is on its way but heartbeats. */
