@@ -148,6 +148,14 @@ describe('disagreement', () => {
   });
 });
 
+it('a configuration entry is a stretch of its own, also within one term', () => {
+  const entries = [1, 2, 3, 4, 5].map((index) => entry(index, 1));
+  const startsOf = (all: typeof entries) =>
+    logChanges([server('n1', { log: { ...logOf(), entries: listOf(all) } })]).starts;
+  expect(startsOf(entries)).toEqual([1, 6]);
+  expect(startsOf(entries.with(2, entry(3, 1, { type: 'config', voters: ['n1', 'n2'] })))).toEqual([1, 3, 4, 6]);
+});
+
 describe('the tables', () => {
   const SETUP = { ...DEFAULT_SETUP, shards: 4, groups: 2, servers: 2, controllers: 1 };
   const leads = { role: { kind: 'leader', peers: [] }, currentTerm: 2 } as const;

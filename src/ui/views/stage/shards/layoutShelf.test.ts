@@ -74,7 +74,7 @@ function checkMove(world: World, shard: number): string | undefined {
   return kind;
 }
 
-for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 5))
+for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 6))
   it.each(seeds)('draws the keys of the named server, and tells each move as it is, seed %i', suite, (seed) => {
     const waits = new Set<string | undefined>();
     let compared = 0;
@@ -114,6 +114,24 @@ it.each([
   expect(steps.map(({ state }) => state[0]).join('')).toBe(states);
   expect(steps.map((step) => step.reason).join(' ')).toContain(reason);
 });
+
+it.each(['leaving', 'arriving'] as const)(
+  'gives a box to the selected shard, then to a %s one, then by writes',
+  (moving) => {
+    const shards = [0, 1, 2, 3, 4].map((shard) => ({
+      shard,
+      phase: shard === 3 ? moving : ('serving' as const),
+      state: '',
+      isBroken: false,
+      data: { [`k${shard}`]: '1' },
+    }));
+    const boxed = (height: number) =>
+      layoutShelf({ ...SHELF, height }, { shards, written: ['k1', 'k0'] }, 4)
+        .filter(({ isSquare }) => !isSquare)
+        .map(({ content }) => content.shard);
+    expect([55, 80, 110].map(boxed)).toEqual([[4], [3, 4], [1, 3, 4]]);
+  },
+);
 
 it('keeps the key written last, and counts those without room', () => {
   const data = { a: '1', b: '2', c: '3' };

@@ -1,0 +1,48 @@
+// A file is called wrong only when it's complete, and differs from what the input calls for.
+import { expect, it } from 'vitest';
+import type { FileState } from '../../../model/jobs/jobFileCounts.ts';
+import { isPartWrong, isSumWrong, needsExplaining, trailText } from './trailText.ts';
+
+const ones = (count: number) => ({ count, values: Array(count).fill('1'), isUniform: true });
+const MAPS = [{ kind: 'map', number: 0, state: 'done', attempts: [], share: 1, title: '' }] as const;
+
+/** One map task whose input has “sea” twice, and the state of its file and of the output. */
+function followed({ part = 2, partState = 'there' as FileState, sum = '2', outputState = 'there' as FileState }) {
+  const trail = {
+    key: 'sea',
+    frequent: [],
+    reduce: 0,
+    inputs: [{ count: 2, excerpt: [] }],
+    parts: [ones(part)],
+    shuffled: null,
+    output: { count: 1, values: [sum], isUniform: true },
+  };
+  const [parts, outputs] = [[[{ state: partState, file: null }]], [{ state: outputState, file: null }]];
+  return { trail, files: { parts, outputs, partsThere: 0, outputsThere: 0, outputFiles: [] } };
+}
+
+it.each([
+  ['there', 2, false],
+  ['there', 1, true],
+  ['there', 4, true],
+  ['temporary', 1, false],
+  ['missing', 0, false],
+] as const)('a map task’s file that is %s, with the key %i times of 2, is wrong: %s', (partState, part, isWrong) => {
+  const key = followed({ partState, part });
+  expect([isPartWrong(key, 0), needsExplaining(key)]).toEqual([isWrong, isWrong]);
+  expect(trailText(key, MAPS)).toMatch(
+    isWrong ? /^The file of map.0 has “sea” .* instead of 2.times\.$/ : /^The map function emits “sea” 2.times in all/,
+  );
+});
+
+it.each([
+  ['wordcount', 'there', '2', false],
+  ['wordcount', 'there', '4', true],
+  ['wordcount', 'temporary', '4', false],
+  ['index', 'there', '4', false],
+] as const)(
+  'the output of %s that is %s, with the value %s for 2 records, is wrong: %s',
+  (job, outputState, sum, isWrong) => {
+    expect(isSumWrong(job, followed({ outputState, sum }))).toBe(isWrong);
+  },
+);
