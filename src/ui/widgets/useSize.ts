@@ -1,6 +1,6 @@
 // Measures an element, and tracks changes of its size.
 
-import { type RefObject, useContext, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useContext, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Size } from '../figures/geometry.ts';
 import { type Prerender, PrerenderContext } from './prerender.ts';
 
@@ -41,4 +41,18 @@ export function rootFontScale(): number {
 
 function forgetUnit(): void {
   unit = null;
+}
+
+function watchResize(onChange: () => void): () => void {
+  const resized = (): void => {
+    forgetUnit();
+    onChange();
+  };
+  addEventListener('resize', resized);
+  return () => removeEventListener('resize', resized);
+}
+
+/** `rootFontScale` for a component that doesn't measure itself, and so wouldn't render again after a resize. */
+export function useRootFontScale(): number {
+  return useSyncExternalStore(watchResize, rootFontScale);
 }

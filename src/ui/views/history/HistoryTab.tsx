@@ -19,7 +19,7 @@ import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { setSelection } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { rootFontScale } from '../../widgets/useSize.ts';
+import { useRootFontScale } from '../../widgets/useSize.ts';
 import { CallBars } from './CallBars.tsx';
 import { layoutHistory, linearizationPoints } from './layout.ts';
 import { findEntryOfOperation, linearizationContaining, valueChangeOf, valueChangeText } from './text.ts';
@@ -46,7 +46,8 @@ function HistoryChart({ world }: { readonly world: World }) {
   const judgement = shown?.judgement ?? null;
   const selection = useThrottled('tab', selectSelection);
   const [hovered, setHovered] = useState<number | null>(null);
-  const layout = useMemo(() => layoutHistory(toArray(operations), rootFontScale()), [operations]);
+  const unit = useRootFontScale();
+  const layout = useMemo(() => layoutHistory(toArray(operations), unit), [operations, unit]);
   const points = useMemo(() => linearizationPoints(layout, judgement), [layout, judgement]);
   const [followed, setFollowed] = useState<FollowedLink | null>(null);
   const picked =
