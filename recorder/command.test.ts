@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../scripts/suites.ts';
 import { once, run } from './go.fixture.ts';
 
 /** A line of `go test -json`. `go doc cmd/test2json` describes it. */
@@ -23,7 +24,7 @@ const goTest = once(() => {
 describe.each(readdirSync(COMMAND).filter((file) => file.endsWith('_test.go')))('%s', (file) => {
   const names = readFileSync(join(COMMAND, file), 'utf8').match(/(?<=^func )Test\w+/gm) ?? [];
 
-  it.each(names)('%s', (name) => {
+  it.each(names)('%s', LONG, (name) => {
     const { events, output } = goTest();
     const own = events.filter(({ Test }) => Test?.split('/')[0] === name);
     // A test has no events if the package doesn't compile, or if an earlier test has ended the program.

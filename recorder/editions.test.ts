@@ -136,17 +136,24 @@ describe('the recorder finds the packages', () => {
     expectGoodTrace(readTrace(lab, 'TestAgreementB'));
   });
 
-  it("with the user's build tags, tests in a package of their own, and a file whose only edit needs no library", () => {
-    const lab = join(newLab(2021), 'raft');
-    write(join(lab, 'cores.go'), 'package raft\nimport "runtime"\nfunc cores() { n := 4; runtime.GOMAXPROCS(n) }\n');
-    const test = 'func TestMine(t *testing.T) { labrpc.MakeNetwork().Cleanup() }';
-    write(
-      join(lab, 'my_test.go'),
-      `//go:build mine\n\npackage raft_test\nimport ("testing"; "6.824/labrpc")\n${test}\n`,
-    );
-    const { status, output } = record(lab, ['-fast', '1', '-tags', 'mine', '-run', 'Mine']);
-    expect({ status, output }).toEqual({ status: 0, output: expect.stringMatching(/passed .* TestMine .*no server/) });
-  });
+  it(
+    "with the user's build tags, tests in a package of their own, and a file whose only edit needs no library",
+    LONG,
+    () => {
+      const lab = join(newLab(2021), 'raft');
+      write(join(lab, 'cores.go'), 'package raft\nimport "runtime"\nfunc cores() { n := 4; runtime.GOMAXPROCS(n) }\n');
+      const test = 'func TestMine(t *testing.T) { labrpc.MakeNetwork().Cleanup() }';
+      write(
+        join(lab, 'my_test.go'),
+        `//go:build mine\n\npackage raft_test\nimport ("testing"; "6.824/labrpc")\n${test}\n`,
+      );
+      const { status, output } = record(lab, ['-fast', '1', '-tags', 'mine', '-run', 'Mine']);
+      expect({ status, output }).toEqual({
+        status: 0,
+        output: expect.stringMatching(/passed .* TestMine .*no server/),
+      });
+    },
+  );
 });
 
 describe('the recorder says what to do', () => {

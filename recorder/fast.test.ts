@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LONG, longUnless } from '../scripts/suites.ts';
 import { makeFaultyLab } from './faultyLab.ts';
-import { emptyFolder, needsGo, needsVirtualTime, once, readTrace, record } from './go.fixture.ts';
+import { emptyFolder, needsVirtualTime, once, readTrace, record } from './go.fixture.ts';
 import { makeLab, replaceInFile } from './lab.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -57,7 +57,7 @@ describe('a race between an Unlock and the next Lock', () => {
 });
 
 describe('a crashed server', () => {
-  it('reaches neither its peers nor the tester of its next life', () => {
+  it('reaches neither its peers nor the tester of its next life', LONG, () => {
     expect(recorded('TestEarlierLife', '-fast', '1').verdict).toMatchObject({ verdict: 'pass' });
   });
 });
@@ -78,26 +78,26 @@ describe('a hang', () => {
       expect(service).toMatchObject({ n: holder?.n, waits: 'lock', lock: hold?.lock });
     });
 
-  it('names the line of a lock that nobody has unlocked', () => {
+  it('names the line of a lock that nobody has unlocked', LONG, () => {
     const { holder, code } = recorded('TestForgotten', '-fast', '1');
     expect(holder?.waits).toBe('ended');
     expect(code(holder?.holds?.[0]?.at)).toContain('forgotten');
   });
 
-  it('ends in a busy loop', () => {
+  it('ends in a busy loop', LONG, () => {
     const { holder, code } = recorded('TestSpin', '-fast', '1');
     expect(holder?.waits).toBe('running');
     expect(code(holder?.frames[0])).toContain('spins');
   });
 
-  it('ends in a flood', () => {
+  it('ends in a flood', LONG, () => {
     const { verdict, goroutines } = recorded('TestFlood', '-fast', '1');
     expect(verdict.message).toBe('a flood: more than 50000 goroutines');
     expect(verdict.reason).toEqual({ code: 'goroutine-flood', goroutines: 50_000 });
     expect(Math.max(...goroutines.map(({ count }) => count))).toBeGreaterThan(45_000);
   });
 
-  it('is not assumed before the deadline, while the test moves on', () => {
+  it('is not assumed before the deadline, while the test moves on', LONG, () => {
     expect(recorded('TestSlow', '-fast', '1').verdict.reason).toEqual({ code: 'deadline', seconds: 120 });
     expect(recorded('TestSlow', '-fast', '1', '-deadline', '3m').status).toBe(0);
   });
@@ -113,7 +113,6 @@ it.each([
 describe('record', () => {
   /** The command as one file. From .cache it finds raft-trace.go. */
   const program = once(() => {
-    needsGo();
     const path = join(ROOT, '.cache', 'record-for-tests.mjs');
     const bundle = `process.stdout.write(await (await import('./scripts/bundle.mjs')).bundle('src/debug/cli/record.ts'))`;
     const words = ['--input-type=module', '-e', bundle];
@@ -182,7 +181,7 @@ describe('record', () => {
     expect(command(folder, '--run', 'ElectionA').stdout).toMatch(/Vote not saved.*too many lines ran/s);
   });
 
-  it('leaves no process and no file behind at Ctrl+C', async () => {
+  it('leaves no process and no file behind at Ctrl+C', LONG, async () => {
     needsVirtualTime();
     const child = spawn(
       process.execPath,

@@ -12,6 +12,5 @@ export const RECORDER_SOURCE = join(import.meta.dirname, 'raft-trace.go');
 export const RECORDER = join(TEST_FOLDER, process.platform === 'win32' ? 'raft-trace.exe' : 'raft-trace');
 
 export function setup(): void {
-  if (process.env.NO_GO) return;
   execFileSync('go', ['build', '-ldflags=-w', '-o', RECORDER, RECORDER_SOURCE], { stdio: 'inherit' });
 }

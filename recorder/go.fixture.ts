@@ -19,13 +19,7 @@ function skip(reason: string): never {
   return test.context.skip(reason);
 }
 
-/** Skips the running test if NO_GO is set. `npm test` sets NO_GO if it finds no Go that is new enough. */
-export function needsGo(): void {
-  if (process.env.NO_GO) skip('The recorder needs Go 1.22 or newer. Install it from https://go.dev/dl');
-}
-
 export function needsVirtualTime(): void {
-  needsGo();
   if (process.platform === 'win32') skip('Go has no virtual time on Windows. Run the tests in WSL.');
 }
 
@@ -45,7 +39,6 @@ export function once<T>(compute: () => T): () => T {
 
 /** Makes a folder for one lab. Test files run at the same time, so each name must be unique. */
 export function emptyFolder(name: string): string {
-  needsGo();
   const folder = join(TEST_FOLDER, name);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -66,7 +59,6 @@ export function run(
   cwd = import.meta.dirname,
   variables: NodeJS.ProcessEnv = {},
 ): Result {
-  needsGo();
   const env = { ...process.env, GOPROXY: 'off', GOTOOLCHAIN: 'local', ...variables };
   const { error, status, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: 'utf8' });
   if (error) throw error;

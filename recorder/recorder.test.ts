@@ -31,7 +31,7 @@ function tally(file: Uint8Array): Readonly<Record<string, number>> {
   return counts;
 }
 
-describe('in real time, the recorder', () => {
+describe('in real time, the recorder', LONG, () => {
   it('runs as its README says, and writes a trace that tells everything the page can show', () => {
     const lab = newLab(2021);
     cpSync(RECORDER_SOURCE, join(lab, 'raft-trace.go'));
@@ -75,23 +75,27 @@ describe('on virtual time', () => {
   });
   const program = once(() => compileToWasm(searched().lab));
 
-  it('the recorder keeps each seed, stops at the first that fails, and the command that it prints repeats that run', () => {
-    const { lab, output, seed } = searched();
-    expect(output.match(/^seed .*/gm)).toHaveLength(seed);
-    expect(
-      readdirSync(join(lab, 'raft-traces'), { recursive: true }).filter((name) => `${name}`.endsWith('.ndjson')),
-    ).toHaveLength(seed);
-    const first = readTrace(lab, 'TestUnreliableC');
-    const { verdict, firstWrong } = analyzeTrace(first);
-    expect(verdict?.passed).toBe(false);
-    // The seed decides who misses the deleted entry first: the tester, or the server's own applier.
-    expect(verdict?.message).toMatch(/^(apply error: |panic: runtime error: index out of range)/);
-    expect(firstWrong?.facts.code).toBe('deleted-without-conflict');
-    const command = /^ {2}go run .*? (-.*)$/m.exec(output)?.[1]?.split(' ') ?? [];
-    expect(command).toContain(`${seed}`);
-    expect(record(lab, command).status).toBe(1);
-    expect(first.equals(readTrace(lab, 'TestUnreliableC'))).toBe(true);
-  });
+  it(
+    'the recorder keeps each seed, stops at the first that fails, and the command that it prints repeats that run',
+    LONG,
+    () => {
+      const { lab, output, seed } = searched();
+      expect(output.match(/^seed .*/gm)).toHaveLength(seed);
+      expect(
+        readdirSync(join(lab, 'raft-traces'), { recursive: true }).filter((name) => `${name}`.endsWith('.ndjson')),
+      ).toHaveLength(seed);
+      const first = readTrace(lab, 'TestUnreliableC');
+      const { verdict, firstWrong } = analyzeTrace(first);
+      expect(verdict?.passed).toBe(false);
+      // The seed decides who misses the deleted entry first: the tester, or the server's own applier.
+      expect(verdict?.message).toMatch(/^(apply error: |panic: runtime error: index out of range)/);
+      expect(firstWrong?.facts.code).toBe('deleted-without-conflict');
+      const command = /^ {2}go run .*? (-.*)$/m.exec(output)?.[1]?.split(' ') ?? [];
+      expect(command).toContain(`${seed}`);
+      expect(record(lab, command).status).toBe(1);
+      expect(first.equals(readTrace(lab, 'TestUnreliableC'))).toBe(true);
+    },
+  );
 
   it(
     'the tests run in WebAssembly as they do natively, byte for byte, also when they fail, panic or hang',

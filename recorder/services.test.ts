@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { LONG, longUnless } from '../scripts/suites.ts';
+import { LONG } from '../scripts/suites.ts';
 import { analyzeTrace, emptyFolder, once, record } from './go.fixture.ts';
 import { makeServiceLab, SERVICE_BUGS, type ServiceBug, type ServiceLab } from './serviceLab.ts';
 
@@ -30,9 +30,6 @@ const LABS = {
   kvraft1: serviceLab('kvraft1', 1),
   shardkv1: serviceLab('shardkv1', 2),
 };
-
-/** The labs of 2025 are left to the long suite. */
-const suiteOf = (lab: string) => longUnless(lab === 'kvraft' || lab === 'shardkv');
 
 /** The trace of a test without a bug. */
 const correct = (lab: ServiceLab, test: string) => LABS[lab].withoutBug().get(test);
@@ -66,9 +63,9 @@ function lastState(file: Buffer | undefined, n: number): Record<string, unknown>
 
 const like = (fields: Record<string, unknown>) => expect.objectContaining(fields);
 
-describe('a lab without a bug', () => {
+describe('a lab without a bug', LONG, () => {
   for (const [name, { testCount, withoutBug }] of Object.entries(LABS))
-    it(`passes each test of ${name} without a finding`, suiteOf(name), () => {
+    it(`passes each test of ${name} without a finding`, () => {
       expect(withoutBug().size).toBe(testCount);
       for (const [title, file] of withoutBug())
         expect(analyzeTrace(file)).toMatchObject({ title, verdict: { passed: true }, skipped: 0, findings: [] });
@@ -117,7 +114,7 @@ describe('a lab without a bug', () => {
     }
   });
 
-  it("has the controller's work since 2025, and its server without Raft", LONG, () => {
+  it("has the controller's work since 2025, and its server without Raft", () => {
     expect(linesOf(correct('shardkv1', 'TestMove'), 'boot')[0]).toMatchObject({
       group: 0,
       serves: 'controller',
@@ -141,7 +138,7 @@ describe('a lab without a bug', () => {
     );
   });
 
-  it('is recorded in real time too, where the recorder causes no data race', LONG, () => {
+  it('is recorded in real time too, where the recorder causes no data race', () => {
     const file = LABS.kvraft1.traces(['-race']).get('TestVersions');
     expect(analyzeTrace(file)).toMatchObject({ verdict: { passed: true }, skipped: 0 });
     expect([0, 1, 2].map((n) => lastState(file, n))).toContainEqual(like({ '/store/0/Version': 12 }));
@@ -167,7 +164,7 @@ const FINDINGS: Readonly<Record<ServiceBug, string | RegExp>> = {
 
 for (const bug of Object.keys(SERVICE_BUGS) as ServiceBug[]) {
   const { lab, test } = SERVICE_BUGS[bug];
-  it(`the bug ${bug} is found`, longUnless(bug === 'no-duplicate-check' || bug === 'no-owner-check'), () => {
+  it(`the bug ${bug} is found`, LONG, () => {
     const { findings, explanation } = analyzeTrace(
       LABS[lab].traces(['-fast', '5', '-run', `^${test}$`], bug).get(test),
     );

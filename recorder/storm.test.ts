@@ -42,7 +42,7 @@ const linesOf = (trace: Buffer | undefined): Line[] =>
     .split('\n')
     .map((line) => JSON.parse(line));
 
-it('a correct Raft passes restarts, partitions, snapshots and requests that are up to 2 s late', () => {
+it('a correct Raft passes restarts, partitions, snapshots and requests that are up to 2 s late', LONG, () => {
   const { output, traces } = expectPassing(stormLab(), 2);
   expect(output).toContain('the storm goes beyond the lab');
   const lines = linesOf(traces[0]);
@@ -90,7 +90,7 @@ const KNOWN_BUGS: readonly (readonly [StormBug, readonly FindingFacts['code'][],
 ];
 
 for (const [bug, codes, seeds] of KNOWN_BUGS)
-  it(`finds the bug ${bug}, which MIT's tests miss`, longUnless(bug === 'vote-not-durable'), () => {
+  it(`finds the bug ${bug}, which MIT's tests miss`, LONG, () => {
     const shows = (trace: Buffer) => analyzeTrace(trace).findings.some(({ facts }) => codes.includes(facts.code));
     expect(storm(stormLab(), seeds, bug).traces.reverse().some(shows)).toBe(true);
   });

@@ -1,7 +1,7 @@
 // Records our own small Raft in the styles in which students write theirs, and checks the lines of code that the traces name.
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { LONG, longUnless } from '../scripts/suites.ts';
+import { LONG } from '../scripts/suites.ts';
 import { sourceFinderForTrace } from '../src/debug/cli/trace/labSource.ts';
 import type { SourceLocation } from '../src/debug/recording/sourceLocation.ts';
 import { analyzeTrace, emptyFolder, once, readTrace, record, recordPassing, tracePath } from './go.fixture.ts';
@@ -59,7 +59,7 @@ function unexplained(lines: readonly Line[]): string[] {
 }
 
 for (const [style, { folder, recorded }] of Object.entries(LABS))
-  describe(`a Raft in the style ${style}`, longUnless(style === 'locks'), () => {
+  describe(`a Raft in the style ${style}`, LONG, () => {
     it('is read in full, and gets no finding', () => {
       for (const test of ['TestRestartC', 'TestSnapshotD']) {
         const { info, lines } = traceOf(recorded(), test);
@@ -101,7 +101,7 @@ it('a helper’s line comes with the line that called it', LONG, () => {
   expect(callers).toContain('rf.log.replace(at, args.Entries[i:])');
 });
 
-it('each critical section becomes one line, however it assigns', () => {
+it('each critical section becomes one line, however it assigns', LONG, () => {
   const states = traceOf(LABS.locks.recorded(), 'TestSyntax').lines.filter(
     ({ e, is }) => e === 'state' && (is?.odd || is?.log),
   );

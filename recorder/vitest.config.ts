@@ -1,4 +1,4 @@
-// The tests of the recorder. They need Go 1.22 or newer, and are skipped if NO_GO is set.
+// The tests of the recorder. They need Go 1.22 or newer.
 import { defineConfig } from 'vitest/config';
 import { LONG_TAG } from '../scripts/suites.ts';
 

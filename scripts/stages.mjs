@@ -5,11 +5,10 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { canInstall, installPackages } from './apt.mjs';
 import { findChromium, findGo, HEADLESS_SHELL, ROOT, run, runTool, SetupError } from './setup.mjs';
+import { playwrightTimes, slowestLines } from './slowest.mjs';
 import { failureLine, labsTally, playwrightTally, tallyOf, vitestTally } from './tally.mjs';
 
 export const CACHE = join(ROOT, '.cache');
-
-const LAB_SEEDS = { quick: '1..1', long: '2..3' };
 
 /** Runs tools one after the other. Together they count as one test. */
 async function runAsOneTest(...commands) {
@@ -19,14 +18,19 @@ async function runAsOneTest(...commands) {
   return tallyOf(1);
 }
 
-/** Runs a test runner that writes a report. If it fails without a failed test, or finds no test, that counts as one failure. */
-async function runWithReport(name, count, runTests) {
+/**
+ * Runs a test runner that writes a report, and prints its slowest files. If it fails without a failed test, or finds no test, that
+ * counts as one failure.
+ */
+async function runWithReport(name, { count, timesOf }, runTests) {
   const file = join(CACHE, `${name}.json`);
   mkdirSync(CACHE, { recursive: true });
   rmSync(file, { force: true });
   const code = await runTests(file);
   try {
-    const tally = count(JSON.parse(readFileSync(file, 'utf8')));
+    const report = JSON.parse(readFileSync(file, 'utf8'));
+    if (timesOf) console.log(`\n${slowestLines(name, timesOf(report)).join('\n')}`);
+    const tally = count(report);
     const isEmpty = tally.passed + tally.skips.length === 0;
     if (tally.failures.length > 0 || (code === 0 && !isEmpty)) return tally;
     return { ...tally, failures: [failureLine(name, isEmpty ? 'no test ran' : `exit status ${code}`)] };
@@ -39,10 +43,8 @@ function vitest(name, { suite, sharesCores }, options, env = {}) {
   const workers = sharesCores && { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) };
   const reporter = '--reporter=./scripts/vitestReporter.mjs';
   const filter = `--tags-filter=${suite === 'long' ? 'long' : '!long'}`;
-  return runWithReport(
-    name,
-    (report) => vitestTally(report, suite),
-    (file) => runTool('vitest', ['run', reporter, filter, ...options], { ...env, ...workers, TEST_REPORT: file }),
+  return runWithReport(name, { count: (report) => vitestTally(report, suite), timesOf: ({ times }) => times }, (file) =>
+    runTool('vitest', ['run', reporter, filter, ...options], { ...env, ...workers, TEST_REPORT: file }),
   );
 }
 
@@ -64,11 +66,11 @@ const build = () => runAsOneTest(['vite', 'build', '--logLevel', 'warn']);
 /** Beside another stage, it prints only its failures and its summary. */
 const unit = (context) => vitest('unit', context, [`--reporter=${context.sharesCores ? 'minimal' : 'default'}`]);
 
-/** The labs run from a bundle, because the engine is several times slower in Vitest. */
-function labs({ suite }) {
+/** The labs run from a bundle, because the engine is several times slower in Vitest. They print their own times. */
+function labs() {
   const program = [join(ROOT, 'scripts', 'run.mjs'), 'src/cli/labs.ts'];
-  return runWithReport('labs', labsTally, (file) =>
-    run(process.execPath, [...program, '--seeds', LAB_SEEDS[suite], '--report', file]),
+  return runWithReport('labs', { count: labsTally }, (file) =>
+    run(process.execPath, [...program, '--seeds', '1..2', '--report', file]),
   );
 }
 
@@ -82,10 +84,11 @@ export async function precompileGo() {
 
 async function go(context) {
   const version = findGo();
-  console.log(version ?? 'No Go 1.22 or newer was found.');
-  const env = version ? {} : { NO_GO: '1' };
+  if (!version)
+    return tallyOf(0, [], ['The recorder’s tests need Go 1.22 or newer. Install it from https://go.dev/dl']);
+  console.log(version);
   // One long test opens a lab in the page.
-  if (version && context.suite === 'long') env.CHROME_PATH = await ensureChromium();
+  const env = context.suite === 'long' ? { CHROME_PATH: await ensureChromium() } : {};
   return vitest('go', context, ['--reporter=default', '--config', 'recorder/vitest.config.ts'], env);
 }
 
@@ -93,14 +96,14 @@ async function e2e({ suite, passed }) {
   const chromium = await ensureChromium();
   console.log(`Chromium: ${chromium}`);
   const env = { SUITE: suite, CHROME_PATH: chromium, ...(passed.has('build') && { E2E_BUILT: '1' }) };
-  return runWithReport('e2e', playwrightTally, (file) =>
+  return runWithReport('e2e', { count: playwrightTally, timesOf: playwrightTimes }, (file) =>
     runTool('playwright', ['test', '--reporter=list,json'], { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file }),
   );
 }
 
 /** The stages of each suite, in their order. */
 export const SUITES = {
-  quick: { types, lint, unit, labs, go, build, e2e },
+  quick: { types, lint, unit, go, build, e2e },
   long: { unit, labs, go, e2e },
 };
 

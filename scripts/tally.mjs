@@ -27,10 +27,11 @@ export function vitestTally({ tests, errors }, suite) {
   );
 }
 
-const testsIn = ({ suites = [], specs = [] }) => [
+/** Lists the tests of Playwright's JSON report, once for each project. */
+export const testsIn = ({ suites = [], specs = [] }) => [
   ...suites.flatMap(testsIn),
   ...specs.flatMap(({ file, line, title, tests }) =>
-    tests.map((test) => ({ ...test, name: `[${test.projectName}] ${file}:${line} ${title}` })),
+    tests.map((test) => ({ ...test, file, name: `[${test.projectName}] ${file}:${line} ${title}` })),
   ),
 ];
 
