@@ -5,6 +5,7 @@ import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
 import { indexCatalogues } from '../../src/translations/catalogue.ts';
 import { choiceKey, choiceText, scenarioText } from '../../src/translations/scenarioText.ts';
 import { withTranslation } from '../../src/translations/translate.ts';
+import { LONG } from '../suites.ts';
 import { readSource } from '../tidy/source.ts';
 import { readerTextsOf, scenarioTexts } from './scenarioTexts.ts';
 import { englishOf, markedTexts } from './texts.ts';
@@ -13,7 +14,7 @@ const translated = (texts, format) =>
   withTranslation({ language: 'zh-Hans', texts: new Map(), scenarios: indexCatalogues([{ texts }]) }, format);
 
 describe('the texts of our scenarios', () => {
-  it('include all that the tests of the chapters say, whatever the seed', () => {
+  it('include all that the tests of the chapters say, whatever the seed', LONG, () => {
     const paths = ['quizParts', 'mainQuizzes', 'advancedQuizzes'].map((name) => `src/content/lessons/${name}.ts`);
     const marked = markedTexts(paths.map((path) => readSource(path, readFileSync(path, 'utf8'))));
     const titles = scenarioTexts().filter(({ source }) => source === 'tests of the chapters');

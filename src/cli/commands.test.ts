@@ -1,6 +1,7 @@
 // The smaller commands, from their words to their output and exit status.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
+import { LONG } from '../../scripts/suites.ts';
 import { call, enterFolder } from './command.fixture.ts';
 import * as page from './page/showPage.ts';
 import * as threads from './shell/threadPool.ts';
@@ -47,7 +48,6 @@ it.each<[string, number, RegExp]>([
   ['soak --bug nothing', 2, /^There is no bug nothing/],
   ['search good.raft --runs 1', 0, /nothing went wrong/],
   ['search good.raft --seconds 0', 0, /nothing went wrong/],
-  ['search good.raft --until leader --runs 6000', 1, /^5\d\d\d runs/m],
   ['search good.raft --mixed', 2, /takes no FILE/],
   ['search labrpc.raft', 2, /needs a single cluster/],
   ['search --until nonsense', 2, /^--until needs a condition/],
@@ -71,6 +71,12 @@ it.each<[string, number, RegExp]>([
   expect([called.status, called.stdout + called.stderr]).toEqual([status, expect.stringMatching(text)]);
 });
 
+it('search stops some thousand runs after it has found one', LONG, async () => {
+  enterFolder(FILES);
+  const { status, stdout, stderr } = await call('search', 'good.raft --until leader --runs 6000');
+  expect([status, stdout + stderr]).toEqual([1, expect.stringMatching(/^5\d\d\d runs/m)]);
+});
+
 it.each([
   ['good.raft', { link: expect.stringContaining('v=1') }, 5173, true],
   ['#v=1&p=terms --port 65535', { link: expect.stringContaining('p=terms') }, 65_535, true],
@@ -81,7 +87,7 @@ it.each([
   expect([(await call('open', words)).status, shown]).toMatchObject([0, expected]);
 });
 
-it('bugs lists the tests that find a bug, in their order', async () => {
+it('bugs lists the tests that find a bug, in their order', LONG, async () => {
   // As the package, it writes no files.
   enterFolder();
   vi.stubEnv('RAFT_PLAYGROUND_COMMAND', 'raft-playground');

@@ -1,11 +1,12 @@
 import { afterAll, expect, it } from 'vitest';
+import { bySuite } from '../../scripts/suites.ts';
 import { ENGLISH } from '../translations/catalogue.ts';
 import { setTranslation } from '../translations/translate.ts';
 import { call } from './command.fixture.ts';
 
 afterAll(() => setTranslation(ENGLISH));
 
-it.each<[string, number, RegExp]>([
+const CALLS: [string, number, RegExp][] = [
   ['What is a term', 0, /^What is a term\?\n {2}A term .*\n {2}#v=1&q=what-is-a-term\n\n/],
   ['如何防止脑裂', 0, /^Raft .*脑裂/],
   [
@@ -20,8 +21,12 @@ it.each<[string, number, RegExp]>([
   ['split brain pizza oven recipe --json', 1, /^\{"results":\[\],"closest":\[\{"title":"How [^"]*split brain/],
   ['split brain --json', 0, /\}\],"closest":\[\]\}\n$/],
   ['--json', 2, /^Type a question\./],
-])('faq %j ends with %i', async (words, status, output) => {
-  const called = await call('faq', words);
-  expect(called.stdout + called.stderr).toMatch(output);
-  expect(called.status).toBe(status);
-});
+];
+
+// The Chinese index takes long to build.
+for (const [cases, suite] of bySuite(CALLS, ([words]) => !words.includes('脑裂')))
+  it.each(cases)('faq %j ends with %i', suite, async (words, status, output) => {
+    const called = await call('faq', words);
+    expect(called.stdout + called.stderr).toMatch(output);
+    expect(called.status).toBe(status);
+  });

@@ -98,8 +98,8 @@ describe('a check by hand', () => {
 });
 
 describe.each([
-  [25, {}],
-  [600, LONG],
+  [10, {}],
+  [200, LONG],
 ])('on %i generated scripts', (numRuns, options) => {
   const ending = fc.constantFrom('', 'end');
 

@@ -293,7 +293,7 @@ describe('built-in homework', () => {
     },
   );
 
-  it('finds every version of every lesson that there ever was, even if the file has no id', () => {
+  it('finds every version of every lesson that there ever was, even if the file has no id', LONG, () => {
     for (const [id] of Object.entries(LINKED_TEXTS).filter(([, texts]) => texts.some(({ stops }) => stops))) {
       const assignment = builtInAssignment(id) as Assignment;
       for (const version of versionsOf(id)) {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { bySuite } from '../../scripts/suites.ts';
 import { builtInScenario } from '../content/builtInScenario.ts';
 import { LESSONS } from '../content/lessons/lessons.ts';
 import { withLectureMark } from '../scenario/forStudents.ts';
@@ -15,12 +16,13 @@ it.each([
   expect(decoded.ok ? isBuiltInLectureLink(decoded.link) : decoded).toBe(isLecture);
 });
 
-it('gives out the same homework and the same link during a lecture', () => {
-  for (const { id, text } of LESSONS) {
-    const [plain, marked] = [builtInScenario(text), builtInScenario(withLectureMark(text))];
-    expect(studentLink(marked, id)).toEqual(studentLink(plain, id));
-    expect(lessonRevision(marked)).toBe(lessonRevision(plain));
-    expect(isBuiltInLectureLink(studentLink(marked, id))).toBe(false);
-    expect(isBuiltInLectureLink(asLectureLink(firstStopLink(marked, id)))).toBe(true);
-  }
-});
+for (const [lessons, suite] of bySuite(LESSONS, (_, i) => i % 6 === 0))
+  it('gives out the same homework and the same link during a lecture', suite, () => {
+    for (const { id, text } of lessons) {
+      const [plain, marked] = [builtInScenario(text), builtInScenario(withLectureMark(text))];
+      expect(studentLink(marked, id)).toEqual(studentLink(plain, id));
+      expect(lessonRevision(marked)).toBe(lessonRevision(plain));
+      expect(isBuiltInLectureLink(studentLink(marked, id))).toBe(false);
+      expect(isBuiltInLectureLink(asLectureLink(firstStopLink(marked, id)))).toBe(true);
+    }
+  });

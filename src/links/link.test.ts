@@ -63,7 +63,7 @@ describe('a link', () => {
     }
   });
 
-  for (const [part, suite] of propertySuites({ seed: 42, numRuns: 200 }))
+  for (const [part, suite] of propertySuites({ seed: 42, numRuns: 60 }))
     it('carries every scenario', suite, () => {
       fc.assert(
         fc.property(scenarioArbitrary, (scenario) => {
@@ -253,13 +253,14 @@ describe('a link that went through a chat program', () => {
     expect(links.map((link) => opened(change(encodeLink(link))))).toEqual(links);
   });
 
-  it.each(['\n', '\r\n  ', '%20', '\u200b'])('opens with the line break %j at any place', (blank) => {
-    for (const link of links) {
-      const hash = encodeLink(link);
-      for (let i = 0; i <= hash.length; i++)
-        expect(opened(`#${hash.slice(0, i)}${blank}${hash.slice(i)}`)).toEqual(link);
-    }
-  });
+  for (const [blanks, suite] of bySuite(['\n', '\r\n  ', '%20', '\u200b'], (_, i) => i === 0))
+    it.each(blanks)('opens with the line break %j at any place', suite, (blank) => {
+      for (const link of links) {
+        const hash = encodeLink(link);
+        for (let i = 0; i <= hash.length; i++)
+          expect(opened(`#${hash.slice(0, i)}${blank}${hash.slice(i)}`)).toEqual(link);
+      }
+    });
 
   it('keeps the blanks and the last letter of a typed text, unless only the text without it can be read', () => {
     expect(opened('#v=1&t=raft%201%0Anote%20Hello.').text).toBe('raft 1\nnote Hello.');

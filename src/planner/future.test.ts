@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { LONG } from '../../scripts/suites.ts';
 import { randomDrawing } from '../engine/drawing/randomDrawing.fixture.ts';
 import { compareLogs, type DrawnLog, lastTermOf, startsWith } from '../model/drawing/drawing.ts';
 import { eventualWinners, planTakeover } from './future.ts';
 
-it('Each eventual winner has a future that follows the rules of Raft, also if it takes many terms', () => {
+it('Each eventual winner has a future that follows the rules of Raft, also if it takes many terms', LONG, () => {
   const lengths = new Set<number>();
   for (let seed = 0; seed < 3000; seed++) {
     const drawing = randomDrawing(seed, 3 + (seed % 5));

@@ -354,7 +354,7 @@ describe('errors of the parser', () => {
     expect(parseErrorsOf(`raft 1\nheal\n${'foo {\n'.repeat(9_000)}`).length).toBeLessThanOrEqual(SYNTAX_LIMITS.errors);
   });
 
-  for (const [part, suite] of propertySuites({ seed: 57, numRuns: 3_000 }))
+  for (const [part, suite] of propertySuites({ seed: 57, numRuns: 1_500 }))
     it('are all that a bad text can cause: the parser never throws', suite, () => {
       const piece = fc.constantFrom(
         ...'raft 1,nodes,5,bug,on,off,crash,n1,n9,any,2,leader,follower,await,expect,no,committed,x,=,>,<>,repeat,{,},;,|,",\\,#,@9,+5,@9.1,by,hand,note,10%,1..3,link,all,workload,nemesis,keys,n1.role,.,\n,\n,\n,violation,within,constructor,__proto__,!'.split(

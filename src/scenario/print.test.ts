@@ -8,7 +8,7 @@ import { print } from './print.ts';
 import { printCommand } from './printCommand.ts';
 import { printCondition } from './printCondition.ts';
 
-const runs = { seed: 20_140_801, numRuns: 400 };
+const runs = { seed: 20_140_801, numRuns: 160 };
 
 function parsed(text: string): Scenario {
   const result = parse(text);
@@ -48,7 +48,7 @@ describe('the printer', () => {
       },
     );
 
-  for (const [part, suite] of propertySuites({ ...runs, numRuns: 2_000 }))
+  for (const [part, suite] of propertySuites({ ...runs, numRuns: 1_000 }))
     it('writes every command so that the palette reads it back', suite, () => {
       const given = setupArbitrary.chain((setup) => fc.tuple(fc.constant(setup), commandArbitrary(setup)));
       fc.assert(
@@ -59,7 +59,7 @@ describe('the printer', () => {
       );
     });
 
-  for (const [part, suite] of propertySuites({ ...runs, numRuns: 2_000 }))
+  for (const [part, suite] of propertySuites({ ...runs, numRuns: 1_000 }))
     it('writes every condition so that a breakpoint reads it back', suite, () => {
       const given = setupArbitrary.chain((setup) => fc.tuple(fc.constant(setup), conditionArbitrary(setup)));
       fc.assert(

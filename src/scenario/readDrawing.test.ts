@@ -111,7 +111,7 @@ describe('The reader of drawings', () => {
     ['1 '.repeat(3000), /more than 5000 characters/],
   ])('says where and why it refuses case %#', (text, message) => expect(read(text)).toMatch(message));
 
-  for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 500 }))
+  for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 250 }))
     it('reads what the printer wrote', suite, () => {
       const server = fc.record({
         name: fc.constantFrom(null, null, 'S1', '(a)', 'leader', 'Server 2', '3', '节点'),

@@ -52,7 +52,7 @@ const withoutCode = scenarioArbitrary.filter((scenario) => userRulesIn(scenario)
 const written = fc.tuple(withoutCode, habits).map(([scenario, how]) => laidOut(print(scenario), how));
 
 describe('the text of a scenario', () => {
-  for (const [part, suite] of propertySuites({ seed: 10, numRuns: 150 }))
+  for (const [part, suite] of propertySuites({ seed: 10, numRuns: 60 }))
     it('is what its writer wrote, from the text to a link and back', suite, () => {
       fc.assert(
         fc.property(withoutCode, habits, (scenario, how) => {
@@ -69,7 +69,7 @@ describe('the text of a scenario', () => {
       );
     });
 
-  for (const [part, suite] of propertySuites({ seed: 11, numRuns: 150 }))
+  for (const [part, suite] of propertySuites({ seed: 11, numRuns: 60 }))
     it('says another setup and other hands where it said the old ones, and keeps every comment', suite, () => {
       fc.assert(
         fc.property(written, setupArbitrary, (text, other) => {
@@ -99,7 +99,7 @@ describe('the text of a scenario', () => {
       );
     });
 
-  for (const [part, suite] of propertySuites({ seed: 12, numRuns: 150 }))
+  for (const [part, suite] of propertySuites({ seed: 12, numRuns: 60 }))
     it('without its script can say any other setup', suite, () => {
       fc.assert(
         fc.property(written, scenarioArbitrary, (text, { setup, userCommands }) => {

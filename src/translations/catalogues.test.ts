@@ -1,18 +1,40 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { readSource } from '../../scripts/tidy/source.ts';
 import { brokenTranslations, outdatedTranslations, updatedCatalogues } from '../../scripts/translations/compare.ts';
 import { englishTexts, readCatalogues } from '../../scripts/translations/files.ts';
-import { englishOf, markedTexts } from '../../scripts/translations/texts.ts';
+import { englishOf, type MarkedText, markedTexts } from '../../scripts/translations/texts.ts';
+import { splitAtPlaceholders } from './catalogue.ts';
 import { LANGUAGES } from './languages.ts';
 
 describe.each(LANGUAGES.filter((language) => language !== 'en'))('%s', (language) => {
-  it('has the placeholders and the markup of the English', () => {
-    expect(brokenTranslations(englishTexts(), readCatalogues(language))).toEqual([]);
+  // Reading the sources takes seconds. Without them, {a} and {a2} are taken for the same value.
+  it('has the placeholders and the markup of the English in its catalogues', () => {
+    const catalogues = readCatalogues(language);
+    const texts = Object.entries(catalogues).flatMap(([part, catalogue]) =>
+      Object.entries(catalogue).flatMap(([source, lines]) =>
+        Object.keys(lines).map((english) => {
+          const { words, names } = splitAtPlaceholders(english);
+          return { part, source, words, values: names.map((name) => ({ code: name.replace(/\d+$/, ''), name })) };
+        }),
+      ),
+    );
+    expect(brokenTranslations(texts, catalogues)).toEqual([]);
   });
 
-  it('has every text as it is today (`npm run translations` adds new ones)', LONG, () => {
-    expect(outdatedTranslations(englishTexts(), readCatalogues(language))).toEqual([]);
+  describe('compared with the sources', LONG, () => {
+    let texts: MarkedText[] = [];
+    beforeAll(() => {
+      texts = englishTexts();
+    });
+
+    it('has the placeholders and the markup of the English', () => {
+      expect(brokenTranslations(texts, readCatalogues(language))).toEqual([]);
+    });
+
+    it('has every text as it is today (`npm run translations` adds new ones)', () => {
+      expect(outdatedTranslations(texts, readCatalogues(language))).toEqual([]);
+    });
   });
 });
 

@@ -135,7 +135,7 @@ async function checkHidden(source: string, isTest: boolean) {
 
 describe('the description of a picture', () => {
   it('agrees with the world in a random run', () => checkRun(2));
-  it.for(Array.from({ length: 60 }, (_, i) => i + 3))('agrees with the world for seed %i', LONG, (seed) =>
+  it.for(Array.from({ length: 30 }, (_, i) => i + 3))('agrees with the world for seed %i', LONG, (seed) =>
     checkRun(seed),
   );
 

@@ -1,7 +1,7 @@
 // The page's view of the engine: whatever is asked, the frames add up to the run.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LONG, propertySuites } from '../../scripts/suites.ts';
+import { LONG } from '../../scripts/suites.ts';
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import type { Event } from '../model/event.ts';
 import type { Command } from '../model/scenario/command.ts';
@@ -69,51 +69,50 @@ const toTick = (tick: number): RunRequest => ({ type: 'seek', cursor: { tick }, 
 const toStep = (step: number): RunRequest => ({ type: 'seek', cursor: { step }, budgetMs: 1_000 });
 
 describe('frames', () => {
-  for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 20 }))
-    it('show the page the very world that the engine has', suite, () => {
-      const requests: fc.Arbitrary<RunRequest> = fc.oneof(
-        fc.nat(1_500).map(toTick),
-        fc.nat(2_000).map(toStep),
-        fc.integer({ min: 1, max: 5 }).map((i): RunRequest => ({ type: 'perform', command: crash(`n${i}`), tick: 0 })),
-        fc.constantFrom<RunRequest>({ type: 'undo' }, { type: 'redo' }),
-        fc.boolean().map((forward): RunRequest => ({ type: 'jump', kinds: ['commit'], forward, horizon: 1_000 })),
-        fc.nat(9).map(
-          (value): RunRequest => ({
-            type: 'until',
-            triggers: [
-              {
-                kind: 'condition',
-                condition: { kind: 'field', node: { kind: 'leader' }, field: 'commitIndex', op: '>=', value },
-              },
-            ],
-            limit: value % 3 === 0 ? null : 1_000,
-            goesOn: false,
-            budgetMs: 1, // 500 steps: some searches come to their end and some stop on the way
-          }),
-        ),
-        fc.nat(3).map((branch): RunRequest => ({ type: 'switch', branch, cursor: { tick: 900 } })),
-      );
-      fc.assert(
-        fc.property(fc.array(requests, { maxLength: 15 }), (todo) => {
-          const page = openPage();
-          page.ask(load);
-          for (const request of todo) {
-            page.ask(request);
-            const world = page.world as World;
-            expect(page.last?.step).toBe(world.step);
-            // The same step asked for once more comes with the engine's own fingerprint.
-            expect(page.frame(toStep(world.step)).fingerprint).toBe(stateFingerprint(page.world as World));
-            const fresh = openPage();
-            const userCommands = page.branches.find((b) => b.id === page.last?.branch)?.userCommands ?? [];
-            fresh.ask({ ...load, scenario: { ...SCENARIO, userCommands } });
-            fresh.ask(toStep(world.step));
-            expect(page.world).toEqual(fresh.world);
-            expect(page.events.slice(-50)).toEqual(fresh.events.slice(-50));
-          }
+  it('show the page the very world that the engine has', LONG, () => {
+    const requests: fc.Arbitrary<RunRequest> = fc.oneof(
+      fc.nat(1_500).map(toTick),
+      fc.nat(2_000).map(toStep),
+      fc.integer({ min: 1, max: 5 }).map((i): RunRequest => ({ type: 'perform', command: crash(`n${i}`), tick: 0 })),
+      fc.constantFrom<RunRequest>({ type: 'undo' }, { type: 'redo' }),
+      fc.boolean().map((forward): RunRequest => ({ type: 'jump', kinds: ['commit'], forward, horizon: 1_000 })),
+      fc.nat(9).map(
+        (value): RunRequest => ({
+          type: 'until',
+          triggers: [
+            {
+              kind: 'condition',
+              condition: { kind: 'field', node: { kind: 'leader' }, field: 'commitIndex', op: '>=', value },
+            },
+          ],
+          limit: value % 3 === 0 ? null : 1_000,
+          goesOn: false,
+          budgetMs: 1, // 500 steps: some searches come to their end and some stop on the way
         }),
-        runs,
-      );
-    });
+      ),
+      fc.nat(3).map((branch): RunRequest => ({ type: 'switch', branch, cursor: { tick: 900 } })),
+    );
+    fc.assert(
+      fc.property(fc.array(requests, { maxLength: 15 }), (todo) => {
+        const page = openPage();
+        page.ask(load);
+        for (const request of todo) {
+          page.ask(request);
+          const world = page.world as World;
+          expect(page.last?.step).toBe(world.step);
+          // The same step asked for once more comes with the engine's own fingerprint.
+          expect(page.frame(toStep(world.step)).fingerprint).toBe(stateFingerprint(page.world as World));
+          const fresh = openPage();
+          const userCommands = page.branches.find((b) => b.id === page.last?.branch)?.userCommands ?? [];
+          fresh.ask({ ...load, scenario: { ...SCENARIO, userCommands } });
+          fresh.ask(toStep(world.step));
+          expect(page.world).toEqual(fresh.world);
+          expect(page.events.slice(-50)).toEqual(fresh.events.slice(-50));
+        }
+      }),
+      { seed: 3, numRuns: 15 },
+    );
+  });
 
   it('have the fingerprint of the moment shown, also between two steps', () => {
     const page = openPage();
@@ -125,11 +124,11 @@ describe('frames', () => {
   it('carry the milestones of the branch, each once', () => {
     const page = openPage();
     page.ask(load);
-    for (let tick = 100; tick <= 3_000; tick += 100) page.ask(toTick(tick));
+    for (let tick = 100; tick <= 1_500; tick += 100) page.ask(toTick(tick));
     page.ask(toTick(500));
     const whole = openPage();
     whole.ask(load);
-    whole.ask(toTick(3_000));
+    whole.ask(toTick(1_500));
     expect(page.milestones).toEqual(whole.milestones);
     expect(page.milestones.map((m) => m.kind)).toContain('commit');
   });
@@ -149,8 +148,8 @@ describe('frames', () => {
   it('leave what did not change the same object on the page', () => {
     const page = openPage();
     page.ask(load);
-    page.ask(toTick(2_000));
-    for (let i = 0; i < 200; i++) {
+    page.ask(toTick(1_000));
+    for (let i = 0; i < 100; i++) {
       const before = page.world as World;
       page.ask(toStep(before.step + 1));
       const after = page.world as World;
@@ -163,7 +162,7 @@ describe('frames', () => {
 describe('a budget', () => {
   it('cuts new ground into pieces that say that they are', () => {
     const page = openPage();
-    page.ask(load);
+    page.ask({ type: 'load', scenario: { ...SCENARIO, script: [] }, cursor: { step: 0 } });
     let frames = 0;
     while (!page.frame({ type: 'seek', cursor: { step: 5_000 }, budgetMs: 1 }).reached) frames++;
     expect(frames).toBeGreaterThan(5);

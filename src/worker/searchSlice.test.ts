@@ -1,6 +1,7 @@
 // What the page gets from a search: runs that open at the moment at which they go wrong.
 
 import { expect, it } from 'vitest';
+import { bySuite, LONG } from '../../scripts/suites.ts';
 import { runTrial } from '../engine/trial.ts';
 import { evaluateCondition } from '../engine/world/conditions.ts';
 import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
@@ -33,37 +34,39 @@ function searched(request: SearchRequest): SearchReply {
   }
 }
 
-it.each([null, 300])('a run that is found from step %s is broken at the moment that it opens at', (until) => {
-  const [run] = searched({ ...REQUEST, until }).found;
-  const parsed = parse(run?.text ?? '');
-  if (!parsed.ok || !run) throw new Error('there is no run');
-  const before = runTrial(parsed.scenario, { until: { step: run.at.step - 1 } });
-  const there = runTrial(parsed.scenario, { until: { step: run.at.step } });
-  expect(before.violations).toEqual([]);
-  expect(there.violations.map(({ invariant }) => invariant)).toContain(run.failure);
-  expect(there.world.now).toBe(run.at.tick);
-});
+for (const [steps, suite] of bySuite([null, 300], (step) => step === null))
+  it.each(steps)('a run that is found from step %s is broken at the moment that it opens at', suite, (until) => {
+    const [run] = searched({ ...REQUEST, until }).found;
+    const parsed = parse(run?.text ?? '');
+    if (!parsed.ok || !run) throw new Error('there is no run');
+    const before = runTrial(parsed.scenario, { until: { step: run.at.step - 1 } });
+    const there = runTrial(parsed.scenario, { until: { step: run.at.step } });
+    expect(before.violations).toEqual([]);
+    expect(there.violations.map(({ invariant }) => invariant)).toContain(run.failure);
+    expect(there.world.now).toBe(run.at.tick);
+  });
 
-it('goes on with the same search, and begins anew with another', () => {
+it('goes on with the same search, and begins anew with another', LONG, () => {
   const search = createSearcher(null);
   expect([search(REQUEST).runs, search(REQUEST).runs, search({ ...REQUEST, search: 2 }).runs]).toEqual([100, 200, 100]);
 });
 
-it.each(['committed x=1 on 1', 'count of leaders >= 2'])('a run that is searched for ends where %s', (text) => {
-  const read = parseCondition(text, DEFAULT_SETUP);
-  if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const [run] = searched({ ...REQUEST, goal: read.condition }).found;
-  const parsed = parse(run?.text ?? '');
-  if (!parsed.ok || !run) throw new Error('there is no run');
-  const judgedAt = (step: number) =>
-    evaluateCondition(runTrial(parsed.scenario, { until: { step } }).world, read.condition).holds;
-  const whole = runTrial(parsed.scenario, { until: null });
-  expect(whole.failures).toEqual([]);
-  expect(judgedAt(run.at.step)).toBe(true);
-  expect(foundRunTitle(run.failure, run.goal)).toBe(`A run until ${text}`);
-});
+for (const [goals, suite] of bySuite(['committed x=1 on 1', 'count of leaders >= 2'], (_, i) => i === 0))
+  it.each(goals)('a run that is searched for ends where %s', suite, (text) => {
+    const read = parseCondition(text, DEFAULT_SETUP);
+    if (!read.ok) throw new Error(JSON.stringify(read.error));
+    const [run] = searched({ ...REQUEST, goal: read.condition }).found;
+    const parsed = parse(run?.text ?? '');
+    if (!parsed.ok || !run) throw new Error('there is no run');
+    const judgedAt = (step: number) =>
+      evaluateCondition(runTrial(parsed.scenario, { until: { step } }).world, read.condition).holds;
+    const whole = runTrial(parsed.scenario, { until: null });
+    expect(whole.failures).toEqual([]);
+    expect(judgedAt(run.at.step)).toBe(true);
+    expect(foundRunTitle(run.failure, run.goal)).toBe(`A run until ${text}`);
+  });
 
-it('searches a cluster in which only the last server has a bug', () => {
+it('searches a cluster in which only the last server has a bug', LONG, () => {
   const scenario = {
     ...REQUEST.scenario,
     setup: { ...DEFAULT_SETUP, bugs: [{ bug: 'vote-twice', node: 'n5' }] },

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { build } from 'vite';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bySuite, LONG } from '../../scripts/suites.ts';
+import { LONG } from '../../scripts/suites.ts';
 import { loadJobBook } from '../content/books/books.ts';
 import { PRESETS } from '../content/presets/presets.ts';
 import { DEFAULT_JOB } from '../model/jobs/mapreduce.ts';
@@ -96,15 +96,15 @@ describe('the built thread runs every preset', () => {
     expect(await failing(({ setup }) => setup.job !== null)).toEqual([]);
   });
 
-  for (const [cases, suite] of bySuite(
-    ['prevote on', 'window 4', 'read-index on', 'lease-reads on', 'follower-reads on'],
-    (_, i) => i === 0,
-  ))
-    it.each(cases)('and the same faults with %s, from the start or later', suite, async (option) => {
+  it.each(['prevote on', 'window 4', 'read-index on', 'lease-reads on', 'follower-reads on'])(
+    'and the same faults with %s, from the start or later',
+    LONG,
+    async (option) => {
       const later = `${option.endsWith(' on') ? 'switch' : 'change'} ${option}`;
       for (const text of [`${option}\n${FAULTS}`, FAULTS.replace('await leader', `await leader\n${later}`)])
         expect(await failing(() => true, [read({ id: text, text: `raft 1\n${text}` })])).toEqual([]);
-    });
+    },
+  );
 
   it('and the same faults in each network', async () => {
     const texts = ['', 'network labrpc unreliable\n'].map((network) =>

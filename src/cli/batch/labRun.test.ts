@@ -1,6 +1,9 @@
 // What is told of the runs of a lab.
 import { describe, expect, it } from 'vitest';
+import { loadJobBook } from '../../content/books/books.ts';
 import type { Lab } from '../../content/labs/lab.ts';
+import { labScenario } from '../../content/labs/labScenario.ts';
+import { LABS } from '../../content/labs/labs.ts';
 import { decodeLink, scenarioOfLink } from '../../links/link.ts';
 import { later } from '../../translations/translate.ts';
 import { labResultLines, labTotalsLine, runLabTest } from './labRun.ts';
@@ -8,6 +11,24 @@ import { labResultLines, labTotalsLine, runLabTest } from './labRun.ts';
 const lab = (text: string): Lab => ({ id: '0X/try', suite: 'Try', name: 'Try', what: later``, catches: later``, text });
 const SOUND = lab('raft 1\nnodes 3\n\nawait leader\nend\n');
 const FLAWED = lab('raft 1\nnodes 3\n\nawait leader\nexpect n1.currentTerm = 99\nend\n');
+
+/** These stand in for the first lab of their suite, which is slow. */
+const SHORT_LABS = [
+  '1/few-keys',
+  '2D/snapshot-init',
+  '3A/unreliable-one-key',
+  'KV4B/one-partition',
+  '4B/challenge-2-partial',
+  '5C/partition-controller-join',
+];
+
+// The stage `labs` of the long suite runs all of them.
+it.each([...new Set(LABS.map(({ suite }) => suite))])('a lab of the suite %s passes with seed 1', async (name) => {
+  const labs = LABS.filter(({ suite }) => suite === name);
+  const chosen = labs.find(({ id }) => SHORT_LABS.includes(id)) ?? (labs[0] as Lab);
+  const data = await loadJobBook(labScenario(chosen, 1).setup);
+  expect(runLabTest(chosen, 1, data)).toMatchObject({ lab: chosen.id, ok: true, fault: [] });
+});
 
 describe('a lab', () => {
   it('that holds takes one line, with its steps, the labs’ statistics and both times', () => {

@@ -246,7 +246,7 @@ describe('fault runs', () => {
       });
     });
 
-  it('find a rule that is broken', () => {
+  it('find a rule that is broken', LONG, () => {
     expect([1, 2, 3, 4, 5].some((seed) => !run(randomFaultScenario(seed, ['vote-twice'])).ok)).toBe(true);
   });
 });

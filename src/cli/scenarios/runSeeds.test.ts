@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { bySuite, LONG } from '../../../scripts/suites.ts';
+import { LONG } from '../../../scripts/suites.ts';
 import { call, enterFolder, jsonIn } from '../command.fixture.ts';
 
 const FILES = {
@@ -45,20 +45,19 @@ it('gives a failed run no value, and the line number of the file', async () => {
     expect((await call('scenario', `c.raft ${seeds}`)).stdout).toContain('line 2: await leader within 1');
 });
 
-for (const [cases, suite] of bySuite([2, 3], (parts) => parts === 2))
-  it.each(cases)('%i merged shards give the table of one run', suite, async (parts) => {
-    enterFolder(FILES);
-    const command = 'a.raft --seeds 1..7 --jobs 1';
-    const files = Array.from({ length: parts }, (_, i) => `${i + 1}.json`);
-    for (const [i, file] of files.entries())
-      await call('scenario', `${command} --shard ${i + 1}/${parts} --report ${file}`);
-    expect(await call('merge', files.toReversed())).toEqual(await call('scenario', command));
-    await call('scenario', `a.raft --seeds 2..8 --jobs 1 --shard 1/${parts} --report 1.json`);
-    expect(await call('merge', files)).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('different scenarios'),
-    });
+it.each([2, 3])('%i merged shards give the table of one run', LONG, async (parts) => {
+  enterFolder(FILES);
+  const command = 'a.raft --seeds 1..7 --jobs 1';
+  const files = Array.from({ length: parts }, (_, i) => `${i + 1}.json`);
+  for (const [i, file] of files.entries())
+    await call('scenario', `${command} --shard ${i + 1}/${parts} --report ${file}`);
+  expect(await call('merge', files.toReversed())).toEqual(await call('scenario', command));
+  await call('scenario', `a.raft --seeds 2..8 --jobs 1 --shard 1/${parts} --report 1.json`);
+  expect(await call('merge', files)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('different scenarios'),
   });
+});
 
 it.each([
   ['--seeds 1..10001', 'at most 10000 seeds'],

@@ -136,14 +136,14 @@ describe('run', () => {
   ] as const;
 
   for (const [what, words, status, text] of FAULTY)
-    it(`says what is wrong with a program that ${what}`, longUnless(what === 'is missing'), ({ skip }) => {
+    it(`says what is wrong with a program that ${what}`, LONG, ({ skip }) => {
       skip(what === 'stops reading' && isWindows, 'Node can’t close its stdin on Windows. Use Linux or macOS.');
       const result = run('--real-time', ...words);
       expect([result.status, result.all]).toEqual([status, expect.stringMatching(text)]);
       expect(result.all).not.toContain('\x1b');
     });
 
-  it('leaves no process behind at Ctrl+C, not even one that a server has started', async ({ skip }) => {
+  it('leaves no process behind at Ctrl+C, not even one that a server has started', LONG, async ({ skip }) => {
     skip(isWindows, 'Windows has no POSIX signals. Use Linux or macOS.');
     skip(!isRunning(process.pid), 'ps is missing. Install procps.');
     const helper = `require('node:child_process').spawn('sleep', ['600'], { stdio: 'ignore' }).pid`;

@@ -1,6 +1,6 @@
 // The logs of real clusters (logs.fixture.ts), in the forms in which people have them.
 import { describe, expect, it } from 'vitest';
-import { longUnless } from '../../../scripts/suites.ts';
+import { bySuite, LONG, longUnless } from '../../../scripts/suites.ts';
 import { smallCorrectTrace, toNdjson } from '../importers/traceSteps.fixture.ts';
 import { ACTUAL_ELECTIONS, analyzeLogLines, CAUSES_BY_FAULT, openLogLines, sampleLogLines } from './logs.fixture.ts';
 import { parseLogTime } from './logTime.ts';
@@ -54,7 +54,7 @@ const FORMS: Readonly<Record<string, (logs: Logs) => Logs>> = {
 };
 
 describe.each(Object.entries(ACTUAL_ELECTIONS))('the logs of %s', (name, happened) => {
-  const suite = longUnless(name === Object.keys(ACTUAL_ELECTIONS)[0]);
+  const names = Object.keys(ACTUAL_ELECTIONS);
   const logs = sampleLogLines(name);
   const [whole] = analyzeLogLines(logs) as [LoggedCluster];
 
@@ -77,14 +77,15 @@ describe.each(Object.entries(ACTUAL_ELECTIONS))('the logs of %s', (name, happene
         return cause !== 'unknown' && !CAUSES_BY_FAULT[deed].some((right) => right === cause);
       });
 
-  it.each(Object.entries(FORMS))('show every election with its cause, %s', (_, form) => {
-    const clusters = analyzeLogLines(form(logs));
-    expect(clusters.map(course)).toEqual([
-      happened.map(([deed, term, winner]) => [term, winner, CAUSES_BY_FAULT[deed][0]]),
-    ]);
-    expect(clusters[0]?.remarks).toEqual([]);
-    expect(clusters[0]?.status).toMatchObject({ leadership: 'leader', leader: whole.elections.at(-1)?.leader });
-  });
+  for (const [forms, suite] of bySuite(Object.entries(FORMS), (_, i) => names[i % names.length] === name))
+    it.each(forms)('show every election with its cause, %s', suite, (_, form) => {
+      const clusters = analyzeLogLines(form(logs));
+      expect(clusters.map(course)).toEqual([
+        happened.map(([deed, term, winner]) => [term, winner, CAUSES_BY_FAULT[deed][0]]),
+      ]);
+      expect(clusters[0]?.remarks).toEqual([]);
+      expect(clusters[0]?.status).toMatchObject({ leadership: 'leader', leader: whole.elections.at(-1)?.leader });
+    });
 
   it('have a period for each leader, without gaps', () => {
     const { periods } = whole.status;
@@ -104,15 +105,19 @@ describe.each(Object.entries(ACTUAL_ELECTIONS))('the logs of %s', (name, happene
     }
   });
 
-  it('give no wrong cause if some are missing, and one alone still shows the kill and the transfer', suite, () => {
-    const alone = logs.flatMap((lines) => analyzeLogLines([lines]));
-    const pairs = logs.flatMap((_, i) => analyzeLogLines(logs.toSpliced(i, 1)));
-    expect(wrongIn([...alone, ...pairs])).toEqual([]);
-    const causes = alone.flatMap(({ elections }) => elections.map(({ cause }) => cause));
-    expect(causes).toEqual(expect.arrayContaining(['lost-connection', 'transfer', 'restart']));
-  });
+  it(
+    'give no wrong cause if some are missing, and one alone still shows the kill and the transfer',
+    longUnless(name === names[0]),
+    () => {
+      const alone = logs.flatMap((lines) => analyzeLogLines([lines]));
+      const pairs = logs.flatMap((_, i) => analyzeLogLines(logs.toSpliced(i, 1)));
+      expect(wrongIn([...alone, ...pairs])).toEqual([]);
+      const causes = alone.flatMap(({ elections }) => elections.map(({ cause }) => cause));
+      expect(causes).toEqual(expect.arrayContaining(['lost-connection', 'transfer', 'restart']));
+    },
+  );
 
-  it('give no wrong cause in excerpts', suite, () => {
+  it('give no wrong cause in excerpts', LONG, () => {
     let seed = 1;
     const below = (limit: number) => {
       seed = (seed * 48_271) % 2_147_483_647;

@@ -1,5 +1,6 @@
 // The checks by messages alone: what they name, and the allowed variants that get no alarm.
 import { describe, expect, it } from 'vitest';
+import { bySuite } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { exportRun } from '../../export/exportRun.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -101,9 +102,10 @@ describe('no alarm is raised for', () => {
     'forced-recovery',
   ];
 
-  it.each(PRESET_IDS)('the messages of the preset %s', (id) => {
-    const parsed = parse(PRESETS.find((one) => one.id === id)?.text ?? '');
-    if (!parsed.ok) throw new Error(`There is no preset ${id}`);
-    expect(broken(exportRun({ scenario: parsed.scenario, format: 'trace', until: 400 }))).toEqual([]);
-  });
+  for (const [ids, suite] of bySuite(PRESET_IDS, (id) => id === 'snapshot-catch-up'))
+    it.each(ids)('the messages of the preset %s', suite, (id) => {
+      const parsed = parse(PRESETS.find((one) => one.id === id)?.text ?? '');
+      if (!parsed.ok) throw new Error(`There is no preset ${id}`);
+      expect(broken(exportRun({ scenario: parsed.scenario, format: 'trace', until: 400 }))).toEqual([]);
+    });
 });

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { type RecordingJson, recordingJson } from '../cli/trace/traceJson.ts';
 import { openRecordingFile } from '../importers/openRecording.ts';
 import { smallCorrectTrace, TestTraceBuilder, toNdjson } from '../importers/traceSteps.fixture.ts';
@@ -42,7 +42,7 @@ describe('recordings of our own Raft in Go', () => {
     expect(infoOf(textOf(`${name}.ndjson.gz`)).firstWrong).toMatchObject({ title, rule });
   });
 
-  it('a rule that is broken again and again is found at each of its places', () => {
+  it('a rule that is broken again and again is found at each of its places', LONG, () => {
     const { findings } = infoOf(textOf('bug-vote-not-saved.ndjson.gz'));
     const { times, later, step } = findings.find(({ title }) => title === 'Vote not saved') ?? { times: 0, later: [] };
     expect(later).toHaveLength(times - 1);

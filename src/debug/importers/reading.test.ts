@@ -19,19 +19,23 @@ const linesOf = (name: string) =>
 const examine = (text: string) => examineFile(text)[0] as RecordingInfo;
 const fieldOf = (info: RecordingInfo, key: string) => info.fields.find((row) => row.key === key)?.field;
 
-describe.each([
+const SAMPLES: [name: string, bug: string | undefined][] = [
   ['ok-agreement', undefined],
   ['ok-restart', undefined],
-  ['ok-snapshot', undefined],
   ['ok-unreliable', undefined],
   ['bug-append-cuts-log', 'deleted-without-conflict'],
   ['bug-old-term-committed', 'old-term-committed'],
   ['bug-vote-not-saved', 'vote-not-saved'],
-])('%s', (name, bug) => {
+  ['ok-snapshot', undefined],
+];
+
+describe.each(SAMPLES)('%s', (name, bug) => {
+  const place = SAMPLES.findIndex(([other]) => other === name);
   for (let seed = 1; seed <= 40; seed++) {
+    // Each style is tried on the trace with snapshots, and on two of the others.
+    if (name !== 'ok-snapshot' && (seed + place) % 3 !== 0) continue;
     const disguise = randomDisguise(seed);
-    const isQuick =
-      name === 'ok-snapshot' ? [1, 7, 13, 16].includes(seed) : seed === 16 && name === 'bug-old-term-committed';
+    const isQuick = name === 'ok-snapshot' ? [1, 13].includes(seed) : seed === 16 && name === 'bug-vote-not-saved';
     it(`has its verdict with seed ${seed}: ${JSON.stringify(disguise)}`, longUnless(isQuick), () => {
       const { firstWrong, untold } = examine(disguiseTrace(textOf(name), disguise, seed));
       expect(firstWrong?.facts.code).toBe(bug);

@@ -1,5 +1,6 @@
 // Scripts on a mock cluster: whom their selectors find, when their lines run, and what their conditions see.
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import type { KvCall } from '../../model/scenario/command.ts';
 import { type Answer, mockCluster } from './mock.fixture.ts';
 
@@ -54,7 +55,7 @@ it.each([
   ['leader | any 2 servers | rest', [1, 2, 2]],
   ['any 2 servers | any 2 servers | leader', [2, 2, 1]],
   ['leader, any server | followers', [2, 3]],
-])('“partition %s” puts each server on one side, with 100 seeds', async (sides, sizes) => {
+])('“partition %s” puts each server on one side, with 100 seeds', LONG, async (sides, sizes) => {
   for (let seed = 1; seed <= 100; seed++) {
     const mock = mockCluster(`nodes 5 seed ${seed}`);
     mock.lead('n2');

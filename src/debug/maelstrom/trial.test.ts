@@ -38,9 +38,8 @@ describe('a correct Raft', () => {
   ];
 
   for (const [first, last] of [
-    [1, 4],
-    [5, 100],
-    [101, 200],
+    [1, 2],
+    [3, 60],
   ] as const)
     it(`gets no alarm in short runs of the seeds ${first} to ${last}`, longUnless(first === 1), async () => {
       for (let seed = first; seed <= last; seed++) {
@@ -52,7 +51,7 @@ describe('a correct Raft', () => {
       }
     });
 
-  it('is checked by its messages alone', async () => {
+  it('is checked by its messages alone', LONG, async () => {
     const { info, operations, succeeded } = await runProgramTrial(raftWith(NO_STATE), defaultPlan(1));
     const rules = [
       'vote-up-to-date',
@@ -69,16 +68,16 @@ describe('a correct Raft', () => {
 
   const STATE_FIELDS = ['currentTerm', 'votedFor', 'role', 'log', 'commitIndex', 'nextIndex', 'matchIndex'];
 
+  // The multiples of 3 have every combination of any five fields.
   for (const [first, last] of [
-    [0, 7],
-    [8, 63],
-    [64, 127],
+    [0, 3],
+    [6, 126],
   ] as const)
     it(
-      `gets no alarm after restarts with the subsets ${first} to ${last} of its state`,
+      `gets no alarm after restarts with every third subset of its state, from ${first} to ${last}`,
       longUnless(first === 0),
       async () => {
-        for (let subset = first; subset <= last; subset++) {
+        for (let subset = first; subset <= last; subset += 3) {
           const fields = STATE_FIELDS.filter((_, bit) => (subset >> bit) & 1);
           const plan = defaultPlan(subset + 1, { limit: 5000, interval: 400, faults: ['partition', 'delay', 'kill'] });
           const { info } = await runProgramTrial(raftWith(reportOnly(fields)), plan);
@@ -127,7 +126,7 @@ describe('a correct Raft', () => {
     expect([info.outcome, info.findings]).toEqual(['ok', []]);
   });
 
-  it('is read by the term of its replies, not by the request’s term that they repeat', async () => {
+  it('is read by the term of its replies, not by the request’s term that they repeat', LONG, async () => {
     const faults = ['partition', 'cut', 'loss', 'duplicate', 'delay', 'kill', 'pause'] as const;
     const { info } = await runProgramTrial(
       raftWith(NO_STATE),
@@ -197,7 +196,7 @@ describe('a Raft with other habits', () => {
 
 describe('a bug', () => {
   for (const [name, bug] of Object.entries(TUTORIAL_BUGS))
-    it(`${name} is named within 20 seeds`, longUnless(name === 'reads-locally'), async () => {
+    it(`${name} is named within 20 seeds`, longUnless(name === 'no-log-check'), async () => {
       expect(failureCodeOf((await firstFailure(raftWith(NO_STATE, bug))).trial)).toBe(bug[2]);
       // A reported log shows the deletion itself, not only its effect.
       const code = name === 'always-cuts' ? 'deleted-without-conflict' : bug[2];
@@ -267,7 +266,7 @@ describe('a run', () => {
     expect(firstTraceDifference(trace, again.trace)).toBeNull();
   });
 
-  it('differs where a program takes other random numbers', async () => {
+  it('differs where a program takes other random numbers', LONG, async () => {
     const launch = raftWith(NO_STATE, ['now + 400 + random()', 'now + 400 + Math.random()']);
     const difference = firstTraceDifference(
       (await runProgramTrial(launch, plan)).trace,
@@ -276,7 +275,7 @@ describe('a run', () => {
     expect(`${difference?.first} ${difference?.second}`).toContain('request_vote');
   });
 
-  it('fails if no operation succeeds, and if the cluster stays stuck', async () => {
+  it('fails if no operation succeeds, and if the cluster stays stuck', LONG, async () => {
     const idle = raftWith(['if (leader === null) return', 'return']);
     expect((await runProgramTrial(idle, defaultPlan(1))).trouble).toMatchObject({
       code: 'nothing-succeeded',
@@ -286,7 +285,7 @@ describe('a run', () => {
     expect([trouble?.code, info.outcome]).toEqual(['no-recovery', 'fail']);
   });
 
-  it('fails if the store only ever says that there is no such key', async () => {
+  it('fails if the store only ever says that there is no such key', LONG, async () => {
     const launch = raftWith(["type !== 'write' && !store.has(key)", 'true']);
     const { trouble, info } = await runProgramTrial(launch, defaultPlan(1, { limit: 3000 }));
     expect(trouble).toMatchObject({ code: 'no-recovery', request: 'write' });

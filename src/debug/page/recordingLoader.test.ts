@@ -1,6 +1,7 @@
 // Recordings in a session, with the engine in the same process.
 
 import { describe, expect, it, vi } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import type { Event } from '../../model/event.ts';
 import { read, testSession } from '../../ui/session/page.fixture.ts';
 import { showPreview } from '../../ui/views/write/showPreview.ts';
@@ -94,7 +95,7 @@ describe('a recording', () => {
     expect(state().step).toBeGreaterThan(0);
   });
 
-  it('says how far the file has been read', async () => {
+  it('says how far the file has been read', LONG, async () => {
     const long = smallCorrectTrace();
     for (let i = 0; i < 40_000; i++) long.add({ e: 'says', n: 0, term: 1, leader: i % 2 === 0 });
     const page = debugSession();

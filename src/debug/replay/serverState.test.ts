@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { longUnless } from '../../../scripts/suites.ts';
 import { nodeOf, type ServerNode } from '../../model/world.ts';
 import { contentsOf } from '../findings/recordingContents.ts';
 import { openRecordingText } from '../importers/traceSteps.fixture.ts';
@@ -17,9 +18,9 @@ const summary = ({ currentTerm, votedFor, role, log, lastApplied, durable }: Ser
     .concat([log, durable.log].flatMap(({ base, baseTerm, entries, bytes }) => [base, baseTerm, entries.size, bytes]))
     .join();
 
-it.each(readdirSync(FOLDER).filter((name) => name.endsWith('.ndjson.gz')))(
-  'the checks and the page have the same servers after each step of %s',
-  (name) => {
+for (const name of readdirSync(FOLDER).filter((file) => file.endsWith('.ndjson.gz'))) {
+  const suite = longUnless(name === 'ok-snapshot.ndjson.gz');
+  it(`the checks and the page have the same servers after each step of ${name}`, suite, () => {
     const recording = openRecordingText(gunzipSync(readFileSync(join(FOLDER, name))).toString());
     const source = recordedRun(recording);
     const servers = new Map<string, ServerState>();
@@ -38,5 +39,5 @@ it.each(readdirSync(FOLDER).filter((name) => name.endsWith('.ndjson.gz')))(
     }
     expect(new Set(checked).size).toBeGreaterThan(10);
     expect(checked).toEqual(shown);
-  },
-);
+  });
+}

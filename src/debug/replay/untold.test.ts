@@ -39,7 +39,9 @@ function brokenRules(recording: Recording): string[] {
   return findings.filter(({ kind }) => kind === 'rule').map(({ facts }) => facts.code);
 }
 
-describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%s', (name) => {
+const SAMPLES = ['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'];
+
+describe.each(SAMPLES)('%s', (name) => {
   const bytes = readFileSync(new URL(`../importers/testdata/${name}.ndjson.gz`, import.meta.url));
   const open = (corrections: FieldCorrections = {}) => openRecordingBytes(bytes, corrections);
   const suite = longUnless(name === 'ok-agreement');
@@ -47,11 +49,11 @@ describe.each(['ok-agreement', 'ok-restart', 'ok-snapshot', 'ok-unreliable'])('%
   it('breaks no rule, whichever field is missing', LONG, () => {
     // What the user has chosen is trusted without evidence.
     const confirmed = Object.fromEntries(open().fields.map(({ key, field }) => [key, field]));
-    const accused = open().fields.flatMap(({ key }) =>
-      [{}, confirmed]
-        .flatMap((others) => brokenRules(open({ ...others, [key]: null })))
-        .map((rule) => `${key}: ${rule}`),
-    );
+    const accused = open().fields.flatMap(({ key }, i) => {
+      // The samples take turns, so a field is missing both beside guessed fields and beside confirmed ones.
+      const others = (i + SAMPLES.indexOf(name)) % 2 === 0 ? {} : confirmed;
+      return brokenRules(open({ ...others, [key]: null })).map((rule) => `${key}: ${rule}`);
+    });
     expect(accused).toEqual([]);
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { findingDetail } from '../findings/findings.ts';
 import { appendOp, FAKE_SOURCE_LINES, getOp, putOp, ServiceTraceWriter, sourceLinesOf } from './service.fixture.ts';
 
@@ -140,7 +141,7 @@ describe('the history of a recording', () => {
     expect(trace.judge().checked).not.toContain('linearizable');
   });
 
-  it('isn’t ok if the search gives up', () => {
+  it('isn’t ok if the search gives up', LONG, () => {
     const trace = new ServiceTraceWriter();
     const writes = Array.from({ length: 24 }, (_, client) => trace.begin(client, appendOp('x', 'a')));
     for (const write of writes) trace.done(write);

@@ -3,7 +3,7 @@
 import { conditionMismatchLine } from '../../wording/problemLine.ts';
 import '../history/linearizability.ts'; // some of the conditions need it
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import type { GroupId } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { configNumber, type MachineState, machineData } from '../../model/kv/kv.ts';
@@ -138,8 +138,16 @@ const WAYS = [
   { way: 'that compact their logs after every entry', words: 'snapshot 1' },
   { way: 'between which a clerk carries the shards', words: 'handover clerk  snapshot 200' },
 ];
-const CASES = WAYS.flatMap((way) =>
-  CHANGES.flatMap((change) => VICTIMS.map((victims) => ({ ...way, ...change, victims, who: victims.words }))),
+/** Half of the combinations, which has every pair of a way, a change and victims. */
+const CASES = WAYS.flatMap((way, w) =>
+  CHANGES.flatMap((change, c) =>
+    VICTIMS.filter((_, v) => (w + c + v) % 2 === 0).map((victims) => ({
+      ...way,
+      ...change,
+      victims,
+      who: victims.words,
+    })),
+  ),
 );
 
 describe('a hand-over', () => {
@@ -158,7 +166,7 @@ describe('a hand-over', () => {
       },
     );
 
-  it('needs no client to go on after a restart, though new leaders add no entry of their own', () => {
+  it('needs no client to go on after a restart, though new leaders add no entry of their own', LONG, () => {
     const begun = runFor(order(begin('noop off'), 'workload off'), 1000);
     for (const world of moments(handOver(begun, 'join 101'), EVERYBODY)) {
       const down = runFor(order(world, 'crash servers'), 100);
@@ -169,7 +177,7 @@ describe('a hand-over', () => {
 });
 
 describe('a shard', () => {
-  it('goes back and forth, while another goes the other way, over a bad network', () => {
+  it('goes back and forth, while another goes the other way, over a bad network', LONG, () => {
     const words = 'loss 5%  duplicate 10%  disk 0..3  snapshot 200';
     let world = handOver(begin(words), 'join 101').at(-1) as World;
     for (let round = 0; round < 10; round++) {
@@ -233,23 +241,22 @@ describe('a clerk that carries shards from group to group', () => {
       },
     );
 
-  for (const [cases, suite] of bySuite(CHANGES, (_, i) => i === 0))
-    it.each(cases)(
-      'can be cut off at any step of $call, and comes back when others have changed more',
-      suite,
-      (change) => {
-        const begun = change.before.reduce((world, first) => handOver(world, first).at(-1) as World, begin(BY_CLERK));
-        for (const world of itsMoments(handOver(begun, change.call), 'c1')) {
-          const alone = run(order(world, 'disconnect c1\ncall c4 recover'), 'answered c4');
-          const there = order(
-            alone,
-            'call c4 move 3 to 100\ncall c4 move 2 to 101\ncall c4 move 3 to 101\ncall c4 get k2',
-          );
-          const back = run(order(run(there, 'answered c4'), 'connect c1'), 'answered c1');
-          expectWell(back, sharesIn(back));
-        }
-      },
-    );
+  it.each(CHANGES)(
+    'can be cut off at any step of $call, and comes back when others have changed more',
+    LONG,
+    (change) => {
+      const begun = change.before.reduce((world, first) => handOver(world, first).at(-1) as World, begin(BY_CLERK));
+      for (const world of itsMoments(handOver(begun, change.call), 'c1')) {
+        const alone = run(order(world, 'disconnect c1\ncall c4 recover'), 'answered c4');
+        const there = order(
+          alone,
+          'call c4 move 3 to 100\ncall c4 move 2 to 101\ncall c4 move 3 to 101\ncall c4 get k2',
+        );
+        const back = run(order(run(there, 'answered c4'), 'connect c1'), 'answered c1');
+        expectWell(back, sharesIn(back));
+      }
+    },
+  );
 
   const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
   for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed === 1))

@@ -14,14 +14,22 @@ import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
 import { runTrial } from '../trial.ts';
 import { checkInvariants } from './check.ts';
 
-function trial(text: string) {
+/** Stops at the first violation that `isLast`. */
+function trial(text: string, isLast?: (violation: Violation, place: number) => boolean) {
   const parsed = parse(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
-  return runTrial(parsed.scenario, { until: null });
+  let isOver = false;
+  return runTrial(parsed.scenario, {
+    until: null,
+    onEvents(events, { ghost }) {
+      if (isLast && events.some(({ type }) => type === 'InvariantViolated')) isOver = ghost.violations.some(isLast);
+    },
+    hasTime: () => !isOver,
+  });
 }
 
 describe('legal runs', () => {
-  for (const [cases, suite] of bySuite([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], (seed) => seed === 2))
+  for (const [cases, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 2))
     it.each(cases)('stay silent while shards wander under faults, seed %i', suite, (seed) => {
       const { failures, violations, world } = trial(randomShardScenario(seed, [], seed % 2 ? 'groups' : 'clerk'));
       expect({ failures, violations }).toEqual({ failures: [], violations: [] });
@@ -37,7 +45,7 @@ describe('each known bug', () => {
     handover: Setup['handover'] = 'groups',
   ) => {
     for (let seed = 1; seed <= 20; seed++) {
-      const found = trial(randomShardScenario(seed, [bug], handover)).violations.find(isIt);
+      const found = trial(randomShardScenario(seed, [bug], handover), isIt).violations.find(isIt);
       if (found) return found;
     }
     throw new Error(`${bug} was not noticed`);
@@ -46,10 +54,9 @@ describe('each known bug', () => {
   const isFirst = (bug: BugId) => (violation: Violation, place: number) =>
     place === 0 && violation.invariant === BUG_TEXTS[bug].alarm;
 
-  for (const [cases, suite] of bySuite(SHARD_BUGS, (bug) => bug === 'serve-anything'))
-    it.each(cases)('%s first breaks the invariant that is listed for it', suite, (bug) => {
-      expect(() => hunt(bug, isFirst(bug))).not.toThrow();
-    });
+  it.each(SHARD_BUGS)('%s first breaks the invariant that is listed for it', LONG, (bug) => {
+    expect(() => hunt(bug, isFirst(bug))).not.toThrow();
+  });
 
   const noticed = CLERK_HANDOVER_BUGS.filter((bug) => BUG_TEXTS[bug].alarm !== null);
   it.each(noticed)(

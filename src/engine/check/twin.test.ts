@@ -1,7 +1,7 @@
 // The checks look only at what a step has changed. A slow twin looks at the whole world after every step: what it finds
 // broken, the checks have reported it, and where they are silent it finds nothing.
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { LONG, longUnless } from '../../../scripts/suites.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { MachineState } from '../../model/kv/kv.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
@@ -140,11 +140,12 @@ function compare(world: World, steps: number, found: Record<string, number>): vo
 }
 
 describe('the slow twin', () => {
-  it('finds nothing where the checks are silent', () => {
-    const found = {};
-    for (let seed = 1; seed <= 6; seed++) compare(stormy(seed, []), 800, found);
-    expect(found).toEqual({});
-  });
+  for (let seed = 1; seed <= 6; seed++)
+    it(`finds nothing where the checks are silent, seed ${seed}`, longUnless(seed === 2), () => {
+      const found = {};
+      compare(stormy(seed, []), 800, found);
+      expect(found).toEqual({});
+    });
 
   it('finds nothing broken that the checks have not raised', LONG, () => {
     const found: Record<string, number> = {};
@@ -197,7 +198,7 @@ describe('the digest of a machine', () => {
     expect(new Set(states.map((state) => kvDigest(state))).size).toBe(states.length);
   });
 
-  it('is another one when one letter of a value is, wherever it stands', () => {
+  it('is another one when one letter of a value is, wherever it stands', LONG, () => {
     const text = Array.from({ length: 400 }, (_, i) => `c1.${i};`).join('');
     const states = [{ data: { x: text }, sessions: {} }];
     for (let i = 0; i < text.length; i++) {

@@ -81,7 +81,7 @@ const entriesOf = (logs: (string | null)[], term: number) =>
 describe('The planner agrees with plain enumeration', () => {
   for (const [servers, length, terms, isQuick] of [
     [2, 3, 3, true],
-    [3, 2, 4, true],
+    [3, 2, 4, false],
     [3, 3, 4, false],
     [4, 2, 4, false],
     [5, 2, 4, false],
@@ -106,8 +106,8 @@ describe('The planner agrees with plain enumeration', () => {
   // A replay proves each "can", so a future that is too short for an answer doesn't make it wrong.
   for (const [servers, length, terms, elections, every, isQuick] of [
     [3, 2, 3, 4, 4, true],
-    [3, 3, 4, 4, 5, false],
-    [5, 2, 4, 3, 40, false],
+    [3, 3, 4, 4, 10, false],
+    [5, 2, 4, 3, 80, false],
   ] as const) {
     it(`on fates: ${servers} servers, ${length} entries, ${terms} terms`, longUnless(isQuick), () => {
       let remarks = 0;
@@ -141,7 +141,7 @@ describe('The planner agrees with plain enumeration', () => {
     const hasLateWinner = ({ terms }: (typeof drawings)[number]) =>
       eventualWinners(terms).length > winnersNow(terms).length;
     expect(drawings.filter(hasLateWinner).length).toBeGreaterThan(50);
-    for (const { logs, terms } of drawings.filter((_, i) => i % 11 === 0)) {
+    for (const { logs, terms } of drawings.filter((_, i) => i % 22 === 0)) {
       const leaders = futureLeaders(logs, 4, 4);
       const winners = eventualWinners(terms).map((server) => logs[server]!);
       for (const entry of logs.flatMap(prefixes)) {

@@ -150,6 +150,6 @@ describe('What becomes of an entry?', () => {
 
 describe('Every "can" has a replay that passes through the drawn logs', () => {
   const check = (text: string) => expectReplays(drawingOf(text), ask(text));
-  it.each([FIGURE_8E, CUT_BACK, '2 2 5', '- | -', '1 | 2 | ? | ? | ? | term 3', OVERWRITE])('%s', check);
-  it.each([COPIED_LATER, `${OVERWRITE} | term 4`, SEVEN, CUT_OFF, FIGURE_8C])('%s', LONG, check);
+  it.each(['2 2 5', '- | -', '1 | 2 | ? | ? | ? | term 3', OVERWRITE])('%s', check);
+  it.each([COPIED_LATER, `${OVERWRITE} | term 4`, SEVEN, CUT_OFF, FIGURE_8C, FIGURE_8E, CUT_BACK])('%s', LONG, check);
 });

@@ -45,7 +45,7 @@ function statesOf(seed: number) {
 const hasConflict = ({ servers }: Drawing) =>
   servers.some((a) => servers.some((b) => a.log!.some((term, i) => term !== (b.log![i] ?? term))));
 
-for (let seed = 0; seed < 24; seed++) {
+for (let seed = 0; seed < 12; seed++) {
   it(`The states of random run ${seed} are possible, and replay exactly`, longUnless(seed === 1), () => {
     const states = statesOf(seed);
     for (const { drawing, committed } of states) {

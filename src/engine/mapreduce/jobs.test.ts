@@ -46,7 +46,7 @@ function results(job: Partial<JobSetup>, text: string): Map<string, string> {
 }
 
 describe('word count', () => {
-  it('counts what a plain loop counts', () => {
+  it('counts what a plain loop counts', LONG, () => {
     const expected = new Map<string, number>();
     for (const word of PRINTED.split(/[^\p{L}]+/u)) if (word !== '') expected.set(word, (expected.get(word) ?? 0) + 1);
     const counted = results({ name: 'wordcount' }, BOOK);
@@ -76,9 +76,10 @@ describe('word count', () => {
 
 describe('the index', () => {
   it('names for each word the chapters that have it, each once', () => {
-    const index = results({ name: 'index' }, BOOK);
-    const chapters = parseDocuments(BOOK, 'book');
-    expect(chapters).toHaveLength(135);
+    expect(parseDocuments(BOOK, 'book')).toHaveLength(135);
+    const beginning = BOOK.slice(0, BOOK.indexOf('\f', 100_000));
+    const index = results({ name: 'index' }, beginning);
+    const chapters = parseDocuments(beginning, 'book');
     for (const word of ['Ishmael', 'whale', 'Queequeg', 'the']) {
       const found = chapters.filter(({ text }) => new RegExp(`(?<!\\p{L})${word}(?!\\p{L})`, 'u').test(text));
       const names = found.map(({ name }) => name).sort();

@@ -110,7 +110,7 @@ describe('a random search', () => {
     expect(failed(0, 2, 200) + failed(1, 2, 200)).toBe(whole);
   });
 
-  it('goes on from any moment, and its run follows by hand', () => {
+  it('goes on from any moment, and its run follows by hand', LONG, () => {
     const scenario = {
       version: 1,
       title: '',
@@ -125,7 +125,7 @@ describe('a random search', () => {
     expect(trial.violations[0]).toMatchObject({ invariant: 'I2', at: world.now });
   });
 
-  it('finds a cluster that doesn’t recover, and shows what is missing', () => {
+  it('finds a cluster that doesn’t recover, and shows what is missing', LONG, () => {
     const [finding] = search({ starts: searchStartWorlds(withBug('leader-stays')) }, 1000).findings as [Counterexample];
     expect(finding.failure).toBe('stuck');
     const { failures, violations, world } = shown(finding);

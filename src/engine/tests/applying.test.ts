@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { longUnless } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { loadJobBook } from '../../content/books/books.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
 import { labScenario } from '../../content/labs/labScenario.ts';
 import { LABS } from '../../content/labs/labs.ts';
 import type { Event } from '../../model/event.ts';
@@ -160,10 +161,13 @@ it.each([1, 2, 3])('entries take their time one after another, and say how long 
   }
 });
 
+/** Slow tests on a reliable network. Other tests of their suites put a similar load on an unreliable one. */
+const REPEATED = /^(3[AB]|KV4[BC]|4B|5[AC])\/.*(concurrent(-[13])?|many-clients|persist-partition|-reliable.*)$/;
+
 for (const lab of LABS) {
-  const scenario = labScenario(lab, 1);
-  if (lab.suite.startsWith('Raft') || scenario.setup.servers === 0) continue;
-  it(`the lab test ${lab.id} passes with slow applying`, longUnless(lab.id === '5B/join-leave'), async () => {
+  if (lab.suite.startsWith('Raft') || REPEATED.test(lab.id) || builtInScenario(lab.text).setup.servers === 0) continue;
+  it(`the lab test ${lab.id} passes with slow applying`, longUnless(lab.id === 'KV4B/one-partition'), async () => {
+    const scenario = labScenario(lab, 1);
     const setup = { ...scenario.setup, apply: [1, 3] } as const;
     const { failures, violations } = runTrial({ ...scenario, setup }, { until: null, data: await loadJobBook(setup) });
     expect([...failures, ...violations]).toEqual([]);

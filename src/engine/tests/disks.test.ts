@@ -1,5 +1,6 @@
 // Disks that fail, lie, or come back older than they were: what a server does, and what the checks say about it.
 import { describe, expect, it } from 'vitest';
+import { longUnless } from '../../../scripts/suites.ts';
 import { parse } from '../../scenario/parse.ts';
 import { runTrial } from '../trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
@@ -123,8 +124,10 @@ it('a wiped disk stays empty, even if it had lied before', () => {
   ).toEqual([]);
 });
 
-it('servers confirm only what their disks have reported, whatever happens to the disks', () => {
-  for (let seed = 1; seed <= 8; seed++) {
+for (let seed = 1; seed <= 8; seed++) {
+  const suite = longUnless(seed === 1);
+
+  it(`servers confirm only what their disks have reported, whatever happens to the disks, seed ${seed}`, suite, () => {
     const parsed = parse(`raft 1
 nodes 5  seed ${seed}  disk 0..20  clerks 2  snapshot 900
 workload gap 5..30
@@ -140,11 +143,9 @@ end`);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
     const { violations } = runTrial(parsed.scenario, { until: null });
     expect(violations.filter(({ invariant }) => invariant === 'I22')).toEqual([]);
-  }
-});
+  });
 
-it('random faults of slow and failing disks break no rule, and their end repairs the disks', () => {
-  for (let seed = 1; seed <= 8; seed++) {
+  it(`random faults of slow and failing disks break no rule, and their end repairs them, seed ${seed}`, suite, () => {
     const script = `nodes 5  seed ${seed}  disk 0..5  clerks 2
     workload gap 5..30 until 4000
     nemesis slow-disk, failing-disk, restart, partition, heal every 50..300 until 4000
@@ -154,5 +155,5 @@ it('random faults of slow and failing disks break no rule, and their end repairs
     expect linearizable
     expect no violation`;
     expect(scenarioFailures(script)).toEqual([]);
-  }
-});
+  });
+}

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { bySuite } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { MANUAL_EXAMPLES } from '../../scenario/manual.fixture.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -13,7 +14,7 @@ describe('the examples of the language’s manual', () => {
   it.each(MANUAL_EXAMPLES.map((text, i) => [i + 1, text] as const))('example %i runs', (_, text) => {
     const parsed = parse(text);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
-    const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 120_000 } });
+    const { world, failures } = runHeadless(parsed.scenario, { until: null });
     // An example may expect what its few lines do not bring about; each such line fails, and the run goes on.
     for (const { line, problem } of failures) {
       expect(line).toBeGreaterThan(0);
@@ -30,18 +31,19 @@ it.each(['README.md', 'README.zh-CN.md'])('the scenario in %s passes', (file) =>
   expect([failures, world.director.frames, world.operations.size]).toEqual([[], [], 2]);
 });
 
-it('each row of the guide’s table of phrases passes, on several seeds', () => {
-  const guide = readFileSync('docs/learn/write-a-scenario.md', 'utf8');
-  const section = /## From a description.*?\n## /s.exec(guide)?.[0] ?? '';
-  const start = /runs after\s`(.+?)`/.exec(section)?.[1];
-  const rows = [...section.matchAll(/`([^`]+)` \|$/gm)].map(([, row = '']) => row.replaceAll('\\|', '|'));
-  expect(rows.length).toBeGreaterThan(10);
-  for (const row of rows)
-    for (const seed of [1, 2, 3, 4, 5]) {
-      const text = `raft 1\nseed ${seed}\n${row.startsWith('logs') ? '' : start}\n${row}`;
-      const parsed = parse(text);
-      if (!parsed.ok) throw new Error(JSON.stringify([row, parsed.errors]));
-      const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
-      expect.soft([failures, world.director.frames], text).toEqual([[], []]);
-    }
-});
+for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5], (seed) => seed === 1))
+  it(`each row of the guide’s table of phrases passes, on the seeds ${seeds}`, suite, () => {
+    const guide = readFileSync('docs/learn/write-a-scenario.md', 'utf8');
+    const section = /## From a description.*?\n## /s.exec(guide)?.[0] ?? '';
+    const start = /runs after\s`(.+?)`/.exec(section)?.[1];
+    const rows = [...section.matchAll(/`([^`]+)` \|$/gm)].map(([, row = '']) => row.replaceAll('\\|', '|'));
+    expect(rows.length).toBeGreaterThan(10);
+    for (const row of rows)
+      for (const seed of seeds) {
+        const text = `raft 1\nseed ${seed}\n${row.startsWith('logs') ? '' : start}\n${row}`;
+        const parsed = parse(text);
+        if (!parsed.ok) throw new Error(JSON.stringify([row, parsed.errors]));
+        const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
+        expect.soft([failures, world.director.frames], text).toEqual([[], []]);
+      }
+  });

@@ -1,7 +1,7 @@
 // The exercises: each solution is the paper's rule, and typical mistakes are found with a message that helps.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { bySuite, LONG, longUnless } from '../../../scripts/suites.ts';
 import { demoScenarioFor } from '../../content/exercises/demos.ts';
 import { EXERCISES, paperRule } from '../../content/exercises/exercises.ts';
 import { firstFailedCase } from '../../content/exercises/failedCase.ts';
@@ -157,16 +157,20 @@ describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
     expect(WRONG[rule]?.some(changes)).toBe(true);
   });
 
-  it('has no wrong decision with its solution, but one with a typical mistake', () => {
-    const hasWrongDecision = (code: string) => {
-      const scenario = withOwnRules(demoScenarioFor(rule), { [rule]: code });
-      const timeline = createTimeline(simulatedSource(scenario, MARKING_STEPPER));
-      seek(timeline, { tick: 1500 });
-      return timeline.branch.milestones.list.some(({ kind }) => kind === 'wrong');
-    };
-    expect(hasWrongDecision(solution)).toBe(false);
-    expect(WRONG[rule]?.some(([code]) => hasWrongDecision(code))).toBe(true);
-  });
+  it(
+    'has no wrong decision with its solution, but one with a typical mistake',
+    longUnless(rule === 'grantVote'),
+    () => {
+      const hasWrongDecision = (code: string) => {
+        const scenario = withOwnRules(demoScenarioFor(rule), { [rule]: code });
+        const timeline = createTimeline(simulatedSource(scenario, MARKING_STEPPER));
+        seek(timeline, { tick: 1500 });
+        return timeline.branch.milestones.list.some(({ kind }) => kind === 'wrong');
+      };
+      expect(hasWrongDecision(solution)).toBe(false);
+      expect(WRONG[rule]?.some(([code]) => hasWrongDecision(code))).toBe(true);
+    },
+  );
 
   it.each(WRONG[rule] ?? [])('tells the writer of %s what is wrong', (code, message) => {
     const mistake = tried(rule, code);
@@ -223,7 +227,7 @@ it('code that fails is given up, and the run says so and goes on by the paper', 
   expect(world.director.failures).toEqual([]);
 });
 
-it('a rule that is wrong breaks what it protects', () => {
+it('a rule that is wrong breaks what it protects', LONG, () => {
   const scenario = withRules('2C/figure-8', [
     [
       'grantVote',

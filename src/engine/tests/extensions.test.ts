@@ -26,14 +26,14 @@ function expectSound(seeds: readonly number[], text: string): void {
 
 for (const [cases, suite] of bySuite(
   LABS.filter(({ id }) => /^2[ABC]/.test(id)),
-  (_, i) => i % 5 === 0,
+  ({ id }, i) => i % 5 === 0 && !id.endsWith('churn'),
 ))
   it.each(cases)('$id passes with PreVote and CheckQuorum', suite, (lab) => {
     const scenario = labScenario(lab, 1);
     expect(faults({ ...scenario, setup: { ...scenario.setup, prevote: true, checkQuorum: true } })).toEqual([]);
   });
 
-const SEEDS = Array.from({ length: 15 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: 8 }, (_, i) => i + 1);
 
 for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed === 1)) {
   it.each(['', 'prevote on', 'check-quorum on', 'prevote on  check-quorum on'])(

@@ -1,5 +1,6 @@
 // Where two options meet, or an option and a kind of member. Each scenario says what correct Raft does, with no bug switched on.
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { loadJobBook } from '../../content/books/books.ts';
 import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
@@ -333,6 +334,9 @@ describe('a client finds a healthy leader, whatever others tell it', () => {
       call c2 join 100
       await n1.config = 1 within 10000`,
     ],
+  ])('%s', holds);
+
+  it.each([
     [
       'a worker finds the coordinator beside a deposed leader',
       `nodes 5  latency 10
@@ -342,7 +346,7 @@ describe('a client finds a healthy leader, whatever others tell it', () => {
       cut n1, n2 <> n3, n4, n5
       await job done within 60000`,
     ],
-  ])('%s', holds);
+  ])('%s', LONG, holds);
 });
 
 describe('the profile etcd has the outcomes of etcd', () => {

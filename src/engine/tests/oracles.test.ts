@@ -2,7 +2,7 @@
 // checks that the labs' own harness makes; H9 are figures, which are reported and not judged.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { runLabTest } from '../../cli/batch/labRun.ts';
 import { type HeadlessResult, runHeadless } from '../../cli/scenarios/headless.ts';
 import { loadJobBook } from '../../content/books/books.ts';
@@ -11,6 +11,7 @@ import { labScenario } from '../../content/labs/labScenario.ts';
 import { findLab } from '../../content/labs/labs.ts';
 import type { Event } from '../../model/event.ts';
 import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
+import type { ScriptFailure } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import { print } from '../../scenario/print.ts';
@@ -43,18 +44,30 @@ function labIn(id: string): Lab {
   return lab;
 }
 
+/** Ends a run early, at its first violation or at the expectation that fails like this. A broken cluster can be slow to run. */
+type StopAt = 'violation' | RegExp;
+
 /** Runs a lab with a rule replaced on every server. */
-function withBug(id: string, bug: BugId, seed = SEED): Replaced {
-  return replaced(labScenario(labIn(id), seed, bug));
+function withBug(id: string, bug: BugId, seed = SEED, stopAt?: StopAt): Replaced {
+  return replaced(labScenario(labIn(id), seed, bug), stopAt);
 }
 
-function replaced(scenario: Scenario): Replaced {
-  const events: Event[] = [];
-  const outcome = runHeadless(scenario, { until: null, data: BOOKS, onEvents: (more) => events.push(...more) });
+function replaced(scenario: Scenario, stopAt?: StopAt): Replaced {
   const lines = print(scenario).split('\n');
-  const failed = outcome.failures.map(
-    ({ line, problem }) => `${lines[line - 1]?.trim()}: ${scriptProblemLine(problem)}`,
-  );
+  const textOf = ({ line, problem }: Pick<ScriptFailure, 'line' | 'problem'>) =>
+    `${lines[line - 1]?.trim()}: ${scriptProblemLine(problem)}`;
+  const isLast = (event: Event) =>
+    stopAt === 'violation'
+      ? event.type === 'InvariantViolated'
+      : event.type === 'ExpectationFailed' && stopAt?.test(textOf(event));
+  const events: Event[] = [];
+  let isOver = false;
+  const onEvents = (more: readonly Event[]) => {
+    events.push(...more);
+    isOver ||= more.some(isLast);
+  };
+  const outcome = runHeadless(scenario, { until: null, data: BOOKS, onEvents, hasTime: () => !isOver });
+  const failed = outcome.failures.map(textOf);
   return {
     outcome,
     events,
@@ -149,7 +162,7 @@ describe('an oracle of the labs', () => {
     );
   });
 
-  it('H8: where no snapshot was asked for there is none', () => {
+  it('H8: where no snapshot was asked for there is none', LONG, () => {
     const text = labIn('3A/speed').text.replace('retry 60000', 'snapshot 500  retry 60000');
     const { failed } = replaced(labScenario({ ...labIn('3A/speed'), text }, SEED));
     expect(failed[0]).toMatch(/^always snapshots = 0: expected “snapshots = 0” at all times, but it is 1, not 0$/);
@@ -264,7 +277,7 @@ describe('the figures of the labs of the sharded store', () => {
     it.each(cases)('of %s are not kept with %s', suite, (id, bug, failed) => {
       // What a lab does at random meets some mistakes only on some seeds.
       for (let seed = LUCKY_SEEDS[id] ?? SEED; seed <= 12; seed++)
-        if (withBug(id, bug, seed).failed.some((text) => failed.test(text))) return;
+        if (withBug(id, bug, seed, failed).failed.some((text) => failed.test(text))) return;
       throw new Error('no seed up to 12 finds it');
     });
 });
@@ -273,7 +286,7 @@ describe('the figures of the labs of the sharded store', () => {
 describe('a bug is caught by a lab', () => {
   for (const [cases, suite] of bySuite(Object.entries(CATCHERS), ([, [id]]) => /^scripted|few-keys/.test(id)))
     it.each(cases)('%s', suite, (bug, [id, alarm]) => {
-      const { broken, outcome } = withBug(id, bug as BugId);
+      const { broken, outcome } = withBug(id, bug as BugId, SEED, 'violation');
       expect(outcome.ok).toBe(false);
       expect(broken[0] ?? null).toBe(alarm);
     });

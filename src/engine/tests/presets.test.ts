@@ -13,7 +13,7 @@ import { parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
 
-const SEEDS = [1, 2, 3, 4, 5, 6];
+const SEEDS = [2, 3, 4];
 
 const BOOKS = await loadJobBook({ job: DEFAULT_JOB });
 

@@ -1,6 +1,6 @@
 // Warnings about progress: each appears where a cluster is getting nowhere, and none in runs that are well.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { parse } from '../../scenario/parse.ts';
 import { startRuleSandbox } from '../../userCode/quickjs/startRules.ts';
@@ -13,8 +13,8 @@ import { createWorld } from '../world/create.ts';
 beforeAll(async () => setUserRuleRunner(createUserRuleRunner(await startRuleSandbox())));
 afterAll(() => setUserRuleRunner(null));
 
-/** The warnings that appear in the first so many ms of a run, without their numbers. */
-function warningsOf(text: string, ms = 5000): string[] {
+/** The warnings that appear in the first so many ms of a run, without their numbers. The run stops at `wanted`. */
+function warningsOf(text: string, ms = 5000, wanted?: RegExp): string[] {
   const parsed = parse(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const found = new Set<string>();
@@ -24,6 +24,7 @@ function warningsOf(text: string, ms = 5000): string[] {
     if (next === world) break;
     world = next;
     for (const warning of progressWarnings(world)) found.add(warning.replace(/\d+/g, 'N'));
+    if (wanted && [...found].some((warning) => wanted.test(warning))) break;
   }
   return [...found];
 }
@@ -75,7 +76,7 @@ it.each([
     /^nN has entry N and hears from nN, but still doesn’t know that the entry is committed/,
   ],
 ])('there is one about %s', (_, text, warning) => {
-  expect(warningsOf(text)).toContainEqual(expect.stringMatching(warning));
+  expect(warningsOf(text, 5000, warning)).toContainEqual(expect.stringMatching(warning));
 });
 
 it('there is none in runs that are well, and after a partition that has lasted long', LONG, () => {
@@ -87,13 +88,13 @@ it('there is none in runs that are well, and after a partition that has lasted l
   }
 });
 
-it.each(['profile etcd', 'window 4  batch 1', 'profile etcd  disk 0..20  snapshot 400'])(
-  'there is none while servers crash, stop and come back, with %s',
-  (setup) => {
+const SETUPS = ['profile etcd', 'window 4  batch 1', 'profile etcd  disk 0..20  snapshot 400'];
+
+for (const [setups, suite] of bySuite(SETUPS, (setup) => setup.includes('disk')))
+  it.each(setups)('there is none while servers crash, stop and come back, with %s', suite, (setup) => {
     const faults = 'nemesis crash, restart, pause, heal, cut every 200..900 until 6000';
     expect(warningsOf(`raft 1\nseed 29  clerks 2  ${setup}\nworkload\n${faults}`, 7000)).toEqual([]);
-  },
-);
+  });
 
 it('only presets about a cluster that gets nowhere have one', LONG, () => {
   const plain = PRESETS.filter(({ chapter }) =>

@@ -1,7 +1,7 @@
 // A reader who leaves a puzzle's intended path is told how to go on, and gets the explanation of their own win.
 
 import { assert, describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { bySuite, longUnless } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { LINKED_TEXTS } from '../../links/linkedTexts.ts';
 import type { Event } from '../../model/event.ts';
@@ -70,7 +70,7 @@ function randomPlay(
 }
 
 /** The number is the move that loses the puzzle. Without one, it can still be won. */
-it.each([
+const DETOURS = [
   ['warm-up', 'deliver', null, 'A client can send a request'],
   ['warm-up', 'drop', null, 'A server can time out'],
   ['no-log-check', 'deliver', 10, 'n3 has caught up'],
@@ -89,8 +89,10 @@ it.each([
   ['truncate-always', 'drop', null, 'A leader can send heartbeats'],
   ['commit-old-term', 'deliver', 2, 'No log or message has b'],
   ['commit-old-term', 'drop', null, 'A leader can send heartbeats'],
-] as const)('%s says how to go on to a reader who only presses %s', (bug, type, lost, text) => {
-  const puzzle = puzzleOf(bug);
+] as const;
+
+/** `lastGood` is the last world in which the goal isn't said to be out of reach. */
+function onlyPress(puzzle: Scenario, type: 'deliver' | 'drop'): { world: World; lastGood: World } {
   let world = startOf(puzzle);
   if (world.bus.length === 0) world = played(puzzle, 'timeout n2');
   let lastGood = world;
@@ -98,10 +100,22 @@ it.each([
     world = move(world, { type, message: messageId(world.bus[0]) }).world;
     if (lostAt(world) === null) lastGood = world;
   }
-  expect([lostAt(world), progressText(world)]).toEqual([lost, expect.stringContaining(text)]);
-  const seeds = Array.from({ length: 3000 }, (_, seed) => seed);
-  expect(seeds.some((seed) => isWon(randomPlay(lastGood, solutionOf(puzzle), seed).world))).toBe(true);
-});
+  return { world, lastGood };
+}
+
+for (const [bug, type, lost, text] of DETOURS) {
+  it(`${bug} says how to go on to a reader who only presses ${type}`, () => {
+    const { world } = onlyPress(puzzleOf(bug), type);
+    expect([lostAt(world), progressText(world)]).toEqual([lost, expect.stringContaining(text)]);
+  });
+
+  it(`${bug} can be won after only ${type}, until it says otherwise`, longUnless(bug === 'no-dedup'), () => {
+    const puzzle = puzzleOf(bug);
+    const { lastGood } = onlyPress(puzzle, type);
+    const seeds = Array.from({ length: 3000 }, (_, seed) => seed);
+    expect(seeds.some((seed) => isWon(randomPlay(lastGood, solutionOf(puzzle), seed).world))).toBe(true);
+  });
+}
 
 describe('when every server skips the copy', () => {
   const puzzle = puzzleOf('sessions-not-saved');
@@ -261,8 +275,8 @@ describe.each(CASES)('generated wins of $bug', ({ bug, other }) => {
     expect(isWon(after(startOf(written), solutionOf(written)))).toBe(true);
   }
 
-  for (const [[count = 0], suite] of bySuite([3, 200], (n) => n === 3)) {
-    it(`are explained by their own decision, and were never out of reach: ${count} wins`, suite, () => {
+  for (const [[count = 0], suite] of bySuite([1, 50], (n) => n === 1)) {
+    it(`are explained by their own decision, and were never out of reach: the first ${count}`, suite, () => {
       const start = startOf(puzzle);
       const wins = new Set<string>();
       for (let seed = 1; wins.size < count && seed < 20_000; seed++) {

@@ -80,7 +80,7 @@ describe.each(CASES)('puzzle-$bug', ({ bug, other, harm, decision }) => {
     expect(isGoalOpen(world.director)).toBe(true);
   });
 
-  for (const [[count = 0], suite] of bySuite([10, 1000], (n) => n === 10)) {
+  for (const [[count = 0], suite] of bySuite([10, 300], (n) => n === 10)) {
     it(`does no harm without its bug in ${count} sequences of offered moves`, suite, () => {
       const start = startOf(withoutBugs(puzzle));
       for (let seed = 1; seed <= count; seed++) {

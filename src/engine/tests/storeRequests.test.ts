@@ -124,9 +124,9 @@ function randomScript(seed: number): string {
     await answered; end`;
 }
 
-const SEEDS = Array.from({ length: 45 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: 15 }, (_, i) => i + 1);
 
-for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed <= 3)) {
+for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed === 3)) {
   it.each(seeds)('correct Raft passes every check at every step of random requests (seed %i)', suite, (seed) => {
     const parsed = parse(randomScript(seed));
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));

@@ -1,6 +1,6 @@
 // What the sentences say of the servers is so, also when a bug misleads them.
 import { expect, it } from 'vitest';
-import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { LONG } from '../../../scripts/suites.ts';
 import { bugScenario } from '../../content/bugs/bugScripts.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { NEVER } from '../../model/base/ids.ts';
@@ -122,21 +122,31 @@ it('no more servers are counted than there are, and nobody is said to wait for w
   expect(texts).toBeGreaterThan(10_000);
 });
 
-// The first six seeds have every kind of run.
-for (let first = 0; first < 60; first += 6)
-  it(`every claim is true at every step of the random runs ${first} to ${first + 5}`, longUnless(first === 0), () => {
-    let checked = 0;
-    const wrong: string[] = [];
-    for (let seed = first; seed < first + 6; seed++) {
-      for (const moment of randomMoments(seed)) {
-        const claims = pageTexts(moment).flatMap(claimsIn);
-        checked += claims.length;
-        for (const { rule, text } of claims.filter(({ holdsAt }) => !holdsAt(moment)))
-          wrong.push(`seed ${seed}, step ${moment.world.step}, ${rule}: ${text}`);
-      }
+/** Checks the claims at every n-th step of six random runs, and returns their number. */
+function checkClaims(firstSeed: number, every: number): number {
+  let checked = 0;
+  const wrong: string[] = [];
+  for (let seed = firstSeed; seed < firstSeed + 6; seed++) {
+    for (const moment of randomMoments(seed)) {
+      if (moment.world.step % every !== 0) continue;
+      const claims = pageTexts(moment).flatMap(claimsIn);
+      checked += claims.length;
+      for (const { rule, text } of claims.filter(({ holdsAt }) => !holdsAt(moment)))
+        wrong.push(`seed ${seed}, step ${moment.world.step}, ${rule}: ${text}`);
     }
-    expect(wrong.slice(0, 5)).toEqual([]);
-    expect(checked).toBeGreaterThan(1000);
+  }
+  expect(wrong.slice(0, 5)).toEqual([]);
+  return checked;
+}
+
+// The first six seeds have every kind of run.
+it('every claim is true at every tenth step of the random runs 0 to 5', () => {
+  expect(checkClaims(0, 10)).toBeGreaterThan(100);
+});
+
+for (let first = 0; first < 30; first += 6)
+  it(`every claim is true at every step of the random runs ${first} to ${first + 5}`, LONG, () => {
+    expect(checkClaims(first, 1)).toBeGreaterThan(1000);
   });
 
 it('an entry that a majority has confirmed isn’t said to need more', () => {

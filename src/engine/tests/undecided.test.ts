@@ -1,6 +1,7 @@
 // A verdict about a history that could not be reached is never a good one: here the search always gives up.
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { later } from '../../translations/translate.ts';
 
 const UNDECIDED = { code: 'too-many-orders', key: 'x', budget: 7 };
@@ -40,7 +41,7 @@ const lab = {
   text: 'raft 1\nnodes 3\n\nawait leader\ncall c1 put x 1\nawait answered\nexpect linearizable\nexpect no violation\nend\n',
 };
 
-describe('a history that is not decided', () => {
+describe('a history that is not decided', LONG, () => {
   it('is not what a line expects, and the line says why', () => {
     const { ok, failures, history } = engine.runHeadless(engine.labScenario(lab, 1), { until: null });
     expect(ok).toBe(false);

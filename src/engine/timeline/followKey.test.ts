@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { allFiles, type StoredFile } from '../../model/jobs/jobFiles.ts';
 import { storeOf, workersOf } from '../../model/world.ts';
@@ -48,7 +49,7 @@ const randomJob = fc.record({
   pick: fc.nat(),
 });
 
-it('counts what a plain count of the files gives, after every read and write of random runs', () => {
+it('counts what a plain count of the files gives, after every read and write of random runs', LONG, () => {
   let [doubled, shuffles] = [0, 0];
   fc.assert(
     fc.property(randomJob, ({ name, lines, reduces, bug, fault, at, pick }) => {

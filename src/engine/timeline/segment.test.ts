@@ -47,6 +47,7 @@ function worldsOf({ branch }: Timeline): World[] {
 describe('segments', () => {
   const timeline = runOf(STORMY, 5_000);
   const segments = allOf(timeline);
+  const worlds = worldsOf(timeline);
 
   it('are the run when they are laid end to end', () => {
     const [zero] = timeline.branch.checkpoints;
@@ -65,7 +66,7 @@ describe('segments', () => {
     const changes = segments.flatMap(({ standings }) => standings);
     expect(new Set(changes.map(({ health }) => health))).toEqual(new Set(['up', 'down', 'paused']));
     let next = 0;
-    for (const world of worldsOf(timeline)) {
+    for (const world of worlds) {
       for (; (changes[next]?.step ?? Number.POSITIVE_INFINITY) <= world.step; next++) {
         const { node, health, role, term } = changes[next] as (typeof changes)[number];
         now.set(node, `${health} ${role} ${term}`);
@@ -73,7 +74,7 @@ describe('segments', () => {
       for (const node of world.nodes) {
         const isServer = node.kind === 'server';
         const is = `${node.health} ${isServer ? node.raft.role.kind : null} ${isServer ? node.raft.currentTerm : 0}`;
-        expect(now.get(node.id), `${node.id} at step ${world.step}`).toBe(is);
+        if (now.get(node.id) !== is) expect.fail(`${node.id} at step ${world.step} is ${is}, not ${now.get(node.id)}`);
       }
     }
   });
@@ -83,11 +84,11 @@ describe('segments', () => {
     let cut: readonly string[] = [];
     let next = 0;
     let most = 0;
-    for (const world of worldsOf(timeline)) {
+    for (const world of worlds) {
       for (; (changes[next]?.step ?? Number.POSITIVE_INFINITY) <= world.step; next++) cut = changes[next]?.links ?? [];
       const ids = world.nodes.map(({ id }) => id);
       const is = ids.flatMap((a) => ids.filter((b) => a !== b && linkRule(world, a, b).cut).map((b) => `${a}>${b}`));
-      expect(cut).toEqual(is);
+      if (cut.join() !== is.join()) expect.fail(`At step ${world.step}, [${is}] are cut, not [${cut}]`);
       most = Math.max(most, is.length);
     }
     expect(most).toBeGreaterThan(0);
@@ -97,13 +98,12 @@ describe('segments', () => {
     const { place, tick } = timeline;
     const { from, to, fromTick, toTick } = segmentAfter(timeline, { after: { step: 3_000 }, kinds: [] });
     expect([from, to]).toEqual([3_000, 2 * SEGMENT_BLOCK_STEPS]);
-    const worlds = worldsOf(timeline);
     expect([fromTick, toTick]).toEqual([worlds[2_999]?.now, worlds[2 * SEGMENT_BLOCK_STEPS - 1]?.now]);
     expect([timeline.place, timeline.tick]).toEqual([place, tick]);
   });
 
   it('are found by an instant: the block in which it lies, or the one before', () => {
-    for (const world of worldsOf(timeline).filter(({ step }) => step % 500 === 0)) {
+    for (const world of worlds.filter(({ step }) => step % 1_000 === 0)) {
       const { from, to, fromTick } = segmentAfter(timeline, { after: { tick: world.now }, kinds: [] });
       expect([from % SEGMENT_BLOCK_STEPS, fromTick <= world.now, to >= world.step - SEGMENT_BLOCK_STEPS]).toEqual([
         0,

@@ -1,7 +1,7 @@
 // The timeline's promise: however the cursor came to a place, the world there is the one that a run from zero comes to.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { propertySuites } from '../../../scripts/suites.ts';
+import { LONG, propertySuites } from '../../../scripts/suites.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import type { Cursor, Scenario, Statement } from '../../model/scenario/scenario.ts';
@@ -58,10 +58,17 @@ describe('seek', () => {
     const base = scenario();
     const timeline = createTimeline(simulatedSource(base, UNCHECKED_STEPPER));
     seek(timeline, { step: 12_000 });
-    for (const target of [11_999, 3_000, 3_001, 9_500, 0, 12_345, 1, 8_192, 8_191]) {
+    const targets = [11_999, 3_000, 3_001, 9_500, 0, 12_345, 1, 8_192, 8_191];
+    const prints = new Map<number, string>();
+    let place = { world: createWorld(base), done: 0 };
+    for (const target of targets.toSorted((a, b) => a - b)) {
+      while (place.world.step < target) place = advanceRun(place, [], UNCHECKED_STEPPER);
+      prints.set(target, worldFingerprint(place.world));
+    }
+    for (const target of targets) {
       expect(seek(timeline, { step: target })).toBe(true);
       expect(timeline.place.world.step).toBe(target);
-      expect(printOf(timeline)).toBe(worldFingerprint(fromZero(base, timeline)));
+      expect(printOf(timeline)).toBe(prints.get(target));
     }
   });
 
@@ -147,7 +154,7 @@ describe('branches', () => {
     expect(printOf(timeline)).toBe(was);
   });
 
-  it('are dropped when there are too many, and what grew from a dropped one keeps a parent', () => {
+  it('are dropped when there are too many, and what grew from a dropped one keeps a parent', LONG, () => {
     const timeline = createTimeline(simulatedSource(scenario(), UNCHECKED_STEPPER));
     seek(timeline, { tick: 1_000 });
     for (let i = 0; i < 2 * MAX_BRANCHES; i++) {

@@ -1,6 +1,7 @@
 // Recovery by force: the survivors go on, and the checks name exactly the writes that are lost.
 
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import type { Event } from '../../model/event.ts';
 import { parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
@@ -107,7 +108,7 @@ describe('an entry that the survivor doesn’t know to be committed', () => {
   });
 });
 
-it('after random faults, there is an alarm exactly if an acknowledged write is gone', () => {
+it('after random faults, there is an alarm exactly if an acknowledged write is gone', LONG, () => {
   const outcomes = new Set<boolean>();
   for (let seed = 1; seed <= 24; seed++) {
     const { problems } = run(`profile ${seed % 2 ? 'paper' : 'etcd'}  seed ${seed}  nodes 4  spares 2  disk 0..5

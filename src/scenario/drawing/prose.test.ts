@@ -1,12 +1,13 @@
 // Prose around clear rows is left out, unless a sentence only says that a server is down, or states a larger cluster.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { readDrawing } from '../readDrawing.ts';
 
 const ROWS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
 const DRAWING = { term: null, servers: [[1, 1, 2], [1, 1], [1]].map((log) => ({ log, isDown: false })) };
 
-it('a crash is refused as a whole sentence, and left out as a part of one', () => {
+it('a crash is refused as a whole sentence, and left out as a part of one', LONG, () => {
   const subject = fc.constantFrom('S1', 'Server 2', 'The leader', 'S1 and S3');
   const verb = fc.constantFrom('crashes', 'has crashed', 'failed', 'is cut off', 'has been cut off', '挂了');
   const longer = fc.constantFrom('# and restarts. Who can win?', 'Who wins if #?', 'Nobody says that #');

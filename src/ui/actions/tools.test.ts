@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { runTrial } from '../../engine/trial.ts';
 import { idSelectors, performNow, runToTick, startSampleRun } from '../../engine/world/sample.fixture.ts';
@@ -82,7 +83,7 @@ it('in a job, the tools mean a busy worker, and start nobody again once it’s d
   expect(planned(`${working}; await job done within 60000`, healTool)).toMatch(/^no link is cut/);
 });
 
-it('in every scenario, the tools give commands that a link can carry', () => {
+it('in every scenario, the tools give commands that a link can carry', LONG, () => {
   for (const { id, text } of PRESETS.filter(({ chapter }) => chapter !== 'MapReduce')) {
     const world = worldOf(text, 400);
     const commands = [writeTool, crashTool, partitionTool, healTool]

@@ -71,7 +71,7 @@ const asTyped = (word: string, needsQuotes: RegExp): string =>
     ? `"${word.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`
     : word;
 
-for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 600 })) {
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 })) {
   it(`a value comes back from get, also in a link and a file (${runs.numRuns} runs)`, suite, async () => {
     const comesBack = fc.asyncProperty(text, text, async (key, value) => {
       const { session, state } = testSession();

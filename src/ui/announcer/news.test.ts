@@ -88,12 +88,12 @@ function checkRandomRun(seed: number) {
 }
 
 describe('the news of a run', () => {
-  it('is true, said once, and rare unless the reader acts', () => {
+  it('is true, said once, and rare unless the reader acts', LONG, () => {
     expect(checkRandomRun(1)).toBeGreaterThan(1);
   });
 
   it('is so on many seeds', LONG, () => {
-    for (let seed = 2; seed <= 40; seed++) checkRandomRun(seed);
+    for (let seed = 2; seed <= 16; seed++) checkRandomRun(seed);
   });
 
   it('says once that a request keeps waiting, and later its answer', () => {

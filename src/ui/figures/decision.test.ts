@@ -132,7 +132,7 @@ function checkStep(moment: Moment): boolean {
 }
 
 describe('a card has the values of its message and its event', () => {
-  const QUICK = ['figure-8', 'snapshot-catch-up', 'split-vote'];
+  const QUICK = ['snapshot-catch-up', 'split-vote'];
   for (const { id, text } of PRESETS.filter(({ text }) => hasRaft(text)))
     it(`in ${id}`, longUnless(QUICK.includes(id)), () => {
       let checked = 0;
@@ -321,30 +321,33 @@ await committed b on 3
     expect(decisionLines(decisionOf(stops[1] as Moment, { nodes: ['n1'] }))).toEqual([]);
   });
 
-  it.each(['log-repair', 'snapshot-catch-up'])('covers no entry of close rows in %s', (id) => {
-    let cards = 0;
-    for (const moment of momentsOf(lesson(id), 400)) {
-      const grid = closeGrid(moment.world, 1e6);
-      const boxes = decisionShapes(decisionOf(moment), grid, moment.world.now + 5).filter((one) => one.kind === 'box');
-      cards += boxes.filter(({ look }) => look === 'card').length;
-      const covering = boxes.filter(({ look, x, y }) =>
-        Object.values(grid.rows).some(
-          (row) =>
-            look !== 'ring' &&
-            row.lastIndex > 0 &&
-            y.from < row.to &&
-            y.to > row.from &&
-            x.from < grid.column(row.lastIndex).to,
-        ),
-      );
-      expect(covering).toEqual([]);
-      const labels = boxes.filter(({ look }) => look !== 'ring');
-      const meet = (a: Span, b: Span) => a.from < b.to && b.from < a.to;
-      expect(labels.filter((a) => labels.some((b) => a !== b && meet(a.x, b.x) && meet(a.y, b.y)))).toEqual([]);
-      expect(boxes.filter(({ look }) => ['entry', 'wanted', 'snapshot'].includes(look))).toEqual([]);
-    }
-    expect(cards).toBeGreaterThan(0);
-  });
+  for (const id of ['log-repair', 'snapshot-catch-up'])
+    it(`covers no entry of close rows in ${id}`, longUnless(id === 'log-repair'), () => {
+      let cards = 0;
+      for (const moment of momentsOf(lesson(id), 400)) {
+        const grid = closeGrid(moment.world, 1e6);
+        const boxes = decisionShapes(decisionOf(moment), grid, moment.world.now + 5).filter(
+          (one) => one.kind === 'box',
+        );
+        cards += boxes.filter(({ look }) => look === 'card').length;
+        const covering = boxes.filter(({ look, x, y }) =>
+          Object.values(grid.rows).some(
+            (row) =>
+              look !== 'ring' &&
+              row.lastIndex > 0 &&
+              y.from < row.to &&
+              y.to > row.from &&
+              x.from < grid.column(row.lastIndex).to,
+          ),
+        );
+        expect(covering).toEqual([]);
+        const labels = boxes.filter(({ look }) => look !== 'ring');
+        const meet = (a: Span, b: Span) => a.from < b.to && b.from < a.to;
+        expect(labels.filter((a) => labels.some((b) => a !== b && meet(a.x, b.x) && meet(a.y, b.y)))).toEqual([]);
+        expect(boxes.filter(({ look }) => ['entry', 'wanted', 'snapshot'].includes(look))).toEqual([]);
+      }
+      expect(cards).toBeGreaterThan(0);
+    });
 
   it('keeps its count away from the side, and hides the zigzag behind its reason', () => {
     const moment = [...momentsOf(`${WRITES}end\n`)].at(-1) as Moment;

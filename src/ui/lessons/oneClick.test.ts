@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
 import { serversOf, type World } from '../../model/world.ts';
@@ -24,7 +25,7 @@ it.each([
   expect(goal && isLiveGoal(goal.world.director)).toBe(false);
 });
 
-it('the hints of each goal speak of a menu only if a click opens one', () => {
+it('the hints of each goal speak of a menu only if a click opens one', LONG, () => {
   const goals = LESSONS.flatMap(({ text }) => lessonPausesOf(read(text))).flatMap(({ world }) => {
     const action = world.director.stop?.action;
     return action?.do === 'goal' ? [{ ...action, isOneClick: clickable(world).length > 0 }] : [];

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { byHandLines } from '../../engine/tests/randomScript.fixture.ts';
 import { serversOf, type World } from '../../model/world.ts';
@@ -10,21 +11,24 @@ import { expectationsOf, valueExpectation } from './expectations.ts';
 
 const START = 'raft 1\nnodes 3  snapshot-every 2  disk 0..9\ncall c1 put "a b" "none"\nby hand';
 
-it('every value that a moment offers passes in the shell, from the saved text', async () => {
-  const cursor = fc.oneof(fc.record({ step: fc.nat(150) }), fc.record({ tick: fc.nat(3000) }));
-  const passes = fc.asyncProperty(byHandLines, cursor, fc.nat(2), async (lines, at, index) => {
-    const { session, state } = testSession();
-    await session.load(read([START, ...lines.filter((line) => !/expect|note/.test(line))].join('\n')));
-    await session.seek(at);
-    const conditions = serversOf(state().world as World)
-      .slice(index, index + 1)
-      .flatMap((server) => [
-        ...expectationsOf(server).values(),
-        ...['missing', 'toString'].flatMap((key) => valueExpectation(server, key) ?? []),
-      ]);
-    for (const condition of conditions) await session.annotate({ do: 'expect', condition });
-    const { failures, annotations } = runHeadless(read(scenarioSourceText(withUserCommands(state()))), { until: null });
-    expect([failures, annotations.length]).toEqual([[], conditions.length]);
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 25 }))
+  it('every value that a moment offers passes in the shell, from the saved text', suite, async () => {
+    const cursor = fc.oneof(fc.record({ step: fc.nat(150) }), fc.record({ tick: fc.nat(3000) }));
+    const passes = fc.asyncProperty(byHandLines, cursor, fc.nat(2), async (lines, at, index) => {
+      const { session, state } = testSession();
+      await session.load(read([START, ...lines.filter((line) => !/expect|note/.test(line))].join('\n')));
+      await session.seek(at);
+      const conditions = serversOf(state().world as World)
+        .slice(index, index + 1)
+        .flatMap((server) => [
+          ...expectationsOf(server).values(),
+          ...['missing', 'toString'].flatMap((key) => valueExpectation(server, key) ?? []),
+        ]);
+      for (const condition of conditions) await session.annotate({ do: 'expect', condition });
+      const { failures, annotations } = runHeadless(read(scenarioSourceText(withUserCommands(state()))), {
+        until: null,
+      });
+      expect([failures, annotations.length]).toEqual([[], conditions.length]);
+    });
+    await fc.assert(passes, runs);
   });
-  await fc.assert(passes, { numRuns: 25 });
-});

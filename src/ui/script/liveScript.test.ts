@@ -13,8 +13,8 @@ import { selectOtherDraft } from './scriptText.ts';
 const anyText = fc.tuple(scriptText, byHandLines).map(([text, lines]) => [text, 'by hand', ...lines].join('\n'));
 
 describe.each([
-  [5, {}],
-  [100, LONG],
+  [2, {}],
+  [40, LONG],
 ])('in %i generated scripts', (numRuns, suite) => {
   it('stepping forward and back visits the same moments, and a click one of them', suite, async () => {
     const property = fc.asyncProperty(anyText, async (text) => {

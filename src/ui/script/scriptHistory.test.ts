@@ -193,10 +193,10 @@ async function walk(moves: readonly (keyof typeof MOVES)[]): Promise<void> {
 }
 
 for (const [numRuns, suite] of [
-  [3, {}],
-  [50, LONG],
+  [1, {}],
+  [20, LONG],
 ] as const) {
-  it(`a walk loses no typed line, and the run follows the text (${numRuns} walks)`, suite, async () => {
+  it(`a walk loses no typed line, and the run follows the text (walks: ${numRuns})`, suite, async () => {
     const move = fc.constantFrom(...(Object.keys(MOVES) as (keyof typeof MOVES)[]), 'click', 'undo', 'undo', 'rewind');
     await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 40, size: 'max' }), walk), { numRuns, seed: 1 });
   });

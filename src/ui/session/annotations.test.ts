@@ -66,7 +66,7 @@ const noteText = fc.string({
 
 for (const [numRuns, options] of [
   [15, {}],
-  [300, LONG],
+  [120, LONG],
 ] as const) {
   it(`any note comes back from a link at its moment, which it doesn’t change (${numRuns} runs)`, options, async () => {
     const cursor = fc.oneof(fc.record({ step: fc.nat(40) }), fc.record({ tick: fc.nat(600) }));

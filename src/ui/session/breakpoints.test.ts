@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { bySuite } from '../../../scripts/suites.ts';
 import { read, testSession } from './page.fixture.ts';
 
 const TEXT = 'raft 1\nnodes 3\nseed 5\nawait leader\nwait 500\ncrash leader\n';
@@ -47,22 +48,29 @@ it('keeps the breakpoints over a restart, but not for another scenario', async (
 
 const FORGETS = 'raft 1\nnodes 3  latency 10\nbug vote-not-durable on n2\ntimeout n1\n@15 restart n2\ntimeout n3\n';
 
-it.each([
+const SEARCHES: [text: string, step: number, forward: boolean, label: string | undefined][] = [
   ['n1.role = down', 0, true, undefined],
   ['n1.role = down', 30, false, undefined],
   ['line 4', 30, true, 'Search backwards'],
   ['bug', 30, true, 'Search backwards'],
-])('offers to search backwards only if there is a past to search: %s, %i, %s', async (text, step, forward, label) => {
-  const { session, state } = testSession();
-  await session.load(read(FORGETS));
-  await session.seek({ step });
-  session.store.setState({ breakpoints: [{ text, isOn: true }] });
-  await session.runToBreakpoint(forward);
-  const [notice] = state().notices;
-  expect([notice?.title, notice?.action?.label]).toEqual([`Not found: ${text}`, label]);
-  notice?.action?.run();
-  if (label) await expect.poll(() => state().notices.at(-1)?.title).toBe(`Breakpoint: ${text}`);
-});
+];
+
+for (const [searches, suite] of bySuite(SEARCHES, ([text, , forward]) => !forward || text === 'line 4'))
+  it.each(searches)(
+    'offers to search backwards only if there is a past to search: %s, %i, %s',
+    suite,
+    async (text, step, forward, label) => {
+      const { session, state } = testSession();
+      await session.load(read(FORGETS));
+      await session.seek({ step });
+      session.store.setState({ breakpoints: [{ text, isOn: true }] });
+      await session.runToBreakpoint(forward);
+      const [notice] = state().notices;
+      expect([notice?.title, notice?.action?.label]).toEqual([`Not found: ${text}`, label]);
+      notice?.action?.run();
+      if (label) await expect.poll(() => state().notices.at(-1)?.title).toBe(`Breakpoint: ${text}`);
+    },
+  );
 
 it('stops at the lines by hand in both directions, also at those that a click has added', async () => {
   const { session, state } = await withBreakpoints('line 9', 'line 10');

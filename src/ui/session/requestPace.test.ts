@@ -1,5 +1,6 @@
 // A request that the user sends can be followed with the eyes.
 import { expect, it } from 'vitest';
+import { longUnless } from '../../../scripts/suites.ts';
 import { last } from '../../model/base/list.ts';
 import { messageId } from '../../model/network/message.ts';
 import { playingCaption } from '../../wording/captions/playingCaption.ts';
@@ -17,46 +18,48 @@ function play(lines: string, seed = 1, pace = createRequestPace()): PlayedFrame[
 const captionOf = ({ world, milestones, shownAt }: PlayedFrame) =>
   playingCaption(world, milestones, Math.floor(shownAt));
 
-it.each([1, 2, 3, 4, 5, 6])(
-  'a write has one caption, a second for each hop, and labels that stay on (seed %i)',
-  (seed) => {
-    const frames = play(`by hand\n${WRITE}`, seed);
-    const followed = frames.filter(followedRequestOf);
-    expect(new Set(followed.map((frame) => captionOf(frame).title))).toEqual(new Set(['c1 has sent “put x 1”.']));
-    const ticks = followed.map((frame) =>
-      captionOf(frame)
-        .steps?.map(({ isDone }) => Number(isDone))
-        .join(''),
-    );
-    expect([...new Set(ticks)]).toEqual(['00000', '10000', '11000', '11110', '11111']);
+for (const seed of [1, 2, 3, 4, 5, 6])
+  it(
+    `a write has one caption, a second for each hop, and labels that stay on (seed ${seed})`,
+    longUnless(seed === 6),
+    () => {
+      const frames = play(`by hand\n${WRITE}`, seed);
+      const followed = frames.filter(followedRequestOf);
+      expect(new Set(followed.map((frame) => captionOf(frame).title))).toEqual(new Set(['c1 has sent “put x 1”.']));
+      const ticks = followed.map((frame) =>
+        captionOf(frame)
+          .steps?.map(({ isDone }) => Number(isDone))
+          .join(''),
+      );
+      expect([...new Set(ticks)]).toEqual(['00000', '10000', '11000', '11110', '11111']);
 
-    const labelled = new Set<string>();
-    const labelledMs: Record<string, number> = {};
-    for (const frame of followed) {
-      const op = followedRequestOf(frame)?.clerk.pending?.op;
-      if (!op) break;
-      const labels = requestLabels(frame.world, op);
-      expect(frame.world.bus.filter((one) => labelled.has(messageId(one)) && !labels.has(one))).toEqual([]);
-      for (const [one, text] of labels) {
-        labelled.add(messageId(one));
-        const hop = `${one.message.type}: ${text}`;
-        labelledMs[hop] = (labelledMs[hop] ?? 0) + FRAME_MS;
+      const labelled = new Set<string>();
+      const labelledMs: Record<string, number> = {};
+      for (const frame of followed) {
+        const op = followedRequestOf(frame)?.clerk.pending?.op;
+        if (!op) break;
+        const labels = requestLabels(frame.world, op);
+        expect(frame.world.bus.filter((one) => labelled.has(messageId(one)) && !labels.has(one))).toEqual([]);
+        for (const [one, text] of labels) {
+          labelled.add(messageId(one));
+          const hop = `${one.message.type}: ${text}`;
+          labelledMs[hop] = (labelledMs[hop] ?? 0) + FRAME_MS;
+        }
       }
-    }
-    for (const hop of [
-      'ClerkRequest: put x 1',
-      'AppendEntries: put x 1',
-      'AppendEntriesReply: stored',
-      'ClerkReply: ok',
-    ])
-      expect(labelledMs[hop], hop).toBeGreaterThan(1000);
+      for (const hop of [
+        'ClerkRequest: put x 1',
+        'AppendEntries: put x 1',
+        'AppendEntriesReply: stored',
+        'ClerkReply: ok',
+      ])
+        expect(labelledMs[hop], hop).toBeGreaterThan(1000);
 
-    const [slow, usual] = [frames, play(`by hand\n${WRITE}`, seed, () => 1)].map((all) =>
-      last((all.at(-1) as PlayedFrame).world.operations),
-    );
-    expect(slow).toEqual(usual);
-  },
-);
+      const [slow, usual] = [frames, play(`by hand\n${WRITE}`, seed, () => 1)].map((all) =>
+        last((all.at(-1) as PlayedFrame).world.operations),
+      );
+      expect(slow).toEqual(usual);
+    },
+  );
 
 it.each([
   ['a script’s request', `${WRITE}\nby hand\n@900 crash any follower`],

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { selectHeadTick, selectUserCommands } from '../store/selectors.ts';
 import { read, testSession } from './page.fixture.ts';
@@ -201,7 +202,7 @@ describe('seeking', () => {
     expect(state()).toMatchObject({ branch: 0, before: null });
   });
 
-  it('runs until a condition is true, or comes back', async () => {
+  it('runs until a condition is true, or comes back', LONG, async () => {
     const { session, state, requests } = testSession();
     await session.load(read('raft 1\nnodes 15\n')); // so busy that a search takes several requests
     await session.seek({ step: 10 });
@@ -215,7 +216,7 @@ describe('seeking', () => {
     expect(state().world?.now).toBeGreaterThanOrEqual(1000);
   });
 
-  it('offers a situation in which a bug breaks a rule, if none was broken here', async () => {
+  it('offers a situation in which a bug breaks a rule, if none was broken here', LONG, async () => {
     const { session, state } = testSession();
     await session.load(read('raft 1\nnodes 3\nbug longer-log-wins\n'));
     session.store.setState({ breakpoints: [{ text: 'violation', isOn: true }] });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { propertySuites } from '../../../scripts/suites.ts';
 import {
   DRAFT,
   FILE_OF_VERSION_1,
@@ -210,29 +211,30 @@ describe('a file of saved work', () => {
     expect(said(FILE_OF_VERSION_1.replace('"one-server"', '7'))).toMatch(/not finished.*are damaged/);
   });
 
-  it('replaces no text and loses none, whatever both sides have', async () => {
-    const { workToImport, readWorkFile } = await tab();
-    const text = fc.constantFrom('a', 'b', 'c');
-    const codes = fc.dictionary(fc.constantFrom('adoptTerm', 'later', 'constructor', '__proto__'), text);
-    const exercises = fc.oneof(fc.record({ code: codes, passed: codes }), fc.jsonValue());
-    const work = fc.record({ exercises, lessons: fc.jsonValue(), draft: fc.option(text) }).map((parts) => {
-      const read = readWorkFile('a', JSON.stringify({ format: 'raft-playground-work', ...parts }));
-      if (!read.ok) throw new Error(read.message);
-      return read.work;
+  for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
+    it('replaces no text and loses none, whatever both sides have', suite, async () => {
+      const { workToImport, readWorkFile } = await tab();
+      const text = fc.constantFrom('a', 'b', 'c');
+      const codes = fc.dictionary(fc.constantFrom('adoptTerm', 'later', 'constructor', '__proto__'), text);
+      const exercises = fc.oneof(fc.record({ code: codes, passed: codes }), fc.jsonValue());
+      const work = fc.record({ exercises, lessons: fc.jsonValue(), draft: fc.option(text) }).map((parts) => {
+        const read = readWorkFile('a', JSON.stringify({ format: 'raft-playground-work', ...parts }));
+        if (!read.ok) throw new Error(read.message);
+        return read.work;
+      });
+      const property = fc.property(work, work, (file, here) => {
+        const { code, draft, copies } = workToImport(file, here);
+        const merged = new Map([...Object.entries(here.exercises.code), ...Object.entries(code)]);
+        for (const [rule, mine] of Object.entries(here.exercises.code)) expect(merged.get(rule)).toBe(mine);
+        for (const [rule, theirs] of Object.entries(file.exercises.code))
+          if (merged.get(rule) !== theirs) expect(copies).toContainEqual({ of: `code.${rule}`, text: theirs });
+        if (here.draft !== null) expect(draft).toBeNull();
+        if (file.draft !== null && file.draft !== (draft ?? here.draft))
+          expect(copies).toContainEqual({ of: 'draft', text: file.draft });
+        expect(workToImport(here, here)).toMatchObject({ draft: null, copies: [] });
+      });
+      fc.assert(property, runs);
     });
-    const property = fc.property(work, work, (file, here) => {
-      const { code, draft, copies } = workToImport(file, here);
-      const merged = new Map([...Object.entries(here.exercises.code), ...Object.entries(code)]);
-      for (const [rule, mine] of Object.entries(here.exercises.code)) expect(merged.get(rule)).toBe(mine);
-      for (const [rule, theirs] of Object.entries(file.exercises.code))
-        if (merged.get(rule) !== theirs) expect(copies).toContainEqual({ of: `code.${rule}`, text: theirs });
-      if (here.draft !== null) expect(draft).toBeNull();
-      if (file.draft !== null && file.draft !== (draft ?? here.draft))
-        expect(copies).toContainEqual({ of: 'draft', text: file.draft });
-      expect(workToImport(here, here)).toMatchObject({ draft: null, copies: [] });
-    });
-    fc.assert(property, { seed: 1, numRuns: 300 });
-  });
 });
 
 it('a run with branches, as the second release kept it, opens whole and is kept in the same form', async () => {

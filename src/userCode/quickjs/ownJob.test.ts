@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { bySuite } from '../../../scripts/suites.ts';
 import { parseRecords } from '../../engine/mapreduce/records.ts';
 import { MISSING_REDUCE_RESULT } from '../../engine/mapreduce/task.ts';
 import { jobOutputFiles } from '../../engine/process/store.ts';
@@ -165,20 +166,22 @@ describe('the sandbox', () => {
     expect(run(endless, 'x\n', {}, 200)).toEqual(reply);
   });
 
-  it.each([
+  const GREEDY: [string, string][] = [
     ['memory', 'function map() { const all = []; for (;;) all.push({}); } function reduce() {}'],
     [
       'memory in pieces',
       'function map() { Array.from({ length: 25 }, () => new ArrayBuffer(4e6)); } function reduce() {}',
     ],
     ['stack', 'function map() { map(); } function reduce() {}'],
-  ])('ends what takes too much %s', (_, code) => {
-    expect(run(code, 'x\n')).toMatchObject({
-      ok: false,
-      error: { fault: { said: expect.stringMatching(/out of memory|stack overflow/) } },
+  ];
+  for (const [cases, suite] of bySuite(GREEDY, ([what]) => what !== 'memory'))
+    it.each(cases)('ends what takes too much %s', suite, (_, code) => {
+      expect(run(code, 'x\n')).toMatchObject({
+        ok: false,
+        error: { fault: { said: expect.stringMatching(/out of memory|stack overflow/) } },
+      });
+      expect(run(`${COUNT} new ArrayBuffer(8e7);`, 'x\n').ok).toBe(true);
     });
-    expect(run(`${COUNT} new ArrayBuffer(8e7);`, 'x\n').ok).toBe(true);
-  });
 
   it.each([
     ['function map( {', /^The code could not be run: SyntaxError/, 1],

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { codeFaultText } from '../../wording/problems/codeFault.ts';
 import { startRuleSandbox } from './startRules.ts';
 
@@ -19,7 +20,7 @@ it('calls the code with its arguments', () => {
   expect(call('adoptTerm', '', [{}, 1])).toEqual({ ok: true, value: undefined });
 });
 
-it.each([
+const WRONG: [code: string, message: RegExp, line: number | null][] = [
   ['return nonsense;', /nonsense.*not defined/, 1],
   ['\n\nthrow new Error("no");', /^no\.$/, 3],
   ['return (;', /SyntaxError/, 1],
@@ -30,12 +31,15 @@ it.each([
   ['for (;;);', /takes too long/, null],
   ['const a = []; let i = 0; while (!a.includes(-1)) a.push(i++);', /takes too long/, null],
   ['const s = "x".repeat(1e6); while (s.indexOf("y") < 0);', /takes too long/, null],
-])('says what is wrong with %j', (code, message, line) => {
-  const called = call('adoptTerm', code, [{}, 1]);
-  expect(called).toMatchObject({ ok: false, line });
-  if (!called.ok) expect(codeFaultText(called.fault)).toMatch(message);
-  expect(call('adoptTerm', 'return true;', [{}, 1])).toEqual({ ok: true, value: true });
-});
+];
+
+for (const [cases, suite] of bySuite(WRONG, ([code]) => !/includes|indexOf/.test(code)))
+  it.each(cases)('says what is wrong with %j', suite, (code, message, line) => {
+    const called = call('adoptTerm', code, [{}, 1]);
+    expect(called).toMatchObject({ ok: false, line });
+    if (!called.ok) expect(codeFaultText(called.fault)).toMatch(message);
+    expect(call('adoptTerm', 'return true;', [{}, 1])).toEqual({ ok: true, value: true });
+  });
 
 const holding = (mb: number) => `return Array.from({ length: ${mb} }, () => new ArrayBuffer(1 << 20)).length;`;
 
@@ -50,7 +54,7 @@ it.each([
   expect(call('adoptTerm', holding(8), [{}, 1])).toEqual({ ok: true, value: 8 });
 });
 
-it('leaves 8 MB to a rule, however many others have run', () => {
+it('leaves 8 MB to a rule, however many others have run', LONG, () => {
   for (let i = 0; i < 60; i++) expect(call('adoptTerm', `${holding(8)} // ${i}`, [{}, 1]).ok).toBe(true);
 });
 

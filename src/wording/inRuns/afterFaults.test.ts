@@ -1,5 +1,6 @@
 // What the page says at moments that take several of the user's faults to reach.
 import { expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { memberKindsOf } from '../../model/raft/group.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
@@ -31,7 +32,7 @@ it('names a shard that is stuck two groups away from its owner', async () => {
   expect(worldCaption(world, world.now).detail).toContain('Groups 101 and 102 still lack shards 3 to 7.');
 });
 
-it('says that a group is cut off, and that this cuts links between leaders', async () => {
+it('says that a group is cut off, and that this cuts links between leaders', LONG, async () => {
   const later = ['@1237 restart down', '@1238 partition group 102 | rest'];
   const world = await worldAt(EIGHT_SHARDS, 5000, ...TWO_JOINS, ...later);
   expect([100, 101, 102].filter((gid) => groupPanelContent(world, gid).remarks.includes('cut off'))).toEqual([102]);

@@ -1,6 +1,6 @@
 // What stands above the stage agrees with the run below it, whatever the user does and whenever.
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { scriptCaption, worldCaption } from '../captions/caption.ts';
 import { lostEntriesText } from '../captions/lostEntries.ts';
 import { invariantById } from '../rules/invariants.ts';
@@ -394,18 +394,19 @@ describe('the moments that matter most', () => {
   // With random faults, nobody knows beforehand who will lead.
   const ofFaults = PRESETS.filter(({ chapter, text }) => chapter === 'Faults' && !/^nemesis/m.test(text));
 
-  it.each(ofFaults)('have a caption in $id: whenever a new leader is elected', ({ id }) => {
-    const page = open(id);
-    page.ask({ type: 'jump', kinds: ['end'], forward: true, horizon: 60_000 });
-    const { milestones } = page.state();
-    const notes = milestones.filter(({ kind }) => kind === 'note');
-    const [, ...others] = milestones.filter(({ kind }) => kind === 'leader');
-    const untold = others.filter(({ at: elected, step }) => {
-      const next = notes.find((note) => note.step >= step);
-      return next && next.at - elected > 50;
+  for (const [cases, suite] of bySuite(ofFaults, (_, i) => i === 0))
+    it.each(cases)('have a caption in $id: whenever a new leader is elected', suite, ({ id }) => {
+      const page = open(id);
+      page.ask({ type: 'jump', kinds: ['end'], forward: true, horizon: 60_000 });
+      const { milestones } = page.state();
+      const notes = milestones.filter(({ kind }) => kind === 'note');
+      const [, ...others] = milestones.filter(({ kind }) => kind === 'leader');
+      const untold = others.filter(({ at: elected, step }) => {
+        const next = notes.find((note) => note.step >= step);
+        return next && next.at - elected > 50;
+      });
+      expect(untold).toEqual([]);
     });
-    expect(untold).toEqual([]);
-  });
 
   it('have one in Figure 8: n1 leads and a majority has its old entry, but it isn’t committed', () => {
     const page = open('figure-8');

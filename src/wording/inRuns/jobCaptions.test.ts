@@ -38,7 +38,7 @@ function standstill(run: RunSource, start: World): World | null {
 
 for (const [cases, suite] of bySuite(
   PRESETS.filter(({ text }) => /^job /m.test(text) && !/^bug /m.test(text)),
-  ({ id }) => id === 'backup-task',
+  ({ id }) => id === 'late-worker',
 ))
   it.each(cases)('a standstill is explained, in $id', suite, async ({ id, text }) => {
     const scenario = read(text);

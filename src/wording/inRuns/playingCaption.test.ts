@@ -57,7 +57,7 @@ function isLastRequestCommitted({ operations, ghost }: World): boolean {
 const OPTIONS = ['', 'prevote on  check-quorum on', 'nodes 3  loss 15%', 'nodes 4  disk 5..30  apply 20'];
 
 for (let seed = 0; seed < 12; seed++)
-  it(`is true in free play, and names each new leader at once (seed ${seed})`, longUnless(seed === 0), () => {
+  it(`is true in free play, and names each new leader at once (seed ${seed})`, longUnless(seed === 6), () => {
     const wrong: string[] = [];
     let told = 0;
     let checked = -1;
@@ -75,7 +75,7 @@ for (let seed = 0; seed < 12; seed++)
   });
 
 for (let first = 0; first < 60; first += 10)
-  it(`is true under all kinds of faults (seeds from ${first})`, longUnless(first === 0), () => {
+  it(`is true under all kinds of faults (seeds from ${first})`, longUnless(first === 10), () => {
     // These seeds start with the run's first step, so no milestone is missing.
     for (const seed of [first + 2, first + 3, first + 4]) {
       const milestones: Milestone[] = [];

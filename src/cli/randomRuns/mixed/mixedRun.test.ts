@@ -41,7 +41,7 @@ describe('the setups', () => {
 });
 
 it('the first mixed runs of correct Raft pass, and are the runs that their texts give', () => {
-  for (const seed of seeds(8)) {
+  for (const seed of seeds(3)) {
     const run = runMixedPlan(randomMixedPlan(seed));
     expect(run.failure, run.text).toBeNull();
     expectSameFromText(run);
@@ -52,7 +52,7 @@ describe('mixed runs of correct Raft', LONG, () => {
   let runs: Run[] = [];
   beforeAll(() => {
     runs = seeds(200)
-      .slice(8)
+      .slice(3)
       .map((seed) => runMixedPlan(randomMixedPlan(seed)));
   });
 

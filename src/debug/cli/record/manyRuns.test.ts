@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { LONG } from '../../../../scripts/suites.ts';
 import { call, enterFolder } from '../../../cli/command.fixture.ts';
 import * as progress from '../../../cli/shell/progress.ts';
 import { examineFile } from '../../importers/examine.fixture.ts';
@@ -278,7 +279,7 @@ describe('--recheck', () => {
     expect(await record('lab --recheck', () => events)).toMatchObject({ status, stdout: expect.stringMatching(text) });
   });
 
-  it('gives each answer once, with the number of runs that it has announced', async () => {
+  it('gives each answer once, with the number of runs that it has announced', LONG, async () => {
     await record('lab --keep-going --fast 9', (test) => `vote-not-saved:1 ${test === 'A' ? '' : 'next-rose:2'}`);
     edit('second');
     const untried = await record('lab --recheck', () => 'Ctrl+C');
@@ -296,7 +297,7 @@ describe('--recheck', () => {
     expect(shown.mock.calls.map(([text]) => text).join('')).toBe('');
   });
 
-  it('looks in full for a rare failure that came after a broken rule', async () => {
+  it('looks in full for a rare failure that came after a broken rule', LONG, async () => {
     await record('lab --keep-going --run A --fast 10', (_, seed) => `vote-not-saved:1 ${seed === 6 ? 'crash' : ''}`);
     edit('second');
     const { status, stdout } = await record('lab --recheck', noBug);
@@ -309,13 +310,13 @@ describe('--recheck', () => {
     ['unread-vote no-append', 2],
     ['unread-log no-append no-vote-saved', 2],
     ['unread-log no-append part', 2],
-  ])('needs only the checks with which the problem came: runs with %s give status %i', async (events, status) => {
+  ])('needs only the checks with which the problem came: runs with %s give status %i', LONG, async (events, status) => {
     await record('lab --run A', () => 'vote-not-saved:1 unread-log no-append');
     edit('second');
     expect((await record('lab --recheck', () => events)).status).toBe(status);
   });
 
-  describe('ends with one seed of the tests that passed before', () => {
+  describe('ends with one seed of the tests that passed before', LONG, () => {
     beforeEach(async () => {
       await record('lab --run B --fast 3 --keep-going', noBug);
       await record('lab --run A', () => 'vote-not-saved:1');
@@ -348,7 +349,7 @@ describe('--recheck', () => {
     });
   });
 
-  it('is shorter after the search that is advised for a problem that came once', async () => {
+  it('is shorter after the search that is advised for a problem that came once', LONG, async () => {
     const { stdout } = await record('lab', voteBug);
     expect(stdout).toContain("For a shorter recheck, first run: rp record lab --keep-going -run '^A$' -fast 70\n");
     const needed = () => JSON.parse(readFileSync(MEMORY, 'utf8')).problems[0].cleanPerTest;
@@ -366,7 +367,7 @@ describe('--recheck', () => {
     expect([before.length, stored()]).toEqual([1, before]);
   });
 
-  it('tries again after runs that couldn’t be checked', async () => {
+  it('tries again after runs that couldn’t be checked', LONG, async () => {
     await record('lab --keep-going --fast 60', voteBug);
     edit('second');
     expect((await record('lab --recheck', () => 'part')).stdout).toContain('A-seed-7.ndjson');
@@ -388,7 +389,7 @@ describe('--recheck', () => {
     });
   });
 
-  it('stops if the code changes between two problems', async () => {
+  it('stops if the code changes between two problems', LONG, async () => {
     await record('lab --keep-going --fast 9', bothBugs);
     const called = await record('lab --recheck', (test, seed) => edit('second') ?? logBug(test, seed));
     expect(called).toMatchObject({ status: 2, stderr: expect.stringContaining('has changed meanwhile') });
@@ -472,7 +473,7 @@ describe('merge', () => {
     expect(whole.stdout).toContain(merged.stdout.slice('lab'.length));
   });
 
-  it('writes a row for each folder, and names the parts that are missing or unfinished', async () => {
+  it('writes a row for each folder, and names the parts that are missing or unfinished', LONG, async () => {
     await shard('1/1', 'a', noBug, './lab/ --fast 2');
     await shard('2/3', 'b', (test, seed) => (seed > 5 ? 'Ctrl+C' : logBug(test, seed)), '=other --fast 9');
     expect((await call('merge', 'a')).status).toBe(0);
@@ -493,7 +494,7 @@ describe('merge', () => {
     ['2/3', 'lab --fast 3', 'first', 'one ran “record -fast=2 -seed=1”, and the other “record -fast=3 -seed=1”'],
     ['1/1', 'lab --fast 2', 'first', 'one is of 2 parts, and the other of 1'],
     ['2/2', 'lab --fast 2', 'second', 'they are of different code'],
-  ])('refuses part 1/2 with part %s of “%s” and the %s code', async (part, words, code, why) => {
+  ])('refuses part 1/2 with part %s of “%s” and the %s code', LONG, async (part, words, code, why) => {
     await shard('1/2', 'a', noBug, 'lab --fast 2');
     edit(code);
     await shard(part, 'b', noBug, words);
@@ -504,7 +505,7 @@ describe('merge', () => {
     ['{"tool":"record","version":1}', /^b is damaged/],
     ['{"tool":"run","version":2}', /^b is from a newer/],
     ['{"tool":"labs","part":"1/1","passed":1,"failed":0,"faults":[]}', /^b isn’t a report of "record"/],
-  ])('refuses to add %s', async (text, message) => {
+  ])('refuses to add %s', LONG, async (text, message) => {
     await shard('1/1', 'a', noBug, 'lab --fast 1');
     writeFileSync('b', text);
     expect(await call('merge', 'a b')).toMatchObject({ status: 2, stderr: expect.stringMatching(message) });

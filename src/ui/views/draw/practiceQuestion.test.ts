@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { LONG } from '../../../../scripts/suites.ts';
 import {
   DRAWING_TASKS,
   FIGURE_7_DRAWING,
@@ -28,14 +29,18 @@ describe('practice', () => {
     ]);
   });
 
-  test('the logs differ from seed to seed, Raft can reach them, and neither all nor nothing is right', async () => {
-    const questions = await Promise.all(Array.from({ length: 40 }, (_, seed) => questionOf(seed)));
-    expect(new Set(questions.map(({ drawing }) => printDrawing(drawing))).size).toBe(40);
-    for (const { answers, solution } of questions) {
-      expect(answers.impossible).toBeNull();
-      expect(new Set(solution).size).toBe(2);
-    }
-  });
+  test(
+    'the logs differ from seed to seed, Raft can reach them, and neither all nor nothing is right',
+    LONG,
+    async () => {
+      const questions = await Promise.all(Array.from({ length: 40 }, (_, seed) => questionOf(seed)));
+      expect(new Set(questions.map(({ drawing }) => printDrawing(drawing))).size).toBe(40);
+      for (const { answers, solution } of questions) {
+        expect(answers.impossible).toBeNull();
+        expect(new Set(solution).size).toBe(2);
+      }
+    },
+  );
 });
 
 describe('the drawings that the page offers', () => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertySuites } from '../../../../scripts/suites.ts';
 import { listOf } from '../../../model/base/list.ts';
 import type { KvOp } from '../../../model/kv/kv.ts';
 import type { Operation } from '../../../model/kv/operation.ts';
@@ -69,63 +70,67 @@ const histories = fc
   });
 
 describe('the picture of a history', () => {
-  it('keeps calls and answers in their order along the axis, whatever it stretches', () => {
-    fc.assert(
-      fc.property(histories, (history) => {
-        const { bars } = layoutHistory(history);
-        history.forEach((a, i) => {
-          const first = bars[i];
-          if (!first) throw new Error('a call without a bar');
-          history.forEach((b, j) => {
-            const second = bars[j];
-            if (!second) throw new Error('a call without a bar');
-            if (a.calledStep < b.calledStep) expect(first.x).toBeLessThan(second.x);
-            if (a.calledStep === b.calledStep) expect(first.x).toBe(second.x);
-            if (a.returnedStep === null) return;
-            // An answer at the step of another call comes before that call.
-            if (a.returnedStep <= b.calledStep) expect(first.end).toBeLessThan(second.x);
-            else expect(first.end).toBeGreaterThan(second.x);
-            if (b.returnedStep !== null && a.returnedStep < b.returnedStep) expect(first.end).toBeLessThan(second.end);
+  for (const [runs, suite] of propertySuites({ seed: 5, numRuns: 200 }))
+    it('keeps calls and answers in their order along the axis, whatever it stretches', suite, () => {
+      fc.assert(
+        fc.property(histories, (history) => {
+          const { bars } = layoutHistory(history);
+          history.forEach((a, i) => {
+            const first = bars[i];
+            if (!first) throw new Error('a call without a bar');
+            history.forEach((b, j) => {
+              const second = bars[j];
+              if (!second) throw new Error('a call without a bar');
+              if (a.calledStep < b.calledStep) expect(first.x).toBeLessThan(second.x);
+              if (a.calledStep === b.calledStep) expect(first.x).toBe(second.x);
+              if (a.returnedStep === null) return;
+              // An answer at the step of another call comes before that call.
+              if (a.returnedStep <= b.calledStep) expect(first.end).toBeLessThan(second.x);
+              else expect(first.end).toBeGreaterThan(second.x);
+              if (b.returnedStep !== null && a.returnedStep < b.returnedStep)
+                expect(first.end).toBeLessThan(second.end);
+            });
           });
-        });
-      }),
-      { seed: 5, numRuns: 200 },
-    );
-  });
+        }),
+        runs,
+      );
+    });
 
-  it('gives every bar room for its text, and no two bars of a lane the same place', () => {
-    fc.assert(
-      fc.property(histories, (history) => {
-        const { bars, lanes, width } = layoutHistory(history);
-        const last = lanes.map(() => -1);
-        for (const bar of bars) {
-          expect(bar.end - bar.x).toBeGreaterThan((bar.text.op.length + bar.text.answer.length) * 6);
-          expect(bar.x).toBeGreaterThan(last[bar.lane] ?? 0);
-          expect(bar.end).toBeLessThanOrEqual(width);
-          last[bar.lane] = bar.end;
-        }
-      }),
-      { seed: 6, numRuns: 200 },
-    );
-  });
+  for (const [runs, suite] of propertySuites({ seed: 6, numRuns: 200 }))
+    it('gives every bar room for its text, and no two bars of a lane the same place', suite, () => {
+      fc.assert(
+        fc.property(histories, (history) => {
+          const { bars, lanes, width } = layoutHistory(history);
+          const last = lanes.map(() => -1);
+          for (const bar of bars) {
+            expect(bar.end - bar.x).toBeGreaterThan((bar.text.op.length + bar.text.answer.length) * 6);
+            expect(bar.x).toBeGreaterThan(last[bar.lane] ?? 0);
+            expect(bar.end).toBeLessThanOrEqual(width);
+            last[bar.lane] = bar.end;
+          }
+        }),
+        runs,
+      );
+    });
 
-  it('leaves what is drawn where it is when more happens', () => {
-    fc.assert(
-      fc.property(histories, fc.nat(40), (history, step) => {
-        const then = history
-          .filter(({ calledStep }) => calledStep <= step)
-          .map((o) =>
-            o.returnedStep !== null && o.returnedStep <= step ? o : { ...o, returnedStep: null, result: null },
-          );
-        const now = layoutHistory(history).bars;
-        layoutHistory(then).bars.forEach((bar, i) => {
-          expect(bar.x).toBe(now[i]?.x);
-          if (!bar.isOpen) expect(bar.end).toBe(now[i]?.end);
-        });
-      }),
-      { seed: 7, numRuns: 200 },
-    );
-  });
+  for (const [runs, suite] of propertySuites({ seed: 7, numRuns: 200 }))
+    it('leaves what is drawn where it is when more happens', suite, () => {
+      fc.assert(
+        fc.property(histories, fc.nat(40), (history, step) => {
+          const then = history
+            .filter(({ calledStep }) => calledStep <= step)
+            .map((o) =>
+              o.returnedStep !== null && o.returnedStep <= step ? o : { ...o, returnedStep: null, result: null },
+            );
+          const now = layoutHistory(history).bars;
+          layoutHistory(then).bars.forEach((bar, i) => {
+            expect(bar.x).toBe(now[i]?.x);
+            if (!bar.isOpen) expect(bar.end).toBe(now[i]?.end);
+          });
+        }),
+        runs,
+      );
+    });
 
   it('draws exactly the bars that are in sight', () => {
     fc.assert(

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { propertySuites } from '../../../../scripts/suites.ts';
 import { append, listOf } from '../../../model/base/list.ts';
 import type { Entry } from '../../../model/raft/raft.ts';
 import type { ServerNode } from '../../../model/world.ts';
@@ -28,42 +29,44 @@ const SERVERS = fc
 const ROOM = fc.integer({ min: 240, max: 1900 });
 const plainLog = (length: number): ServerNode[] => [server('n1', { log: logOf(...Array(length).fill(1)) })];
 
-it('columns have each index once, fit, and fold only what looks alike', () => {
-  fc.assert(
-    fc.property(SERVERS, ROOM, fc.nat(60), (servers, room, wanted) => {
-      const [shape, columns] = [logShape(servers), columnsOf(servers, room, { wanted: [wanted] })];
-      const all = indexesIn({ first: 1, last: shape.newest });
-      const look = (index: number): string =>
-        servers
-          .map((one) => [index <= one.raft.log.base, logCells(one, [index]).map((c) => [c.entry.term, c.state])])
-          .join('|');
-      const differs = (index: number): boolean =>
-        new Set(servers.flatMap((one) => entryAt(one, index) ?? []).map((one) => JSON.stringify(one))).size > 1;
-      expect(columns.flatMap(indexesIn)).toEqual(all);
-      expect(totalWidth(columns)).toBeLessThanOrEqual(room);
-      for (const column of columns) {
-        if (column.kind !== 'mixed') expect(new Set(indexesIn(column).map(look)).size).toBe(1);
-        expect(shape.hasConflict(column)).toBe(indexesIn(column).some(differs));
-      }
-      for (const index of [wanted, all.find(differs) ?? 0].filter(shape.hasEntry))
-        expect(columnAt(columns, index)).toSatisfy(isSingle);
-      const stretches = new Set(all.map(shape.stretchStart)).size;
-      if ((stretches + 3) * WIDTHS.fold <= room) expect(columns.map(({ kind }) => kind)).not.toContain('mixed');
-    }),
-    { seed: 1, numRuns: 200 },
-  );
-});
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
+  it('columns have each index once, fit, and fold only what looks alike', suite, () => {
+    fc.assert(
+      fc.property(SERVERS, ROOM, fc.nat(60), (servers, room, wanted) => {
+        const [shape, columns] = [logShape(servers), columnsOf(servers, room, { wanted: [wanted] })];
+        const all = indexesIn({ first: 1, last: shape.newest });
+        const look = (index: number): string =>
+          servers
+            .map((one) => [index <= one.raft.log.base, logCells(one, [index]).map((c) => [c.entry.term, c.state])])
+            .join('|');
+        const differs = (index: number): boolean =>
+          new Set(servers.flatMap((one) => entryAt(one, index) ?? []).map((one) => JSON.stringify(one))).size > 1;
+        expect(columns.flatMap(indexesIn)).toEqual(all);
+        expect(totalWidth(columns)).toBeLessThanOrEqual(room);
+        for (const column of columns) {
+          if (column.kind !== 'mixed') expect(new Set(indexesIn(column).map(look)).size).toBe(1);
+          expect(shape.hasConflict(column)).toBe(indexesIn(column).some(differs));
+        }
+        for (const index of [wanted, all.find(differs) ?? 0].filter(shape.hasEntry))
+          expect(columnAt(columns, index)).toSatisfy(isSingle);
+        const stretches = new Set(all.map(shape.stretchStart)).size;
+        if ((stretches + 3) * WIDTHS.fold <= room) expect(columns.map(({ kind }) => kind)).not.toContain('mixed');
+      }),
+      runs,
+    );
+  });
 
-it('opening folds reaches every entry', () => {
-  fc.assert(
-    fc.property(SERVERS, ROOM, (servers, room) => {
-      const { newest, hasEntry } = logShape(servers);
-      for (const last of indexesIn({ first: 1, last: newest }).filter(hasEntry))
-        expect(columnAt(columnsOf(servers, room, { opened: { first: 1, last } }), last)).toSatisfy(isSingle);
-    }),
-    { seed: 1, numRuns: 20 },
-  );
-});
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 20 }))
+  it('opening folds reaches every entry', suite, () => {
+    fc.assert(
+      fc.property(SERVERS, ROOM, (servers, room) => {
+        const { newest, hasEntry } = logShape(servers);
+        for (const last of indexesIn({ first: 1, last: newest }).filter(hasEntry))
+          expect(columnAt(columnsOf(servers, room, { opened: { first: 1, last } }), last)).toSatisfy(isSingle);
+      }),
+      runs,
+    );
+  });
 
 it('a short log is all in full', () => {
   expect(columnsOf(plainLog(5), 600).map(({ kind }) => kind)).toEqual(Array(5).fill('full'));

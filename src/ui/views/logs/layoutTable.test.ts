@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LONG } from '../../../../scripts/suites.ts';
+import { LONG, longUnless } from '../../../../scripts/suites.ts';
 import { runTrial } from '../../../engine/trial.ts';
 import { groupStores } from '../../../model/kv/stores.ts';
 import { serversInGroup } from '../../../model/raft/group.ts';
@@ -79,17 +79,18 @@ it.each([
   expect([...new Set(amber.map(({ id }) => id))]).toEqual(expected);
 });
 
-it.each([1, 2])('a group’s table is kept only while it would be drawn the same (seed %i)', (seed) => {
-  const worlds = worldsOf(`seed ${seed}  nodes 3  shards 4  groups 2  clerks 2  snapshot 400  apply 0..8
-    call c1 join 100; await answered; workload c2; wait 200; crash n${seed}; call c1 join 101; wait 400; restart down; wait 200`);
-  const tableOf = (world: World) => {
-    const content = { world, servers: serversInGroup(world, 100), stores: groupStores(world, 100), markedKey: null };
-    const layout = layoutTable(content, 1000);
-    return JSON.stringify(content.servers.map((server) => tableRow(server, content, layout)));
-  };
-  const kept = worlds
-    .map((world, i) => [worlds[i - 1] ?? world, world] as const)
-    .filter(([before, after]) => haveSameTable(before, after, 100) && !haveSameTable(before, after));
-  expect(kept.length).toBeGreaterThan(50);
-  for (const [before, after] of kept) expect(tableOf(before), `step ${after.step}`).toBe(tableOf(after));
-});
+for (const seed of [1, 2])
+  it(`a group’s table is kept only while it would be drawn the same (seed ${seed})`, longUnless(seed === 2), () => {
+    const worlds = worldsOf(`seed ${seed}  nodes 3  shards 4  groups 2  clerks 2  snapshot 400  apply 0..8
+      call c1 join 100; await answered; workload c2; wait 200; crash n${seed}; call c1 join 101; wait 400; restart down; wait 200`);
+    const tableOf = (world: World) => {
+      const content = { world, servers: serversInGroup(world, 100), stores: groupStores(world, 100), markedKey: null };
+      const layout = layoutTable(content, 1000);
+      return JSON.stringify(content.servers.map((server) => tableRow(server, content, layout)));
+    };
+    const kept = worlds
+      .map((world, i) => [worlds[i - 1] ?? world, world] as const)
+      .filter(([before, after]) => haveSameTable(before, after, 100) && !haveSameTable(before, after));
+    expect(kept.length).toBeGreaterThan(50);
+    for (const [before, after] of kept) expect(tableOf(before), `step ${after.step}`).toBe(tableOf(after));
+  });

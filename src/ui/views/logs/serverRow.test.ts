@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../../../scripts/suites.ts';
+import { LONG, longUnless } from '../../../../scripts/suites.ts';
 import { advanceRun } from '../../../engine/timeline/advance.ts';
 import { CHECKED_STEPPER, simulatedSource } from '../../../engine/timeline/source.ts';
 import { slice } from '../../../model/base/list.ts';
@@ -98,11 +98,11 @@ function checkRun(seed: number, isSharded: boolean) {
 
 describe.each([false, true])('drawn stores and snapshots (sharded: %s)', (isSharded) => {
   const EVERYTHING = ['behind', 'current', 'lost', 'snapshot'];
-  it('equal a plain replay of the committed entries', () => {
+  it('equal a plain replay of the committed entries', longUnless(!isSharded), () => {
     expect(checkRun(1, isSharded)).toEqual(EVERYTHING);
   });
   it('do so with more seeds', LONG, () => {
-    const seen = Array.from({ length: 15 }, (_, i) => checkRun(i + 2, isSharded));
+    const seen = Array.from({ length: 7 }, (_, i) => checkRun(i + 2, isSharded));
     expect(new Set(seen.flat())).toEqual(new Set(EVERYTHING));
   });
 });

@@ -1,5 +1,6 @@
 // Where lines, arrows and marks stand, in numbers.
 import { describe, expect, it } from 'vitest';
+import { LONG } from '../../../../scripts/suites.ts';
 import type { Event } from '../../../model/event.ts';
 import type { Envelope } from '../../../model/network/message.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
@@ -291,7 +292,7 @@ describe('what is to be fetched', () => {
     expect(nextSegmentToLoad(traffic(0, 0), window, { branch: 0, step: 0 })).toBeNull();
   });
 
-  it('is nothing when there is too much, until what is out of sight has been dropped', () => {
+  it('is nothing when there is too much, until what is out of sight has been dropped', LONG, () => {
     const much = traffic(4_096, 6_144, MAX_FLIGHTS);
     expect(nextSegmentToLoad(much, { from: 5_000, to: 7_000 }, head)).toBeNull();
     const next = addSegment(much, stretch(6_144, 8_192));

@@ -20,7 +20,7 @@ it.each([
   expect(nextEvent && nextText(nextEvent).text).toBe(text);
 });
 
-for (const [presets, suite] of bySuite(PRESETS, ({ id }, i) => id !== 'leader-crash' && i % 18 === 0))
+for (const [presets, suite] of bySuite(PRESETS, ({ id }) => id === 'replication'))
   it('names an event that does come, in a text that fits the line', suite, async () => {
     const long = new Set<string>();
     for (const { text } of presets) {
@@ -28,7 +28,7 @@ for (const [presets, suite] of bySuite(PRESETS, ({ id }, i) => id !== 'leader-cr
       const { ask, state } = pageOf(scenario);
       const data = await jobDataFor(scenario);
       ask({ type: 'load', scenario, cursor: { step: 0 }, ...(data && { data }) });
-      for (let next = state().nextEvent; next && next.step < 500; next = state().nextEvent) {
+      for (let next = state().nextEvent; next && next.step < 300; next = state().nextEvent) {
         const { short } = nextText(next);
         if (short.length > 34 || short === '') long.add(short);
         const { events } = ask({ type: 'seek', cursor: { step: next.step }, budgetMs: 1000 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { longUnless } from '../../../../scripts/suites.ts';
 import { builtInScenario } from '../../../content/builtInScenario.ts';
 import { MEASUREMENTS } from '../../../content/presets/measurements.ts';
 import { dotDetails } from '../../../engine/measurement.ts';
@@ -10,9 +11,9 @@ import type { Explanation } from '../../../wire/why.ts';
 import { checkPicture } from './picture.fixture.ts';
 import { pictureOf } from './picture.ts';
 
-it.each(MEASUREMENTS.filter(({ text }) => text.includes('measure downtime')))(
-  'the picture of a dot of $id goes from the crash through every term to the election',
-  ({ text }) => {
+for (const { id, text } of MEASUREMENTS.filter((one) => one.text.includes('measure downtime'))) {
+  const suite = longUnless(id === 'measure-etcd-failover');
+  it(`the picture of a dot of ${id} goes from the crash through every term to the election`, suite, () => {
     for (let seed = 1; seed <= 4; seed++) {
       const run = dotScenario(builtInScenario(text), seed % 2, seed);
       const { dot, terms, crashes } = dotDetails(run);
@@ -36,5 +37,5 @@ it.each(MEASUREMENTS.filter(({ text }) => text.includes('measure downtime')))(
         terms.filter(({ at }) => at >= from).map(({ term }) => term),
       );
     }
-  },
-);
+  });
+}

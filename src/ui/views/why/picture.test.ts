@@ -27,17 +27,14 @@ function runOf(text: string, steps: number) {
   return { timeline, events };
 }
 
-/** Checks the last `each` events of each kind in the first `steps` steps. */
-function checkPreset(text: string, steps: number, each: number, isWanted: (event: Event) => boolean) {
+/** Checks the last event of each kind in the first `steps` steps. */
+function checkPreset(text: string, steps: number, isWanted: (event: Event) => boolean) {
   const { timeline, events } = runOf(text, steps);
-  const kinds = new Map<string, Event[]>();
-  for (const event of events.filter(isWanted)) {
-    const kind = `${event.type} ${membersOf(event).length > 0}`;
-    kinds.set(kind, [...(kinds.get(kind) ?? []), event].slice(-each));
-  }
+  const kinds = new Map<string, Event>();
+  for (const event of events.filter(isWanted)) kinds.set(`${event.type} ${membersOf(event).length > 0}`, event);
   expect(kinds.size).toBeGreaterThan(0);
   const hasBug = /\bbug\b|\brule\b/.test(text);
-  for (const event of [...kinds.values()].flat()) {
+  for (const event of kinds.values()) {
     const explanation = explain(timeline, event) as Explanation;
     checkPicture(explanation);
     // A story also has events that caused nothing, such as the first of two votes.
@@ -49,9 +46,9 @@ function checkPreset(text: string, steps: number, each: number, isWanted: (event
 
 describe.each(PRESETS.map(({ id, text }, i) => [id, text, i] as const))('the preset %s', (_, text, i) => {
   it('has right pictures of a commit and an election', longUnless(i % 16 === 0), () =>
-    checkPreset(text, 250, 1, (event) => membersOf(event).length > 0 || event.type === 'MessageDelivered'),
+    checkPreset(text, 250, (event) => membersOf(event).length > 0 || event.type === 'MessageDelivered'),
   );
-  it('has right pictures of every kind of event', LONG, () => checkPreset(text, 2000, 2, () => true));
+  it('has right pictures of every kind of event', LONG, () => checkPreset(text, 2000, () => true));
 });
 
 it('a refused vote is drawn with the vote that came first', () => {

@@ -1,5 +1,6 @@
 // "What if this one is lost?" makes a branch that a scenario reproduces, and says what has changed.
 import { expect, it } from 'vitest';
+import { LONG } from '../../../../scripts/suites.ts';
 import { simulatedSource } from '../../../engine/timeline/source.ts';
 import { createTimeline, seek } from '../../../engine/timeline/timeline.ts';
 import { performUserCommand } from '../../../engine/timeline/userCommands.ts';
@@ -120,7 +121,7 @@ it('a delayed reply’s arrival has both its sending and its delay among its cau
   expect(typesOf(about(isCommit))).toEqual(expect.arrayContaining(['AppendAccepted', 'MessageDelayed']));
 });
 
-it('a leader, a follower’s entry and its value are each explained by a majority, long afterwards', () => {
+it('a leader, a follower’s entry and its value are each explained by a majority, long afterwards', LONG, () => {
   const { timeline } = run(WRITE);
   seek(timeline, { tick: 20_000 });
   const idOf = (kind: string) =>

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertySuites } from '../../../../../scripts/suites.ts';
 import { idsOfKind, processesOf, serverIds } from '../../../../model/scenario/processes.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
 import { boxesOverlap, distance, distanceToBox, pointOnCubic, round, translateBox } from '../../../figures/geometry.ts';
@@ -43,28 +44,29 @@ describe('the ring', () => {
     expect(n5?.x).toBeLessThan(n4?.x ?? 0);
   });
 
-  it('keeps every server within the stage and apart from the others, from one server to 25', () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 1, max: 25 }),
-        fc.integer({ min: 0, max: 20 }),
-        fc.integer({ min: 360, max: 2200 }),
-        fc.integer({ min: 330, max: 1200 }),
-        (count, clerks, width, height) => {
-          const { servers } = stageOf(count, clerks, width, height);
-          // One expectation for all: it is their number that would make this test slow.
-          const outside = servers.filter(
-            ({ centre: { x, y }, radius }) => x < radius || y < radius || x + radius > width || y + radius > height,
-          );
-          const touching = servers.filter((a, i) =>
-            servers.slice(i + 1).some((b) => distance(a.centre, b.centre) < 1.4 * a.radius),
-          );
-          expect([outside, touching]).toEqual([[], []]);
-        },
-      ),
-      { seed: 1, numRuns: 300 },
-    );
-  });
+  for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
+    it('keeps every server within the stage and apart from the others, from one server to 25', suite, () => {
+      fc.assert(
+        fc.property(
+          fc.integer({ min: 1, max: 25 }),
+          fc.integer({ min: 0, max: 20 }),
+          fc.integer({ min: 360, max: 2200 }),
+          fc.integer({ min: 330, max: 1200 }),
+          (count, clerks, width, height) => {
+            const { servers } = stageOf(count, clerks, width, height);
+            // One expectation for all: it is their number that would make this test slow.
+            const outside = servers.filter(
+              ({ centre: { x, y }, radius }) => x < radius || y < radius || x + radius > width || y + radius > height,
+            );
+            const touching = servers.filter((a, i) =>
+              servers.slice(i + 1).some((b) => distance(a.centre, b.centre) < 1.4 * a.radius),
+            );
+            expect([outside, touching]).toEqual([[], []]);
+          },
+        ),
+        runs,
+      );
+    });
 
   it('gives five servers 36 px on a phone, however they are split in two', () => {
     const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -314,26 +316,27 @@ describe('the way of a message', () => {
   });
 });
 
-it('keeps the clients clear of the servers', () => {
-  const between = (min: number, max: number) => fc.integer({ min, max });
-  fc.assert(
-    fc.property(
-      between(2, 9),
-      between(1, 20),
-      between(360, 1400),
-      between(280, 700),
-      fc.boolean(),
-      (count, clients, width, height, isSplit) => {
-        const setup = { ...DEFAULT_SETUP, servers: count, clerks: clients };
-        const [ids, clerks] = [serverIds(setup), idsOfKind(processesOf(setup), 'clerk')];
-        const split = isSplit ? { sides: [ids.slice(0, 1), ids.slice(1)], clerks: { c1: ['n1'] } } : null;
-        const { cards, servers } = layoutStage([{ group: 1, ids }], clerks, { width, height }, split);
-        const covered = servers.filter(({ centre, radius }) =>
-          cards.some((card) => distanceToBox(centre, card) < radius),
-        );
-        expect(covered).toEqual([]);
-      },
-    ),
-    { seed: 1, numRuns: 100 },
-  );
-});
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 100 }))
+  it('keeps the clients clear of the servers', suite, () => {
+    const between = (min: number, max: number) => fc.integer({ min, max });
+    fc.assert(
+      fc.property(
+        between(2, 9),
+        between(1, 20),
+        between(360, 1400),
+        between(280, 700),
+        fc.boolean(),
+        (count, clients, width, height, isSplit) => {
+          const setup = { ...DEFAULT_SETUP, servers: count, clerks: clients };
+          const [ids, clerks] = [serverIds(setup), idsOfKind(processesOf(setup), 'clerk')];
+          const split = isSplit ? { sides: [ids.slice(0, 1), ids.slice(1)], clerks: { c1: ['n1'] } } : null;
+          const { cards, servers } = layoutStage([{ group: 1, ids }], clerks, { width, height }, split);
+          const covered = servers.filter(({ centre, radius }) =>
+            cards.some((card) => distanceToBox(centre, card) < radius),
+          );
+          expect(covered).toEqual([]);
+        },
+      ),
+      runs,
+    );
+  });

@@ -16,10 +16,10 @@ const SIZES = [
   { width: 390, height: 400, isAlone: true },
 ];
 
-for (const seed of [2, 3, 4, 12, 13, 14, 22, 23, 24])
+for (const seed of [2, 3, 4, 12, 13, 14, 22, 24])
   it(
     `no paused verdict covers a message, and few are left out for one, in random run ${seed}`,
-    longUnless(seed === 2),
+    longUnless(seed === 14),
     () => {
       let [wanted, shown] = [0, 0];
       const covered: string[] = [];

@@ -17,6 +17,9 @@ function storeOf(groups: number, servers: number, clerks: number, width: number,
 
 type Stage = ReturnType<typeof storeOf>;
 
+/** Several tests look at the same stages, and a layout costs more than its checks. */
+const laidOut = new Map<string, Stage>();
+
 /** Groups and servers of a world that there can be, on a desk or on a phone. */
 const STAGES = fc
   .record({
@@ -29,7 +32,12 @@ const STAGES = fc
     ),
   })
   .filter(({ groups, count }) => groups * count <= SCENARIO_LIMITS.allServers)
-  .map(({ groups, count, clerks, size: [width, height] }) => storeOf(groups, count, clerks, width, height));
+  .map(({ groups, count, clerks, size: [width, height] }) => {
+    const key = [groups, count, clerks, width, height].join();
+    const stage = laidOut.get(key) ?? storeOf(groups, count, clerks, width, height);
+    laidOut.set(key, stage);
+    return stage;
+  });
 
 function checkStages(runs: fc.Parameters<[Stage]>, check: (stage: Stage) => unknown) {
   fc.assert(
@@ -142,17 +150,18 @@ describe('the line on which servers stand', () => {
     expect(of(['n1', 'n2', 'n3'])).toMatch(/^M-8\.66? 5A10 10 0 1 1 8\.66? 5$/);
   });
 
-  it('leaves its panel nowhere', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 9 }), fc.integer({ min: 2, max: 7 }), (groups, each) => {
-        for (const { panel, ids, centre: middle, ry } of storeOf(Math.min(groups, 7), each, 2, 1200, 420).rings) {
-          const lowest = ids.length % 2 === 1 ? ry * Math.cos(Math.PI / ids.length) : ry;
-          if (panel) expect(middle.y + lowest).toBeLessThanOrEqual(panel.box.y + panel.box.height);
-        }
-      }),
-      { seed: 5, numRuns: 40 },
-    );
-  });
+  for (const [runs, suite] of propertySuites({ seed: 5, numRuns: 40 }))
+    it('leaves its panel nowhere', suite, () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 9 }), fc.integer({ min: 2, max: 7 }), (groups, each) => {
+          for (const { panel, ids, centre: middle, ry } of storeOf(Math.min(groups, 7), each, 2, 1200, 420).rings) {
+            const lowest = ids.length % 2 === 1 ? ry * Math.cos(Math.PI / ids.length) : ry;
+            if (panel) expect(middle.y + lowest).toBeLessThanOrEqual(panel.box.y + panel.box.height);
+          }
+        }),
+        runs,
+      );
+    });
 });
 
 describe('what flies between panels', () => {

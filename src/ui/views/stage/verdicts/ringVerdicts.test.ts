@@ -139,7 +139,7 @@ it.each([1, 2, 3])('no vote outlives the start of a later election (seed %i)', (
   expect(overtaken).toBeGreaterThan(0);
 });
 
-it('keeps each card on its server’s side of a partition', () => {
+it('keeps each card on its server’s side of a partition', LONG, () => {
   const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
   const verdict = verdictsOf(atStop('add-a-server', 5))[0] as RingVerdict;
   const verdicts = ids.map((node) => ({ ...verdict, node }));
