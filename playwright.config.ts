@@ -48,16 +48,6 @@ const SWITCHED_OFF = [
   'ThirdPartyStoragePartitioning',
 ];
 
-/**
- * A test's page lives for seconds, which is too short for most of V8's optimizing to pay off. So V8 waits longer before it optimizes a
- * function, and collects garbage less often (the size is in MB). browsers.spec.ts and the benchmark run Chromium without these flags.
- */
-const V8_FLAGS: readonly string[] = [
-  '--invocation-count-for-maglev=5000',
-  '--invocation-count-for-turbofan=30000',
-  '--min-semi-space-size=32',
-];
-
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
@@ -92,7 +82,6 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         `--disable-features=${SWITCHED_OFF.join()}`,
-        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },
@@ -101,7 +90,7 @@ export default defineConfig({
     {
       name: 'phone',
       ...testsOf(/^(?!.*@(quick-)?phone)/, /@quick-phone/),
-      use: { viewport: SCREENS.phone, deviceScaleFactor: 2, isMobile: true, hasTouch: true },
+      use: { viewport: SCREENS.phone, isMobile: true, hasTouch: true },
     },
   ],
   webServer: {

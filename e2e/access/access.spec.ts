@@ -27,7 +27,7 @@ test('every view', { tag: '@phone' }, async ({ playground }) => {
   }
 });
 
-test('every area', { tag: '@phone' }, async ({ playground }) => {
+test('every area', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=one-server&stop=4');
   await expect(page.getByRole('list', { name: 'Answers' })).toBeVisible();

@@ -29,7 +29,7 @@ test('a question has its timers, and no term before the lesson has one', async (
   await expectInTree(page, new RegExp(`${await playground.node('n1').getAttribute('aria-label')}\\.`));
 });
 
-test('Play says which server lacks a key', { tag: '@phone' }, async ({ playground, page }) => {
+test('Play says which server lacks a key', { tag: '@phone-only' }, async ({ playground, page }) => {
   await playground.open(ELECTED.link);
   await playground.command('pause n3');
   await playground.command('cut n2 > n4');

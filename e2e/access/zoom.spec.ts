@@ -97,18 +97,15 @@ for (const { id, text } of [...sample(LESSONS, 2, 'newest-log', 'puzzle-vote-not
   });
 }
 
-for (const { id } of sample(
-  QUESTIONS.filter(({ clip }) => clip),
-  3,
-  'split-brain',
-  'next-and-match',
-)) {
-  test(`an answer loses nothing in a small window: ${id}`, async ({ playground, page }) => {
+test('an answer loses nothing in a small window', async ({ playground, page }) => {
+  test.slow(Boolean(process.env.ZOOM_ALL));
+  const clips = QUESTIONS.filter(({ clip }) => clip);
+  for (const { id } of sample(clips, 3, 'split-brain', 'next-and-match')) {
     await page.goto(`./#v=1&q=${id}`);
-    await page.locator('.answer-picture :is(.ring, table)').first().waitFor();
+    await page.locator(`[data-question="${id}"] .answer-picture :is(.ring, table)`).first().waitFor();
     await expectWhole(playground, id);
-  });
-}
+  }
+});
 
 test('an embedded lesson reflows below 480 px, and shrinks to fit from there', async ({ playground, page }) => {
   await page.goto('./?embed#v=1&p=choose-a-leader&stop=2');
@@ -165,20 +162,22 @@ test('folded entries open by a click, and by the arrow keys', async ({ playgroun
   await expect(first).toBeInViewport();
 });
 
-for (const size of [AT_400_PERCENT, AT_200_PERCENT]) {
-  test(`Play’s controls can be reached at ${size.width}x${size.height}`, async ({ playground, page }) => {
+test('Play’s controls can be reached in a window that is zoomed to 200 or 400 %', async ({ playground, page }) => {
+  await playground.open('#v=1&t=raft+1%0Aseed+7&at=0.0');
+  for (const size of [AT_400_PERCENT, AT_200_PERCENT]) {
     await page.setViewportSize(size);
-    await playground.open('#v=1&t=raft+1%0Aseed+7&at=0.0');
+    await playground.frames(5);
     for (const view of ['Logs', 'Messages', 'Script']) {
       await playground.show(view);
       const controls = '.page :is(.button:not(.pane-size), .field), .log-store > button';
-      await expect.poll(() => findLost(page, controls), { message: view }).toEqual([]);
+      await expect.poll(() => findLost(page, controls), { message: `${view} at ${size.width} px` }).toEqual([]);
     }
     await button(page, 'Share this moment').click();
     await page.getByRole('textbox', { name: 'What should they notice?' }).fill('Look at n4.');
     await expect.poll(() => findLost(page, 'dialog :is(.button, .field)')).toEqual([]);
-  });
-}
+    await page.keyboard.press('Escape');
+  }
+});
 
 test('the first screen can be paused, and its goal still works', async ({ playground, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });

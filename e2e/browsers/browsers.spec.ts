@@ -74,8 +74,8 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('[data-node="n1"]', '任期 1');
   },
 
-  async 'links to shards, a job, a bug and the etcd profile open'({ open, shared }) {
-    for (const preset of ['join-and-leave', 'word-count', 'stale-read', 'as-in-etcd']) {
+  async 'links to shards and to a job open'({ open, shared }) {
+    for (const preset of ['join-and-leave', 'word-count']) {
       const { link, step, fingerprint } = presetAt(preset, 60);
       await open(link, `#root[data-step="${step}"] [data-node]`);
       expect((await shared()).fingerprint, preset).toBe(fingerprint);

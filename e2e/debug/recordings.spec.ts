@@ -3,9 +3,9 @@ import { GO_SOURCE, SEND_LINE, traceWithFindingIn } from '../../src/debug/cli/tr
 import { smallCorrectTrace, toNdjson } from '../../src/debug/importers/traceSteps.fixture.ts';
 import { expect, test } from '../support/fixtures.ts';
 
-test('a file with several runs shows the one that fails, what was checked, and the others on request', {
-  tag: '@quick',
-}, async ({ playground }) => {
+test('a file with several runs shows the one that fails, what was checked, and the others on request', async ({
+  playground,
+}) => {
   const { page } = playground;
   const wrong = smallCorrectTrace().add({ e: 'apply', n: 2, index: 1, command: 'y' });
   const text = `\ufeffstarting\r\n${toNdjson([...smallCorrectTrace().lines, ...wrong.lines])}`;

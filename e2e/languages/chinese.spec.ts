@@ -14,7 +14,7 @@ import { findOverlaps, findUnreadableTexts } from '../support/looks.ts';
 
 const PICTURES = process.env.E2E_PICTURES;
 
-test.use({ locale: 'zh-CN', deviceScaleFactor: 1 });
+test.use({ locale: 'zh-CN' });
 
 // Without a font, these tests would measure empty boxes.
 test.skip(
@@ -42,9 +42,10 @@ async function look({ page, frames }: Playground, place: string): Promise<void> 
   if (PICTURES) await page.screenshot({ path: `${PICTURES}/${test.info().project.name}-${place}.jpg`, quality: 85 });
 }
 
-for (const chapter of CHAPTERS) {
-  test(`every stop is in Chinese: ${chapter.id} @phone`, async ({ playground, isMobile }) => {
-    await readInChinese(playground.page, chapter, isMobile ? 3 : 4, (place) => look(playground, place));
+// The chapters take turns on the two screens. learn/stops.spec.ts has every stop on both, in English.
+for (const [i, chapter] of CHAPTERS.entries()) {
+  test(`every stop is in Chinese: ${chapter.id}`, { tag: i % 2 ? [] : '@phone-only' }, async ({ playground }) => {
+    await readInChinese(playground.page, chapter, i % 2 ? 4 : 3, (place) => look(playground, place));
   });
 }
 
@@ -90,12 +91,12 @@ async function lookAtViews(playground: Playground, place: string): Promise<void>
 
 const BROKEN = momentAfter(EVENTFUL, 'violation').link;
 
-for (const [place, link] of [
-  ['cluster', BROKEN],
-  ['shards', presetAt('join-and-leave', 900).link],
-  ['job', presetAt('word-count', 120).link],
-] as const) {
-  test(`every view is in Chinese: ${place} @phone`, async ({ playground }) => {
+for (const [place, link, tag] of [
+  ['cluster', BROKEN, '@phone'],
+  ['shards', presetAt('join-and-leave', 900).link, []],
+  ['job', presetAt('word-count', 120).link, '@phone-only'],
+] satisfies [string, string, string | string[]][]) {
+  test(`every view is in Chinese: ${place}`, { tag }, async ({ playground }) => {
     await playground.open(link);
     await playground.showDetails();
     await playground.page.locator('[data-node]').first().dispatchEvent('click');
@@ -168,7 +169,7 @@ const DIALOGS: Readonly<Record<DialogId, string | ((page: Page) => Promise<unkno
   },
 };
 
-test('every dialog and menu is in Chinese @phone', async ({ playground }) => {
+test('every dialog and menu is in Chinese @phone-only', async ({ playground }) => {
   const { page } = playground;
   await playground.open(BROKEN);
   for (const [name, open] of Object.entries({
@@ -188,7 +189,7 @@ test('every dialog and menu is in Chinese @phone', async ({ playground }) => {
   }
 });
 
-test('an answer is in Chinese @phone', async ({ playground }) => {
+test('an answer is in Chinese @phone-only', async ({ playground }) => {
   await playground.open('#v=1&q=figure-8');
   await look(playground, 'answer');
 });

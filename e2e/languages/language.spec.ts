@@ -1,7 +1,6 @@
 // Which language a reader gets, and what stays the same when it changes.
 import type { Page } from '@playwright/test';
-import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
-import { englishIn, readInChinese } from '../support/chinese.ts';
+import { englishIn } from '../support/chinese.ts';
 import { presetAt } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
@@ -28,9 +27,7 @@ test('an English visitor loads no Chinese, not even for the language menu', asyn
   expect(fetchedLater).not.toMatch(/assets\/(wording|scenarios|content)-/);
 });
 
-test('the switch keeps the run, and the choice outlasts a reload', { tag: ['@phone', '@quick'] }, async ({
-  playground,
-}) => {
+test('the switch keeps the run, and the choice outlasts a reload', async ({ playground }) => {
   const { page } = playground;
   await playground.open(presetAt('leader-crash', 60).link);
   await playground.command('crash n2');
@@ -38,7 +35,6 @@ test('the switch keeps the run, and the choice outlasts a reload', { tag: ['@pho
   const before = await playground.drawn();
   await choose(page, '简体中文', 'zh-Hans');
   await expect(page.locator('.language-button')).toBeFocused();
-  // The quick suite demands no particular translation, so that any English text can be edited.
   await expect(page.locator('body')).toContainText(/(\p{Script=Han}\P{Script=Han}*){20}/u);
   await page.reload();
   await playground.atStep(61);
@@ -49,8 +45,7 @@ test('the switch keeps the run, and the choice outlasts a reload', { tag: ['@pho
 
 test('the switch keeps a recording, and words its findings anew', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page.getByRole('button', { name: 'Open an example' }).click();
   await expect(playground.view('Findings')).toContainText('conflict');
   const step = await playground.step();
@@ -82,15 +77,4 @@ test('the page is English, and says why, if the translation can’t be fetched',
   await page.goto('./?lang=zh');
   await expect(page.getByText('This part of the page can’t be loaded')).toBeVisible();
   await expect(page.locator('.lesson-text')).toContainText('Five servers');
-});
-
-test.describe('in a Chinese browser', () => {
-  test.use({ locale: 'zh-CN' });
-
-  // This reads only the words, so it needs no font. chinese.spec.ts measures the layout.
-  test('a chapter has no English', async ({ playground: { page } }) => {
-    const chapter = CHAPTERS.find(({ id }) => id === 'jobs');
-    if (!chapter) throw new Error('There is no chapter "jobs".');
-    await readInChinese(page, chapter, 5, (place) => expect.poll(() => englishIn(page), place).toEqual([]));
-  });
 });

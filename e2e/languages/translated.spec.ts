@@ -12,27 +12,25 @@ test('the first lesson goes on after the first click', async ({ playground }) =>
   expect(await findStaleTexts(page)).toEqual([]);
 });
 
-for (const isRough of [false, true]) {
-  test(`each step reads as without translation (rough: ${isRough})`, async ({ playground }) => {
-    const { page } = playground;
-    const texts: string[] = [];
-    for (const isTranslated of [false, true]) {
-      await page.goto('about:blank');
-      await playground.open('#v=1&t=raft%201%0Anodes%203');
-      for (let step = 1; step <= 10; step++) {
-        if (isTranslated) await translatePage(page, isRough);
-        await playground.transport('One step forward').click();
-        await playground.standsStill();
-        const details = page.getByRole('region', { name: 'This step' });
-        await expect(details.getByRole('heading', { name: `Step ${step}` })).toBeVisible();
-        if (isTranslated) await expect(details).toHaveText(texts[step] ?? '');
-        else texts[step] = (await details.textContent()) ?? '';
-        expect(await findStaleTexts(page)).toEqual([]);
-      }
+test('each step reads as without translation, after a careful one and after a rough one', async ({ playground }) => {
+  const { page } = playground;
+  const texts: string[] = [];
+  for (const isTranslated of [false, true]) {
+    await page.goto('about:blank');
+    await playground.open('#v=1&t=raft%201%0Anodes%203');
+    for (let step = 1; step <= 10; step++) {
+      if (isTranslated) await translatePage(page, step > 5);
+      await playground.transport('One step forward').click();
+      await playground.standsStill();
+      const details = page.getByRole('region', { name: 'This step' });
+      await expect(details.getByRole('heading', { name: `Step ${step}` })).toBeVisible();
+      if (isTranslated) await expect(details).toHaveText(texts[step] ?? '');
+      else texts[step] = (await details.textContent()) ?? '';
+      expect(await findStaleTexts(page)).toEqual([]);
     }
-    expect(new Set(texts).size).toBeGreaterThan(8);
-  });
-}
+  }
+  expect(new Set(texts).size).toBeGreaterThan(8);
+});
 
 test('names, fields and requests that stand alone aren’t translated', async ({ playground, page }) => {
   await playground.open(

@@ -11,8 +11,8 @@ import { findStaleTexts, translatePage } from '../support/translator.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env.CLICKING_SEEDS ?? '1..4').split('..').map(Number);
 
-/** About as many as a person makes in two minutes. */
-const CLICKS = 50;
+/** About as many as a person makes in a minute and a half. */
+const CLICKS = 35;
 
 const SIZES = [SCREENS.laptop, SCREENS.phone, SCREENS.monitor, SCREENS.phoneOnItsSide];
 
@@ -68,6 +68,8 @@ for (let seed = FIRST; seed <= LAST; seed++) {
     await clickAtRandom(playground, (message) => expect.poll(flaws, { message, timeout: 5000 }).toEqual([]));
   });
 
+  // A browser's translation doesn't depend on the screen, so half of the seeds are enough.
+  if (seed % 4 > 1) continue;
   test(`random clicks in ${id}, translated by the browser (seed ${seed})`, async ({ playground, page }) => {
     await clickAtRandom(playground, async (message) => {
       expect([...playground.complaints, ...(await findStaleTexts(page))], message).toEqual([]);

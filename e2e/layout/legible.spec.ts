@@ -3,33 +3,39 @@ import { PINNED_WHY_LINKS } from '../../src/links/pinnedLinks.fixture.ts';
 import { momentUntil } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 import { findUnreadableTexts } from '../support/looks.ts';
+import { SCREENS } from '../support/screens.ts';
 
 const TABS = ['Logs', 'Space-time', 'Clients', 'History', 'Guarantees', 'Script'];
 
-for (const [width, height] of [
-  [1366, 640],
-  [1920, 1080],
-] as const) {
-  test(`no text is tiny or cut off at its foot at ${width}x${height}`, async ({ playground }) => {
-    const { page } = playground;
-    await page.setViewportSize({ width, height });
-    await playground.open('#v=1&p=leader-in-minority&at=119.511');
-    for (const name of TABS) {
-      await playground.show(name);
-      await expect(playground.view(name)).not.toBeEmpty();
-      expect(await findUnreadableTexts(page), name).toEqual({ small: [], cut: [] });
+test('no text is tiny or cut off at its foot, on a laptop or a monitor', async ({ playground }) => {
+  const { page } = playground;
+  const look = async (place: string, kinds: readonly ('small' | 'cut')[] = ['small', 'cut']) => {
+    for (const screen of [SCREENS.monitor, SCREENS.laptop]) {
+      await page.setViewportSize(screen);
+      await playground.frames(3);
+      const found = await findUnreadableTexts(page);
+      expect(
+        kinds.flatMap((kind) => found[kind]),
+        `${place} at ${screen.width} px`,
+      ).toEqual([]);
     }
-    await playground.area('Find bugs');
-    await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
-    expect(await findUnreadableTexts(page), 'Find bugs').toEqual({ small: [], cut: [] });
-    await page.keyboard.press('?');
-    await expect(page.getByRole('dialog').locator('.sign').first()).toBeVisible();
-    expect(await findUnreadableTexts(page), 'Help').toEqual({ small: [], cut: [] });
-    await playground.open('#v=1&p=word-count&tab=mapreduce');
-    await expect(page.locator('.job-data')).toBeVisible();
-    expect((await findUnreadableTexts(page)).small, 'MapReduce').toEqual([]);
-  });
-}
+  };
+  await playground.open('#v=1&p=leader-in-minority&at=119.511');
+  for (const name of TABS) {
+    await playground.show(name);
+    await expect(playground.view(name)).not.toBeEmpty();
+    await look(name);
+  }
+  await playground.area('Find bugs');
+  await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
+  await look('Find bugs');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog').locator('.sign').first()).toBeVisible();
+  await look('Help');
+  await playground.open('#v=1&p=word-count&tab=mapreduce');
+  await expect(page.locator('.job-data')).toBeVisible();
+  await look('MapReduce', ['small']);
+});
 
 test('the end of a short log stays in sight beside long ones', async ({ playground }) => {
   const text = 'raft 1\nnodes 3  clerks 1\nawait applied 1 on 3\ncrash n3\nworkload\nwait 2000\n';
@@ -75,7 +81,7 @@ test('what can be read or pressed stays where it is while the run goes on', asyn
   }
 });
 
-test('a snapshot stays in sight @phone', async ({ playground }) => {
+test('a snapshot stays in sight', { tag: '@phone-only' }, async ({ playground }) => {
   await playground.open('#v=1&e=8&r=lXDm&p=snapshot-catch-up&at=321.2135&open=details');
   const snapshots = playground.page.getByRole('gridcell', { name: /^snapshot through 15/ });
   await expect(snapshots).toHaveCount(2);

@@ -160,9 +160,7 @@ async function swipe(page: Page, over: Locator, places: readonly (readonly [numb
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-test('by finger: time is dragged along the timeline', { tag: ['@phone-only', '@quick-phone'] }, async ({
-  playground,
-}) => {
+test('by finger: time is dragged along the timeline', { tag: '@phone-only' }, async ({ playground }) => {
   await playground.open(link);
   const track = playground.page.getByRole('region', { name: 'Timeline' }).locator('.track');
   const before = await playground.tick();
@@ -288,8 +286,7 @@ const ON_ITS_SIDE = { width: 844, height: 390 };
 
 test('no text reaches over the right edge', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('half-quorum');
   await page.getByRole('button', { name: 'Run InitialElection' }).tap();
@@ -328,8 +325,7 @@ test('a recording has no tools, until correct Raft goes on from it', {
   tag: '@phone-only',
 }, async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page.getByRole('button', { name: 'Open an example' }).tap();
   await expect(playground.view('Findings')).toBeVisible();
   await expect(playground.tool('Crash')).toHaveCount(0);
@@ -363,8 +359,7 @@ test('what has just come is scrolled into sight', { tag: '@phone-only' }, async 
 
 test('the results of a suite leave room for what it has', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('vote-twice');
   await page.getByRole('button', { name: 'Run InitialElection' }).tap();

@@ -149,14 +149,22 @@ test('what a tab holds moves neither stage nor page', { tag: '@phone-only' }, as
   );
 });
 
-test('the marks in the logs of five servers are explained in sight on a laptop', async ({ playground }) => {
-  await playground.open('raft 1\nseed 7\ndisk 5\nawait leader\n');
-  await expect(playground.page.locator('.log-legend')).toBeInViewport({ ratio: 1 });
-});
-
-test('the legend of the logs of six servers is not cut in half', async ({ playground }) => {
-  await playground.open('raft 1\nnodes 6\nawait leader\n');
-  await expect(playground.page.locator('.log-legend > span').first()).toBeInViewport({ ratio: 0.9 });
+test('a laptop shows the legend of five or six logs, and seven logs without scrolling', async ({ playground }) => {
+  const { page } = playground;
+  const open = async (servers: number, rest: string) => {
+    await playground.open(`raft 1\nnodes ${servers}\n${rest}`);
+    await expect(page.locator('.log-row')).toHaveCount(servers);
+  };
+  await open(5, 'seed 7\ndisk 5\nawait leader\n');
+  await expect(page.locator('.log-legend')).toBeInViewport({ ratio: 1 });
+  await open(6, 'await leader\n');
+  await expect(page.locator('.log-legend > span').first()).toBeInViewport({ ratio: 0.9 });
+  await open(7, '');
+  const bottom = async (part: string) => {
+    const box = await page.locator(part).last().boundingBox();
+    return (box?.y ?? 0) + (box?.height ?? 0);
+  };
+  expect(await bottom('.log-row')).toBeLessThanOrEqual(await bottom('.log-scroller'));
 });
 
 test('a request and its answer stand whole on their bar in the history', async ({ playground }) => {
@@ -166,17 +174,6 @@ test('a request and its answer stand whole on their bar in the history', async (
   const bar = playground.page.locator('.call-bar').last();
   await expect(bar).toContainText(/get x → abcdef/);
   expect(await bar.evaluate((box) => box.scrollWidth - box.clientWidth)).toBeLessThanOrEqual(0);
-});
-
-test('the logs of seven servers are seen without scrolling on a laptop', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open('raft 1\nnodes 7\n');
-  await expect(page.locator('.log-row')).toHaveCount(7);
-  const bottom = async (part: string) => {
-    const box = await page.locator(part).last().boundingBox();
-    return (box?.y ?? 0) + (box?.height ?? 0);
-  };
-  expect(await bottom('.log-row')).toBeLessThanOrEqual(await bottom('.log-scroller'));
 });
 
 test('however long a request is that comes next, the line is whole', async ({ playground }) => {

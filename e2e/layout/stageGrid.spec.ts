@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { ELECTED, momentUntil } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
-import { expectCleanLayout } from '../support/looks.ts';
+import { addStyle, expectCleanLayout } from '../support/looks.ts';
 import { SCREENS } from '../support/screens.ts';
 import { findUnseen } from '../support/unseen.ts';
 
@@ -55,11 +55,7 @@ test('the check notices a hidden text, a clipped one, and a box over the cluster
     ['.caption { height: 3rem; overflow: hidden !important }', /^out of sight: .*The request went to n2/],
     ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
   ] as const) {
-    await page.evaluate((text) => {
-      const sheet = new CSSStyleSheet();
-      sheet.replaceSync(text);
-      document.adoptedStyleSheets = [sheet];
-    }, rule);
+    await addStyle(page, rule);
     expect(await findUnseen(page), rule).toContainEqual(expect.stringMatching(fault));
   }
 });

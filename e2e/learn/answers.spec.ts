@@ -10,8 +10,9 @@ import { SCREENS } from '../support/screens.ts';
 
 const { ANSWERS, ANSWERS_LANG = 'en', ANSWER_SHOTS } = process.env;
 const ROWS = QUESTIONS.filter(({ id }) => ANSWERS?.split(',').includes(id) ?? true);
-const ROWS_PER_TEST = 90;
-const SIZES = { phone: SCREENS.phone, laptop: SCREENS.laptop, projector: SCREENS.projector };
+const ROWS_PER_TEST = 40;
+const SIZES = ['phone', 'laptop', 'projector'] as const;
+type Size = (typeof SIZES)[number];
 
 /** Returns the selectors that match nothing, or something that the screen or a scrolling box cuts off. */
 function offScreen(page: Page, selectors: readonly string[]): Promise<string[]> {
@@ -29,24 +30,42 @@ function offScreen(page: Page, selectors: readonly string[]): Promise<string[]> 
   }, selectors);
 }
 
-async function checkRow(playground: Playground, { id, clip, chart }: Question, size: string): Promise<void> {
+/** Opens an answer once, and takes it to each of the sizes. */
+async function checkRow(playground: Playground, question: Question, sizes: readonly Size[]): Promise<void> {
   const { page } = playground;
+  const { id, clip, chart } = question;
+  await page.evaluate((hash) => location.assign(hash), `#v=1&q=${id}`);
+  const loaded = `[data-question="${id}"] ${clip ? '.answer-picture' : '.answer-text'}`;
+  await page.waitForFunction((selector) => document.querySelector(selector) !== null, loaded);
+  if (chart)
+    await page.locator(ANSWER_SHOTS ? '.chart[data-status=done]' : 'tbody tr:last-child .median button').waitFor();
+
   async function check(stop: number, parts: readonly string[]): Promise<void> {
+    // The size that the window has comes first, which saves one resize.
+    const isCurrent = (size: Size) => Number(SCREENS[size].width === page.viewportSize()?.width);
+    for (const size of sizes.toSorted((a, b) => isCurrent(b) - isCurrent(a))) {
+      if (!isCurrent(size)) {
+        await page.setViewportSize(SCREENS[size]);
+        await playground.frames(2);
+      }
+      await checkAt(size, stop, parts);
+    }
+  }
+  async function checkAt(size: Size, stop: number, parts: readonly string[]): Promise<void> {
     const missing = () => offScreen(page, ['main h2', '.answer-text', ...parts]);
     await expect
       .configure({ soft: true })
-      .poll(missing, { message: `${id}, stop ${stop}`, intervals: [20], ...(ANSWER_SHOTS && { timeout: 2000 }) })
+      .poll(missing, {
+        message: `${id}, stop ${stop}, ${size}`,
+        intervals: [20],
+        ...(ANSWER_SHOTS && { timeout: 2000 }),
+      })
       .toEqual([]);
     await expectCleanLayout(page, `${id} ${stop}`);
     if (!ANSWER_SHOTS) return;
     await playground.frames(3);
     await page.screenshot({ path: `${ANSWER_SHOTS}/${id}-${stop}-${size}.png` });
   }
-  await page.evaluate((hash) => location.assign(hash), `#v=1&q=${id}`);
-  const loaded = `[data-question="${id}"] ${clip ? '.answer-picture' : '.answer-text'}`;
-  await page.waitForFunction((selector) => document.querySelector(selector) !== null, loaded);
-  if (chart)
-    await page.locator(ANSWER_SHOTS ? '.chart[data-status=done]' : 'tbody tr:last-child .median button').waitFor();
   if (!clip) return check(1, chart ? ['.chart-figure table'] : []);
   // With reduced motion, an answer opens at its last stop.
   for (const [i, { line, show }] of [...clip.stops.entries()].reverse()) {
@@ -63,12 +82,13 @@ async function checkRow(playground: Playground, { id, clip, chart }: Question, s
   }
 }
 
-for (const [size, viewport] of Object.entries(SIZES)) {
-  for (let first = 0; first < ROWS.length; first += ROWS_PER_TEST) {
-    test(`the answers from row ${first + 1} on fit a ${size}`, async ({ playground }) => {
-      await playground.page.setViewportSize(viewport);
-      await playground.open(`#v=1&p=terms&lang=${ANSWERS_LANG}`);
-      for (const row of ROWS.slice(first, first + ROWS_PER_TEST)) await checkRow(playground, row, size);
-    });
-  }
+/** The laptop is the lowest screen and the phone the narrowest, so an answer without a picture needs no other. */
+const sizesOf = ({ clip, chart }: Question): readonly Size[] =>
+  clip || chart || ANSWERS ? SIZES : ['phone', 'laptop'];
+
+for (let first = 0; first < ROWS.length; first += ROWS_PER_TEST) {
+  test(`the answers from row ${first + 1} on fit each screen`, async ({ playground }) => {
+    await playground.open(`#v=1&p=terms&lang=${ANSWERS_LANG}`);
+    for (const row of ROWS.slice(first, first + ROWS_PER_TEST)) await checkRow(playground, row, sizesOf(row));
+  });
 }

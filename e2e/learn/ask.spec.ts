@@ -166,7 +166,7 @@ test('an answer without a run is only text, and an unknown link says why it fail
   await expect(page.locator('.fault')).toContainText('no question called "nothing"');
 });
 
-test('a question on another subject leads to the list of all questions', { tag: '@phone' }, async ({ playground }) => {
+test('a question on another subject leads to the list of all questions', async ({ playground }) => {
   const { page } = playground;
   await playground.open('');
   await ask(page, 'Can I bake bread without yeast?');

@@ -2,7 +2,7 @@
 import { expect, test } from '../support/fixtures.ts';
 import { findOverlaps, findUnreadableTexts } from '../support/looks.ts';
 
-test('a card lands, is compared, and is refused @phone', async ({ playground }) => {
+test('a card lands, is compared, and is refused', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=log-repair&stop=5');
   const picture = page.locator('.log-decisions.over');
@@ -32,9 +32,7 @@ start n1 a
 @330 end
 `;
   await playground.open(text);
-  await playground.command('Breakpoints…');
-  await page.getByRole('dialog').locator('input').fill('now >= 325');
-  await page.keyboard.press('Enter');
+  await playground.command('until now >= 325');
   await expect(page.locator('.ring-verdict', { hasText: '(wrong)' })).toContainText(/Vote.*empty<term 1/);
   await expect(page.locator('.logs')).not.toContainText('Vote');
   await expect(page.getByRole('rowheader', { name: /^n2.*has a bug$/ })).toBeVisible();

@@ -29,9 +29,9 @@ function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test('a new student answers MIT’s question on Figure 7 with four clicks, and watches the election', {
-  tag: '@quick',
-}, async ({ playground }) => {
+test('a new student answers MIT’s question on Figure 7 with four clicks, and watches the election', async ({
+  playground,
+}) => {
   const { page } = playground;
   await playground.open('');
   await button(page, 'Lessons').click();

@@ -1,7 +1,7 @@
 // The area Find bugs: a lab is run on some seeds in the background, with the paper's rules and with a broken one, and watched.
 import { expect, test } from '../support/fixtures.ts';
 
-test('runs a lab on two seeds, and both pass', { tag: ['@phone', '@quick-phone'] }, async ({ playground }) => {
+test('runs a lab on two seeds, and both pass', { tag: '@quick' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
   await playground.area('Find bugs');
@@ -13,8 +13,7 @@ test('runs a lab on two seeds, and both pass', { tag: ['@phone', '@quick-phone']
 
 test('a failed run leads to the step at which it failed', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('commit-old-term');
   await page.getByRole('button', { name: /^Raft: more tests/ }).click();
@@ -29,8 +28,7 @@ test('a failed run leads to the step at which it failed', async ({ playground })
 
 test('a bug is shown by its shortest run, and by a test that finds it', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('half-quorum');
   await page.getByRole('button', { name: 'Show me' }).click();
   await playground.atStep(0);
@@ -46,8 +44,7 @@ test('a bug is shown by its shortest run, and by a test that finds it', async ({
 
 test('a failed line is told with its text and has its number in the tab Script', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('1');
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('answer-by-index');
   await page.getByRole('button', { name: /^Raft: more tests/ }).click();
@@ -65,11 +62,10 @@ test('a failed line is told with its text and has its number in the tab Script',
 });
 
 test('labs are found by what they catch, only those are run, and nothing moves under the hand', {
-  tag: '@phone',
+  tag: '@phone-only',
 }, async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   const table = page.getByRole('table', { name: /^Tests of/ });
   await page.getByRole('searchbox', { name: 'Search tests' }).fill('figure 8 mapreduce');
   await expect(page.getByText('No test matches your search.')).toBeVisible();
@@ -85,8 +81,7 @@ test('labs are found by what they catch, only those are run, and nothing moves u
 
 test('who is in another area when the labs are done is told so, and led back', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('100');
   await page.getByRole('button', { name: 'Run Raft 2A (3A since 2024)' }).click();
   await playground.area('Play');
@@ -98,8 +93,7 @@ test('who is in another area when the labs are done is told so, and led back', a
 
 test('all labs can be started and stopped again, and one can be watched', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('button', { name: /^Run all/ }).click();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toContainText('passed');
   await page.getByRole('button', { name: 'Stop Raft 2A (3A since 2024)' }).click();

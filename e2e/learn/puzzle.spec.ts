@@ -51,8 +51,8 @@ test('a won puzzle is replayed on correct Raft, and the own run stays @phone', a
   await expect(page.locator('.lesson-text')).toHaveText('n2 and n3 lead term 1 at the same time.');
 });
 
-for (const way of ['Keep playing', 'Skip']) {
-  test(`a paused replay stands still, and "${way}" leads to the same end @phone`, async ({ playground, page }) => {
+for (const [way, tag] of Object.entries({ 'Keep playing': [], Skip: '@phone-only' })) {
+  test(`a paused replay stands still, and "${way}" leads to the same end`, { tag }, async ({ playground, page }) => {
     await playground.open('#v=1&p=puzzle-vote-not-durable&stop=2');
     await solve(page, textOf('vote-not-durable'));
     await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -104,17 +104,19 @@ test.describe('with reduced motion', () => {
     });
   }
 
-  for (const { id, text } of PUZZLES_CHAPTER.lessons.slice(1)) {
-    test(`${id} is solved and explained in Chinese`, async ({ page }) => {
+  test('each puzzle is solved and explained in Chinese', async ({ page }) => {
+    for (const { id, text } of PUZZLES_CHAPTER.lessons.slice(1)) {
       await page.goto(`./#v=1&p=${id}&stop=2&lang=zh`);
+      await expect(page.locator('.puzzle-result')).toHaveCount(0);
+      await expect(page.locator('.lesson-dots button').nth(1)).toHaveAttribute('aria-current');
       await solve(page, text);
       await expect(page.locator('.puzzle-result .lesson-text')).toBeVisible();
-      expect(await englishIn(page)).toEqual([]);
+      expect(await englishIn(page), id).toEqual([]);
       await button(page, zh('Try correct Raft')).click();
       await expect(page.locator('.puzzle-rule')).toBeVisible();
-      expect(await englishIn(page)).toEqual([]);
-    });
-  }
+      expect(await englishIn(page), id).toEqual([]);
+    }
+  });
 
   test('a remote control goes through the hints and the solution, and the lecturer can take over', async ({
     playground,
@@ -134,7 +136,7 @@ test.describe('with reduced motion', () => {
     await expect(page.locator('.lesson-text')).toHaveText(/^Move 2: n2 doesn’t vote for n3/);
   });
 
-  test('a lost puzzle says why, and one click leads back @phone', async ({ playground, page }) => {
+  test('a lost puzzle says why, and one click leads back', { tag: '@phone-only' }, async ({ playground, page }) => {
     await playground.open('#v=1&p=puzzle-commit-old-term&stop=2');
     await button(page, 'Deliver').last().click();
     await expect(page.locator('.puzzle-notice')).toContainText('No log or message has b any more');

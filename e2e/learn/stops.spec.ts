@@ -1,15 +1,16 @@
-// Every stop of every lesson: the picture shows each server, entry and value that the sentence names, and the layout is clean.
+// Every stop of every lesson: the picture shows each server, entry and value that the sentence names, and the layout is clean. A
+// projector shows every server, every entry and every word of a decision that a phone shows.
 // With E2E_PICTURES=folder, a screenshot of each stop is saved there.
+import { builtInScenario } from '../../src/content/builtInScenario.ts';
 import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
 import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
-import { expect, test } from '../support/fixtures.ts';
-import { lookAtStop, type Wanted } from '../support/inSight.ts';
+import { lessonScenes } from '../../src/ui/lessons/scene.ts';
+import { expect, type Playground, test } from '../support/fixtures.ts';
+import { lookAtStop, partsInSight, type Wanted } from '../support/inSight.ts';
 import { expectCleanLayout } from '../support/looks.ts';
+import { SCREENS } from '../support/screens.ts';
 
 const PICTURES = process.env.E2E_PICTURES;
-
-// Sizes are in CSS px, and a phone's four times as many pixels take time to paint.
-test.use({ deviceScaleFactor: 1 });
 
 /** The sentences of a lesson's stops. */
 const sentencesOf = (lesson: string) =>
@@ -46,8 +47,46 @@ function namedIn(sentence: string, lesson: string): Wanted[] {
   ];
 }
 
+/** Takes the open lesson to a phone's size and to both projectors, and then back to the laptop. */
+async function lookAtProjectors(playground: Playground, id: string, text: string): Promise<void> {
+  const { page } = playground;
+  const scenes = lessonScenes(builtInScenario(text).script);
+  const goTo = async (stop: number) => {
+    await lookAtStop(page, stop, [], 0);
+    await playground.frames(3);
+  };
+  const onPhone = new Map<number, string[]>();
+  await page.setViewportSize(SCREENS.phone);
+  for (const [i, { shown }] of scenes.entries()) {
+    if (shown === 'servers') continue;
+    await goTo(i + 1);
+    onPhone.set(i + 1, await partsInSight(page));
+  }
+  await page.setViewportSize(SCREENS.wideProjector);
+  await playground.presentInWindow();
+  await expect(page.locator('.lesson-list span')).toHaveCSS('font-size', '0px'); // the presentation's styles are loaded
+  for (const [stop, expected] of onPhone) {
+    await goTo(stop);
+    expect(expected).not.toEqual([]);
+    const missing = async () => {
+      const shown = await partsInSight(page);
+      return expected.filter((one) => !shown.includes(one));
+    };
+    await expect.configure({ soft: true, timeout: 5000 }).poll(missing, `missing at ${id} ${stop}`).toEqual([]);
+    await expect.soft(page.locator('.lesson-forward'), `${id} ${stop}`).toBeInViewport({ ratio: 0.99, timeout: 5000 });
+  }
+  await page.setViewportSize(SCREENS.projector);
+  for (let stop = 1; stop <= scenes.length; stop++) {
+    await lookAtStop(page, stop, [], 0);
+    await expectCleanLayout(page, `${id} ${stop}`);
+  }
+  await page.keyboard.press('Shift+F');
+  await expect(page.locator('html')).not.toHaveAttribute('data-presenting');
+  await page.setViewportSize(SCREENS.laptop);
+}
+
 for (const chapter of CHAPTERS) {
-  const tag = chapter.id === 'reads' ? ['@phone', '@quick'] : '@phone';
+  const tag = chapter.id === 'reads' ? '@quick-phone' : '@phone';
   test(`the picture shows what each sentence names: ${chapter.id}`, { tag }, async ({ playground, isMobile }) => {
     const { page } = playground;
     // Each size gets another run of the chapter's test.
@@ -71,6 +110,7 @@ for (const chapter of CHAPTERS) {
         const file = `${test.info().project.name}-${chapter.id}-${place}-${id}-${`${i + 1}`.padStart(2, '0')}.jpg`;
         if (PICTURES) await page.screenshot({ path: `${PICTURES}/${file}`, scale: 'css', quality: 85 });
       }
+      if (!isMobile && id !== 'test') await lookAtProjectors(playground, id, text);
     }
     expect(faults).toEqual([]);
   });

@@ -25,9 +25,7 @@ const places = (within: Page | Locator): Promise<number[]> =>
         .flatMap(({ x, y, right, bottom }) => [(x + right) / 2, (y + bottom) / 2]),
     );
 
-test('a tap on the first screen counts before the code has come', { tag: ['@quick', '@phone'] }, async ({
-  playground,
-}) => {
+test('a tap on the first screen counts before the code has come', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   const bring = await openPoster(page, './');
   await expect(page.locator('.lesson-text')).toContainText('Five servers');
@@ -36,8 +34,12 @@ test('a tap on the first screen counts before the code has come', { tag: ['@quic
   await expect(playground.node('n1')).not.toHaveAttribute('data-role', 'leader');
 });
 
-for (const address of ['./', './?lang=zh', './zh-Hans/lesson-ask-again.html']) {
-  test(`${address} keeps its text and its places when the page takes over`, { tag: '@phone' }, async ({
+for (const [address, tag] of Object.entries({
+  './': '@phone',
+  './?lang=zh': [],
+  './zh-Hans/lesson-ask-again.html': '@phone-only',
+})) {
+  test(`${address} keeps its text and its places when the page takes over`, { tag }, async ({
     playground: { page },
   }) => {
     const bring = await openPoster(page, address);
@@ -131,10 +133,10 @@ test('a link that is entered while the first lesson loads isn’t lost', async (
   await expect(page.locator('.answer h2')).toContainText('split brain');
 });
 
-for (const { id } of QUESTIONS.filter(({ clip }) => clip?.stops.every(({ show }) => show === 'servers')).filter(
-  (_, i) => i % 20 === 0,
-)) {
-  test(`the question ${id} keeps its places when the page takes over`, { tag: '@phone' }, async ({
+const ON_THE_RING = QUESTIONS.filter(({ clip }) => clip?.stops.every(({ show }) => show === 'servers'));
+
+for (const [i, { id }] of ON_THE_RING.filter((_, i) => i % 20 === 0).entries()) {
+  test(`the question ${id} keeps its places when the page takes over`, { tag: i % 2 ? [] : '@phone-only' }, async ({
     playground: { page },
   }) => {
     const bring = await openPoster(page, `./en/question-${id}.html`);

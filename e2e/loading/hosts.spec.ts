@@ -4,6 +4,7 @@ import { expect, test } from '../support/fixtures.ts';
 import { HOSTS, type StaticHost, startHost } from '../support/staticHost.ts';
 
 const QUESTION = '/zh-Hans/question-split-brain.html';
+const HOST_NAMES = Object.keys(HOSTS) as StaticHost['name'][];
 
 let host: StaticHost;
 test.beforeEach(async () => {
@@ -39,7 +40,7 @@ function withoutScope(code: string): string {
   return edited;
 }
 
-for (const name of Object.keys(HOSTS) as StaticHost['name'][]) {
+for (const name of HOST_NAMES) {
   test(`${name}: a shared Chinese question opens, and again without a network`, async ({ page }) => {
     host.name = name;
     await visit(page, QUESTION);
@@ -50,15 +51,18 @@ for (const name of Object.keys(HOSTS) as StaticHost['name'][]) {
     await page.goto(`${host.origin}/index.html`);
     await expect(page.locator('#root [data-node="n1"]')).toBeVisible();
   });
+}
 
-  test(`${name}: an unknown page leads to the contents, whose links work`, async ({ page }) => {
+test('on each host, an unknown page leads to the contents, whose links work', async ({ page }) => {
+  for (const name of HOST_NAMES) {
     host.name = name;
+    await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
     await page.goto(`${host.origin}/en/question-split-brai.html`);
     await page.getByRole('link', { name: 'All pages' }).click();
     await page.getByRole('link', { name: 'All questions, by topic' }).click();
-    await expect(page.locator('[href="question-split-brain.html"]')).toBeVisible();
-  });
-}
+    await expect(page.locator('[href="question-split-brain.html"]'), name).toBeVisible();
+  }
+});
 
 test('the offline copy opens on a network that never answers', async ({ page }) => {
   host.name = 'Netlify';

@@ -62,11 +62,12 @@ function start(...words: string[]): Promise<string> {
   });
 }
 
-/** The copy builds no static pages, which take most of a build's time. The test of `npm pack` builds and checks them. */
+/** The copy builds no static pages and no offline.html, which take most of a build's time. The test of `npm pack` builds them. */
 function copyRepository(): string {
   const repository = join(scratch, 'repository');
   cpSync(ROOT, repository, { recursive: true, filter: (path) => path === ROOT || !NOT_IN_GIT.test(basename(path)) });
   writeFileSync(join(repository, 'src/site/site.ts'), 'export const siteFiles = () => new Map();\n');
+  writeFileSync(join(repository, 'scripts/build/oneFile.ts'), "export const oneFile = () => ({ name: 'none' });\n");
   return repository;
 }
 

@@ -20,7 +20,11 @@ const isLarge = (url: string) => isBook(url) || url.endsWith('.wasm');
 
 test.afterEach(({ context }) => context.setOffline(false)); // the next test uses the same context
 
-test('opens without a network once it has been visited', async ({ playground, baseURL, context }) => {
+test('opens, and answers a first question, without a network once it has been visited', async ({
+  playground,
+  baseURL,
+  context,
+}) => {
   const { page } = playground;
   await page.goto(named(baseURL));
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -28,6 +32,9 @@ test('opens without a network once it has been visited', async ({ playground, ba
   await context.setOffline(true);
   await page.goto(named(baseURL));
   await expect(playground.node('n1')).toBeVisible();
+  await page.getByRole('button', { name: 'Ask or search' }).click();
+  await page.getByRole('combobox', { name: 'Ask about Raft' }).fill('How does Raft prevent split brain?');
+  await expect(page.locator('.moment-picture :is([data-node], [data-entry])').first()).toBeVisible();
   await page.goto(`${named(baseURL)}en/question-split-brain.html`);
   await expect(page.locator('.answer [data-node]').first()).toBeVisible();
 });
@@ -55,15 +62,4 @@ test('keeps a book that a first visit has read before anything could be kept', a
   await page.goto(named(baseURL) + READS_A_BOOK);
   await expect(playground.node('w1')).toBeVisible();
   await expect.poll(async () => (await kept(page)).filter(isBook).length).toBe(1);
-});
-
-test('answers a first question without a network', async ({ playground, baseURL, context }) => {
-  const { page } = playground;
-  await page.goto(named(baseURL));
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
-  await page.reload();
-  await context.setOffline(true);
-  await page.getByRole('button', { name: 'Ask or search' }).click();
-  await page.getByRole('combobox', { name: 'Ask about Raft' }).fill('How does Raft prevent split brain?');
-  await expect(page.locator('.moment-picture :is([data-node], [data-entry])').first()).toBeVisible();
 });

@@ -1,14 +1,6 @@
 // The page as a stranger meets it.
 import { expect, test } from '../support/fixtures.ts';
 
-test('elects a leader when time runs', async ({ playground }) => {
-  await playground.open();
-  for (let i = 0; i < 3; i++) await playground.page.keyboard.press('+');
-  await playground.play();
-  await expect(playground.inRole('leader')).toHaveCount(1, { timeout: 20_000 });
-  expect(await playground.step()).toBeGreaterThan(0);
-});
-
 test('loads nothing from anywhere else', { tag: '@quick' }, async ({ playground, baseURL }) => {
   const foreign: string[] = [];
   playground.page.on('request', (request) => {

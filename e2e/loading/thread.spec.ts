@@ -23,7 +23,7 @@ async function kill(playground: Playground) {
 
 const notices = ({ page }: Playground) => page.getByRole('region', { name: 'Notices' });
 
-test('a thread that dies is replaced, and nothing is lost', { tag: '@phone' }, async ({ playground }) => {
+test('a thread that dies is replaced, and nothing is lost', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${ELECTED.link}&tab=scenario`);
   await playground.command('crash n3');

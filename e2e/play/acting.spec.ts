@@ -85,9 +85,9 @@ test('on a phone the button that leads to a broken guarantee is whole', { tag: '
   await expect(alarm.getByRole('button', { name: 'Show' })).toBeInViewport({ ratio: 1 });
 });
 
-test('on a phone a tap on a server shows what it knows, and there is a way back', {
-  tag: ['@phone-only', '@quick-phone'],
-}, async ({ playground }) => {
+test('on a phone a tap on a server shows what it knows, and there is a way back', { tag: '@phone-only' }, async ({
+  playground,
+}) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   await playground.show('Clients');

@@ -40,9 +40,7 @@ async function save(page: Page, name: string): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-test('the keyboard opens the slowest run of a row, and Back returns to the chart', {
-  tag: ['@quick', '@phone'],
-}, async ({ playground }) => {
+test('the keyboard opens the slowest run of a row, and Back returns to the chart', async ({ playground }) => {
   const { page } = playground;
   await openChart(page, 10);
   const slowest = page.getByRole('row', { name: /^150\.\.300/ }).getByRole('button', { name: /slowest/ });

@@ -25,7 +25,7 @@ timeout n1, n3
   await expect.poll(() => playground.tick()).toBe(25);
 });
 
-test('shows the first difference that a bug makes, and opens it in the run', { tag: ['@phone', '@quick'] }, async ({
+test('shows the first difference that a bug makes, and opens it in the run', { tag: '@phone-only' }, async ({
   playground,
 }) => {
   const { page } = playground;

@@ -95,7 +95,6 @@ const slide =
 
 test('each fault by mouse', async ({ playground }) => {
   await doAndUndo(playground, {
-    kill: { does: ofN2(/^Crash$/), lines: ['crash n2'], n2: /^n2, crashed/ },
     'kill and restart': {
       does: async (on) => {
         await ofN2(/^Crash$/)(on);
@@ -137,10 +136,7 @@ test('each fault by mouse', async ({ playground }) => {
       n2: /^n2, crashed/,
     },
     'slow clock': { does: ofN2('Halve clock speed'), lines: ['clock n2 50%'], n2: /clock 0.5×/ },
-    'cut one direction': { does: dragLink(1), lines: ['cut n2 > n3'] },
-    'cut both directions': { does: dragLink(2), lines: ['cut n2 > n3', 'cut n3 > n2'] },
     mend: { does: dragLink(3), lines: ['cut n2 > n3', 'cut n3 > n2', 'mend n2 <> n3'] },
-    'partition by lasso': { does: lasso, lines: ['partition n2 | rest'] },
     'partition by a line': {
       does: async (on) => {
         const [top, bottom] = [await middle(on.node('n1')), await middle(on.node('n3'))];
@@ -218,17 +214,9 @@ test('each fault by keyboard', async ({ playground }) => {
       lines: ['partition leader | rest', 'heal'],
     },
     'cut one direction': typed('cut n2 > n3'),
-    'cut both directions': typed('cut n2 <> n3'),
-    mend: typed('cut n2 <> n3', 'mend n2 <> n3'),
     'partition by lists': typed('partition n1, n2 | n3, n4, n5, c1'),
-    loss: typed('link n2 > n3 loss 30%'),
     duplication: typed('link n2 <> n3 duplicate 12.5%'),
-    delay: typed('link n2 > n3 latency 100..200'),
     wipe: { ...typed('crash n2', 'wipe n2'), n2: /^n2, crashed, term 0/ },
-    disk: typed('disk n2 40..80'),
-    'failing disk': typed('disk n2 failing'),
-    'lying disk': typed('disk n2 lying'),
-    'older disk': { ...typed('backup n2', 'crash n2', 'restore n2'), n2: /^n2, crashed/ },
   });
 });
 

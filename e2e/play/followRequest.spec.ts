@@ -2,7 +2,7 @@
 import { ELECTED } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
-test('a write shows its steps and its label, and a pause shows the details', { tag: '@phone' }, async ({
+test('a write shows its steps and its label, and a pause shows the details', { tag: '@phone-only' }, async ({
   playground,
   page,
 }) => {

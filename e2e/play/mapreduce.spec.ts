@@ -31,9 +31,9 @@ async function valueBehind(playground: Playground, key: string): Promise<string>
   return String(await row.getByRole('cell').nth(1).textContent());
 }
 
-test('the words of a whole book are counted, though a worker dies, and every count is right', {
-  tag: '@phone',
-}, async ({ playground }) => {
+test('the words of a whole book are counted, though a worker dies, and every count is right', async ({
+  playground,
+}) => {
   const { page } = playground;
   await playground.open('#v=1&p=word-count');
   await expect(playground.view('MapReduce')).toBeVisible();
@@ -85,9 +85,7 @@ test('an output that a broken rule has spoiled is told from the right one', { ta
   await expect(job(playground)).toContainText('The count was right when reduce 0 read its files.');
 });
 
-test('workers are crashed, paused and slowed down by a click, and it is all taken back', {
-  tag: ['@phone', '@quick'],
-}, async ({ playground }) => {
+test('workers are crashed, paused and slowed down by a click, and it is all taken back', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${WORKING.link}&tab=mapreduce`);
   await show(playground, 'Workers');
@@ -129,7 +127,7 @@ test('a worker that was crashed by hand is waited for, and the job is done right
   await expect(playground.node('w1')).toHaveAccessibleName(/is down/);
 });
 
-test('the job outlives its coordinator, where Raft replicates it', { tag: '@phone' }, async ({ playground }) => {
+test('the job outlives its coordinator, where Raft replicates it', async ({ playground }) => {
   await playground.open('#v=1&p=coordinator-dies');
   await playground.command('until job done');
   await expect(job(playground)).toContainText('The output is the same as that of a sequential run.', {
@@ -139,8 +137,7 @@ test('the job outlives its coordinator, where Raft replicates it', { tag: '@phon
 
 test('its labs run in the area Find bugs', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('button', { name: /^MapReduce 1(?! \()/ }).click();
   for (const lab of ['Wc', 'Crash']) {
@@ -149,7 +146,7 @@ test('its labs run in the area Find bugs', async ({ playground }) => {
   }
 });
 
-test('everybody can use what a job shows', { tag: '@phone' }, async ({ playground }) => {
+test('everybody can use what a job shows', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${WORKING.link}&tab=mapreduce&sel=w1`);
   await expect(job(playground)).toBeVisible();

@@ -90,7 +90,7 @@ test('time stands still over the menu of a message', async ({ playground }) => {
   await playground.pause();
 });
 
-test('the list has the messages of the ring, delivers and drops them, and keeps the focus @phone', async ({
+test('the list has the messages of the ring, delivers and drops them, and keeps the focus', async ({
   playground,
   page,
 }) => {

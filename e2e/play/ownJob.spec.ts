@@ -41,9 +41,9 @@ async function formForText(playground: Playground): Promise<Locator> {
   return dialog;
 }
 
-test('own map and reduce do not run by a link; they run by the button, out of reach of the page', {
-  tag: '@phone',
-}, async ({ playground }) => {
+test('own map and reduce do not run by a link; they run by the button, out of reach of the page', async ({
+  playground,
+}) => {
   const { page } = playground;
   const started: string[] = [];
   page.on('worker', (thread) => started.push(thread.url()));
@@ -91,7 +91,7 @@ test('code that cannot be read is told with its line', async ({ playground }) =>
   await expect(code.getByRole('status')).toContainText(/^Line \d+: The code could not be run/);
 });
 
-test('a pasted text is counted', { tag: '@phone' }, async ({ playground }) => {
+test('a pasted text is counted', { tag: '@phone-only' }, async ({ playground }) => {
   const dialog = await formForText(playground);
   await dialog.getByRole('textbox', { name: 'Your text' }).fill('To be, or not to be:\nthat is the question.\n');
   await dialog.getByRole('button', { name: 'Start job' }).click();

@@ -77,7 +77,7 @@ test('a slip in a command is named', async ({ playground }) => {
   }
 });
 
-test('a server is added to the running cluster', { tag: '@phone' }, async ({ playground }) => {
+test('a server is added to the running cluster', async ({ playground }) => {
   await playground.open('#v=1&t=raft+1%0Atimeout+n1&tab=scenario');
   await playground.command('until now >= 110'); // a new leader can change the members once it has committed an entry
   await playground.pastTick(110);

@@ -20,9 +20,10 @@ test('starts calm, says its sentence once, and marks indexes on request', async 
   await expect(marks).toHaveCount(4);
 });
 
-test('one press of a tool splits, writes, crashes or heals, and the tools stay as they are', {
-  tag: ['@phone', '@quick-phone'],
-}, async ({ playground, isMobile }) => {
+test('one press of a tool splits, writes, crashes or heals, and the tools stay as they are', { tag: '@phone' }, async ({
+  playground,
+  isMobile,
+}) => {
   const { page } = playground;
   await playground.open(`${ELECTED.link}&tab=scenario&speed=0.001`);
   const press = (name: string) => (isMobile ? playground.tool(name).tap() : playground.tool(name).click());
@@ -77,13 +78,13 @@ test('lost messages are one row of the events, which unfolds', async ({ playgrou
   await expect(lost).toHaveCount(5);
 });
 
-test('help names the gestures', { tag: '@phone' }, async ({ playground }) => {
+test('help names the gestures', { tag: '@phone-only' }, async ({ playground }) => {
   await playground.open();
   await playground.menu(/^Show help/);
   await expect(playground.page.getByText('Draw a line through the cluster')).toBeVisible();
 });
 
-test('a bug is found by a word, added and removed', { tag: ['@phone', '@quick'] }, async ({ playground }) => {
+test('a bug is found by a word, added and removed', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${ELECTED.link}&tab=scenario`);
   await playground.tool('Add a bug').click();

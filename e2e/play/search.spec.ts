@@ -1,12 +1,9 @@
 // The area Find bugs: the search for bugs finds a run, and the page opens it where it goes wrong.
 import { expect, test } from '../support/fixtures.ts';
 
-test('finds a bug, and opens a short run at the moment at which a rule breaks', { tag: '@phone' }, async ({
-  playground,
-}) => {
+test('finds a bug, and opens a short run at the moment at which a rule breaks', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   await page.getByRole('combobox', { name: 'Bug' }).selectOption('vote-twice');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
@@ -21,10 +18,9 @@ test('finds a bug, and opens a short run at the moment at which a rule breaks', 
   await expect(page.getByText(/voted twice in term 1/).first()).toBeVisible();
 });
 
-test('searches for a condition, and says what is wrong with it', { tag: '@phone' }, async ({ playground }) => {
+test('searches for a condition, and says what is wrong with it', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Find bugs');
+  await playground.openArea('test');
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   await page.getByRole('combobox', { name: 'Search for' }).selectOption('condition');
   const field = page.getByRole('textbox', { name: 'Condition' });

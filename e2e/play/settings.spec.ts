@@ -19,7 +19,7 @@ async function openSettings({ page, menu }: Playground) {
   };
 }
 
-test('a new run has the figures that were asked for', { tag: '@phone' }, async ({ playground }) => {
+test('a new run has the figures that were asked for', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   const { dialog, field, change, again } = await openSettings(playground);

@@ -1,6 +1,7 @@
 // A link about a moved shard shows its key in the new owner's stores.
 import { momentUntil } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
+import { SCREENS } from '../support/screens.ts';
 
 const MOVED = momentUntil(
   `raft 1
@@ -11,18 +12,12 @@ await answered
 call c1 move 1 to 101`,
   'shard 1 at 101',
 );
-const LAPTOP = { width: 1366, height: 640 };
-const PHONE = { width: 390, height: 664 };
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('a shard leads to its key, and the recipient sees it marked', { tag: '@phone' }, async ({
-  playground,
-  isMobile,
-}) => {
+test('a shard leads to its key, and the recipient sees it marked', async ({ playground }) => {
   const { page } = playground;
   const marked = page.getByRole('grid', { name: 'Logs, Group 101' }).locator('.store-value[data-marked]');
-  await page.setViewportSize(isMobile ? PHONE : LAPTOP);
   await playground.open(`${MOVED.link}&tab=shards&open=details`);
   await page.getByRole('button', { name: /^Shard 1, group 101/ }).click();
   await page.locator('.inspector-part', { hasText: 'Group 101 serves it' }).getByRole('button').click();
@@ -35,7 +30,7 @@ test('a shard leads to its key, and the recipient sees it marked', { tag: '@phon
   await expect(page.getByRole('button', { name: 'Copied', exact: true })).toBeVisible();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
 
-  for (const size of [PHONE, LAPTOP]) {
+  for (const size of [SCREENS.phone, SCREENS.laptop]) {
     await page.goto('about:blank');
     await page.setViewportSize(size);
     await playground.open(hash);
@@ -43,5 +38,5 @@ test('a shard leads to its key, and the recipient sees it marked', { tag: '@phon
     await expect(marked.filter({ hasText: '1' }).first()).toBeInViewport({ ratio: 0.9 });
   }
   // A laptop has room for the whole group.
-  if (!isMobile) for (const row of [0, 1, 2]) await expect(marked.nth(row)).toBeInViewport({ ratio: 0.9 });
+  for (const row of [0, 1, 2]) await expect(marked.nth(row)).toBeInViewport({ ratio: 0.9 });
 });

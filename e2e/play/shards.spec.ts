@@ -16,7 +16,7 @@ const MOVING = momentUntil(
 const nameOf = ({ page }: Playground, group: number) => page.locator(`g[data-group="${group}"]`);
 const caption = ({ page }: Playground) => page.locator('.caption');
 
-test('groups join by the request line, and their names and the caption follow', { tag: '@phone' }, async ({
+test('groups join by the request line, and their names and the caption follow', { tag: '@phone-only' }, async ({
   playground,
 }) => {
   const { page } = playground;
@@ -63,7 +63,7 @@ const killers: Readonly<Record<string, (playground: Playground) => Promise<void>
   },
 };
 
-test('a group is killed, and that is taken back', { tag: '@phone' }, async ({ playground }) => {
+test('a group is killed, and that is taken back', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${SETTLED.link}&tab=scenario`);
   const before = await playground.drawn();
@@ -83,9 +83,7 @@ test('a group is killed, and that is taken back', { tag: '@phone' }, async ({ pl
   }
 });
 
-test('a preset of a sharded store opens with its shards in sight', { tag: ['@phone', '@quick-phone'] }, async ({
-  playground,
-}) => {
+test('a preset of a sharded store opens with its shards in sight', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=group-dies');
   await expect(page.locator('[data-owners]').first()).toBeInViewport();
@@ -112,7 +110,7 @@ test('a shard that got lost is named where the shards are', async ({ playground 
   await expect(page.locator('.shard-alarm')).toContainText('Group 101 was waiting for shard 0 (configuration 2)');
 });
 
-test('everybody can use what a sharded store shows', { tag: '@phone' }, async ({ playground }) => {
+test('everybody can use what a sharded store shows', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${MOVING.link}&sel=n1`);
   for (const name of ['Logs', 'Clients']) {

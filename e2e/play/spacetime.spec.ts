@@ -6,6 +6,9 @@ import { expect, type Playground, test } from '../support/fixtures.ts';
 /** An election, a crash, and a lost message. */
 const RUN = momentAfter('raft 1\nnodes 3\nseed 7\ntimeout n1\nawait leader\ncrash n3\n+80 note Here we are\n', 'note');
 
+// A canvas has to scale itself to a phone's pixels. Other tests leave them out, because they take time to paint.
+test.use({ deviceScaleFactor: ({ isMobile }, use) => use(isMobile ? 2 : 1) });
+
 const diagram = ({ page }: Playground) => page.getByRole('application', { name: /^Messages and events/ });
 const isPhone = () => test.info().project.name === 'phone';
 
@@ -99,7 +102,7 @@ test('is moved and zoomed by keyboard', { tag: '@phone' }, async ({ playground }
   await playground.atStep(RUN.step);
 });
 
-test('is moved and zoomed by mouse, and a click goes to a message', { tag: '@quick' }, async ({ playground }) => {
+test('is moved and zoomed by mouse, and a click goes to a message', async ({ playground }) => {
   const { page } = playground;
   await open(playground);
   const box = await diagram(playground).boundingBox();
@@ -184,7 +187,7 @@ test('on a phone time runs downwards, and a tap goes to a message', { tag: '@pho
   });
 });
 
-test('is painted, and everybody can use it', { tag: '@phone' }, async ({ playground }) => {
+test('is painted, and everybody can use it', async ({ playground }) => {
   const { page } = playground;
   await open(playground);
   const paintedColors = () =>

@@ -34,7 +34,7 @@ test.beforeEach(async ({ playground, isMobile }) => {
   await expect(playground.inRole('leader')).toHaveCount(1);
 });
 
-test('writes a key of their own after a mistake, and reads it by suggestions', { tag: ['@phone', '@quick'] }, async ({
+test('writes a key of their own after a mistake, and reads it by suggestions', { tag: '@phone' }, async ({
   playground,
 }) => {
   const { page } = playground;
@@ -49,7 +49,7 @@ test('writes a key of their own after a mistake, and reads it by suggestions', {
   await expect(playground.node('c1')).toContainText(/(got|→) cat/);
 });
 
-test('stores a value as it was typed, and deletes it', { tag: '@phone' }, async ({ playground }) => {
+test('stores a value as it was typed, and deletes it', async ({ playground }) => {
   const { page } = playground;
   await send(page, '__proto__=C#*');
   await send(page, 'get __proto__');
@@ -59,7 +59,7 @@ test('stores a value as it was typed, and deletes it', { tag: '@phone' }, async 
   await expect(playground.node('c1')).toHaveAccessibleName(/get __proto__.*(none|no such key)/);
 });
 
-test('makes a retry, and learns why it ran once', { tag: '@phone' }, async ({ playground }) => {
+test('makes a retry, and learns why it ran once', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await press(field(page));
   await press(form(page).getByText('Lose the answer'));
@@ -91,7 +91,7 @@ test('sends during a pause, follows the request, and gives it up', async ({ play
   await expect(field(page)).toHaveValue(request);
 });
 
-test('sees which servers lack a key during a partition', { tag: '@phone' }, async ({ playground }) => {
+test('sees which servers lack a key during a partition', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await press(playground.tool('Split'));
   await form(page).getByRole('combobox').selectOption('c2');
@@ -103,7 +103,7 @@ test('sees which servers lack a key during a partition', { tag: '@phone' }, asyn
   await expect(lacking.first()).toBeInViewport();
 });
 
-test('makes a follower need a snapshot, and sees what is in it', { tag: '@phone' }, async ({ playground }) => {
+test('makes a follower need a snapshot, and sees what is in it', async ({ playground }) => {
   const { page } = playground;
   const away = String(await playground.inRole('leader').getAttribute('data-node'));
   await press(playground.tool('Crash'));

@@ -6,7 +6,7 @@ import { EVENTFUL, expect, test } from '../support/fixtures.ts';
 const ELECTION = 'raft 1\nseed 7\ntimeout n1\n';
 const ELECTED = momentAfter(ELECTION, 'leader');
 
-test('the buttons step on and back exactly, jump, play and set the speed', { tag: '@phone' }, async ({
+test('the buttons step on and back exactly, jump, play and set the speed', { tag: '@phone-only' }, async ({
   playground,
 }) => {
   const { page } = playground;
@@ -56,7 +56,7 @@ test('the buttons step on and back exactly, jump, play and set the speed', { tag
   });
 });
 
-test('the keyboard alone does all of it', { tag: '@quick' }, async ({ playground }) => {
+test('the keyboard alone does all of it', async ({ playground }) => {
   const { page } = playground;
   const { keyboard } = page;
   await playground.open(ELECTED.link);
@@ -119,7 +119,7 @@ test('presses add up, however long the answers take, and in the order in which t
   await expect(playground.node('n3')).toHaveAttribute('data-role', 'follower');
 });
 
-test('the run is shown while it is scrubbed through', { tag: '@phone' }, async ({ playground }) => {
+test('the run is shown while it is scrubbed through', async ({ playground }) => {
   const { page } = playground;
   const end = momentAfter(EVENTFUL, 'crash');
   await playground.open(end.link);
@@ -223,9 +223,9 @@ test('a command in the past begins another future, and the old one stays', async
   });
 });
 
-test('other branches take no room from the stage, and their names can be read to the end', { tag: '@phone' }, async ({
-  playground,
-}) => {
+test('other branches take no room from the stage, and their names can be read to the end', {
+  tag: '@phone-only',
+}, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&t=raft+1%0Aseed+7&at=40.313');
   const stage = page.getByRole('region', { name: 'The cluster' });

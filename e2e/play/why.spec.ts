@@ -17,13 +17,13 @@ async function expectReadable(playground: Playground): Promise<void> {
   expect(await findUnreadableTexts(playground.page)).toEqual({ small: [], cut: [] });
 }
 
-test('a value is explained, a message is lost, the link shows both futures, and Escape leads back', {
-  tag: ['@quick', '@phone'],
-}, async ({ playground, context, isMobile }) => {
+test('a value is explained, a message is lost, the link shows both futures, and Escape leads back', async ({
+  playground,
+  context,
+}) => {
   const { page } = playground;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await playground.open(`${COMMITTED}&sel=n2`);
-  if (isMobile) await playground.show('Inspector');
   const ask = page.getByRole('button', { name: 'Why does x have this value?' });
   await page.keyboard.press('Tab');
   await ask.press('Enter');
@@ -82,8 +82,7 @@ test('two futures can be read, exported and played', { tag: '@phone' }, async ({
 
 test('a recording explains its leader by a majority, and offers no what-if', async ({ playground }) => {
   const { page } = playground;
-  await playground.open();
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page
     .getByRole('button', { name: /example/i })
     .first()
@@ -123,9 +122,10 @@ test('letters aren’t rounded to whole pixels, which would eat the space beside
   await expect(heading).toHaveCSS('text-rendering', 'geometricprecision');
 });
 
-test('a broken guarantee shows its story, a click goes to the wrong decision, and a link leads back there', {
-  tag: '@phone',
-}, async ({ playground, context }) => {
+test('a broken guarantee shows its story, a click goes to the wrong decision, and a link leads back there', async ({
+  playground,
+  context,
+}) => {
   const { page } = playground;
   const scenario = bugScenario('vote-not-durable', BUG_TEXTS['vote-not-durable']);
   await playground.open(`#v=1&at=17.50&t=${encodeURIComponent(scenario)}`);

@@ -15,7 +15,7 @@ async function open({ page, jump }: Playground) {
 
 const notices = ({ page }: Playground) => page.getByRole('region', { name: 'Notices' });
 
-test('an example is run with one click, and once more from the notice', { tag: '@phone' }, async ({ playground }) => {
+test('an example is run with one click, and once more from the notice', async ({ playground }) => {
   const text = 'raft 1\nseed 5\nawait leader\ncrash leader\nawait leader\ncrash leader\n';
   await playground.open(text);
   await (await open(playground)).getByRole('button', { name: /no leader/ }).click();
@@ -25,7 +25,7 @@ test('an example is run with one click, and once more from the notice', { tag: '
   await playground.atStep(momentUntil(text, 'no leader', 2).step);
 });
 
-test('by keyboard alone, and the same again', { tag: '@quick' }, async ({ playground }) => {
+test('by keyboard alone, and the same again', async ({ playground }) => {
   const { page } = playground;
   const { keyboard } = page;
   const calls = 'any follower.role = candidate';
@@ -56,7 +56,7 @@ test('by the palette, with or without the word', async ({ playground }) => {
   await playground.atStep(momentUntil(BUSY, 'n5.commitIndex >= 5').step);
 });
 
-test('a click on a line sets one, and playing stops there', { tag: '@phone' }, async ({ playground }) => {
+test('a click on a line sets one, and playing stops there', async ({ playground }) => {
   const { page, transport } = playground;
   await playground.open(`${ELECTED.link}&tab=scenario&speed=1`);
   await playground.atStep(ELECTED.step);
@@ -97,9 +97,7 @@ test('the selected server is stepped alone', async ({ playground }) => {
   await playground.atStep(stepOfN2(3).step);
 });
 
-test('a bad condition is refused with its column, and a good one runs by the button', { tag: '@phone' }, async ({
-  playground,
-}) => {
+test('a bad condition is refused with its column, and a good one runs by the button', async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   const dialog = await open(playground);

@@ -38,7 +38,7 @@ test('a field can be expected while the run plays', async ({ playground }) => {
   await expect(page.getByRole('button', { name: 'Next line' })).toBeFocused();
 });
 
-test('the script offers checks of the leader while nothing is selected', { tag: '@phone' }, async ({ playground }) => {
+test('the script offers checks of the leader while nothing is selected', async ({ playground }) => {
   const { page } = playground;
   await playground.open(LINK);
   await playground.show('Script');

@@ -6,7 +6,7 @@ import { expect, rewrite, test } from '../support/fixtures.ts';
 const START = ['raft 1', 'nodes 3', 'await leader'];
 const CHECK = '@900 expect value x=2 on n1';
 
-test('typed lines outlast a click, another tab, a setting, another scenario and a reload', { tag: '@quick' }, async ({
+test('typed lines outlast a click, another tab, a setting, another scenario and a reload', async ({
   playground,
   page,
 }) => {
@@ -58,10 +58,7 @@ test('typed lines outlast a click, another tab, a setting, another scenario and 
   expect(playground.complaints).toEqual([]);
 });
 
-test('Share says that its link lacks a text with an error, and lists the notes in it', { tag: '@phone' }, async ({
-  playground,
-  page,
-}) => {
+test('Share says that its link lacks a text with an error, and lists the notes in it', async ({ playground, page }) => {
   const ran = [...START, 'by hand', '@400 note The vote was close.', '@900 note Only for me'].join('\n');
   const wrong = ran.replace('await', 'awiat');
   await playground.open(ran);

@@ -67,9 +67,7 @@ test('a script is written, stepped by line, and its failing check is fixed', { t
   await expect(shown).toHaveText('await value x=2 on n1');
 });
 
-test('an error is told at its line, and neither the run nor the draft is lost', { tag: '@phone' }, async ({
-  playground,
-}) => {
+test('an error is told at its line, and neither the run nor the draft is lost', async ({ playground }) => {
   const { page } = playground;
   const { text, line, notes, verdict } = await openScript(playground);
   await expect(verdict).toHaveText('No line checks anything');
@@ -125,7 +123,7 @@ test('the editor marks an error at its place, completes words, and lets the keyb
   expect(playground.complaints).toEqual([]);
 });
 
-test('common mistakes are corrected with one click each', { tag: '@phone' }, async ({ playground }) => {
+test('common mistakes are corrected with one click each', { tag: '@phone-only' }, async ({ playground }) => {
   const { text, lines, verdict } = await openScript(playground);
   await rewrite(text, 'await leader\nc1 put x 2\nwait 200ms\nkill leader');
   for (const line of ['raft 1', 'call c1 put x 2', 'crash leader'])
@@ -134,7 +132,7 @@ test('common mistakes are corrected with one click each', { tag: '@phone' }, asy
   await expect(verdict).toHaveText('✓ 1 check passes');
 });
 
-test('the help leads to the editor, which has the language at hand', { tag: '@phone' }, async ({ playground }) => {
+test('the help leads to the editor, which has the language at hand', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   await page.keyboard.press('?');

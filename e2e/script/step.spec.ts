@@ -38,7 +38,7 @@ test('one panel follows the steps in both directions, with the logs in view', { 
   await expect(panel).toBeHidden();
 });
 
-test('links to Figure 2 and the overview open them in the panel', { tag: '@phone' }, async ({ playground }) => {
+test('links to Figure 2 and the overview open them in the panel', async ({ playground }) => {
   const panel = playground.page.getByRole('region', { name: 'This step' });
   await playground.open('#v=1&p=first-election&at=9.202&tab=figure2');
   await expect(panel.getByRole('heading', { name: 'Leaders' })).toBeVisible();

@@ -26,7 +26,7 @@ async function openFiles(page: Page): Promise<void> {
     await page.getByRole('dialog').getByText(name, { exact: true }).click();
 }
 
-test('a moment is saved as a picture, a video and a diagram', { tag: '@quick' }, async ({ playground }) => {
+test('a moment is saved as a picture, a video and a diagram', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`#v=1&stop=1&t=${encodeURIComponent(WRITE)}`);
   await expect(page.locator('.lesson-text')).toHaveText(SENTENCE, { useInnerText: true });

@@ -1,9 +1,7 @@
 // A scenario's file, as people save it, in the page.
 import { expect, test } from '../support/fixtures.ts';
 
-test('a dropped scenario opens in the editor, and one in an unclear encoding is refused', { tag: '@quick' }, async ({
-  playground,
-}) => {
+test('a dropped scenario opens in the editor, and one in an unclear encoding is refused', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
   const drop = (bytes: Buffer) =>

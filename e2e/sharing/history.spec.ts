@@ -28,7 +28,7 @@ async function openStaleRead({ open, page, show }: Playground): Promise<Locator>
   return page.getByRole('region', { name: 'History' });
 }
 
-test('says that a read from the past is not linearizable, and goes there', { tag: ['@phone', '@quick'] }, async ({
+test('says that a read from the past is not linearizable, and goes there', { tag: '@phone' }, async ({
   playground,
   isMobile,
 }) => {

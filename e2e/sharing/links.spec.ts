@@ -13,7 +13,7 @@ const MOMENTS = {
   'after commands by hand': '#v=1&t=raft+1%0Aseed+7%0Aby+hand%0A@100+timeout+n3%0A@160+cut+n3+>+n1&at=40.313',
 };
 
-test('a link opens the same moment for somebody else', { tag: '@phone' }, async ({ playground, browser }) => {
+test('a link opens the same moment for somebody else', async ({ playground, browser }) => {
   const stranger = await browser.newContext();
   const theirs = playgroundOn(await stranger.newPage());
   for (const [name, hash] of Object.entries(MOMENTS)) {
@@ -34,10 +34,9 @@ test('a link opens the same moment for somebody else', { tag: '@phone' }, async 
   await stranger.close();
 });
 
-test('a link carries the explanation that is open', { tag: '@phone' }, async ({ playground, browser, isMobile }) => {
+test('a link carries the explanation that is open', async ({ playground, browser }) => {
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=23.202');
-  if (isMobile) await playground.show('Events');
   await page
     .getByRole('listbox', { name: /^Events/ })
     .getByRole('option')
@@ -115,7 +114,7 @@ const BAD = {
   'that is none': { hash: 'hello', says: /isn’t a link to a run/ },
 };
 
-test('a bad link is explained, and one can start afresh', { tag: '@phone' }, async ({ playground }) => {
+test('a bad link is explained, and one can start afresh', async ({ playground }) => {
   const { page } = playground;
   for (const [kind, { hash, says }] of Object.entries(BAD)) {
     await test.step(`a link ${kind}`, async () => {
@@ -131,7 +130,7 @@ test('a bad link is explained, and one can start afresh', { tag: '@phone' }, asy
   }
 });
 
-test('the text of a link that has an error can be mended', { tag: '@phone' }, async ({ playground }) => {
+test('the text of a link that has an error can be mended', async ({ playground }) => {
   const { page } = playground;
   await page.goto('./#v=1&t=raft+1%0Anodes+3%0Acrahs+n1');
   await page.getByRole('alert').getByRole('button', { name: 'Edit this text' }).click();
@@ -181,9 +180,7 @@ test('the address of a link is left with its run, and reload and back still work
   await expect(page).toHaveURL(/&p=leader-crash.*&at=1\./);
 });
 
-test('back and forward lead to the runs and areas from before, as they were left', {
-  tag: ['@phone', '@quick'],
-}, async ({ playground }) => {
+test('back and forward lead to the runs and areas from before, as they were left', async ({ playground }) => {
   const { page } = playground;
   const title = playground.scenarioButton;
   await playground.open('#v=1&p=first-election&at=9.202');

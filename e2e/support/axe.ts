@@ -1,11 +1,14 @@
 // What axe finds in the page.
 import axe from 'axe-core';
-import type { Playground } from './fixtures.ts';
+import { type Playground, test } from './fixtures.ts';
 
 /** The rules whose result depends on colours. */
 const OF_COLOURS = ['color-contrast', 'link-in-text-block'];
 
-/** Whatever axe finds in the page or a part of it, in words that lead to the place. Colours are checked in both themes. */
+/**
+ * Whatever axe finds in the page or a part of it, in words that lead to the place. Colours are checked in both themes,
+ * but on the phone only in the dark one.
+ */
 export async function axeViolations({ page }: Playground, part = 'html'): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   const find = async (theme: string, options: axe.RunOptions) => {
@@ -19,6 +22,7 @@ export async function axeViolations({ page }: Playground, part = 'html'): Promis
   };
   // This is axe's only rule for WCAG 2.2 AA, and it's off by default.
   const inDark = await find('dark', { rules: { 'target-size': { enabled: true } } });
+  if (test.info().project.use.isMobile) return inDark;
   await page.emulateMedia({ colorScheme: 'light' });
   const inLight = await find('light', { runOnly: OF_COLOURS });
   await page.emulateMedia({ colorScheme: 'dark' });

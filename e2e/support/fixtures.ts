@@ -8,6 +8,8 @@ export interface Playground {
   readonly page: Page;
   /** Opens the page: at the first scenario of the Play area, as a newcomer finds it (''), at a link (`#...`), or with the text of a scenario, at its beginning. */
   open(linkOrScenario?: string): Promise<void>;
+  /** Opens the page in an area, by its URL. */
+  openArea(id: 'build' | 'test' | 'debug'): Promise<void>;
   /** From the next `open` on every answer of the engine comes so many ms late, as on a slow machine. */
   answersLate(ms: number): Promise<void>;
   /** The element that names the moment shown. */
@@ -54,7 +56,7 @@ export interface Playground {
   standsStill(): Promise<number>;
   /** What is drawn, in words: one line for each process and each message in flight. */
   drawn(): Promise<readonly string[]>;
-  /** Types a line into the palette, by keyboard alone: a command as in a scenario, or the label of an action. */
+  /** Enters a line into the palette, by keyboard alone: a command as in a scenario, or the label of an action. */
   command(line: string): Promise<void>;
   /** Goes to an area of the page by its name, `Build`: by the top bar, or on a phone by the menu. The map leads to Find bugs. */
   area(name: string): Promise<void>;
@@ -152,6 +154,10 @@ export function playgroundOn(page: Page): Playground {
       const picture = linkOrScenario.includes('&sel=why') ? '.why-main' : '[data-node]';
       await expect(page.locator(picture).first()).toBeVisible();
     },
+    async openArea(id) {
+      await page.goto(`./?area=${id}`);
+      await expect(page.getByRole('main')).not.toBeEmpty();
+    },
     async answersLate(ms) {
       await page.addInitScript((late) => {
         const Quick = globalThis.Worker;
@@ -229,7 +235,8 @@ export function playgroundOn(page: Page): Playground {
     async command(line) {
       await page.keyboard.press('ControlOrMeta+k');
       await expect(page.getByRole('combobox', { name: 'Ask about Raft' })).toBeFocused();
-      await page.keyboard.type(line);
+      // Each key would start a search. access/keys.spec.ts and play/palette.spec.ts type key by key.
+      await page.keyboard.insertText(line);
       const palette = page.getByRole('dialog', { name: 'Ask or search' });
       await expect(palette.getByRole('option').first()).toContainText(line);
       await page.keyboard.press('Enter');

@@ -94,3 +94,20 @@ export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], 
     { stop, wanted, least: minPx },
   );
 }
+
+/** These captions say what the picture shows without them. A low card has no room for them. `+1` stands for a whole card. */
+const CAPTION = /^(\+\d+|new|before|must match|last entries|last entry of n\d+|n\d+ → n\d+)$/;
+
+/** Lists the servers, the entries and the words of the decision that are on the screen. */
+export async function partsInSight(page: Page): Promise<string[]> {
+  const names = await page.locator('[data-node], .learn-logs [data-entry], .board-overlay text').evaluateAll((all) =>
+    all
+      .filter((one) => {
+        const { left, right, top, bottom, width } = one.getBoundingClientRect();
+        return width > 0 && left >= -1 && top >= -1 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
+      })
+      .map((one) => one.getAttribute('data-entry') ?? one.getAttribute('data-node') ?? one.textContent),
+  );
+  // A small entry has `t2` for `term 2`, and `x=1` for `x = 1`.
+  return names.filter((name) => !CAPTION.test(name)).map((name) => name.replace(/^term /, 't').replace(' = ', '='));
+}

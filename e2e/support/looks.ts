@@ -2,7 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findUnseen } from './unseen.ts';
 
-/** Pairs of things that cover each other. Messages pass over everything, and the logs scroll under the servers' names. */
+/** Pairs of things that cover each other. Messages pass over everything, and entries slide into a new snapshot. */
 export function findOverlaps(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const common = (a: DOMRect, b: DOMRect) => {
@@ -10,10 +10,10 @@ export function findOverlaps(page: Page): Promise<string[]> {
       const [right, bottom] = [Math.min(a.right, b.right), Math.min(a.bottom, b.bottom)];
       return new DOMRect(x, y, Math.max(0, right - x), Math.max(0, bottom - y));
     };
-    // A menu, a field's suggestions, a dialog or a lesson's inspector lies above the page on purpose. So do the fixed rows that a picture of causes or a job's table scrolls under.
+    // A menu, a field's suggestions, a dialog or a lesson's inspector lies above the page on purpose. So do the fixed rows that a picture of causes, a job's table or the logs scroll under.
     const layerOf = (element: Element) =>
       element.closest(
-        '.menu, .request-help, .lesson-selected, [role=dialog], dialog, .tooltip, .why-offer, .why-lanes, .why-futures h3, .job-data :is(thead, .pinned)',
+        '.menu, .request-help, .lesson-selected, [role=dialog], dialog, .tooltip, .why-offer, .why-lanes, .why-futures h3, .job-data :is(thead, .pinned), .log-head, .log-row.pinned',
       );
     const seen: { element: Element; text: string | null; box: DOMRect }[] = [];
     const rooms = new Map<Element, DOMRect>();
@@ -34,7 +34,7 @@ export function findOverlaps(page: Page): Promise<string[]> {
       const box = common(whole, roomIn(element));
       if (box.width <= 1 || box.height <= 1) return;
       if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return;
-      if (element.closest('.unseen, .messages, .effects, .log-cells, [data-card=moving]')) return;
+      if (element.closest('.unseen, .messages, .effects, .folding, [data-card=moving]')) return;
       seen.push({ element, text, box });
     };
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -117,7 +117,7 @@ export function findCrossedTexts(page: Page): Promise<string[]> {
       const { parentElement: element, textContent } = texts.currentNode;
       if (!textContent?.trim() || !element?.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
         continue;
-      if (element.closest('.unseen, select, .messages, .effects, .log-cells, .main-actions')) continue;
+      if (element.closest('.unseen, select, .messages, .effects, .folding, .main-actions')) continue;
       const range = new Range();
       range.selectNode(texts.currentNode);
       for (const { x, y, width, height } of range.getClientRects()) {
@@ -134,26 +134,40 @@ export function findCrossedTexts(page: Page): Promise<string[]> {
   });
 }
 
+/** Returns all that `expectCleanLayout` finds at this moment. */
+export async function findLayoutFaults(page: Page): Promise<string[]> {
+  const [overlaps, crossed, { small, cut }, unseen] = await Promise.all([
+    findOverlaps(page),
+    findCrossedTexts(page),
+    findUnreadableTexts(page),
+    findUnseen(page),
+  ]);
+  // The number on a shard is as small as its square.
+  return [...overlaps, ...crossed, ...small.filter((text) => !/^\d+:/.test(text)), ...cut, ...unseen];
+}
+
+/** Spoils the layout with a style sheet, which replaces the one added before. The page's policy would refuse a `<style>`. */
+export function addStyle(page: Page, rules: string): Promise<void> {
+  return page.evaluate((text) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(text);
+    document.adoptedStyleSheets = [sheet];
+  }, rules);
+}
+
 /** A view may have to be loaded and measured before it has its layout. */
 const SETTLE_TIMEOUT_MS = Number(process.env.LAYOUT_TIMEOUT_MS ?? 5000);
 
 /**
- * The check of a screen: no text is tiny, cut, crossed by a line, or on another text, and nothing on Play's stage is hidden. Saves a
- * picture of a fault, and goes on.
+ * The check of a screen: no text is tiny, cut, crossed by a line, or on another text, and nothing on Play's stage or in its logs is hidden.
+ * Saves a picture of a fault, and goes on.
  */
 export async function expectCleanLayout(page: Page, name: string): Promise<void> {
   const deadline = Date.now() + SETTLE_TIMEOUT_MS;
   let faults: string[];
   do {
     await page.evaluate(() => new Promise(requestAnimationFrame));
-    const [overlaps, crossed, { small, cut }, unseen] = await Promise.all([
-      findOverlaps(page),
-      findCrossedTexts(page),
-      findUnreadableTexts(page),
-      findUnseen(page),
-    ]);
-    // The number on a shard is as small as its square.
-    faults = [...overlaps, ...crossed, ...small.filter((text) => !/^\d+:/.test(text)), ...cut, ...unseen];
+    faults = await findLayoutFaults(page);
   } while (faults.length > 0 && Date.now() < deadline);
   if (faults.length === 0) return;
   const place = `${name} at ${page.viewportSize()?.width}`;

@@ -1,4 +1,4 @@
-// Finds what must be seen on a stage, and isn't: the caption's texts, a shared run's buttons, and the processes.
+// Finds what must be seen in Play, and isn't: the caption's texts, a shared run's buttons, the processes, and the cells of the logs.
 import type { Page } from '@playwright/test';
 
 /** A text counts as seen if a user can scroll to it. Only menus, dialogs and the like may cover anything. */
@@ -56,6 +56,15 @@ export function findUnseen(page: Page): Promise<string[]> {
     for (const part of document.querySelectorAll('.stage-frame .ring [data-node], .tour-buttons > button')) {
       const fault = faultOf(part, () => (part.querySelector('.hit, .card') ?? part).getClientRects()[0]);
       if (fault) faults.add(`${fault}: ${part.getAttribute('data-node') ?? part.textContent}`);
+    }
+    // The rows scroll, so a log must be in sight wherever its server's name is.
+    for (const row of document.querySelectorAll('.log-row, .strip-row')) {
+      const name = row.querySelector('b');
+      if (!name || faultAt(name, name.getClientRects()[0])) continue;
+      for (const cell of row.querySelectorAll('.entry:not(.folding) .entry-box, .snapshot-box')) {
+        const fault = faultAt(cell, cell.getClientRects()[0]);
+        if (fault) faults.add(`${fault}: a cell in the log of ${name.textContent}`);
+      }
     }
     document.adoptedStyleSheets.pop();
     return [...faults];

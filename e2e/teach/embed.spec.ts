@@ -1,9 +1,7 @@
 // The page as a frame in another page: sandboxed, without storage and history, and controlled by messages.
 import { expect, test } from '../support/fixtures.ts';
 
-test('a lesson runs in a slim sandboxed frame, and says what happens', { tag: '@quick' }, async ({
-  playground: { page },
-}) => {
+test('a lesson runs in a slim sandboxed frame, and says what happens', async ({ playground: { page } }) => {
   await page.goto('./embed.html');
   await page.locator('iframe').evaluate((frame) => frame.setAttribute('style', 'width: 640px; height: 360px'));
   const frame = page.frameLocator('iframe');

@@ -61,96 +61,91 @@ async function doLesson({ page, inRole }: Playground, answer: string, givesUp: b
   await button(page, 'Next').click();
 }
 
-test(
-  'a homework goes from the editor, through three students, to a table',
-  { tag: '@phone' },
-  async ({ playground, browser, isMobile }, info) => {
-    const { page } = playground;
-    await playground.open();
-    await playground.menu('Write a lesson');
-    await button(page, 'Copy link for students').click();
-    await expect(button(page, 'Link copied')).toBeVisible();
-    const link = await page.evaluate(() => navigator.clipboard.readText());
+test('a homework goes from the editor, through three students, to a table', async ({ playground, browser }, info) => {
+  const { page } = playground;
+  await playground.open();
+  await playground.menu('Write a lesson');
+  await button(page, 'Copy link for students').click();
+  await expect(button(page, 'Link copied')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
 
-    const folder = info.outputPath('class');
-    mkdirSync(folder, { recursive: true });
-    for (const [name, answer, givesUp] of [
-      ['Ada', 'No', false],
-      ['=Bob', 'Yes', false],
-      ['李雷', 'Yes', true],
-    ] as const) {
-      const student = playgroundOn(await browser.newPage({ reducedMotion: 'reduce' }));
-      await student.page.goto(link);
-      await doLesson(student, answer, givesUp);
-      if (name === '=Bob') {
-        await student.page.reload();
-        await button(student.page, 'Next').click();
-        await button(student.page, 'Start again').click();
-        await doLesson(student, 'No', false, false);
-      }
-      await expect(student.page.getByText(`Questions: ${Number(answer === 'No')} of 1 right`)).toBeVisible();
-      const goals = `Goals reached: ${Number(!givesUp)} of 1.`;
-      await expect(student.page.getByText(goals)).toBeVisible();
-      const file = await handIn(student.page, name, `Questions answered, right or wrong: 1 of 1. ${goals}`);
-      writeFileSync(join(folder, file.name), file.text);
-      expect(student.complaints).toEqual([]);
-      await student.page.context().close();
+  const folder = info.outputPath('class');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, answer, givesUp] of [
+    ['Ada', 'No', false],
+    ['=Bob', 'Yes', false],
+    ['李雷', 'Yes', true],
+  ] as const) {
+    const student = playgroundOn(await browser.newPage({ reducedMotion: 'reduce' }));
+    await student.page.goto(link);
+    await doLesson(student, answer, givesUp);
+    if (name === '=Bob') {
+      await student.page.reload();
+      await button(student.page, 'Next').click();
+      await button(student.page, 'Start again').click();
+      await doLesson(student, 'No', false, false);
     }
-    writeFileSync(join(folder, 'cut.json'), '{"format": "raft-playground-homework", "ver');
-    writeFileSync(join(folder, '.DS_Store'), '\0');
+    await expect(student.page.getByText(`Questions: ${Number(answer === 'No')} of 1 right`)).toBeVisible();
+    const goals = `Goals reached: ${Number(!givesUp)} of 1.`;
+    await expect(student.page.getByText(goals)).toBeVisible();
+    const file = await handIn(student.page, name, `Questions answered, right or wrong: 1 of 1. ${goals}`);
+    writeFileSync(join(folder, file.name), file.text);
+    expect(student.complaints).toEqual([]);
+    await student.page.context().close();
+  }
+  writeFileSync(join(folder, 'cut.json'), '{"format": "raft-playground-homework", "ver');
+  writeFileSync(join(folder, '.DS_Store'), '\0');
 
-    if (isMobile) {
-      await button(page, 'Grade homework').click();
-      await page.locator('input[webkitdirectory]').setInputFiles(folder);
-    } else await dropFolder(page, folder);
-    await expect(rows(page)).toHaveText(['=Bob1/2', 'Ada2/2', '李雷0/2']);
-    await expect(page.getByRole('region', { name: 'Not graded' }).getByRole('listitem')).toHaveText([
-      /^class\/cut\.json The file was cut off/,
-    ]);
-    await expect(page.getByRole('region', { name: 'Most often wrong' }).getByRole('listitem')).toHaveText([
-      /Is x lost\?2 of 3/,
-      /Restart the crashed server\.1 of 3/,
-    ]);
-    expect(await axeViolations(playground, 'dialog')).toEqual([]);
-    const [csv] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as CSV').click()]);
-    expect(readFileSync(await csv.path(), 'utf8')).toContain("\r\n'=Bob,1,2,0,1,class/Bob-my-first-lesson.json,\r\n");
-    for (const name of ['Remove Ada', 'Remove class/cut.json']) await button(page, name).click();
-    await expect(rows(page)).toHaveText(['=Bob1/2', '李雷0/2']);
-    await expect(page.getByText('2 of 2 files graded')).toBeVisible();
+  await dropFolder(page, folder);
+  await expect(rows(page)).toHaveText(['=Bob1/2', 'Ada2/2', '李雷0/2']);
+  await expect(page.getByRole('region', { name: 'Not graded' }).getByRole('listitem')).toHaveText([
+    /^class\/cut\.json The file was cut off/,
+  ]);
+  await expect(page.getByRole('region', { name: 'Most often wrong' }).getByRole('listitem')).toHaveText([
+    /Is x lost\?2 of 3/,
+    /Restart the crashed server\.1 of 3/,
+  ]);
+  expect(await axeViolations(playground, 'dialog')).toEqual([]);
+  const [csv] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as CSV').click()]);
+  expect(readFileSync(await csv.path(), 'utf8')).toContain("\r\n'=Bob,1,2,0,1,class/Bob-my-first-lesson.json,\r\n");
+  for (const name of ['Remove Ada', 'Remove class/cut.json']) await button(page, name).click();
+  await expect(rows(page)).toHaveText(['=Bob1/2', '李雷0/2']);
+  await expect(page.getByText('2 of 2 files graded')).toBeVisible();
 
-    // Files that are dropped on the editor don't become a part of the lesson.
-    await page.keyboard.press('Escape');
-    const editor = page.getByRole('textbox', { name: 'Lesson text' });
-    await editor.evaluate(
-      (target, text) => {
-        const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([text], 'a.json'));
-        target.dispatchEvent(
-          new DragEvent('drop', {
-            dataTransfer,
-            bubbles: true,
-            composed: true,
-            cancelable: true,
-            clientX: 200,
-            clientY: 300,
-          }),
-        );
-      },
-      readFileSync(join(folder, 'Ada-my-first-lesson.json'), 'utf8'),
-    );
-    await expect(rows(page)).toHaveText(['Ada2/2']);
-    await page.keyboard.press('Escape');
-    await expect(editor).not.toContainText('raft-playground-homework');
+  // Files that are dropped on the editor don't become a part of the lesson.
+  await page.keyboard.press('Escape');
+  const editor = page.getByRole('textbox', { name: 'Lesson text' });
+  await editor.evaluate(
+    (target, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], 'a.json'));
+      target.dispatchEvent(
+        new DragEvent('drop', {
+          dataTransfer,
+          bubbles: true,
+          composed: true,
+          cancelable: true,
+          clientX: 200,
+          clientY: 300,
+        }),
+      );
+    },
+    readFileSync(join(folder, 'Ada-my-first-lesson.json'), 'utf8'),
+  );
+  await expect(rows(page)).toHaveText(['Ada2/2']);
+  await page.keyboard.press('Escape');
+  await expect(editor).not.toContainText('raft-playground-homework');
 
-    // After an edit, only the link has the lesson that the students got.
-    await rewrite(editor, 'raft 1\nstop Another one.');
-    await button(page, 'Grade homework').click();
-    await page.getByText('Grade against another lesson').click();
-    await page.getByRole('textbox', { name: /^Its link/ }).fill(link);
-    await button(page, 'Use this lesson').click();
-    await expect(page.getByText('Lesson: My first lesson')).toBeVisible();
-  },
-);
+  // After an edit, only the link has the lesson that the students got.
+  await rewrite(editor, 'raft 1\nstop Another one.');
+  await button(page, 'Grade homework').click();
+  await page.getByText('Grade against another lesson').click();
+  await page.getByRole('textbox', { name: /^Its link/ }).fill(link);
+  await button(page, 'Use this lesson').click();
+  await expect(page.getByText('Lesson: My first lesson')).toBeVisible();
+  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await expect(rows(page)).toHaveText(['=Bob1/2', 'Ada2/2', '李雷0/2']);
+});
 
 test('a test goes on after a reload, shows no text, and is graded when its file is dropped', { tag: '@quick' }, async ({
   playground,
