@@ -85,7 +85,8 @@ test('every dialog', { tag: '@phone' }, async ({ playground }) => {
 
 test('what is selected, each kind of it', async ({ playground }) => {
   const { page } = playground;
-  for (const selection of ['n1', 'n3', 'n1.1', 'n1>n2', 'op0']) {
+  // "every view" has n1 selected.
+  for (const selection of ['n3', 'n1.1', 'n1>n2', 'op0']) {
     await test.step(selection, async () => {
       const clear = page.getByRole('button', { name: 'Clear the selection' });
       if (await clear.isVisible()) await clear.click();

@@ -38,39 +38,32 @@ async function expectNothingTwice(page: Page) {
   expect(texts).toEqual([...new Set(texts)]);
 }
 
-for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-  test(`a question, its verdict and the next stop are each said once (${reducedMotion})`, async ({
-    playground,
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion });
-    await playground.open('#v=1&p=choose-a-leader&stop=2');
-    await hears(page, 'Look at the arcs');
-    await page.locator('.lesson-choice').first().press('Enter');
-    await hears(page, /^Not quite\..* The answer is “n\d”\. \w/);
-    await hears(page, await page.locator('.lesson-choice.right + .lesson-because').innerText());
-    await press(page, 'Continue');
-    await hears(page, 'it starts an election');
-    await expectNothingTwice(page);
-  });
+// These two play with motion. The quiz and the puzzle below hear questions and goals without it.
+test('a question, its verdict and the next stop are each said once', async ({ playground, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await playground.open('#v=1&p=choose-a-leader&stop=2');
+  await hears(page, 'Look at the arcs');
+  await page.locator('.lesson-choice').first().press('Enter');
+  await hears(page, /^Not quite\..* The answer is “n\d”\. \w/);
+  await hears(page, await page.locator('.lesson-choice.right + .lesson-because').innerText());
+  await press(page, 'Continue');
+  await hears(page, 'it starts an election');
+  await expectNothingTwice(page);
+});
 
-  test(`a goal says its hint, the move, the new leader and that it is done (${reducedMotion})`, async ({
-    playground,
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion });
-    await playground.open('#v=1&p=choose-a-leader&stop=8');
-    await hears(page, /^Your turn: /);
-    expect(await spoken(page), 'the title and the goal, but no stop on the way').toHaveLength(2);
-    await press(page, 'Hint');
-    await hears(page, await page.locator('.lesson-hints li').innerText());
-    const id = await playground.inRole('follower').first().getAttribute('data-node');
-    await playground.command(`timeout ${id}`);
-    await hears(page, 'Done!');
-    await hears(page, `${id} has been elected leader`);
-    await expectNothingTwice(page);
-  });
-}
+test('a goal says its hint, the move, the new leader and that it is done', async ({ playground, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await playground.open('#v=1&p=choose-a-leader&stop=8');
+  await hears(page, /^Your turn: /);
+  expect(await spoken(page), 'the title and the goal, but no stop on the way').toHaveLength(2);
+  await press(page, 'Hint');
+  await hears(page, await page.locator('.lesson-hints li').innerText());
+  const id = await playground.inRole('follower').first().getAttribute('data-node');
+  await playground.command(`timeout ${id}`);
+  await hears(page, 'Done!');
+  await hears(page, `${id} has been elected leader`);
+  await expectNothingTwice(page);
+});
 
 test('a test says each question and verdict, and ends on its score', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -135,7 +128,7 @@ test('a paused replay says the last decision, and a resumed one its result', asy
 
 test('Play says a request, its answer, a crash, the new leader and a copied link', async ({ playground, page }) => {
   await playground.open(
-    `#v=1&t=${encodeURIComponent('raft 1\nnodes 3\nelection 150..300\nheartbeat 50\ntimeout n1\n')}`,
+    `#v=1&t=${encodeURIComponent('raft 1\nnodes 3\nelection 150..300\nheartbeat 50\ntimeout n1\n')}&speed=0.2`,
   );
   await hears(page, 'No leader');
   const request = page.getByRole('textbox', { name: 'Request' });

@@ -53,31 +53,32 @@ test('Tab leads from a word with an open definition to the next word', async ({ 
   await expect(button(page, 'committed')).toBeFocused();
 });
 
-test('Space plays and pauses, and leaves the focus where it is', async ({ playground, page }) => {
+test('the focus stays on a control until the control goes', async ({ playground, page }) => {
   await playground.open(ELECTED.link);
-  for (const control of [page.locator('[data-entry]').first(), page.locator('.scrubber')]) {
-    await control.press('Space');
-    await expect(playground.transport('Pause')).toBeVisible();
-    await press(page, 'Space');
-    await expect(playground.transport('Play')).toBeVisible();
-    await expect(control).toBeFocused();
-  }
-});
+  await test.step('Space plays and pauses, and leaves the focus where it is', async () => {
+    for (const control of [page.locator('[data-entry]').first(), page.locator('.scrubber')]) {
+      await control.press('Space');
+      await expect(playground.transport('Pause')).toBeVisible();
+      await press(page, 'Space');
+      await expect(playground.transport('Play')).toBeVisible();
+      await expect(control).toBeFocused();
+    }
+  });
 
-test('a control that goes in any way passes the focus to its neighbour', async ({ playground, page }) => {
-  await playground.open(ELECTED.link);
-  await playground.tool('Write').focus();
-  for (const [way, next] of [
-    ['disabled', 'Crash'],
-    ['inert', 'Split'],
-    ['hidden', 'Heal'],
-  ] as const) {
-    await page.locator(':focus').evaluate((one, name) => {
-      if (name === 'hidden') one.style.display = 'none';
-      else one.toggleAttribute(name);
-    }, way);
-    await expect(playground.tool(next)).toBeFocused();
-  }
+  await test.step('a control that goes in any way passes the focus to its neighbour', async () => {
+    await playground.tool('Write').focus();
+    for (const [way, next] of [
+      ['disabled', 'Crash'],
+      ['inert', 'Split'],
+      ['hidden', 'Heal'],
+    ] as const) {
+      await page.locator(':focus').evaluate((one, name) => {
+        if (name === 'hidden') one.style.display = 'none';
+        else one.toggleAttribute(name);
+      }, way);
+      await expect(playground.tool(next)).toBeFocused();
+    }
+  });
 });
 
 test('an embedded lesson leaves the focus to the page around it', async ({ page }) => {

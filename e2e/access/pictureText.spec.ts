@@ -30,7 +30,7 @@ test('a question has its timers, and no term before the lesson has one', async (
 });
 
 test('Play says which server lacks a key', { tag: '@phone-only' }, async ({ playground, page }) => {
-  await playground.open(ELECTED.link);
+  await playground.open(`${ELECTED.link}&speed=0.2`);
   await playground.command('pause n3');
   await playground.command('cut n2 > n4');
   await expectInTree(page, /The way from n2 to n4 is cut, but the way back is open/);

@@ -60,27 +60,26 @@ test('the first goal has no button but the servers, whose role takes the arrow k
   await expect(playground.inRole('crashed')).toHaveCount(1);
 });
 
-test('the search opens on its field, and ↓ leads to the first line', async ({ playground, page }) => {
+test('the search takes the focus in a way that a screen reader can follow', async ({ playground, page }) => {
   await playground.open('raft 1\n');
-  await page.keyboard.press('ControlOrMeta+k');
-  const field = page.getByRole('combobox', { name: 'Ask about Raft' });
-  await expect(field).toBeFocused();
-  await playground.frames(5);
-  await expect(field).not.toHaveAttribute('aria-activedescendant');
-  await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('dialog').getByRole('option').first()).toHaveAttribute('data-active-item');
-});
+  await test.step('the page becomes inert behind the search, but not in the update that opens it', async () => {
+    const opening = await page.evaluateHandle(() => ({
+      isInert: new Promise((resolve) => {
+        const look = () => document.querySelector('.palette-input') && resolve(document.getElementById('root')?.inert);
+        new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+      }),
+    }));
+    await page.keyboard.press('ControlOrMeta+k');
+    expect(await opening.evaluate(({ isInert }) => isInert)).toBe(false);
+    await expect(playground.root).toHaveJSProperty('inert', true);
+  });
 
-test('the page becomes inert behind the search, but not in the update that opens it', async ({ playground, page }) => {
-  await playground.open('raft 1\n');
-  const opening = await page.evaluateHandle(() => ({
-    isInert: new Promise((resolve) => {
-      const look = () => document.querySelector('.palette-input') && resolve(document.getElementById('root')?.inert);
-      new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
-    }),
-  }));
-  await page.keyboard.press('ControlOrMeta+k');
-  expect(await opening.evaluate(({ isInert }) => isInert)).toBe(false);
-  await expect(playground.root).toHaveJSProperty('inert', true);
-  await expect(page.getByRole('combobox', { name: 'Ask about Raft' })).toBeFocused();
+  await test.step('the search opens on its field, and ↓ leads to the first line', async () => {
+    const field = page.getByRole('combobox', { name: 'Ask about Raft' });
+    await expect(field).toBeFocused();
+    await playground.frames(5);
+    await expect(field).not.toHaveAttribute('aria-activedescendant');
+    await page.keyboard.press('ArrowDown');
+    await expect(page.getByRole('dialog').getByRole('option').first()).toHaveAttribute('data-active-item');
+  });
 });

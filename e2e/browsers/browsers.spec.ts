@@ -54,8 +54,7 @@ const IN_ALL: Checks = {
   },
 
   async 'a recording opens at the rule that it breaks'({ open, click, sees }) {
-    await open(ELECTED.link);
-    await click('nav button', 'Debug my Raft');
+    await open('./?area=debug', '.debug-drop');
     await click('button', 'Open an example');
     await sees('[data-view="Findings"]', 'if at <= len(rf.log) {');
   },
@@ -69,11 +68,6 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('.back-to-sheet', /\p{Script=Han}/u);
   },
 
-  async 'a link opens in Chinese'({ open, sees }) {
-    await open(`${ELECTED.link}&lang=zh`);
-    await sees('[data-node="n1"]', '任期 1');
-  },
-
   async 'links to shards and to a job open'({ open, shared }) {
     for (const preset of ['join-and-leave', 'word-count']) {
       const { link, step, fingerprint } = presetAt(preset, 60);
@@ -82,15 +76,16 @@ const BESIDE_CHROMIUM: Checks = {
     }
   },
 
-  async 'a link with commands by hand, and the link that the page makes of it, show the same world as Node'({
+  async 'a link with commands by hand shows the same world as Node, and the link made of it opens in Chinese'({
     open,
     shared,
+    sees,
   }) {
     await open(BY_HAND, '#root[data-step="40"]');
     const { link, fingerprint } = await shared();
-    expect(fingerprint).toBe(fingerprintOf(BY_HAND));
-    await open(link, '#root[data-step="40"]');
-    expect((await shared()).fingerprint).toBe(fingerprint);
+    expect([fingerprint, fingerprintOf(link)]).toEqual(Array(2).fill(fingerprintOf(BY_HAND)));
+    await open(`${link}&lang=zh`, '#root[data-step="40"]');
+    await sees('[data-node="n1"]', '任期');
   },
 
   async 'a run plays, and elects another leader when the first has crashed'({ driver, open, click, texts, sees }) {
@@ -105,8 +100,7 @@ const BESIDE_CHROMIUM: Checks = {
   },
 
   async 'an exercise passes with code that is typed in'({ driver, open, click, sees }) {
-    await open(ELECTED.link);
-    await click('nav button', 'Build');
+    await open('./?area=build', '.task');
     await click('.task .code-editor');
     await driver.type('\nreturn Math.floor(servers / 2) + 1;');
     await click('button', 'Run the tests');
@@ -122,9 +116,7 @@ const BESIDE_CHROMIUM: Checks = {
   },
 
   async 'a lab test passes'({ open, click, sees }) {
-    await open(ELECTED.link);
-    await click('button', 'Ask or search');
-    await click('[role="option"]', 'Watch the tests of MIT’s labs');
+    await open('./?area=test', 'table');
     await click('button', 'Run InitialElection');
     await sees('.announcer', /1 test: \d+ passed(?!.*failed)/);
   },

@@ -45,8 +45,7 @@ test('all prints up to the moment shown can be reached', async ({ playground }) 
   const { page } = playground;
   const trace = smallCorrectTrace();
   for (let i = 1; i <= 450; i++) trace.wait(1).add({ e: 'note', n: i % 3, text: `print ${i}` });
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   const buffer = Buffer.from(toNdjson(trace.lines));
   await page.locator('.debug-drop input').setInputFiles({ name: 'a.ndjson', mimeType: 'text/plain', buffer });
   await playground.show('Your prints');
@@ -65,8 +64,7 @@ test('all prints up to the moment shown can be reached', async ({ playground }) 
 test('a path that doesn’t fit folds its top, and cuts no line', async ({ playground }) => {
   const { page } = playground;
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page.getByRole('button', { name: 'Open an example' }).click();
   const listing = page.locator('.listing');
   const lines = listing.locator('.listing-line');
@@ -89,8 +87,7 @@ test('a path that doesn’t fit folds its top, and cuts no line', async ({ playg
 
 test('a failed test comes first, even if nothing explains it', async ({ playground }) => {
   const { page } = playground;
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   const buffer = Buffer.from(toNdjson(smallCorrectTrace().verdict(false, '    test_test.go:9: no luck').lines));
   await page.locator('.debug-drop input').setInputFiles({ name: 'a.ndjson', mimeType: 'text/plain', buffer });
   await expect(page.getByRole('main').getByRole('heading').first()).toHaveText('The test failed');

@@ -9,8 +9,7 @@ test('a file with several runs shows the one that fails, what was checked, and t
   const { page } = playground;
   const wrong = smallCorrectTrace().add({ e: 'apply', n: 2, index: 1, command: 'y' });
   const text = `\ufeffstarting\r\n${toNdjson([...smallCorrectTrace().lines, ...wrong.lines])}`;
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page
     .locator('.debug-drop input')
     .setInputFiles({ name: 'runs.log', mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
@@ -25,8 +24,7 @@ test('a file with several runs shows the one that fails, what was checked, and t
 test('a finding shows its lines of code once the page has the file, and notices a change', async ({ playground }) => {
   const { page } = playground;
   const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   await page.locator('.debug-drop input').setInputFiles(file('a.ndjson', traceWithFindingIn('raft/raft.go')));
   const code = page.locator('.problem');
   await expect(code).toContainText('raft/raft.go:5 in Raft.applyn2 sent it on applyCh');
@@ -56,8 +54,7 @@ test('a failed test opens at its cause, although no rule is broken', async ({ pl
   const trace = smallCorrectTrace().wait(500).elect(1, 2, [2, 0], { index: 1, term: 1 });
   trace.add({ e: 'note', n: 1, text: 'I <b>won</b>' });
   trace.verdict(false, 'S1 failed to hear', '    test_test.go:9: term changed too often', '--- FAIL: TestSmall');
-  await page.goto('./');
-  await playground.area('Debug my Raft');
+  await playground.openArea('debug');
   const buffer = Buffer.from(toNdjson(trace.lines));
   await page.locator('.debug-drop input').setInputFiles({ name: 'a.ndjson', mimeType: 'text/plain', buffer });
   await expect(page.getByRole('heading', { name: 'The test failed' })).toBeVisible();

@@ -56,12 +56,12 @@ async function run(page: Page, label: string): Promise<void> {
   await page.getByRole('option').filter({ hasText: label }).first().click();
 }
 
-async function openArea(page: Page, id: string, isMobile: boolean): Promise<void> {
+async function openArea(page: Page, id: string): Promise<void> {
   if (id === 'test') return run(page, zh('Go to Find bugs'));
   const name = inChinese(() => t(PAGE_AREAS.find((area) => area.id === id)?.label ?? PAGE_AREAS[0].label));
-  if (isMobile) await page.locator('.topbar-area').click();
+  await page.locator('.topbar-area').click();
   await page
-    .getByRole(isMobile ? 'menuitemradio' : 'button', { name: new RegExp(`^${name}`) })
+    .getByRole('menuitemradio', { name: new RegExp(`^${name}`) })
     .first()
     .click();
 }
@@ -92,7 +92,7 @@ async function lookAtViews(playground: Playground, place: string): Promise<void>
 const BROKEN = momentAfter(EVENTFUL, 'violation').link;
 
 for (const [place, link, tag] of [
-  ['cluster', BROKEN, '@phone'],
+  ['cluster', BROKEN, []],
   ['shards', presetAt('join-and-leave', 900).link, []],
   ['job', presetAt('word-count', 120).link, '@phone-only'],
 ] satisfies [string, string, string | string[]][]) {
@@ -107,7 +107,7 @@ for (const [place, link, tag] of [
   });
 }
 
-test('every area is in Chinese, also with a recording @phone', async ({ playground, isMobile }) => {
+test('every area is in Chinese, also with a recording @phone-only', async ({ playground }) => {
   const { page } = playground;
   await playground.open('');
   for (const [area, sign] of [
@@ -116,7 +116,7 @@ test('every area is in Chinese, also with a recording @phone', async ({ playgrou
     ['test', 'table'],
     ['debug', '.debug-drop'],
   ] as const) {
-    await openArea(page, area, isMobile);
+    await openArea(page, area);
     await expect(page.locator(sign).first()).toBeVisible();
     await look(playground, area);
   }

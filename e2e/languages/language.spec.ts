@@ -57,7 +57,7 @@ test('the switch keeps a recording, and words its findings anew', async ({ playg
 test('a link or an embed names a language, and shows the same moment', async ({ playground }) => {
   const { page } = playground;
   const { link, step, tick } = presetAt('leader-crash', 60);
-  for (const address of [`./?lang=zh-CN${link}`, `./${link}&lang=zh`, `./?embed&lang=zh${link}`]) {
+  for (const address of [`./${link}&lang=zh`, `./?embed&lang=zh-CN${link}`]) {
     await page.goto('about:blank');
     await page.goto(address);
     await playground.atStep(step);

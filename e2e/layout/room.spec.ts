@@ -12,12 +12,8 @@ const tooWide = ({ page }: Playground) =>
     () => Math.max(...[...document.querySelectorAll('.page, .stage')].map((part) => part.clientWidth)) - innerWidth,
   );
 
-test('the top bar and the row of tools have room for all its buttons, however narrow the window is', async ({
-  playground,
-}) => {
+async function expectRoomInBars(playground: Playground): Promise<void> {
   const { page } = playground;
-  await playground.open('#v=1&p=shards-exchanged');
-  await playground.command('crash n1');
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
   const cut: string[] = [];
   for (let width = 770; width <= 1280; width += 30) {
@@ -30,7 +26,7 @@ test('the top bar and the row of tools have room for all its buttons, however na
     if (beyond > 0 || name < 120) cut.push(`${width}: ${beyond} too wide, name ${name}`);
   }
   expect(cut).toEqual([]);
-});
+}
 
 /** The buttons in sight of which a part is cut off, by the window or by what they stand in, and can't be scrolled to. */
 const cutButtons = ({ page }: Playground) =>
@@ -57,17 +53,22 @@ const cutButtons = ({ page }: Playground) =>
       .map((button) => button.getAttribute('aria-label') ?? button.textContent);
   });
 
+const SHARDS = '#v=1&p=shards-exchanged';
+
 test('no button is cut off, whatever runs and however large the window is', async ({ playground }) => {
   const { page } = playground;
   for (const [link, command] of [
     [momentAfter(findPresetOrLesson('stale-read')!.text, 'violation').link, 'crash n2'],
     ['#v=1&p=word-count', 'crash w1'],
-    ['#v=1&p=shards-exchanged', 'crash n2'],
+    [SHARDS, 'crash n2'],
   ] as const) {
     await page.setViewportSize(SCREENS.laptop);
     await page.goto('about:blank');
     await playground.open(link);
     await playground.command(command);
+    if (link === SHARDS)
+      await test.step('the top bar and the row of tools have room, however narrow the window is', () =>
+        expectRoomInBars(playground));
     for (const [width, height] of [
       [1366, 640],
       [1024, 768],

@@ -17,15 +17,34 @@ const linkTo = (text: string): string => `#v=1&at=97.700&t=${encodeURIComponent(
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const heightOf = async (part: Locator): Promise<number> => Math.round((await part.boundingBox())?.height ?? 0);
 
-test('a shared link shows its whole caption, and the headline is the largest text', async ({ playground, page }) => {
+test('a shared link shows its whole caption, and the check notices if it doesn’t', async ({ playground, page }) => {
   await playground.open(linkTo(CRASH));
-  await expect(button(page, 'Crashed n2.')).toBeInViewport();
-  await expect(page.locator('.caption-text')).toContainText('The request went to n2, which has crashed.');
-  await expect(page.locator('.caption-text')).toBeInViewport({ ratio: 0.99 });
-  const largest = (parts: Element[]): number =>
-    Math.max(...parts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
-  const others = await page.locator('.page :not(.caption h2, .unseen, .unseen *)').evaluateAll(largest);
-  expect(await page.locator('.caption h2').evaluateAll(largest)).toBeGreaterThan(others + 2);
+  await test.step('the caption is whole, and the headline is the largest text', async () => {
+    await expect(button(page, 'Crashed n2.')).toBeInViewport();
+    await expect(page.locator('.caption-text')).toContainText('The request went to n2, which has crashed.');
+    await expect(page.locator('.caption-text')).toBeInViewport({ ratio: 0.99 });
+    const largest = (parts: Element[]): number =>
+      Math.max(...parts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
+    const others = await page.locator('.page :not(.caption h2, .unseen, .unseen *)').evaluateAll(largest);
+    expect(await page.locator('.caption h2').evaluateAll(largest)).toBeGreaterThan(others + 2);
+  });
+
+  await test.step('the check notices a hidden text, a clipped one, and a box over the cluster', async () => {
+    await expect(button(page, 'Watch from the start')).toBeVisible();
+    await expectCleanLayout(page, 'a shared link');
+    await page.locator('.stage-grid').evaluate((grid) => {
+      grid.appendChild(document.createElement('div')).id = 'box';
+    });
+    for (const [rule, fault] of [
+      ['.caption p { display: none }', /^hidden: .*The request went to n2/],
+      ['.caption p { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
+      ['.caption { height: 3rem; overflow: hidden !important }', /^out of sight: .*The request went to n2/],
+      ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
+    ] as const) {
+      await addStyle(page, rule);
+      expect(await findUnseen(page), rule).toContainEqual(expect.stringMatching(fault));
+    }
+  });
 });
 
 test('a link’s note and buttons are in sight on each screen, and all else can be reached', async ({
@@ -39,24 +58,6 @@ test('a link’s note and buttons are in sight on each screen, and all else can 
     await expect(page.getByRole('blockquote')).toBeInViewport({ ratio: 0.99 });
     await expect(button(page, 'Watch from the start')).toBeInViewport({ ratio: 0.99 });
     await expectCleanLayout(page, 'a shared link');
-  }
-});
-
-test('the check notices a hidden text, a clipped one, and a box over the cluster', async ({ playground, page }) => {
-  await playground.open(linkTo(CRASH));
-  await expect(button(page, 'Watch from the start')).toBeVisible();
-  await expectCleanLayout(page, 'a shared link');
-  await page.locator('.stage-grid').evaluate((grid) => {
-    grid.appendChild(document.createElement('div')).id = 'box';
-  });
-  for (const [rule, fault] of [
-    ['.caption p { display: none }', /^hidden: .*The request went to n2/],
-    ['.caption p { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
-    ['.caption { height: 3rem; overflow: hidden !important }', /^out of sight: .*The request went to n2/],
-    ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
-  ] as const) {
-    await addStyle(page, rule);
-    expect(await findUnseen(page), rule).toContainEqual(expect.stringMatching(fault));
   }
 });
 

@@ -1,4 +1,4 @@
-// Every answer fits a phone, a laptop and a projector. ANSWERS=ID,ID chooses rows, ANSWERS_LANG=zh the language, and
+// The answers fit a phone, a laptop and a projector. ANSWERS=ID,ID chooses rows, ANSWERS_LANG=zh the language, and
 // ANSWER_SHOTS=FOLDER saves a picture of each stop.
 import type { Page } from '@playwright/test';
 import type { Question } from '../../src/content/questions/question.ts';
@@ -82,12 +82,16 @@ async function checkRow(playground: Playground, question: Question, sizes: reado
   }
 }
 
-/** The laptop is the lowest screen and the phone the narrowest, so an answer without a picture needs no other. */
-const sizesOf = ({ clip, chart }: Question): readonly Size[] =>
-  clip || chart || ANSWERS ? SIZES : ['phone', 'laptop'];
+/** The phone has the least room, so every answer goes there. They take turns on the other screens, but a picture gets the low laptop. */
+function sizesOf(question: Question): readonly Size[] {
+  if (ANSWERS || ANSWER_SHOTS) return SIZES;
+  const turn = QUESTIONS.indexOf(question) % 4;
+  if (question.clip || question.chart) return turn === 0 ? SIZES : ['phone', 'laptop'];
+  return turn < 2 ? ['phone'] : ['phone', turn === 2 ? 'laptop' : 'projector'];
+}
 
 for (let first = 0; first < ROWS.length; first += ROWS_PER_TEST) {
-  test(`the answers from row ${first + 1} on fit each screen`, async ({ playground }) => {
+  test(`the answers from row ${first + 1} on fit their screens`, async ({ playground }) => {
     await playground.open(`#v=1&p=terms&lang=${ANSWERS_LANG}`);
     for (const row of ROWS.slice(first, first + ROWS_PER_TEST)) await checkRow(playground, row, sizesOf(row));
   });

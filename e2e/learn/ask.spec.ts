@@ -8,6 +8,7 @@ import { delayRequest, expect, test } from '../support/fixtures.ts';
 import { findOverlaps } from '../support/looks.ts';
 
 const STALE = 'Is it safe to read straight from the leader’s state machine?';
+const UNSURE = 'split brain pizza oven recipe';
 
 const field = (page: Page) => page.getByRole('combobox', { name: 'Ask about Raft' });
 const answer = (page: Page) => page.locator('main.answer');
@@ -62,22 +63,6 @@ test('text that is inserted while the search loads is kept', { tag: '@phone' }, 
   await expect(field(page)).toHaveValue('raft 脑裂?');
   await page.keyboard.press('Escape');
   await expect(button).toBeFocused();
-});
-
-test('a failed test leads to the page on its failure, and “homework” to setting one', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open('');
-  await ask(page, 'My TestFigure8Unreliable fails');
-  await page.keyboard.press('Enter');
-  const opened = page.waitForEvent('popup');
-  await page.getByRole('link', { name: /failed to reach agreement/ }).click();
-  await expect((await opened).getByRole('heading', { level: 1 })).toContainText('failed to reach agreement');
-  await ask(page, 'homework');
-  await page
-    .getByRole('option', { name: /homework.* Tool/i })
-    .first()
-    .click();
-  await expect(page.getByRole('button', { name: 'Grade homework' })).toBeVisible();
 });
 
 test('the reader’s run outlasts the pictures and the answer', async ({ playground }) => {
@@ -166,37 +151,57 @@ test('an answer without a run is only text, and an unknown link says why it fail
   await expect(page.locator('.fault')).toContainText('no question called "nothing"');
 });
 
-test('a question on another subject leads to the list of all questions', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open('');
-  await ask(page, 'Can I bake bread without yeast?');
-  await page.getByRole('button', { name: 'See all questions' }).click();
-  await expect(page.getByRole('option')).toHaveCount(QUESTIONS.length);
-  await expect(field(page)).toHaveValue('');
-});
-
-test('an unsure search says so, and names the question that it answers', { tag: '@phone' }, async ({
-  playground,
-  isMobile,
-}) => {
-  const { page } = playground;
-  await playground.open('');
-  await ask(page, 'split brain pizza oven recipe');
+async function expectUnsure(page: Page): Promise<void> {
   await expect(page.getByRole('group', { name: 'Closest questions' }).getByRole('option').first()).toContainText(
     'split brain',
   );
-  if (!isMobile) await expect(page.locator('.palette-preview h2')).toContainText('split brain');
   await expect(page.getByRole('button', { name: 'See all questions' })).toBeInViewport();
-});
+}
 
-test('the Enter of an input method opens nothing', async ({ playground }) => {
+test('an unsure search says so on a phone', { tag: '@phone-only' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('');
-  await ask(page, '脑裂');
-  await expect(page.getByRole('option').first()).toContainText(/split brain/i);
-  await field(page).dispatchEvent('keydown', { key: 'Enter', isComposing: true });
-  await playground.frames(20);
-  await expect(field(page)).toBeVisible();
+  await ask(page, UNSURE);
+  await expectUnsure(page);
+});
+
+test('the search copes with an input method, unsure and unrelated questions, and a failed test', async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await playground.open('');
+  await test.step('the Enter of an input method opens nothing', async () => {
+    await ask(page, '脑裂');
+    await expect(page.getByRole('option').first()).toContainText(/split brain/i);
+    await field(page).dispatchEvent('keydown', { key: 'Enter', isComposing: true });
+    await playground.frames(20);
+    await expect(field(page)).toBeVisible();
+  });
+  await test.step('an unsure search says so, and names the question that it answers', async () => {
+    await field(page).fill(UNSURE);
+    await expectUnsure(page);
+    await expect(page.locator('.palette-preview h2')).toContainText('split brain');
+  });
+  await test.step('a question on another subject leads to the list of all questions', async () => {
+    await field(page).fill('Can I bake bread without yeast?');
+    await page.getByRole('button', { name: 'See all questions' }).click();
+    await expect(page.getByRole('option')).toHaveCount(QUESTIONS.length);
+    await expect(field(page)).toHaveValue('');
+  });
+  await test.step('a failed test leads to the page on its failure, and “homework” to setting one', async () => {
+    await page.mouse.move(0, 0); // or the mouse could choose a line of the list
+    await field(page).fill('My TestFigure8Unreliable fails');
+    await page.keyboard.press('Enter');
+    const opened = page.waitForEvent('popup');
+    await page.getByRole('link', { name: /failed to reach agreement/ }).click();
+    await expect((await opened).getByRole('heading', { level: 1 })).toContainText('failed to reach agreement');
+    await ask(page, 'homework');
+    await page
+      .getByRole('option', { name: /homework.* Tool/i })
+      .first()
+      .click();
+    await expect(page.getByRole('button', { name: 'Grade homework' })).toBeVisible();
+  });
 });
 
 test('settings, exercises and tools are found and opened', async ({ playground }) => {

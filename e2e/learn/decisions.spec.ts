@@ -39,17 +39,17 @@ start n1 a
   await expect(page.getByRole('rowheader', { name: /^n3.*cut from n1$/ })).toBeVisible();
 });
 
-for (const [moment, words] of [
-  ['first-election&at=105.618', 'n1 counts 3 of 5 copies'],
-  ['next-and-match&at=52.850', 'nextIndex 4 → 2'],
-]) {
-  test(`in Play, paused logs say what the ring doesn’t: ${words}`, async ({ playground, page }) => {
+test('in Play, paused logs say what the ring doesn’t', async ({ playground, page }) => {
+  for (const [moment, words] of [
+    ['first-election&at=105.618', 'n1 counts 3 of 5 copies'],
+    ['next-and-match&at=52.850', 'nextIndex 4 → 2'],
+  ] as const) {
     await playground.open(`#v=1&p=${moment}`);
-    await expect(page.locator('.log-overlay')).toContainText(String(words));
+    await expect(page.locator('.log-overlay')).toContainText(words);
     await playground.frames(8);
-    expect(await findOverlaps(page)).toEqual([]);
-  });
-}
+    expect(await findOverlaps(page), moment).toEqual([]);
+  }
+});
 
 /** A lesson, a stop, and what a verdict says there. */
 const RING_VERDICTS = [

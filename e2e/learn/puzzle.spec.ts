@@ -33,7 +33,8 @@ test('a won puzzle is replayed on correct Raft, and the own run stays @phone', a
   await expect(button(page, 'Deliver')).toHaveCount(1);
   await button(page, 'Undo').click();
   await expect(button(page, 'Deliver')).toHaveCount(2);
-  expect(await axeViolations(playground)).toEqual([]);
+  // The screens take turns. The test of a lost puzzle checks the moves on a phone.
+  if (!isMobile) expect(await axeViolations(playground)).toEqual([]);
   await button(page, 'Start again').click();
   await expect(moves(page)).toHaveCount(0);
   // Not the lesson's own solution: n1 and n3 change places.
@@ -44,7 +45,7 @@ test('a won puzzle is replayed on correct Raft, and the own run stays @phone', a
   await expect(page.locator('.lesson-text')).toHaveText(/^Move 6: n1 doesn’t vote for n2/, { timeout: 15_000 });
   await expect(page.locator('.puzzle-result')).toContainText('Move 7 has become impossible.');
   await expect(page.locator('.ring [data-role=leader]')).toHaveCount(1);
-  expect(await axeViolations(playground)).toEqual([]);
+  if (isMobile) expect(await axeViolations(playground)).toEqual([]);
   await button(page, 'With the bug').click();
   await expect(page.locator('.ring [data-role=leader]')).toHaveCount(2);
   await page.reload();
@@ -57,7 +58,8 @@ for (const [way, tag] of Object.entries({ 'Keep playing': [], Skip: '@phone-only
     await solve(page, textOf('vote-not-durable'));
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await pauseReplayAtOnce(page);
-    await playground.frames(240); // longer than the whole replay
+    // 240 frames are longer than the whole replay. The pause is the same on both screens, so one of them waits that long.
+    await playground.frames(way === 'Skip' ? 12 : 240);
     for (const name of ['Start again', 'Keep playing', 'Skip'])
       await expect(button(page, name)).toBeInViewport({ ratio: 1 });
     await expect(playground.inRole('leader')).toHaveCount(0);
@@ -104,8 +106,11 @@ test.describe('with reduced motion', () => {
     });
   }
 
-  test('each puzzle is solved and explained in Chinese', async ({ page }) => {
+  test('a puzzle for each kind of harm is solved and explained in Chinese', async ({ page }) => {
+    // The tests above solve the other puzzles, so each one is solved in some language.
+    const solvedAbove = ['puzzle-no-log-check', 'puzzle-vote-not-durable', 'puzzle-sessions-not-saved'];
     for (const { id, text } of PUZZLES_CHAPTER.lessons.slice(1)) {
+      if (solvedAbove.includes(id)) continue;
       await page.goto(`./#v=1&p=${id}&stop=2&lang=zh`);
       await expect(page.locator('.puzzle-result')).toHaveCount(0);
       await expect(page.locator('.lesson-dots button').nth(1)).toHaveAttribute('aria-current');

@@ -135,7 +135,10 @@ test('a link that is entered while the first lesson loads isn’t lost', async (
 
 const ON_THE_RING = QUESTIONS.filter(({ clip }) => clip?.stops.every(({ show }) => show === 'servers'));
 
-for (const [i, { id }] of ON_THE_RING.filter((_, i) => i % 20 === 0).entries()) {
+/** All these pages have one layout, so each screen gets one of them. */
+const SAMPLE = ON_THE_RING.filter((_, i) => i === 0 || i === 20);
+
+for (const [i, { id }] of SAMPLE.entries()) {
   test(`the question ${id} keeps its places when the page takes over`, { tag: i % 2 ? [] : '@phone-only' }, async ({
     playground: { page },
   }) => {

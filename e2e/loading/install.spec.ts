@@ -62,12 +62,16 @@ function start(...words: string[]): Promise<string> {
   });
 }
 
-/** The copy builds no static pages and no offline.html, which take most of a build's time. The test of `npm pack` builds them. */
-function copyRepository(): string {
+/**
+ * The static pages and offline.html take most of a build's time, and other tests check them. So the copy builds one empty page in their
+ * place. Without `isBare`, it uses our node_modules.
+ */
+function copyRepository(isBare = false): string {
   const repository = join(scratch, 'repository');
   cpSync(ROOT, repository, { recursive: true, filter: (path) => path === ROOT || !NOT_IN_GIT.test(basename(path)) });
-  writeFileSync(join(repository, 'src/site/site.ts'), 'export const siteFiles = () => new Map();\n');
+  writeFileSync(join(repository, 'src/site/site.ts'), "export const siteFiles = () => new Map([['en/a.html', '']]);\n");
   writeFileSync(join(repository, 'scripts/build/oneFile.ts'), "export const oneFile = () => ({ name: 'none' });\n");
+  if (!isBare) symlinkSync(join(ROOT, 'node_modules'), join(repository, 'node_modules'), 'junction');
   return repository;
 }
 
@@ -108,12 +112,12 @@ function checkTools(): void {
 }
 
 test('the archive of npm pack has every tool, and opens files and links in its page', async ({ playground, page }) => {
-  must(ROOT, 'npm', 'pack', '--pack-destination', scratch);
+  must(copyRepository(), 'npm', 'pack', '--pack-destination', scratch);
   install(join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? ''));
   const notices = readFileSync(join(folder, 'node_modules/raft-playground/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
   for (const name of ['react ', '@fontsource-variable/inter ', 'quickjs-emscripten-core '])
     expect(notices).toContain(name);
-  expect(readdirSync(join(folder, 'node_modules/raft-playground/dist/page/en'))).toContain('lesson-ask-again.html');
+  expect(readdirSync(join(folder, 'node_modules/raft-playground/dist/page/en'))).toContain('a.html');
   writeFileSync(join(folder, 'good.raft'), 'raft 1\nnodes 7\nawait leader\n');
   checkTools();
 
@@ -130,7 +134,7 @@ test('the archive of npm pack has every tool, and opens files and links in its p
 
 test('a git URL gives a package that serves the page', async ({ playground, page }) => {
   // A repository of its own, so that changes that aren't committed yet are tested, too.
-  const repository = copyRepository();
+  const repository = copyRepository(true);
   must(repository, 'git', 'init', '-q');
   must(repository, 'git', 'add', '.');
   const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false'];
@@ -145,7 +149,6 @@ test('a git URL gives a package that serves the page', async ({ playground, page
 
 test('in a clone, the tools still work after npm run build and npm start', async ({ playground, page, baseURL }) => {
   const clone = copyRepository();
-  symlinkSync(join(ROOT, 'node_modules'), join(clone, 'node_modules'), 'junction');
   const ask = (): string =>
     must(clone, 'npx', '--offline', '--cache', join(scratch, 'cache'), '--', 'raft-playground', 'faq', 'split brain');
   // The first npx builds the tools, and later ones don't.

@@ -40,22 +40,6 @@ async function save(page: Page, name: string): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-test('the keyboard opens the slowest run of a row, and Back returns to the chart', async ({ playground }) => {
-  const { page } = playground;
-  await openChart(page, 10);
-  const slowest = page.getByRole('row', { name: /^150\.\.300/ }).getByRole('button', { name: /slowest/ });
-  await slowest.press('Enter');
-  await expect(picked(page)).toContainText('election 150..300');
-  const ms = await pickedMs(page);
-  await expect(slowest).toHaveText(`${ms} ms`);
-  await button(page, 'Open this run').press('Enter');
-  await expect.poll(() => playground.tick()).toBe(ms);
-  await expect(playground.inRole('leader')).toHaveCount(1);
-  await page.goBack();
-  await isDone(page, '20');
-  expect(await pickedMs(page)).toBe(ms);
-});
-
 test('every dot opens the run that had its value', async ({ playground }) => {
   const { page } = playground;
   await openChart(page, 4, TEXT.replace('600..900', '400..600'));
@@ -79,12 +63,27 @@ test('every dot opens the run that had its value', async ({ playground }) => {
   expect(lines.map((line) => Number(line.split(',')[2])).sort()).toEqual(values.sort());
 });
 
-test('a chart is a link and a picture, and a screen reader can read it', async ({ playground }) => {
+test('a chart is a link and a picture, and works by screen reader and keyboard', async ({ playground }) => {
   const { page } = playground;
   await openChart(page, 10);
   await expect(picked(page)).toContainText('was elected in term');
   await expect(page.getByRole('columnheader')).toContainText(['election', 'took', 'median', '95 %', 'slowest']);
   expect(await axeViolations(playground)).toEqual([]);
+
+  await test.step('the keyboard opens the slowest run of a row, and Back returns to the chart', async () => {
+    const slowest = page.getByRole('row', { name: /^150\.\.300/ }).getByRole('button', { name: /slowest/ });
+    await slowest.press('Enter');
+    await expect(picked(page)).toContainText('election 150..300');
+    const ms = await pickedMs(page);
+    await expect(slowest).toHaveText(`${ms} ms`);
+    await button(page, 'Open this run').press('Enter');
+    await expect.poll(() => playground.tick()).toBe(ms);
+    await expect(playground.inRole('leader')).toHaveCount(1);
+    await page.goBack();
+    await isDone(page, '20');
+    expect(await pickedMs(page)).toBe(ms);
+  });
+
   await button(page, 'More runs').click();
   await isDone(page, '400');
   const medians = await page.getByRole('button', { name: /median/ }).allTextContents();

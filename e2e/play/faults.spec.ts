@@ -112,10 +112,10 @@ test('each fault by mouse', async ({ playground }) => {
       lines: ['crash n2', 'wipe n2'],
       n2: /^n2, crashed, term 0/,
     },
-    pause: { does: ofN2('Pause'), lines: ['pause n2'], n2: /paused/ },
     'pause and resume': {
       does: async (on) => {
         await ofN2('Pause')(on);
+        await expect(on.node('n2')).toHaveAccessibleName(/paused/);
         await ofN2('Resume')(on);
       },
       lines: ['pause n2', 'resume n2'],
@@ -197,15 +197,28 @@ const typed = (...lines: readonly string[]): Fault => ({
 
 test('each fault by keyboard', async ({ playground }) => {
   await doAndUndo(playground, {
-    kill: { does: keysOnN2('x'), lines: ['crash n2'], n2: /^n2, crashed/ },
-    'kill and restart': { does: keysOnN2('x', 'Shift+X'), lines: ['crash n2', 'restart n2'], n2: /^n2, follower/ },
-    pause: { does: keysOnN2('p'), lines: ['pause n2'], n2: /paused/ },
-    'pause and resume': { does: keysOnN2('p', 'Shift+P'), lines: ['pause n2', 'resume n2'], n2: /^n2, follower/ },
+    'kill and restart': {
+      does: async (on) => {
+        await keysOnN2('x')(on);
+        await expect(on.node('n2')).toHaveAccessibleName(/^n2, crashed/);
+        await press('Shift+X')(on);
+      },
+      lines: ['crash n2', 'restart n2'],
+      n2: /^n2, follower/,
+    },
+    'pause and resume': {
+      does: async (on) => {
+        await keysOnN2('p')(on);
+        await expect(on.node('n2')).toHaveAccessibleName(/paused/);
+        await press('Shift+P')(on);
+      },
+      lines: ['pause n2', 'resume n2'],
+      n2: /^n2, follower/,
+    },
     'time out': { does: keysOnN2('e'), lines: ['timeout n2'], n2: /^n2, candidate/ },
     'cut off': { does: menuOfN2('d'), lines: ['disconnect n2'] },
     'kill the leader': { does: press('Shift+R'), lines: ['crash leader'] },
     'restart the leader': { does: press('r'), lines: ['restart leader'] },
-    'cut the leader off': { does: press('i'), lines: ['partition leader | rest'] },
     'cut off and heal': {
       does: async (on) => {
         await press('i')(on);
@@ -216,32 +229,43 @@ test('each fault by keyboard', async ({ playground }) => {
     'cut one direction': typed('cut n2 > n3'),
     'partition by lists': typed('partition n1, n2 | n3, n4, n5, c1'),
     duplication: typed('link n2 <> n3 duplicate 12.5%'),
-    wipe: { ...typed('crash n2', 'wipe n2'), n2: /^n2, crashed, term 0/ },
   });
 });
 
-test('Restart takes the place of Crash, with the focus of the keyboard', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(`${ELECTED.link}&sel=n2`);
-  await page.locator('.action-row').getByRole('button', { name: 'Crash', exact: true }).focus();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(playground.node('n2')).toHaveAttribute('data-role', 'follower');
-});
+test('a server’s inspector and menu follow its state', async ({ playground, page }) => {
+  await test.step('Restart takes the place of Crash, with the focus of the keyboard', async () => {
+    await playground.open(`${ELECTED.link}&sel=n2`);
+    await page.locator('.action-row').getByRole('button', { name: 'Crash', exact: true }).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(playground.node('n2')).toHaveAttribute('data-role', 'follower');
+  });
 
-test('what cannot be done says why, and does nothing', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(`${ELECTED.link}&tab=scenario`);
-  await playground.node('n1').click({ button: 'right' });
-  const timeOut = page.getByRole('menuitem', { name: 'Time out' });
-  await expect(timeOut).toHaveAttribute('aria-disabled', 'true');
-  await timeOut.hover();
-  await expect(page.getByText('Not available: n1 is the leader, so it can’t time out.')).toBeVisible();
-  await timeOut.click({ force: true });
-  await page.keyboard.press('Escape');
-  await playground.hasByHand();
-  await playground.atStep(ELECTED.step);
+  await test.step('what cannot be done says why, and does nothing', async () => {
+    await playground.open(`${ELECTED.link}&tab=scenario`);
+    await playground.node('n1').click({ button: 'right' });
+    const timeOut = page.getByRole('menuitem', { name: 'Time out' });
+    await expect(timeOut).toHaveAttribute('aria-disabled', 'true');
+    await timeOut.hover();
+    await expect(page.getByText('Not available: n1 is the leader, so it can’t time out.')).toBeVisible();
+    await timeOut.click({ force: true });
+    await page.keyboard.press('Escape');
+    await playground.hasByHand();
+    await playground.atStep(ELECTED.step);
+  });
+
+  await test.step('the inspector keeps the entry that is being applied apart from its time', async () => {
+    const slow =
+      'raft 1\ntimeout n1\nawait applied 1 on 5\nstart n1 a; start n1 b\nawait applied 3 on 5\napply n2 500; start n1 c\n';
+    await playground.open(`${momentUntil(slow, 'n2.commitIndex = 4').link}&sel=n2`);
+    const gap = await page.locator('.fact dt', { hasText: 'applies entry 4' }).evaluate((label) => {
+      const words = new Range();
+      words.selectNodeContents(label);
+      return (label.nextElementSibling?.getBoundingClientRect().left ?? 0) - words.getBoundingClientRect().right;
+    });
+    expect(gap).toBeGreaterThan(6);
+  });
 });
 
 test('by finger: lifting it from a long press picks no line of the menu that has opened below it', {
@@ -282,18 +306,6 @@ test('by finger: a long press opens the menu of a server', { tag: '@phone-only' 
   await page.getByRole('button', { name: 'Menu' }).tap();
   await page.getByRole('menuitem', { name: /^Undo/ }).tap();
   await playground.hasByHand();
-});
-
-test('the inspector keeps the entry that is being applied apart from its time', async ({ playground, page }) => {
-  const slow =
-    'raft 1\ntimeout n1\nawait applied 1 on 5\nstart n1 a; start n1 b\nawait applied 3 on 5\napply n2 500; start n1 c\n';
-  await playground.open(`${momentUntil(slow, 'n2.commitIndex = 4').link}&sel=n2`);
-  const gap = await page.locator('.fact dt', { hasText: 'applies entry 4' }).evaluate((label) => {
-    const words = new Range();
-    words.selectNodeContents(label);
-    return (label.nextElementSibling?.getBoundingClientRect().left ?? 0) - words.getBoundingClientRect().right;
-  });
-  expect(gap).toBeGreaterThan(6);
 });
 
 test('a drag counts even if the page has had no time to draw it', async ({ playground }) => {

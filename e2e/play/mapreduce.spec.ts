@@ -85,46 +85,45 @@ test('an output that a broken rule has spoiled is told from the right one', { ta
   await expect(job(playground)).toContainText('The count was right when reduce 0 read its files.');
 });
 
-test('workers are crashed, paused and slowed down by a click, and it is all taken back', async ({ playground }) => {
-  const { page } = playground;
+test('faults of workers are taken back, or outlasted by the job', async ({ playground, page }) => {
   await playground.open(`${WORKING.link}&tab=mapreduce`);
-  await show(playground, 'Workers');
-  const before = await playground.drawn();
-  const hand = (name: string) => job(playground).getByRole('button', { name, exact: true });
-  await hand('Crash w1').click();
-  await expect(hand('Restart w1')).toBeVisible();
-  await expect(playground.node('w1')).toHaveAccessibleName(/is down/);
-  await expect(page.getByRole('button', { name: /^map 0 on w1, .*w1 crashed/ })).toBeVisible();
-  await hand('Pause w2').click();
-  await expect(playground.node('w2')).toHaveAccessibleName(/is paused/);
-  await hand('Halve clock speed, w3').click();
-  await expect(playground.node('w3')).toHaveAccessibleName(/clock 0\.5×/);
 
-  await playground.show('Script');
-  await playground.hasByHand('crash w1', 'pause w2', 'clock w3 50%');
-  for (let i = 0; i < 3; i++) await page.keyboard.press('u');
-  await playground.hasByHand();
-  await playground.atStep(WORKING.step);
-  await expect.poll(playground.drawn).toEqual(before);
-});
+  await test.step('workers are crashed, paused and slowed down by a click, and it is all taken back', async () => {
+    await show(playground, 'Workers');
+    const before = await playground.drawn();
+    const hand = (name: string) => job(playground).getByRole('button', { name, exact: true });
+    await hand('Crash w1').click();
+    await expect(hand('Restart w1')).toBeVisible();
+    await expect(playground.node('w1')).toHaveAccessibleName(/is down/);
+    await expect(page.getByRole('button', { name: /^map 0 on w1, .*w1 crashed/ })).toBeVisible();
+    await hand('Pause w2').click();
+    await expect(playground.node('w2')).toHaveAccessibleName(/is paused/);
+    await hand('Halve clock speed, w3').click();
+    await expect(playground.node('w3')).toHaveAccessibleName(/clock 0\.5×/);
 
-test('a worker that was crashed by hand is waited for, and the job is done right all the same', async ({
-  playground,
-}) => {
-  const { page } = playground;
-  await playground.open(`${WORKING.link}&tab=mapreduce`);
-  await show(playground, 'Workers');
-  await job(playground).getByRole('button', { name: 'Crash w1', exact: true }).click();
-  await playground.command('until job done');
-  await expect(job(playground)).toContainText('The output is the same as that of a sequential run.');
-  // Ten seconds, and not before: the attempt that failed tells when the coordinator gave it up.
-  const failed = page.getByRole('button', { name: /^map 0 on w1, / });
-  const [, given, late] = /assigned at ([0-9.]+) s: .* gave up on it at ([0-9.]+) s/.exec(
-    String(await failed.getAttribute('aria-label')),
-  ) ?? ['', '', ''];
-  expect(Math.round(1000 * (Number(late) - Number(given)))).toBe(10_000);
-  await failed.click();
-  await expect(playground.node('w1')).toHaveAccessibleName(/is down/);
+    await playground.show('Script');
+    await playground.hasByHand('crash w1', 'pause w2', 'clock w3 50%');
+    for (let i = 0; i < 3; i++) await page.keyboard.press('u');
+    await playground.hasByHand();
+    await playground.atStep(WORKING.step);
+    await expect.poll(playground.drawn).toEqual(before);
+  });
+
+  await test.step('a worker that was crashed by hand is waited for, and the job is done right all the same', async () => {
+    await playground.show('Events');
+    await show(playground, 'Workers');
+    await job(playground).getByRole('button', { name: 'Crash w1', exact: true }).click();
+    await playground.command('until job done');
+    await expect(job(playground)).toContainText('The output is the same as that of a sequential run.');
+    // Ten seconds, and not before: the attempt that failed tells when the coordinator gave it up.
+    const failed = page.getByRole('button', { name: /^map 0 on w1, / });
+    const [, given, late] = /assigned at ([0-9.]+) s: .* gave up on it at ([0-9.]+) s/.exec(
+      String(await failed.getAttribute('aria-label')),
+    ) ?? ['', '', ''];
+    expect(Math.round(1000 * (Number(late) - Number(given)))).toBe(10_000);
+    await failed.click();
+    await expect(playground.node('w1')).toHaveAccessibleName(/is down/);
+  });
 });
 
 test('the job outlives its coordinator, where Raft replicates it', async ({ playground }) => {

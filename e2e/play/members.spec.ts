@@ -1,5 +1,6 @@
 // Adding a server to the cluster and removing one, by keyboard alone and by finger.
 import type { Page } from '@playwright/test';
+import { momentUntil } from '../support/engine.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
 /** Three members, of which n1 leads, and n4, which isn't one yet. */
@@ -9,13 +10,10 @@ timeout n1
 await applied 1 on 3
 `;
 
-/** Runs until the leader is ready to change the members. */
+/** Opens the run where the leader is ready to change the members. */
 async function openLed(playground: Playground): Promise<void> {
-  await playground.open(SPARE);
-  await playground.play();
+  await playground.open(`${momentUntil(SPARE, 'n1.commitIndex >= 1').link}&speed=1`);
   await expect(playground.inRole('leader')).toHaveCount(1);
-  await playground.pastTick(100);
-  await playground.pause();
 }
 
 const item = (page: Page, name: string) => page.getByRole('menuitem', { name });

@@ -57,14 +57,15 @@ const DEEDS: Readonly<Record<string, Deed>> = {
   },
 };
 
-for (const way of ['mouse', 'keyboard'] as const) {
-  test(`drops, duplicates, delays and delivers one message, by ${way}`, async ({ playground }) => {
-    const { page } = playground;
-    await playground.open(`${ELECTED.link}&tab=scenario`);
-    const before = await playground.drawn();
-    const arrives = Number(/arrives at ([\d.]+) s/.exec(before.find((line) => line.startsWith(MESSAGE)) ?? '')?.[1]);
+test('drops, duplicates, delays and delivers one message, by keyboard and by mouse', async ({ playground }) => {
+  const { page } = playground;
+  await playground.open(`${ELECTED.link}&tab=scenario`);
+  const before = await playground.drawn();
+  const arrives = Number(/arrives at ([\d.]+) s/.exec(before.find((line) => line.startsWith(MESSAGE)) ?? '')?.[1]);
+  // The keyboard comes first, because after a click the arrow keys move through time.
+  for (const way of ['keyboard', 'mouse'] as const) {
     for (const [name, { byMouse, byKeyboard, line, seen }] of Object.entries(DEEDS)) {
-      await test.step(name, async () => {
+      await test.step(`${name} by ${way}`, async () => {
         if (way === 'mouse') await playground.choose(playground.messages(MESSAGE), byMouse);
         else await byKeyboard(playground);
         await playground.hasByHand(line);
@@ -74,8 +75,8 @@ for (const way of ['mouse', 'keyboard'] as const) {
         await expect.poll(playground.drawn).toEqual(before);
       });
     }
-  });
-}
+  }
+});
 
 test('time stands still over the menu of a message', async ({ playground }) => {
   const { page } = playground;

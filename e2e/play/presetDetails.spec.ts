@@ -5,21 +5,23 @@ import { expect, test } from '../support/fixtures.ts';
 
 test.use({ viewport: { width: 1366, height: 640 } });
 
-test('Figure 7 gives the reasons for both refused votes', async ({ playground, page }) => {
-  await playground.open(momentUntil(findPresetOrLesson('figure-7')?.text ?? '', 'n7.currentTerm = 8').link);
-  const verdicts = page.locator('.ring-verdict, .verdict-list li');
-  for (const reason of [/length 10\s*<\s*length 11/, /term 6\s*<\s*term 7/])
-    await expect(verdicts.filter({ hasText: reason })).toBeInViewport({ ratio: 0.99 });
-});
+test('refused votes show their reasons, and a snapshot its keys', async ({ playground, page }) => {
+  await test.step('Figure 7 gives the reasons for both refused votes', async () => {
+    await playground.open(momentUntil(findPresetOrLesson('figure-7')?.text ?? '', 'n7.currentTerm = 8').link);
+    const verdicts = page.locator('.ring-verdict, .verdict-list li');
+    for (const reason of [/length 10\s*<\s*length 11/, /term 6\s*<\s*term 7/])
+      await expect(verdicts.filter({ hasText: reason })).toBeInViewport({ ratio: 0.99 });
+  });
 
-test('a split vote has a card for each of its four refusals', async ({ playground, page }) => {
-  await playground.open('#v=1&p=split-vote&at=28.360');
-  await expect(page.locator('.ring-verdict', { hasText: 'already voted' })).toHaveCount(4);
-});
+  await test.step('a split vote has a card for each of its four refusals', async () => {
+    await playground.open('#v=1&p=split-vote&at=28.360');
+    await expect(page.locator('.ring-verdict', { hasText: 'already voted' })).toHaveCount(4);
+  });
 
-test('a snapshot uses free room for more keys', async ({ playground, page }) => {
-  await playground.open('#v=1&p=kept-entries&at=237.1726');
-  await expect(page.locator('[data-row=n1] .snapshot-box')).toHaveText(/diary.*x = 2/);
+  await test.step('a snapshot uses free room for more keys', async () => {
+    await playground.open('#v=1&p=kept-entries&at=237.1726');
+    await expect(page.locator('[data-row=n1] .snapshot-box')).toHaveText(/diary.*x = 2/);
+  });
 });
 
 test('five clients on a narrow screen show that they are reading', async ({ playground, page }) => {

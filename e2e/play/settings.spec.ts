@@ -41,60 +41,57 @@ test('a new run has the figures that were asked for', { tag: '@phone-only' }, as
   await expect.poll(playground.step).toBeGreaterThan(0);
 });
 
-test('figures of network, disk and rules change what runs, each as a command that can be taken back', async ({
-  playground,
-}) => {
-  const { page } = playground;
+test('the settings refuse what makes no sense, and apply the rest to the run', async ({ playground, page }) => {
   await playground.open(`${ELECTED.link}&tab=scenario`);
-  const { dialog, field, change } = await openSettings(playground);
-  await expect(change).toHaveAttribute('aria-disabled', 'true');
-  await field('Loss').fill('12.5');
-  await dialog.getByRole('button', { name: 'Add a bug…' }).click();
-  await dialog.getByRole('button', { name: /^Votes twice in a term/ }).click();
-  await dialog.getByRole('combobox', { name: 'Where' }).selectOption('n2');
-  await dialog.getByRole('button', { name: 'Add this bug' }).click();
-  await change.click();
-  await expect(dialog).toBeHidden();
-  await playground.hasByHand('link all <> all loss 12.5%', /^@[0-9.]+ bug on [a-z-]+ on n2$/);
-  await expect(page.getByText(/^Bug on n2: /)).toBeVisible();
-  await page.keyboard.press('u');
-  await page.keyboard.press('u');
-  await playground.hasByHand();
-  await expect(page.getByText(/^Bug( on|:)/)).toHaveCount(0);
-});
 
-test('rare options are under More', async ({ playground }) => {
-  await playground.open(`${ELECTED.link}&tab=scenario`);
-  const { dialog, field, change } = await openSettings(playground);
-  await expect(field('Duplicates')).toBeHidden();
-  await dialog.getByText('More', { exact: true }).click();
-  await field('Duplicates').fill('5');
-  await change.click();
-  await playground.hasByHand('link all <> all duplicate 5%');
-});
-
-test('what makes no sense is told where it stands, and starts nothing', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(ELECTED.link);
-  const before = await playground.drawn();
-  const { dialog, field, again } = await openSettings(playground);
-  for (const servers of ['0', '1000000000', '-1', '3.5', 'five', '']) {
-    await field('Servers').fill(servers);
-    await expect(field('Servers')).toHaveAttribute('aria-invalid', 'true');
+  await test.step('what makes no sense is told where it stands, and starts nothing', async () => {
+    const before = await playground.drawn();
+    const { dialog, field, again } = await openSettings(playground);
+    for (const servers of ['0', '1000000000', '-1', '3.5', 'five', '']) {
+      await field('Servers').fill(servers);
+      await expect(field('Servers')).toHaveAttribute('aria-invalid', 'true');
+      await expect(again).toHaveAttribute('aria-disabled', 'true');
+      await again.click({ force: true });
+    }
+    await field('Servers').fill('3');
+    await expect(field('Servers')).toHaveAttribute('aria-invalid', 'false');
+    await expect(dialog).toContainText(/The script doesn’t fit.*n5/);
     await expect(again).toHaveAttribute('aria-disabled', 'true');
-    await again.click({ force: true });
-  }
-  await field('Servers').fill('3');
-  await expect(field('Servers')).toHaveAttribute('aria-invalid', 'false');
-  await expect(dialog).toContainText(/The script doesn’t fit.*n5/);
-  await expect(again).toHaveAttribute('aria-disabled', 'true');
-  const withScript = dialog.getByRole('checkbox', { name: /^Keep the script/ });
-  await withScript.uncheck();
-  await expect(again).toHaveAttribute('aria-disabled', 'false');
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await playground.atStep(ELECTED.step);
-  expect(await playground.drawn()).toEqual(before);
+    const withScript = dialog.getByRole('checkbox', { name: /^Keep the script/ });
+    await withScript.uncheck();
+    await expect(again).toHaveAttribute('aria-disabled', 'false');
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await playground.atStep(ELECTED.step);
+    expect(await playground.drawn()).toEqual(before);
+  });
+
+  await test.step('each figure of network, disk and rules is a command that can be taken back', async () => {
+    const { dialog, field, change } = await openSettings(playground);
+    await expect(change).toHaveAttribute('aria-disabled', 'true');
+    await field('Loss').fill('12.5');
+    await dialog.getByRole('button', { name: 'Add a bug…' }).click();
+    await dialog.getByRole('button', { name: /^Votes twice in a term/ }).click();
+    await dialog.getByRole('combobox', { name: 'Where' }).selectOption('n2');
+    await dialog.getByRole('button', { name: 'Add this bug' }).click();
+    await change.click();
+    await expect(dialog).toBeHidden();
+    await playground.hasByHand('link all <> all loss 12.5%', /^@[0-9.]+ bug on [a-z-]+ on n2$/);
+    await expect(page.getByText(/^Bug on n2: /)).toBeVisible();
+    await page.keyboard.press('u');
+    await page.keyboard.press('u');
+    await playground.hasByHand();
+    await expect(page.getByText(/^Bug( on|:)/)).toHaveCount(0);
+  });
+
+  await test.step('rare options are under More', async () => {
+    const { dialog, field, change } = await openSettings(playground);
+    await expect(field('Duplicates')).toBeHidden();
+    await dialog.getByText('More', { exact: true }).click();
+    await field('Duplicates').fill('5');
+    await change.click();
+    await playground.hasByHand('link all <> all duplicate 5%');
+  });
 });
 
 test('colours, speed and the sizes of panels are kept between visits', async ({ playground }) => {

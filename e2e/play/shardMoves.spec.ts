@@ -91,15 +91,35 @@ test('a stuck move says where the data is and why, and its steps lead to their m
   await expect(frozen).toBeVisible();
 });
 
-test('a group joins by keyboard, from the menu under its name', async ({ playground }) => {
-  const { page } = playground;
+test('the menu of a group lets it join, crash and restart', async ({ playground, page }) => {
   await playground.open(`${UNDER_LOAD.link}&tab=scenario`);
-  await land(playground, 102).focus();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('menu', { name: /group 102/i })).toBeVisible();
-  await page.keyboard.type('a');
-  await page.keyboard.press('Enter');
-  await playground.hasByHand('call c3 join 102');
+  const before = await playground.drawn();
+
+  await test.step('a group joins by keyboard, from the menu under its name', async () => {
+    await land(playground, 102).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('menu', { name: /group 102/i })).toBeVisible();
+    await page.keyboard.type('a');
+    await page.keyboard.press('Enter');
+    await playground.hasByHand('call c3 join 102');
+    await page.keyboard.press('u');
+    await playground.hasByHand();
+    await playground.atStep(UNDER_LOAD.step);
+  });
+
+  await test.step('a group that is killed keeps what its logs hold, and comes back with it', async () => {
+    await choose(playground, 101, 'Crash group 101');
+    for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
+    await expect(land(playground, 101)).toHaveAccessibleName(/^group 101, down, .*serves \d(, \d){4}$/);
+    await choose(playground, 101, 'Restart group 101');
+    await expect(playground.node('n4')).toHaveAccessibleName(/follower/);
+    await playground.show('Script');
+    await playground.hasByHand('crash group 101', 'restart down of 101');
+    await page.keyboard.press('u');
+    await page.keyboard.press('u');
+    await playground.hasByHand();
+    await expect.poll(playground.drawn).toEqual(before);
+  });
 });
 
 test('a shard is dragged onto a group, or moved by the button in its details', async ({ playground }) => {
@@ -130,23 +150,6 @@ test('a shard is dragged onto a group, or moved by the button in its details', a
   await page.getByRole('button', { name: 'Move to group 101' }).press('Enter');
   await playground.show('Script');
   await playground.hasByHand('call c3 move 0 to 101', 'call c2 move 1 to 101');
-});
-
-test('a group that is killed keeps what its logs hold, and comes back with it', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(`${UNDER_LOAD.link}&tab=shards`);
-  const before = await playground.drawn();
-  await choose(playground, 101, 'Crash group 101');
-  for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
-  await expect(land(playground, 101)).toHaveAccessibleName(/^group 101, down, .*serves \d(, \d){4}$/);
-  await choose(playground, 101, 'Restart group 101');
-  await expect(playground.node('n4')).toHaveAccessibleName(/follower/);
-  await playground.show('Script');
-  await playground.hasByHand('crash group 101', 'restart down of 101');
-  await page.keyboard.press('u');
-  await page.keyboard.press('u');
-  await playground.hasByHand();
-  await expect.poll(playground.drawn).toEqual(before);
 });
 
 test('a tap on the stage presses nothing that appears under the finger', { tag: '@phone-only' }, async ({

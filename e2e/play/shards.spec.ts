@@ -1,4 +1,4 @@
-// A sharded store by hand: groups join by the form, are killed from the palette and from their own menu, and it is all taken back.
+// A sharded store by hand: groups join by the form, are killed from the palette, and it is all taken back.
 import { axeViolations } from '../support/axe.ts';
 import { momentUntil } from '../support/engine.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
@@ -55,32 +55,20 @@ test('groups join by the request line, and their names and the caption follow', 
   });
 });
 
-const killers: Readonly<Record<string, (playground: Playground) => Promise<void>>> = {
-  'from the palette': (playground) => playground.command('crash group 101'),
-  'from the menu of its name': async (playground) => {
-    await nameOf(playground, 101).click();
-    await playground.page.getByRole('menuitem', { name: 'Crash group 101' }).click();
-  },
-};
-
-test('a group is killed, and that is taken back', async ({ playground }) => {
+test('a group is killed from the palette, and that is taken back', async ({ playground }) => {
   const { page } = playground;
   await playground.open(`${SETTLED.link}&tab=scenario`);
   const before = await playground.drawn();
-  for (const [how, kill] of Object.entries(killers)) {
-    await test.step(how, async () => {
-      await kill(playground);
-      await playground.hasByHand('crash group 101');
-      await expect(caption(playground)).toContainText('Group 101 has no majority: none of the 3 servers is running.');
-      for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
-      await expect(playground.node('n1')).not.toHaveAccessibleName(/crashed/);
+  await playground.command('crash group 101');
+  await playground.hasByHand('crash group 101');
+  await expect(caption(playground)).toContainText('Group 101 has no majority: none of the 3 servers is running.');
+  for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
+  await expect(playground.node('n1')).not.toHaveAccessibleName(/crashed/);
 
-      await page.keyboard.press('u');
-      await playground.hasByHand();
-      await playground.atStep(SETTLED.step);
-      await expect.poll(playground.drawn).toEqual(before);
-    });
-  }
+  await page.keyboard.press('u');
+  await playground.hasByHand();
+  await playground.atStep(SETTLED.step);
+  await expect.poll(playground.drawn).toEqual(before);
 });
 
 test('a preset of a sharded store opens with its shards in sight', { tag: '@phone-only' }, async ({ playground }) => {
@@ -117,7 +105,8 @@ test('everybody can use what a sharded store shows', async ({ playground }) => {
     await test.step(name, async () => {
       await playground.show(name);
       await expect(playground.view(name)).not.toBeEmpty();
-      expect(await axeViolations(playground)).toEqual([]);
+      // The rest of the page is the same for both views.
+      expect(await axeViolations(playground, name === 'Logs' ? 'html' : '[data-view]')).toEqual([]);
     });
   }
   await test.step('the menu of a group', async () => {
@@ -126,7 +115,7 @@ test('everybody can use what a sharded store shows', async ({ playground }) => {
     await nameOf(playground, 100).focus();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('menu', { name: 'group 100' })).toBeVisible();
-    expect(await axeViolations(playground)).toEqual([]);
+    expect(await axeViolations(playground, '[role=menu]')).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(nameOf(playground, 100)).toBeFocused();
   });

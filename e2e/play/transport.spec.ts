@@ -119,41 +119,41 @@ test('presses add up, however long the answers take, and in the order in which t
   await expect(playground.node('n3')).toHaveAttribute('data-role', 'follower');
 });
 
-test('the run is shown while it is scrubbed through', async ({ playground }) => {
-  const { page } = playground;
+test('the timeline is scrubbed, zoomed and panned by mouse', async ({ playground, page }) => {
   const end = momentAfter(EVENTFUL, 'crash');
   await playground.open(end.link);
-  const track = page.getByRole('region', { name: 'Timeline' }).locator('.track');
-  const box = await track.boundingBox();
-  if (!box) throw new Error('no track');
-  const y = box.y + box.height / 3;
-  await page.mouse.move(box.x + box.width * 0.4, y);
-  await page.mouse.down();
-  await expect.poll(playground.tick).not.toBe(end.tick);
-  let last = await playground.tick();
-  for (const share of [0.3, 0.2, 0.1]) {
-    await page.mouse.move(box.x + box.width * share, y);
-    // The button is still down.
-    await expect.poll(playground.tick).toBeLessThan(last);
-    last = await playground.tick();
-  }
-  await page.mouse.up();
-  expect(await playground.tick()).toBe(last);
-});
 
-test('the wheel zooms and pans the timeline, and a double click shows the whole run', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(momentAfter(EVENTFUL, 'crash').link);
-  const showAll = page.getByRole('button', { name: 'whole run', exact: true });
-  const firstLabel = async () => Number.parseFloat(String(await page.locator('.track-ruler').first().textContent()));
-  await page.locator('.track').hover();
-  await page.mouse.wheel(0, -800);
-  await expect(showAll).toBeVisible();
-  const before = await firstLabel();
-  await page.mouse.wheel(400, 0);
-  await expect.poll(firstLabel).toBeGreaterThan(before);
-  await page.locator('.track').dblclick();
-  await expect(showAll).toBeHidden();
+  await test.step('the run is shown while it is scrubbed through', async () => {
+    const track = page.getByRole('region', { name: 'Timeline' }).locator('.track');
+    const box = await track.boundingBox();
+    if (!box) throw new Error('no track');
+    const y = box.y + box.height / 3;
+    await page.mouse.move(box.x + box.width * 0.4, y);
+    await page.mouse.down();
+    await expect.poll(playground.tick).not.toBe(end.tick);
+    let last = await playground.tick();
+    for (const share of [0.3, 0.2, 0.1]) {
+      await page.mouse.move(box.x + box.width * share, y);
+      // The button is still down.
+      await expect.poll(playground.tick).toBeLessThan(last);
+      last = await playground.tick();
+    }
+    await page.mouse.up();
+    expect(await playground.tick()).toBe(last);
+  });
+
+  await test.step('the wheel zooms and pans the timeline, and a double click shows the whole run', async () => {
+    const showAll = page.getByRole('button', { name: 'whole run', exact: true });
+    const firstLabel = async () => Number.parseFloat(String(await page.locator('.track-ruler').first().textContent()));
+    await page.locator('.track').hover();
+    await page.mouse.wheel(0, -800);
+    await expect(showAll).toBeVisible();
+    const before = await firstLabel();
+    await page.mouse.wheel(400, 0);
+    await expect.poll(firstLabel).toBeGreaterThan(before);
+    await page.locator('.track').dblclick();
+    await expect(showAll).toBeHidden();
+  });
 });
 
 const JUMPS = [

@@ -60,7 +60,10 @@ test('two futures can be read, exported and played', { tag: '@phone' }, async ({
   const { page } = playground;
   await playground.open(`${COMMITTED}&sel=why73.2`);
   const why = page.getByRole('region', { name: 'Why?' });
-  await expect(why.getByRole('heading', { name: 'Why did n2 commit entry 2?' })).toBeVisible();
+  const heading = why.getByRole('heading', { name: 'Why did n2 commit entry 2?' });
+  await expect(heading).toBeVisible();
+  // Letters that are rounded to whole pixels would eat the space beside a 1.
+  await expect(heading).toHaveCSS('text-rendering', 'geometricprecision');
   await playground.atStep(75);
   await expectReadable(playground);
   await why.getByRole('button', { name: /^ok, n3 to n2/ }).click();
@@ -114,12 +117,6 @@ test('the offer to lose a message is in sight, and so are the titles of both fut
   for (const title of ['It arrives', 'It’s lost'])
     await expect(why.locator('h3', { hasText: title })).toBeInViewport({ ratio: 1 });
   await expect(why.getByRole('region', { name: 'It’s lost' }).locator('.why-arrow.lost')).toBeInViewport();
-});
-
-test('letters aren’t rounded to whole pixels, which would eat the space beside a 1', async ({ playground }) => {
-  await playground.open(`${COMMITTED}&sel=why73.2`);
-  const heading = playground.page.getByRole('heading', { name: 'Why did n2 commit entry 2?' });
-  await expect(heading).toHaveCSS('text-rendering', 'geometricprecision');
 });
 
 test('a broken guarantee shows its story, a click goes to the wrong decision, and a link leads back there', async ({

@@ -26,24 +26,23 @@ test('a value in a store becomes a check that passes in the saved file', { tag: 
   expect(saved.ok && runHeadless(saved.scenario, { until: null })).toMatchObject({ ok: true, annotations: [{}] });
 });
 
-test('a field can be expected while the run plays', async ({ playground }) => {
-  const { page } = playground;
+test('checks are added from the script and from the inspector', async ({ playground, page }) => {
   await playground.open(LINK);
   await playground.show('Script');
-  await playground.play();
-  await playground.node('n1').click();
-  await page.getByRole('button', { name: 'Expect this', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'n1.role = leader' }).click();
-  await expect(page.locator('.cm-line[data-tone=passed]')).toContainText('expect n1.role = leader');
-  await expect(page.getByRole('button', { name: 'Next line' })).toBeFocused();
-});
 
-test('the script offers checks of the leader while nothing is selected', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(LINK);
-  await playground.show('Script');
-  await page.getByRole('button', { name: 'Add a check' }).click();
-  await page.getByRole('menuitem', { name: 'value color=red on n1' }).click();
-  await expect(page.locator('.script-verdict')).toHaveText('✓ 1 check passes');
-  await expect(page.locator('.script-tools :focus')).toHaveCount(1);
+  await test.step('the script offers checks of the leader while nothing is selected', async () => {
+    await page.getByRole('button', { name: 'Add a check' }).click();
+    await page.getByRole('menuitem', { name: 'value color=red on n1' }).click();
+    await expect(page.locator('.script-verdict')).toHaveText('✓ 1 check passes');
+    await expect(page.locator('.script-tools :focus')).toHaveCount(1);
+  });
+
+  await test.step('a field can be expected while the run plays', async () => {
+    await playground.play();
+    await playground.node('n1').click();
+    await page.getByRole('button', { name: 'Expect this', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'n1.role = leader' }).click();
+    await expect(page.locator('.cm-line[data-tone=passed]', { hasText: 'expect n1.role = leader' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Next line' })).toBeFocused();
+  });
 });

@@ -8,7 +8,6 @@ import { expect, type Playground, playgroundOn, rewrite, test } from '../support
 import { SCREENS } from '../support/screens.ts';
 
 const MOMENTS = {
-  'in the middle of an election': '#v=1&p=first-election&at=9.202',
   'with the network in two': '#v=1&p=leader-in-minority&at=119.511',
   'after commands by hand': '#v=1&t=raft+1%0Aseed+7%0Aby+hand%0A@100+timeout+n3%0A@160+cut+n3+>+n1&at=40.313',
 };

@@ -54,36 +54,35 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
   await expect(page.locator('body')).not.toBeFocused();
 });
 
-test('a refused note doesn’t follow into another scenario', async ({ playground, page }) => {
+test('a long note is refused, and stays only with its scenario', async ({ playground, page }) => {
   await playground.open(START);
-  await button(page, 'Share this moment').click();
-  await field(page).fill('x'.repeat(350));
-  await page.keyboard.press('Escape');
-  await page.evaluate(() => location.assign('#v=1&p=figure-8&at=20.100'));
-  await expect(page).toHaveTitle(/Figure 8/);
-  await button(page, 'Share this moment').click();
-  await expect(field(page)).toHaveValue('');
-});
-
-test('a long note is refused and kept, and the URL appears if copying fails', async ({ playground }) => {
-  const { page } = playground;
-  await playground.open(START);
-  await button(page, 'Share this moment').click();
-  await field(page).fill('x'.repeat(281));
-  await expect(field(page)).toHaveAccessibleDescription(/281 characters.*280/);
-  await button(page, 'Copy link').click();
-  await expect(field(page)).toBeFocused();
-  await page.keyboard.press('Escape');
-  await button(page, 'Share this moment').click();
-  await expect(field(page)).toHaveValue('x'.repeat(281));
-  await field(page).fill('Short');
-  const url = page.getByRole('textbox', { name: /^Link/ });
-  await expect(url).toBeHidden();
-  await page.evaluate(() => {
-    navigator.clipboard.writeText = () => Promise.reject(new Error('blocked'));
-    document.execCommand = () => false;
+  await test.step('a long note is refused and kept, and the URL appears if copying fails', async () => {
+    await button(page, 'Share this moment').click();
+    await field(page).fill('x'.repeat(281));
+    await expect(field(page)).toHaveAccessibleDescription(/281 characters.*280/);
+    await button(page, 'Copy link').click();
+    await expect(field(page)).toBeFocused();
+    await page.keyboard.press('Escape');
+    await button(page, 'Share this moment').click();
+    await expect(field(page)).toHaveValue('x'.repeat(281));
+    await field(page).fill('Short');
+    const url = page.getByRole('textbox', { name: /^Link/ });
+    await expect(url).toBeHidden();
+    await page.evaluate(() => {
+      navigator.clipboard.writeText = () => Promise.reject(new Error('blocked'));
+      document.execCommand = () => false;
+    });
+    await button(page, 'Copy link').click();
+    await expect(url).toBeFocused();
+    await expect(url).toHaveValue(await offeredLink(page));
   });
-  await button(page, 'Copy link').click();
-  await expect(url).toBeFocused();
-  await expect(url).toHaveValue(await offeredLink(page));
+
+  await test.step('a refused note doesn’t follow into another scenario', async () => {
+    await field(page).fill('x'.repeat(350));
+    await page.keyboard.press('Escape');
+    await page.evaluate(() => location.assign('#v=1&p=figure-8&at=20.100'));
+    await expect(page).toHaveTitle(/Figure 8/);
+    await button(page, 'Share this moment').click();
+    await expect(field(page)).toHaveValue('');
+  });
 });

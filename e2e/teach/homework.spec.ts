@@ -37,15 +37,14 @@ function drop(page: Page, files: readonly { name: string; text: string }[]) {
 
 const rows = (page: Page) => page.getByRole('region', { name: 'Grades' }).locator('tbody tr');
 
-for (const id of ['old-entries', null]) {
-  test(`a file for an earlier text of a built-in lesson is graded (id: ${id})`, async ({ playground, page }) => {
-    const lesson = { id, title: 'The puzzle of Figure 8', revision: '2pIZ', seed: 1 };
-    const answers = [5, 7].map((stop) => ({ stop, choice: 2, moves: [] }));
-    await playground.open();
-    await drop(page, [{ name: 'a.json', text: studentFile('Ada', { lesson, answers }) }]);
-    await expect(rows(page)).toContainText(['1/3']);
-  });
-}
+// src/homework/grade.test.ts grades the same file with its id.
+test('a file for an earlier text of a built-in lesson is graded, even without an id', async ({ playground, page }) => {
+  const lesson = { id: null, title: 'The puzzle of Figure 8', revision: '2pIZ', seed: 1 };
+  const answers = [5, 7].map((stop) => ({ stop, choice: 2, moves: [] }));
+  await playground.open();
+  await drop(page, [{ name: 'a.json', text: studentFile('Ada', { lesson, answers }) }]);
+  await expect(rows(page)).toContainText(['1/3']);
+});
 
 /** Goes through the editor's template: a stop, a question, a goal and a stop. */
 async function doLesson({ page, inRole }: Playground, answer: string, givesUp: boolean, isFirstTry = true) {

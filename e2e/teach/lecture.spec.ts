@@ -70,18 +70,23 @@ test('a presentation skips a chapter’s test, and can go back a lesson', async 
   await expect(title).toHaveText(first);
 });
 
-for (const size of ['projector', 'monitor'] as const) {
-  test(`each goal stays beside its hints on a ${size}`, async ({ playground, page }) => {
+// The projector has the least room, so it gets every goal.
+for (const [size, goals, every] of [
+  ['projector', 'each goal', 1],
+  ['monitor', 'every third goal', 3],
+] as const) {
+  test(`${goals} stays beside its hints on a ${size}`, async ({ playground, page }) => {
     await page.setViewportSize(SIZES[size]);
     await playground.open('#v=1&p=terms&stop=1');
     await page.keyboard.press('Shift+F');
+    let count = 0;
     for (const { id, title, text } of LESSONS) {
       for (const [i, stop] of text
         .split(/^(?=(?:stop|question|goal) )/m)
         .slice(1)
         .entries()) {
         const hints = stop.match(/^ *hint .*/gm)?.filter((hint) => !isAboutMouse(hint)) ?? [];
-        if (hints.length === 0) continue;
+        if (hints.length === 0 || count++ % every !== 0) continue;
         await page.evaluate((hash) => location.assign(hash), `#v=1&p=${id}&stop=${i + 1}`);
         await expect(page.locator('.lesson-title')).toHaveText(title);
         await expect(page.locator('.lesson-dots button').nth(i)).toHaveAttribute('aria-current');

@@ -1,7 +1,7 @@
 // The presentation mode: what a lecture hall sees.
 import type { Page } from '@playwright/test';
 import { findPresetOrLesson } from '../../src/content/presets/presets.ts';
-import { momentAfter } from '../support/engine.ts';
+import { momentAfter, momentUntil } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 /** n1 is cut off, and the others have elected n2. */
@@ -52,7 +52,7 @@ for (const [width, height] of [
 
 test('a presentation says who leads, and shows an entry of every log', async ({ playground }) => {
   const { page } = playground;
-  await playground.open(TWO_LEADERS);
+  await playground.open(momentUntil(TWO_LEADERS, 'n2.role = candidate').link);
   await page.keyboard.press('Shift+F');
   await expect(async () => {
     await page.getByRole('button', { name: 'Continue' }).click();
@@ -195,7 +195,8 @@ test('after the lecturer’s own fault, each stop says what has happened', async
 
 test('the group whose server has crashed gets its names and its log on the screen', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('raft 1\nshards 4  groups 2  nodes 3\nawait leader\nwait 100\ncrash n4\nnote n4 is down.\n');
+  const text = 'raft 1\nshards 4  groups 2  nodes 3\nawait leader\nwait 100\ncrash n4\nnote n4 is down.\n';
+  await playground.open(`#v=1&speed=0.5&t=${encodeURIComponent(text)}`);
   await page.keyboard.press('Shift+F');
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(playground.node('n4').locator('.inner-name')).toHaveText('n4');
