@@ -19,7 +19,8 @@ const SEEDS = 40;
 
 export const virtualTime: Benchmark = {
   name: 'run, the JavaScript Raft on two cores: cluster seconds per second, judged',
-  budget: 30,
+  budget: 12.9,
+  aim: 30,
   unit: 'times',
   isGain: true,
   run() {

@@ -45,7 +45,7 @@ function measure(baselineAim: number, start: Start): Promise<Measured> {
 
 export const heartbeats: Benchmark = {
   name: 'main thread per frame, a new cluster with only heartbeats',
-  budget: 8.3,
+  budget: 7.46,
   aim: 4.7,
   unit: 'ms',
   run: () => measure(0.75, async (page, url) => void (await page.goto(`${url}?area=play`))),
@@ -63,7 +63,7 @@ const MANY_KEYS = [
 
 export const manyKeys: Benchmark = {
   name: 'main thread per frame, 25 servers with 1,000 keys and one busy client',
-  budget: 66,
+  budget: 33,
   aim: 16.7,
   unit: 'ms',
   run: () =>

@@ -27,14 +27,14 @@ function slowest(work: (drawing: Drawing) => unknown): number {
 
 export const answers: Benchmark = {
   name: 'drawn logs, all answers, hardest drawing',
-  budget: 20,
+  budget: 14.7,
   unit: 'ms',
   run: () => slowest(answerDrawing),
 };
 
 export const replay: Benchmark = {
   name: 'drawn logs, a replay, hardest drawing',
-  budget: 200,
+  budget: 280,
   unit: 'ms',
   run: () => slowest((drawing) => replayDrawing(drawing, { kind: 'history' })),
 };

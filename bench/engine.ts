@@ -39,7 +39,7 @@ async function speed(name: StepName): Promise<number> {
 /** The engine's speed without invariant checks. */
 export const unchecked: Benchmark = {
   name: 'engine, 5 servers, client load, invariants off',
-  budget: 300_000,
+  budget: 335_000,
   unit: 'steps/s',
   run: () => speed('unchecked'),
 };
@@ -47,7 +47,7 @@ export const unchecked: Benchmark = {
 /** The engine's speed with all invariants checked after every step. */
 export const checked: Benchmark = {
   name: 'engine, 5 servers, client load, invariants on',
-  budget: 140_000,
+  budget: 213_000,
   unit: 'steps/s',
   run: () => speed('checked'),
 };

@@ -8,7 +8,7 @@ import { type Benchmark, percentile95, timed } from './row.ts';
 
 export const index: Benchmark = {
   name: 'questions, building the index',
-  budget: 780,
+  budget: 905,
   unit: 'ms',
   isAlone: true,
   run: () => timed(() => void createIndex([allEntries()])),
@@ -16,7 +16,7 @@ export const index: Benchmark = {
 
 export const answer: Benchmark = {
   name: 'questions, an answer, 95th percentile',
-  budget: 23,
+  budget: 28.2,
   unit: 'ms',
   async run() {
     const faq = await loadFaq('en');

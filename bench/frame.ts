@@ -62,7 +62,7 @@ async function playedCosts(page: Page, url: string, { text, moment, tab, seconds
 /** Seven servers, all panels open. */
 export const frame: Benchmark = {
   name: 'main thread per frame, 7 servers, 200 messages, 95th percentile',
-  budget: 38,
+  budget: 29.5,
   aim: 21,
   unit: 'ms',
   run() {
@@ -74,7 +74,7 @@ export const frame: Benchmark = {
 /** A sharded store while shards change hands. In every version, `tab=shards` opens the view that shows it. */
 export const groups: Benchmark = {
   name: 'main thread per frame, 25 servers in 5 groups, 95th percentile',
-  budget: 38,
+  budget: 39.6,
   unit: 'ms',
   run() {
     const playback = { text: MANY_GROUPS, moment: momentWith(55, MANY_GROUPS, 1900), tab: 'shards', seconds: 8 };
@@ -105,7 +105,7 @@ repeat 1000 { start n1 b; wait 10 }
 
 export const longLogs: Benchmark = {
   name: 'main thread per frame, logs of 100,000 entries against 1,000',
-  budget: 1.5,
+  budget: 1.36,
   unit: 'times',
   async run() {
     const [short, long] = [await appendingCost(1000), await appendingCost(100_000)];

@@ -40,7 +40,7 @@ export const memory: Benchmark = {
 /** The time to seek to a random step. */
 export const seekAnywhere: Benchmark = {
   name: 'seek to any of 1,000,000 steps, 95th percentile',
-  budget: 31,
+  budget: 29.1,
   unit: 'ms',
   run: () => seekTimes(0, 200),
 };
@@ -48,7 +48,7 @@ export const seekAnywhere: Benchmark = {
 /** Near the end, where scrubbing mostly happens. */
 export const seekNear: Benchmark = {
   name: 'seek within the last 10,000 steps, 95th percentile',
-  budget: 13,
+  budget: 10,
   unit: 'ms',
   run: () => seekTimes(STEPS - 10_000, 200),
 };

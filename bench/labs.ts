@@ -7,7 +7,7 @@ import { type Benchmark, timed } from './row.ts';
 
 export const allLabs: Benchmark = {
   name: 'all lab tests on one seed, one core',
-  budget: 75,
+  budget: 72,
   unit: 's',
   isAlone: true,
   run: async () => {

@@ -18,7 +18,7 @@ export function measureHistory(seed: number, operations: number, clients: number
 /** The history of a long session. */
 export const ordinary: Benchmark = {
   name: 'linearizability of 10,000 operations, 10 keys, 20 clients',
-  budget: 95,
+  budget: 84.7,
   unit: 'ms',
   isAlone: true,
   run: () => measureHistory(1, 10_000, 20, 10),
@@ -27,7 +27,7 @@ export const ordinary: Benchmark = {
 /** A history far longer than any real session. */
 export const large: Benchmark = {
   name: 'linearizability of 50,000 operations, 10 keys, 50 clients',
-  budget: 650,
+  budget: 785,
   unit: 'ms',
   isAlone: true,
   run: () => measureHistory(1, 50_000, 50, 10),

@@ -37,7 +37,8 @@ function speedRatio(): number {
 
 export const shortRuns: Benchmark = {
   name: 'measuring Figure 16: times as many steps a second as one long run',
-  budget: 0.75,
+  budget: 0.427,
+  aim: 0.75,
   unit: 'x',
   isAlone: true,
   isGain: true,

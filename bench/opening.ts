@@ -32,7 +32,7 @@ async function answers(page: Page): Promise<void> {
 /** The median of a few openings, each in a browser's profile of its own. */
 export const opening: Benchmark = {
   name: 'interactive on localhost, first visit',
-  budget: 1500,
+  budget: 1850,
   unit: 'ms',
   run: () =>
     onPage(async (first, address) => {

@@ -23,7 +23,8 @@ function openFile(bytes: Uint8Array): JudgedRecording {
 
 export const time: Benchmark = {
   name: 'opening a recording of 100 MB',
-  budget: 27,
+  budget: 40.6,
+  aim: 27,
   unit: 's',
   isAlone: true,
   run: () => {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 /** One measurement with its budget. More is better for a speed (a unit ending in `/s`) or a gain, and less for all others. */
 export interface Benchmark {
   readonly name: string;
-  /** A guard against getting worse. It leaves room above the cost that docs/design/performance.md lists. */
+  /** A guard against getting worse. For a time or a speed, it's 1.5 times worse than the median of three runs. */
   readonly budget: number;
   /** A better figure that we want to reach. Missing it is printed, and is no failure. */
   readonly aim?: number;

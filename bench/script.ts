@@ -46,7 +46,7 @@ async function measureEdits(page: Page, address: string): Promise<Measured> {
 export const script: readonly Benchmark[] = [
   {
     name: 'an edit of figure-8: new marks and picture, median',
-    budget: 295,
+    budget: 292,
     aim: 100,
     unit: 'ms',
     run: () => onPage((page, address) => againstBaseline(address, 0.6, (url) => measureEdits(page, url))),

@@ -11,7 +11,7 @@ const RUNS = 5000;
 /** Steps a second of random runs of the correct engine, from a plain setup. */
 export const random: Benchmark = {
   name: 'random search, 5 servers, checked steps',
-  budget: 95_000,
+  budget: 134_000,
   unit: 'steps/s',
   isAlone: true,
   run: () => {
@@ -43,7 +43,7 @@ export const random: Benchmark = {
 /** States a second, known ones included, of all runs with three servers, one value and two elections. */
 export const exhaustive: Benchmark = {
   name: 'exhaustive search, 3 servers, generated states',
-  budget: 200_000,
+  budget: 232_000,
   unit: 'states/s',
   isAlone: true,
   run: () => {

@@ -43,21 +43,20 @@ async function medianVisit(path: string): Promise<Measured> {
   ).finally(line.close);
 }
 
-/** The budgets are for English. They leave room for the later files, which arrive while the browser starts the page. */
-const VISITS: readonly (readonly [name: string, budget: number, path: (language: string) => string])[] = [
-  ['first screen', 550, (language) => `?lang=${language}`],
-  ['shared question', 650, (language) => `${language}/question-split-brain.html`],
-  ['#q= link', 650, (language) => `?lang=${language}#v=1&q=split-brain`],
-  ['moment', 720, (language) => `?lang=${language}#v=1&p=first-election&tab=logs`],
+/** The budgets are in kB, and each was set 10 % above its size. That includes the later files that arrive while the page starts. */
+const VISITS: readonly (readonly [
+  name: string,
+  english: number,
+  chinese: number,
+  path: (language: string) => string,
+])[] = [
+  ['first screen', 475, 517, (language) => `?lang=${language}`],
+  ['shared question', 509, 569, (language) => `${language}/question-split-brain.html`],
+  ['#q= link', 574, 655, (language) => `?lang=${language}#v=1&q=split-brain`],
+  ['moment', 546, 589, (language) => `?lang=${language}#v=1&p=first-election&tab=logs`],
 ];
-const TRANSLATION_KB = 100;
 
-export const visits: readonly Benchmark[] = VISITS.flatMap(([name, budget, path]) => [
-  { name: `visit: ${name}`, budget, unit: 'kB', run: () => medianVisit(path('en')) },
-  {
-    name: `visit: ${name}, Chinese`,
-    budget: budget + TRANSLATION_KB,
-    unit: 'kB',
-    run: () => medianVisit(path('zh-Hans')),
-  },
+export const visits: readonly Benchmark[] = VISITS.flatMap(([name, english, chinese, path]) => [
+  { name: `visit: ${name}`, budget: english, unit: 'kB', run: () => medianVisit(path('en')) },
+  { name: `visit: ${name}, Chinese`, budget: chinese, unit: 'kB', run: () => medianVisit(path('zh-Hans')) },
 ]);
