@@ -21,7 +21,7 @@ jobs:
       image: node:20-bookworm
       # Browsers need more shared memory than a container has by default, and leave processes for init to collect.
       options: --init --shm-size=2g
-    # The two cores of a private repository need about 50.
+    # CONTRIBUTING.md says how long two cores need.
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7

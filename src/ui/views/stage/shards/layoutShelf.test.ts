@@ -116,7 +116,7 @@ it.each([
 });
 
 it.each(['leaving', 'arriving'] as const)(
-  'gives a box to the selected shard, then to a %s one, then by writes',
+  'gives a box to the selected shard, then to one that is %s, then by writes',
   (moving) => {
     const shards = [0, 1, 2, 3, 4].map((shard) => ({
       shard,
