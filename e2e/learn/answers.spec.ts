@@ -82,7 +82,10 @@ async function checkRow(playground: Playground, question: Question, sizes: reado
   }
 }
 
-/** The phone has the least room, so every answer goes there. They take turns on the other screens, but a picture gets the low laptop. */
+/**
+ * Every answer is checked on the phone, which has the least room, and every answer with a picture on the laptop too. Otherwise, the
+ * laptop and the projector each get a quarter of the answers.
+ */
 function sizesOf(question: Question): readonly Size[] {
   if (ANSWERS || ANSWER_SHOTS) return SIZES;
   const turn = QUESTIONS.indexOf(question) % 4;

@@ -64,14 +64,14 @@ function start(...words: string[]): Promise<string> {
 
 /**
  * The static pages and offline.html take most of a build's time, and other tests check them. So the copy builds one empty page in their
- * place. Without `isBare`, it uses our node_modules.
+ * place. It gets a link to our node_modules, unless npm is to install its own.
  */
-function copyRepository(isBare = false): string {
+function copyRepository({ linksModules } = { linksModules: true }): string {
   const repository = join(scratch, 'repository');
   cpSync(ROOT, repository, { recursive: true, filter: (path) => path === ROOT || !NOT_IN_GIT.test(basename(path)) });
   writeFileSync(join(repository, 'src/site/site.ts'), "export const siteFiles = () => new Map([['en/a.html', '']]);\n");
   writeFileSync(join(repository, 'scripts/build/oneFile.ts'), "export const oneFile = () => ({ name: 'none' });\n");
-  if (!isBare) symlinkSync(join(ROOT, 'node_modules'), join(repository, 'node_modules'), 'junction');
+  if (linksModules) symlinkSync(join(ROOT, 'node_modules'), join(repository, 'node_modules'), 'junction');
   return repository;
 }
 
@@ -134,7 +134,7 @@ test('the archive of npm pack has every tool, and opens files and links in its p
 
 test('a git URL gives a package that serves the page', async ({ playground, page }) => {
   // A repository of its own, so that changes that aren't committed yet are tested, too.
-  const repository = copyRepository(true);
+  const repository = copyRepository({ linksModules: false });
   must(repository, 'git', 'init', '-q');
   must(repository, 'git', 'add', '.');
   const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false'];
