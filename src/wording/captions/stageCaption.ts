@@ -102,9 +102,11 @@ const firstSentence = (text: string): string => splitSentences(text)[0]?.trimEnd
 
 function leadershipCaption(summary: ClusterSummary, milestones: readonly Milestone[]): CaptionText {
   const { world, lists, leader, stale } = summary;
-  const last = leader ?? stale[0];
+  const newest = milestones.findLast(({ kind, step }) => kind === 'leader' && step <= world.step);
+  // A leader stays the subject during the election that replaces it, but not once that has been won.
+  const last = leader ?? stale.find(({ raft }) => raft.currentTerm >= (newest?.term ?? 0));
   const election = (title: string): CaptionText => ({ title, detail: electionText(summary) });
-  if (!last) return election(noLeaderTitle(world, milestones));
+  if (!last) return election(noLeaderTitle(world, newest?.node ?? null));
   const { id, health } = last;
   const servers = [id];
   if (health === 'paused')
@@ -116,9 +118,8 @@ function leadershipCaption(summary: ClusterSummary, milestones: readonly Milesto
   return { title: leaderTitle(leader), detail: text, servers: server ? [id, server] : servers };
 }
 
-/** A recording has no story that would say what has become of the last leader. */
-function noLeaderTitle(world: World, milestones: readonly Milestone[]): string {
-  const id = milestones.findLast(({ kind, step }) => kind === 'leader' && step <= world.step)?.node;
+/** A recording has no story that would say what has become of the last leader, `id`. */
+function noLeaderTitle(world: World, id: NodeId | null): string {
   if (!id) return t`No leader yet.`;
   if (!world.setup.isRecorded) return t`No server leads.`;
   return nodeOf(world, id)?.health === 'down' ? t`The last leader, ${id}, has crashed.` : t`${id} no longer leads.`;

@@ -27,10 +27,13 @@ function falseClaims(moment: Moment, milestones: readonly Milestone[]): string[]
     !isFixed || 2 * servers.filter((one) => one.health === 'up' && counts(one)).length <= servers.length;
   const reaches = (from: ServerNode, to: ServerNode) => from === to || !linkRule(world, from.id, to.id).cut;
   const isAlone = (one: ServerNode) => isMinority((other) => reaches(one, other) && reaches(other, one));
+  const newestTerm = milestones.findLast(({ kind }) => kind === 'leader')?.term ?? 0;
+  const isNewest = (one: ServerNode) => leads(one) && one.raft.currentTerm >= newestTerm;
   const rules: Record<string, () => boolean> = {
     'No leader yet': () => !milestones.some(({ kind }) => kind === 'leader'),
-    'No server leads': () => !servers.some(leads),
+    'No server leads': () => !servers.some(isNewest),
     'eader n': () => leads(named),
+    'Leader n': () => isNewest(named) || world.setup.bugs.length > 0 || !isFixed,
     'can’t reach a majority': () => isMinority((one) => reaches(named, one)),
     'No majority can answer': () => isAlone(named),
     'No majority can exchange': () => servers.every((one) => one.health !== 'up' || isAlone(one)),
@@ -88,6 +91,14 @@ it.each([
     return `${title} ${detail}`;
   });
   expect([...new Set(texts)]).toEqual([text, expect.stringMatching(/^n\d leads term/)]);
+});
+
+it.each(['pause n1', 'disconnect n1'])('no longer calls a replaced server the leader, after “%s”', (fault) => {
+  const page = openPage(`nodes 5  seed 1001\ntimeout n1\nawait applied 1 on 5\n${fault}
+await leader != n1\n@900 crash leader`);
+  const [{ world, milestones }] = playFrames(page, 910, 930, () => 1);
+  const { title, detail } = stageCaption({ world, milestones, at: world.now, isPaused: false });
+  expect([title, detail]).toEqual(['No server leads.', 'Winning an election takes 3 votes.']);
 });
 
 it('doesn’t say that a follower needs an entry when it has a different one, and keeps the reason in a pause', () => {
