@@ -1,4 +1,5 @@
-// Adds today's texts of presets and lessons to those that links can name, and finds out which of their stops were there before.
+// Adds today's texts of presets and lessons to those that links can name. A stop keeps its name only if its words are
+// unchanged, or if the author says where it has gone.
 
 import { revisionOf } from '../../src/links/link.ts';
 import { type LinkedText, type LinkedTexts, stopNames } from '../../src/links/linkTarget.ts';
@@ -10,89 +11,98 @@ interface Named {
   readonly text: string;
 }
 
-interface NamedStop {
-  readonly name: string;
+interface Stop {
+  readonly id: string;
+  /** As the author writes it: `terms:5`. */
+  readonly place: string;
   readonly words: string;
+  readonly names: string[];
 }
 
-/** The share of their words that two stops must have in common to count as one: in the same lesson, and in another. */
-const MIN_SIMILARITY = 0.5;
-const MIN_SIMILARITY_ACROSS_LESSONS = 0.8;
+export type AddedTexts =
+  | { readonly ok: true; readonly linked: LinkedTexts; readonly added: readonly string[] }
+  /** `problems` are mistakes in the answers. Each of `questions` is about an old stop that needs an answer. */
+  | { readonly ok: false; readonly problems: readonly string[]; readonly questions: readonly string[] };
 
-/** The texts with today's among them, and lines that say what was added and which stops were guessed. */
-export function addTexts(linked: LinkedTexts, today: readonly Named[]): { linked: LinkedTexts; report: string[] } {
+const GONE = 'gone';
+/** A question suggests a stop that has at least this share of its words in common with the old one. */
+const MIN_SIMILARITY = 0.4;
+
+/** Each answer is `OLD=NEW` or `OLD=gone`. OLD is a stop of a lesson's last recorded text, and NEW is one of today's. */
+export function addTexts(linked: LinkedTexts, today: readonly Named[], answers: readonly string[] = []): AddedTexts {
   const known = ({ id, text }: Named) => linked[id]?.find((one) => one.text === text);
-  const taken = new Set(today.flatMap((one) => known(one) ?? []).flatMap(stopNames));
-  const latest = (id: string) => namedStops(linked[id]?.at(-1));
-  const changed = today
-    .filter((one) => !known(one))
-    .map(({ id, text }) => ({ id, text, stops: stopWords(text).map((words) => ({ words, name: '' })) }));
-  const report = changed.map(({ id }) => `${id}: recorded its text.`);
-  const give = (stop: { name: string }, name: string) => {
-    stop.name = name;
-    taken.add(name);
-  };
+  const changed = today.filter((one) => !known(one));
+  const stops = today.flatMap((one) => stopsOf(one.id, known(one) ?? { revision: '', text: one.text }));
+  const taken = new Set(stops.flatMap(({ names }) => names));
+  const earlier = Object.entries(linked)
+    .filter(([id]) => !today.some((one) => one.id === id && known(one)))
+    .flatMap(([id, texts]) => texts.slice(-1).flatMap((last) => stopsOf(id, last)))
+    .filter(({ names }) => !names.some((name) => taken.has(name)));
 
-  // First match stops by their words, best pairs first, so that an unchanged stop keeps its name.
-  const earlier = Object.keys(linked).flatMap((id) => latest(id).map((old) => ({ id, ...old })));
-  const pairs = changed.flatMap(({ id, stops }) =>
-    stops.flatMap((stop) =>
-      earlier.flatMap((old) => {
-        const share = similarity(stop.words, old.words);
-        const isHere = old.id === id;
-        return share >= (isHere ? MIN_SIMILARITY : MIN_SIMILARITY_ACROSS_LESSONS)
-          ? [{ stop, old, rank: share + (isHere ? 0.01 : 0) }]
-          : [];
-      }),
-    ),
-  );
-  for (const { stop, old } of pairs.sort((a, b) => b.rank - a.rank)) {
-    if (stop.name === '' && !taken.has(old.name)) give(stop, old.name);
+  const open = new Set(earlier);
+  const problems = changed
+    .filter(({ id, text }) => linked[id]?.some(({ revision }) => revision === revisionOf(text)))
+    .map(({ id }) => `${id}: by chance, an earlier text has the same revision. Change a letter of the text.`);
+  for (const answer of answers) {
+    const [from, to, ...more] = answer.split('=');
+    const old = earlier.find(({ place }) => place === from);
+    const stop = stops.find(({ place }) => place === to);
+    if (!to || more.length > 0) problems.push(`${answer}: write an answer as terms:5=terms:6 or terms:5=${GONE}.`);
+    else if (!old) problems.push(`${answer}: ${from} isn’t an old stop of an edited or removed lesson.`);
+    else if (!stop && to !== GONE) problems.push(`${answer}: today’s lessons have no stop ${to}.`);
+    else if (!open.delete(old)) problems.push(`${answer}: ${from} has an answer already.`);
+    else stop?.names.push(...old.names);
   }
+  for (const old of open) {
+    const isSame = ({ id, words }: Stop): boolean => id === old.id && words === old.words;
+    const [same, ...others] = stops.filter(isSame);
+    // Words that a lesson repeats, such as "What will happen?", don't say which stop is meant.
+    const isClear = others.length === 0 && earlier.filter(isSame).length === 1;
+    if (!same || !isClear) continue;
+    same.names.unshift(...old.names);
+    open.delete(old);
+  }
+  // A removed lesson needs no answers, because its links open its old text.
+  const questions = [...open]
+    .filter(({ id }) => changed.some((one) => one.id === id))
+    .map((old) => question(old, stops));
+  if (problems.length + questions.length > 0) return { ok: false, problems, questions };
 
   const all: Record<string, readonly LinkedText[]> = { ...linked };
-  for (const { id, text, stops } of changed) {
-    const before = latest(id);
+  for (const one of today) {
+    const { id, text } = one;
     const revision = revisionOf(text);
-    if (linked[id]?.some((one) => one.revision === revision)) {
-      throw new Error(`${id}: by chance, an earlier text has the same revision. Change a letter of the text.`);
-    }
-    // Then match by position: a rewritten stop follows the same stop as before.
-    for (const [i, stop] of stops.entries()) {
-      if (stop.name !== '') continue;
-      const place = i === 0 ? 0 : before.findIndex(({ name }) => name === stops[i - 1]?.name) + 1;
-      const old = i === 0 || place > 0 ? before[place] : undefined;
-      if (old === undefined || taken.has(old.name)) give(stop, `${id}.${revision}.${i + 1}`);
-      else {
-        give(stop, old.name);
-        report.push(
-          `${id}: CHECK that stop ${i + 1}, “${stop.words}”, takes the place of ${old.name}, “${old.words}”.`,
-        );
-      }
-    }
-    const names = stops.map(({ name }) => name).join(' ');
-    all[id] = [...(linked[id] ?? []), { revision, ...(names !== '' && { stops: names }), text }];
+    const names = stops
+      .filter((stop) => stop.id === id)
+      .map((stop, i) => stop.names.join('+') || `${id}.${revision}.${i + 1}`)
+      .join(' ');
+    const named = names === '' ? {} : { stops: names };
+    const texts = linked[id] ?? [];
+    all[id] = known(one)
+      ? texts.map((old) => (old.text === text ? { ...old, ...named } : old))
+      : [...texts, { revision, ...named, text }];
   }
-  for (const { id } of changed) {
-    for (const { name, words } of latest(id).filter((old) => !taken.has(old.name))) {
-      report.push(`${id}: CHECK that ${name}, “${words}”, is gone. Links to it open the nearest stop that is left.`);
-    }
-  }
-  return { linked: Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1))), report };
+  const sorted = Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1));
+  return { ok: true, linked: Object.fromEntries(sorted), added: changed.map(({ id }) => id) };
 }
 
-function stopWords(text: string): string[] {
-  const read = parse(text);
-  if (!read.ok) throw new Error(`${JSON.stringify(read.errors)}\n\n${text}`);
-  return read.scenario.script.flatMap((line) =>
-    countStops([line]) > 0 && 'text' in line.action ? line.action.text : [],
-  );
+function stopsOf(id: string, one: LinkedText): Stop[] {
+  const read = parse(one.text);
+  if (!read.ok) throw new Error(`${JSON.stringify(read.errors)}\n\n${one.text}`);
+  const names = stopNames(one);
+  return read.scenario.script
+    .flatMap((line) => (countStops([line]) > 0 && 'text' in line.action ? line.action.text : []))
+    .map((words, i) => ({ id, place: `${id}:${i + 1}`, words, names: names[i] ?? [] }));
 }
 
-function namedStops(known: LinkedText | undefined): NamedStop[] {
-  if (known?.stops === undefined) return [];
-  const words = stopWords(known.text);
-  return stopNames(known).map((name, i) => ({ name, words: words[i] ?? '' }));
+/** Quotes an old stop, and the most similar of today's. */
+function question(old: Stop, stops: readonly Stop[]): string {
+  const [nearest] = stops
+    .map((stop) => ({ ...stop, share: similarity(stop.words, old.words) }))
+    .filter(({ share }) => share >= MIN_SIMILARITY)
+    .sort((a, b) => b.share - a.share);
+  const similar = nearest ? `\n  similar words: ${nearest.place} “${nearest.words}”` : '';
+  return `${old.place} was “${old.words}”${similar}`;
 }
 
 /** From 0 to 1: the share of their words that two texts have in common. */

@@ -12,7 +12,10 @@ export interface LinkedText {
   readonly revision: string;
   /** Links from this engine version have no revision, and refer to this text. */
   readonly engine?: number;
-  /** The names of the lesson's stops, separated by spaces. A stop keeps its name in later versions, even in another lesson. */
+  /**
+   * The names of the lesson's stops, separated by spaces. A stop keeps its name in later versions, even in another lesson.
+   * A stop that has taken the place of several has all their names, joined by `+`.
+   */
   readonly stops?: string;
   readonly text: string;
 }
@@ -26,7 +29,8 @@ const ENGINES_WITHOUT_REVISION: readonly number[] = [2, 6];
 const CURRENT_SCENARIOS: readonly NamedScenario[] = [...PRESETS, ...LESSONS];
 
 export type LinkTarget =
-  | { readonly ok: true; readonly link: Link }
+  /** With `isStopGone`, no lesson has the stop that the link was made for, and `link` leads to another one. */
+  | { readonly ok: true; readonly link: Link; readonly isStopGone?: true }
   | { readonly ok: false; readonly error: LinkProblem };
 
 /** Returns true if a link opens without the archive of earlier texts. A hand-written link means the current text. */
@@ -37,7 +41,10 @@ export function isCurrentLink({ preset, revision, engine }: Link, offered = CURR
   return revision === undefined ? !ENGINES_WITHOUT_REVISION.includes(engine) : revision === revisionOf(current.text);
 }
 
-/** Converts an old link: to the matching stop of a current lesson, or else to the text that it was made with. */
+/**
+ * Converts an old link: to the same stop in a current lesson, or else to the last stop before it that its lesson still has.
+ * If the lesson has none of its old stops, the link gets the text that it was made with.
+ */
 export function upgradeLink(link: Link, linked: LinkedTexts, offered = CURRENT_SCENARIOS): LinkTarget {
   if (link.preset === null || isCurrentLink(link, offered)) return { ok: true, link };
   const { revision, ...rest } = link;
@@ -51,34 +58,46 @@ export function upgradeLink(link: Link, linked: LinkedTexts, offered = CURRENT_S
   if (current?.text === made.text) return { ok: true, link: { ...rest, revision: made.revision } };
   const isToLesson = link.cursor === null && link.text === '' && made.stops !== undefined;
   if (isToLesson && !link.stop && current) return { ok: true, link: { ...rest, revision: revisionOf(current.text) } };
-  const stop = isToLesson ? matchingStop(made, link.stop || 1, linked, offered) : undefined;
-  if (stop) return { ok: true, link: { ...rest, ...stop } };
+  if (isToLesson) {
+    const places = currentPlaces(made, linked, offered);
+    const number = Math.min(link.stop || 1, places.length);
+    const same = places[number - 1];
+    if (same) return { ok: true, link: { ...rest, ...same } };
+    const left = (some: typeof places) => some.findLast((place) => place?.preset === link.preset);
+    const any = left(places);
+    if (any)
+      return {
+        ok: true,
+        link: { ...rest, ...(left(places.slice(0, number)) ?? { ...any, stop: 1 }) },
+        isStopGone: true,
+      };
+  }
   return { ok: true, link: { ...rest, preset: null, text: link.text ? `${made.text}\n${link.text}` : made.text } };
 }
 
-export const stopNames = ({ stops }: LinkedText): string[] => stops?.split(' ') ?? [];
+/** The names of each stop. */
+export const stopNames = ({ stops }: LinkedText): string[][] => stops?.split(' ').map((one) => one.split('+')) ?? [];
 
 function textsOf(id: string, linked: LinkedTexts): readonly LinkedText[] {
   return (Object.hasOwn(linked, id) && linked[id]) || [];
 }
 
-/** Finds an old stop in the current lessons. If it was removed, takes the nearest earlier stop, or else the nearest later one. */
-function matchingStop(
+type StopPlace = Pick<Link, 'preset' | 'revision' | 'stop'>;
+
+/** For each stop of an old text, where it is in the current lessons. Undefined if it's gone. */
+function currentPlaces(
   made: LinkedText,
-  number: number,
   linked: LinkedTexts,
   offered: readonly NamedScenario[],
-): Pick<Link, 'preset' | 'revision' | 'stop'> | undefined {
-  const names = stopNames(made);
-  const current = offered.flatMap(({ id, text }) => {
+): readonly (StopPlace | undefined)[] {
+  const places = new Map<string, StopPlace>();
+  for (const { id, text } of offered) {
     const known = textsOf(id, linked).find((one) => one.text === text);
-    return known
-      ? stopNames(known).map((name, i) => ({ name, preset: id, revision: known.revision, stop: i + 1 }))
-      : [];
-  });
-  const nearestFirst = [...names.slice(0, number).reverse(), ...names.slice(number)];
-  const [found] = nearestFirst.flatMap((name) => current.filter((one) => one.name === name));
-  return found && { preset: found.preset, revision: found.revision, stop: found.stop };
+    if (!known) continue;
+    for (const [i, names] of stopNames(known).entries())
+      for (const name of names) places.set(name, { preset: id, revision: known.revision, stop: i + 1 });
+  }
+  return stopNames(made).map((names) => names.flatMap((name) => places.get(name) ?? [])[0]);
 }
 
 function notKnown(preset: string, revision: string | undefined): LinkProblem {

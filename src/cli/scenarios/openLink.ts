@@ -24,7 +24,7 @@ import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import { withoutCaptions } from '../../scenario/withoutStops.ts';
 import { t } from '../../translations/translate.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
-import { linkMismatchText, linkProblemText } from '../../wording/problems/linkProblem.ts';
+import { goneStopTexts, linkMismatchText, linkProblemText } from '../../wording/problems/linkProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import { UsageError } from '../shell/program.ts';
 import { formerRunLink } from './formerRuns.ts';
@@ -51,6 +51,10 @@ export function readLinkArgument(word: string): Link {
   if (!decoded.ok) throw linkUsageError(decoded.error);
   const target = upgradeLink(decoded.link, LINKED_TEXTS);
   if (!target.ok) throw linkUsageError(target.error);
+  if (target.isStopGone) {
+    const { title, detail } = goneStopTexts();
+    process.stderr.write(`${title}. ${detail}\n`);
+  }
   return target.link;
 }
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeLink } from '../../links/link.ts';
 import { PINNED_WHY_LINKS } from '../../links/pinnedLinks.fixture.ts';
 import { formatServerStates, PINNED_MOMENTS } from '../../links/pinnedMoments.fixture.ts';
@@ -151,4 +151,16 @@ describe('a link', () => {
     ]);
     expect(requests).toEqual([]);
   });
+});
+
+it('an old link to a stop has a notice only if the stop is gone', async () => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const noticesOf = async (stop: number) => {
+    const { session, state } = testSession();
+    expect(await openLink(session, `#v=1&e=9&r=qbTA&p=after-a-crash&stop=${stop}`)).toBeNull();
+    return state().notices.map(({ title }) => title);
+  };
+  expect([await noticesOf(3), await noticesOf(4)]).toEqual([[], ['This link’s step is gone']]);
 });

@@ -26,7 +26,7 @@ import { isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { countText } from '../../translations/formats.ts';
 import { t } from '../../translations/translate.ts';
 import { seedsRefusal } from '../../wording/measure/measureText.ts';
-import { linkMismatchText, linkProblemText, reloadAdvice } from '../../wording/problems/linkProblem.ts';
+import { goneStopTexts, linkMismatchText, linkProblemText, reloadAdvice } from '../../wording/problems/linkProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import { isLiveGoal } from '../lessons/oneClick.ts';
 import { runToLessonStop } from '../lessons/runToStop.ts';
@@ -206,6 +206,7 @@ export async function openLink(
   store.setState((state) => ({ shared: visit ? (visit.shared ?? null) : sharedMoment(state) }));
   if (!visit && store.getState().shared) showSharedViewOnPhone(store);
   else if (hidesSelection(store.getState())) store.setState({ tab: 'inspector' });
+  if (target.isStopGone) notify(store, { tone: 'warning', ...goneStopTexts(), action: null });
   const fingerprint = link.fingerprint === null ? null : await session.fingerprint();
   if (store.getState().step === shown.step) warnIfMomentDiffers(session, link, fingerprint);
   return null;

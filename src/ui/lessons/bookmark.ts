@@ -1,6 +1,6 @@
 // Saves the reader's position in the lessons. Like a link to a stop, the position survives edits of the lesson.
 
-import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
+import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { DEFAULT_LINK_VIEW, revisionOf } from '../../links/link.ts';
 import { isCurrentLink, upgradeLink } from '../../links/linkTarget.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
@@ -41,7 +41,9 @@ export async function migrateLessonBookmark({
   };
   if (isCurrentLink(link)) return { lesson, stop };
   const linked = await import('../../links/linkedTexts.ts').catch(() => null);
-  const target = linked && upgradeLink(link, linked.LINKED_TEXTS);
+  // The reader goes on in the same lesson, even if the stop has moved to another one.
+  const own = LESSONS.filter(({ id }) => id === lesson);
+  const target = linked && upgradeLink(link, linked.LINKED_TEXTS, own.length > 0 ? own : LESSONS);
   if (!target?.ok || target.link.preset === null) return beginning;
   return { lesson: target.link.preset, stop: target.link.stop ?? 0 };
 }

@@ -64,3 +64,9 @@ const ENGINE_TEXTS = {
 export function linkMismatchText({ difference, engine }: MissedMoment): string {
   return sentences(differenceText(difference), engine && t(ENGINE_TEXTS[engine]));
 }
+
+/** For an old link to a stop that no lesson has any more. Readers know a stop as a step. */
+export const goneStopTexts = (): { readonly title: string; readonly detail: string } => ({
+  title: t`This link’s step is gone`,
+  detail: t`The lesson has changed since the link was made. This is the nearest step that it has now.`,
+});
