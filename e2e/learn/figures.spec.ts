@@ -65,3 +65,26 @@ test('a lesson draws the roles, the terms and the history, and Play has the role
   await expect(playground.inRole('leader')).toHaveAttribute('data-node', `${await leader.getAttribute('data-node')}`);
   await lookAtScreens('the Roles view');
 });
+
+test('a lesson draws two variables beside the logs', async ({ playground }) => {
+  const { page } = playground;
+  const lesson = `raft 1
+nodes 3
+timeout n1
+await leader n1
+cut n1 <> n3
+call c1 put x 1
+await answered
+show logs, nextIndex
+show matchIndex
+stop Compare nextIndex and matchIndex for n2.
+`;
+  await playground.open(`#v=1&t=${encodeURIComponent(lesson)}&stop=1`);
+  for (const screen of [SCREENS.phone, SCREENS.laptop]) {
+    await page.setViewportSize(screen);
+    await expect(page.locator('th.board-data')).toHaveText(['nextIndex', 'matchIndex']);
+    await expect(page.locator('[data-row=n2] .board-data')).toHaveText(['3', '2']);
+    await playground.frames(3);
+    await expectCleanLayout(page, 'two variables');
+  }
+});

@@ -17,6 +17,7 @@ import { rowScenario } from '../scenario/rows.ts';
 import { suggestWords } from '../scenario/synonyms.ts';
 import { seedsRefusal } from '../wording/measure/measureText.ts';
 import { didYouMean } from '../wording/scenario/quoting.ts';
+import { showWarnings } from '../wording/scenario/showWarnings.ts';
 import { count, sentences } from '../wording/text/richText.ts';
 import { writePartialReport } from './batch/partialReports.ts';
 import { loadJobData, readJobInputTexts } from './scenarios/jobTexts.ts';
@@ -105,6 +106,10 @@ async function main(words: readonly string[]): Promise<number> {
   const args = readScenarioArguments(words);
   const sources: Source[] = [];
   for (const name of args.names) sources.push(await read(name));
+  for (const { name, scenario } of sources) {
+    for (const { line, text } of showWarnings(scenario.script))
+      process.stderr.write(`${printable(`${name}:${line}: warning: ${text}`)}\n`);
+  }
   const texts = readJobInputTexts(args.texts);
   const totals: Totals = { passed: 0, failed: 0, unchecked: 0, faults: [], measured: [], summary: [] };
   for (const source of sources) await runRows(source, await plansOf(source, args, texts), args, totals);

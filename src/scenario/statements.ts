@@ -78,7 +78,7 @@ export const SCRIPT_WORDS: readonly string[] = [...STATEMENT_KEYWORDS, ...COMMAN
 export function readStatements(reader: Reader, depth: number, rounds: number): Statement[] {
   const statements: Statement[] = [];
   let question: Token | null = null;
-  /** The `show` lines since the last stop. The last one counts. */
+  /** The `show` lines since the last stop. They add up. */
   const shows: ShowLine[] = [];
   while (hasStatement(reader, depth)) {
     const token = peek(reader);
@@ -169,8 +169,8 @@ function readStatement(reader: Reader, depth: number, rounds: number, shows: Sho
   const when = readWhen(reader);
   const action = readAction(reader, depth, rounds, about);
   if (!isStopAction(action)) return { line, when, action };
-  const show = shows.splice(0).at(-1)?.parts;
-  return { line, when, action: show ? { ...action, show } : action };
+  const show = [...new Set(shows.splice(0).flatMap(({ parts }) => parts))];
+  return { line, when, action: show.length > 0 ? { ...action, show } : action };
 }
 
 /** Reads an optional `about` line. A `stop`, `question` or `goal` must follow it. */

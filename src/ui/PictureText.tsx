@@ -35,7 +35,7 @@ export default function PictureText({ scene, isNested }: PictureTextProps): Reac
   const [{ paragraphs, figures }, setDescription] = useState(describe);
   const update = useEffectEvent(() => setDescription(describe()));
   // An answer's scene can change while its store stays as it is.
-  const sceneKey = `${scene?.shown} ${scene?.hides} ${scene?.variable} ${scene?.figures}`;
+  const sceneKey = `${scene?.shown} ${scene?.hides} ${scene?.columns} ${scene?.figures}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `update` reads the scene
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,33 +1,20 @@
 // Gives each stop of a lesson its scene, from the script's `show` lines.
 import { stopsOf } from '../../model/scenario/director.ts';
-import type { Statement, StopAction } from '../../model/scenario/scenario.ts';
-import { HIDDEN_FEATURES, type ShownPart } from '../../model/scenario/shownPart.ts';
+import type { Statement } from '../../model/scenario/scenario.ts';
+import { partsOfStops } from '../../model/scenario/stopParts.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { guessedScenes } from './guessedScenes.ts';
 import { lessonState } from './lesson.ts';
 import { mentionsIn, textWithChoices, vocabularyOf } from './mentions.ts';
 import { hasLogs, type LessonSceneSpec, sceneOfParts, withMessages } from './sceneSpec.ts';
 
-/** What the stops above the first `show` line draw. */
-const WHOLE_CLUSTER: readonly ShownPart[] = ['servers', 'logs', ...HIDDEN_FEATURES];
-
 /** The scene of each stop of a script, in order. */
 export function lessonScenes(script: readonly Statement[]): readonly LessonSceneSpec[] {
   const stops = stopsOf(script);
   if (!stops.some(({ show }) => show)) return guessedScenes(script);
   const words = vocabularyOf(script);
-  let parts = WHOLE_CLUSTER;
-  return stops.map((stop) => {
-    parts = stop.show ?? parts;
-    return sceneOfParts([...parts, ...partsToActOn(stop)], mentionsIn(textWithChoices(stop), words));
-  });
-}
-
-/** What the reader has to click to reach a goal. */
-function partsToActOn(stop: StopAction): readonly ShownPart[] {
-  if (stop.do !== 'goal') return [];
-  const hasCall = stop.solution.some(({ command }) => command.type === 'call');
-  return ['servers', ...(hasCall ? ['clients' as const] : []), ...(stop.puzzle ? ['messages' as const] : [])];
+  const parts = partsOfStops(stops);
+  return stops.map((stop, i) => sceneOfParts(parts[i] ?? [], mentionsIn(textWithChoices(stop), words)));
 }
 
 const EVERYTHING: LessonSceneSpec = { shown: 'both', hides: [], named: [], isGuess: true };

@@ -1,12 +1,13 @@
 // A scene: what the picture of a lesson or an answer draws.
 import {
+  columnsOfParts,
   HIDDEN_FEATURES,
   type HiddenFeature,
   SHOWN_FIGURES,
-  SHOWN_VARIABLES,
+  type ShownColumn,
   type ShownFigure,
   type ShownPart,
-  type ShownVariable,
+  viewsOfParts,
 } from '../../model/scenario/shownPart.ts';
 import type { MentionTarget } from './mentions.ts';
 
@@ -18,9 +19,9 @@ export interface LessonSceneSpec {
   readonly hides: readonly HiddenFeature[];
   /** Absent if there are none. */
   readonly figures?: readonly ShownFigure[];
-  /** The logs show this in place of each server's data. */
-  readonly variable?: ShownVariable | undefined;
-  /** The logs show each request's number, and each server's table against duplicates in place of its data. */
+  /** The logs show these in place of each server's data. Absent if there are none. */
+  readonly columns?: readonly ShownColumn[];
+  /** The logs show each request's number. */
   readonly showsRequests?: true;
   /** The servers, terms and entries that the stop's text and choices mention. */
   readonly named: readonly MentionTarget[];
@@ -31,19 +32,18 @@ export interface LessonSceneSpec {
 export const hasServers = ({ shown }: LessonSceneSpec): boolean => shown === 'servers' || shown === 'both';
 export const hasLogs = ({ shown }: LessonSceneSpec): boolean => shown === 'logs' || shown === 'both';
 
-/** Returns the scene of a `show` line. A detail brings the view that draws it, such as the ring for `clients`. */
+/** Returns the scene of a `show` line. */
 export function sceneOfParts(parts: readonly ShownPart[], named: readonly MentionTarget[]): LessonSceneSpec {
   const has = (part: ShownPart): boolean => parts.includes(part);
   const figures = SHOWN_FIGURES.filter(has);
-  const variable = SHOWN_VARIABLES.find(has);
-  const logs = has('logs') || has('requests') || variable !== undefined;
-  const servers = has('servers') || has('clients') || has('timers') || (!logs && figures.length === 0);
+  const columns = columnsOfParts(parts);
+  const { servers, logs } = viewsOfParts(parts);
   return {
     shown: servers ? (logs ? 'both' : 'servers') : logs ? 'logs' : 'neither',
     hides: HIDDEN_FEATURES.filter((part) => !has(part)),
     named,
     ...(figures.length > 0 && { figures }),
-    ...(variable && { variable }),
+    ...(columns.length > 0 && { columns }),
     ...(has('requests') && { showsRequests: true }),
   };
 }

@@ -22,7 +22,7 @@ import { lastIndexOf } from './axis/columns.ts';
 import { logChanges } from './axis/logChanges.ts';
 import { roleText } from './board/boardFacts.ts';
 import { type BoardRow, boardTable } from './board/boardTable.ts';
-import { variableHeading } from './board/variableTexts.ts';
+import { columnHeading } from './board/variableTexts.ts';
 import { cellStateText } from './cells.ts';
 import { type LogGroup, logGroups } from './logGroups.ts';
 import { serverFaults } from './serverFaults.ts';
@@ -80,7 +80,7 @@ export function describeLogs(source: PictureSource): readonly string[] {
   const [index] = scene ? [] : logChanges(shown.servers, world).conflicts;
   const withStores = missing.includes('applied') ? [] : logGroups(world);
   return [
-    ...(scene ? describeDataColumn(rows, scene) : withStores.flatMap((group) => describeStores(world, group))),
+    ...(scene ? describeDataColumns(rows, scene) : withStores.flatMap((group) => describeStores(world, group))),
     ...logs.map(({ ids, text }) => t`Log of ${andList(ids)}: ${text}`),
     ...(index === undefined ? [] : [t`The logs differ at index ${index}.`]),
     ...describeDecision(source, shown),
@@ -124,17 +124,19 @@ function fewOf(keys: readonly string[], textOf: (key: string) => string): string
 const pairsText = (data: StoreData, keys: readonly string[], appended: readonly string[]): string =>
   fewOf(keys, (key) => pairText(data, key, MAX_LETTERS, appended));
 
-function describeDataColumn(rows: readonly BoardRow[], { variable }: LessonSceneSpec): readonly string[] {
-  const textOf = ({ data, isBehind }: BoardRow): string =>
-    joinWithCommas(
-      ...data.split('\n').flatMap((line) => line.split(' '.repeat(PAIR_GAP))),
-      isBehind && t`behind [as store]`,
+function describeDataColumns(rows: readonly BoardRow[], { columns }: LessonSceneSpec): readonly string[] {
+  return (columns ?? [null]).flatMap((column, i) => {
+    const textOf = ({ data, isBehind }: BoardRow): string =>
+      joinWithCommas(
+        ...(data[i] ?? '').split('\n').flatMap((line) => line.split(' '.repeat(PAIR_GAP))),
+        isBehind && t`behind [as store]`,
+      );
+    return sharedTexts(rows.map((row) => [row.server.id, textOf(row)])).map(({ ids, text }) =>
+      withFullStop(
+        column ? t`${columnHeading(column)} for ${andList(ids)}: ${text}` : t`Store of ${andList(ids)}: ${text}`,
+      ),
     );
-  return sharedTexts(rows.map((row) => [row.server.id, textOf(row)])).map(({ ids, text }) =>
-    withFullStop(
-      variable ? t`${variableHeading(variable)} for ${andList(ids)}: ${text}` : t`Store of ${andList(ids)}: ${text}`,
-    ),
-  );
+  });
 }
 
 function describeStores(world: World, { group, servers }: LogGroup): readonly string[] {

@@ -40,3 +40,12 @@ it.each([...LESSONS, { id: 'the template', text: lessonTemplate() }])(
     expect(warningsOf(text)).toEqual([]);
   },
 );
+
+it('warns once of the parts that a picture leaves out', () => {
+  expect(warningsOf(`${START}show nextIndex, matchIndex\nshow requests, commitIndex\nstop So.\nstop And so.`)).toEqual([
+    '9: Beside the logs, this picture has room for “commitIndex” and “nextIndex”, but not for “matchIndex” and “requests”. Show the rest at another stop.',
+  ]);
+  expect(warningsOf(`${START}show roles, messages\nstop So.`)).toEqual([
+    '8: This picture can’t draw “messages”. Add “servers” to its “show” line.',
+  ]);
+});

@@ -1,18 +1,22 @@
-// The lesson editor's warnings about sentences that name something which their picture doesn't draw.
+// The lesson editor's warnings about what a picture doesn't draw, although its sentence or its `show` line names it.
 import type { Statement } from '../../../model/scenario/scenario.ts';
 import { t } from '../../../translations/translate.ts';
 import type { TrialReply } from '../../../wire/protocol.ts';
+import { showWarnings } from '../../../wording/scenario/showWarnings.ts';
 import { mentionsIn, vocabularyOf } from '../../lessons/mentions.ts';
 import { lessonScenes } from '../../lessons/scene.ts';
 import { type Undrawn, undrawnMentions } from '../../lessons/undrawn.ts';
 import type { LineNote } from '../../script/marks.ts';
 import { lessonStopsIn } from './lessonText.ts';
 
-/** Returns at most one warning for each stop that the run has reached. */
+/** Returns at most one warning for each stop. Sentences are checked only as far as the run gets. */
 export function pictureWarnings(script: readonly Statement[], run: Pick<TrialReply, 'stops'>): LineNote[] {
   const scenes = lessonScenes(script);
   const words = vocabularyOf(script);
+  const ofShow = showWarnings(script);
   return lessonStopsIn(script).flatMap(({ line, action }, i): LineNote[] => {
+    const leftOut = ofShow.find((one) => one.line === line);
+    if (leftOut) return [{ ...leftOut, tone: 'warning' }];
     const [scene, contents] = [scenes[i], run.stops[i]];
     if (!scene || !contents || !('text' in action)) return [];
     const [first] = undrawnMentions(mentionsIn(action.text, words), scene, contents);

@@ -31,7 +31,7 @@ import { EntryCell, FoldCell, ServerHead, SnapshotCell } from './BoardCells.tsx'
 import { isSplitAbove, recentDeletions, replicaCountText, roleText, sortByPartitionSide } from './boardFacts.ts';
 import { boardTable } from './boardTable.ts';
 import { laneMargins, PACKED_MARGIN, tableWidth } from './layoutBoard.ts';
-import { variableHeading } from './variableTexts.ts';
+import { columnHeading } from './variableTexts.ts';
 import './board.css';
 
 interface Props {
@@ -91,7 +91,6 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const hidesOld = usePage(({ events }) => isHiddenByTest('old leader', world, events));
   const hidesApplied = usePage(({ events }) => isHiddenByTest('applied', world, events));
   const selected = usePage(({ selection }) => (selection?.kind === 'entry' ? selection.index : null));
-  const { variable, showsRequests } = scene;
   const splits = servers.filter((_, i) => isAlone && isSplitAbove(world, servers, i));
   const unit = rootFontScale();
   const { rows, layout } = boardTable(
@@ -115,6 +114,12 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
     { width: size.width / unit, height: size.height / unit },
   );
   const { columns, isTall, isNarrow, isDense } = layout;
+  // A row's log may end early, so these columns are placed from the right.
+  const dataColumns = layout.dataWidths.map((_, i, all) => ({
+    part: scene.columns?.[i],
+    className: all.length > 1 ? 'board-data paired' : 'board-data',
+    place: { gridColumn: i - all.length - 1 },
+  }));
   const scrolls = (isCramped || isUnfolded) && tableWidth(layout) + PACKED_MARGIN > size.width / unit + 1;
   const unfolded = columns.filter(isSingle).map(({ first }) => first);
   const looks = rows
@@ -135,7 +140,9 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const copies = isAlone && pointed && replicaCountText(world, servers, pointed);
   const lastHolder = holders.findLast((one) => pointed && entryAt(one, pointed.index));
   const style = {
-    '--columns': [layout.head, ...columns.map(({ width }) => width), layout.spare, layout.data].map(rem).join(' '),
+    '--columns': [layout.head, ...columns.map(({ width }) => width), layout.spare, ...layout.dataWidths]
+      .map(rem)
+      .join(' '),
     '--lane': `${rem(layout.head)} ${rem(layout.data)}`,
     '--pitch': rem(layout.pitch),
     '--row-gap': rem(layout.lane),
@@ -186,11 +193,11 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
                 {rangeText({ first, last })}
               </th>
             ))}
-            {layout.data > 0 && (
-              <th scope="col" className="board-data">
-                {variable ? variableHeading(variable) : showsRequests ? t`ran [as last request]` : t`data`}
+            {dataColumns.map(({ part, className, place }) => (
+              <th key={place.gridColumn} scope="col" className={className} style={place}>
+                {part ? columnHeading(part) : t`data`}
               </th>
-            )}
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -251,17 +258,21 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
                   <span>{t`snapshot through ${snapshot.index}`}</span>
                 </td>
               )}
-              {layout.data > 0 && (
-                <td className={variable || showsRequests || data.includes('=') ? 'board-data' : 'board-data none'}>
+              {dataColumns.map(({ part, className, place }, at) => (
+                <td
+                  key={place.gridColumn}
+                  className={part || data[at]?.includes('=') ? className : `${className} none`}
+                  style={place}
+                >
                   <span
                     translate="no"
-                    className={variable === 'disk' ? 'on-disk' : isBehind ? 'behind' : undefined}
+                    className={part === 'disk' ? 'on-disk' : isBehind ? 'behind' : undefined}
                     title={isBehind ? t`data is behind` : undefined}
                   >
-                    {data}
+                    {data[at]}
                   </span>
                 </td>
-              )}
+              ))}
             </tr>
           ))}
         </tbody>

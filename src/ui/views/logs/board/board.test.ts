@@ -20,7 +20,7 @@ describe('the logs of a lesson', () => {
           splits: 0,
           shape: shapeOf(40),
           snapshotEnds: [],
-          dataLetters: 5,
+          dataLetters: [5],
           isAlone,
           hasTerms,
         });
@@ -38,7 +38,7 @@ describe('the logs of a lesson', () => {
     ['a projector', 306],
   ])('show all of five writes on %s', (_, width) => {
     const indexes = [5, 4, 3, 2, 1].map((index) => ({ index, letters: 5, denseLetters: index === 1 ? 2 : 3 }));
-    const content = { rows: 3, splits: 0, shape: shapeOf(5), dataLetters: 0, isAlone: false, hasTerms: true };
+    const content = { rows: 3, splits: 0, shape: shapeOf(5), dataLetters: [], isAlone: false, hasTerms: true };
     const { columns } = layoutBoard({ width, height: 100 }, { ...content, indexes, snapshotEnds: [] });
     expect(columns.map(({ kind }) => kind)).toEqual(Array(5).fill('full'));
   });
@@ -60,7 +60,7 @@ describe('the logs of a lesson', () => {
   });
 
   it('tell a shorter snapshot from a longer one', () => {
-    const content = { rows: 3, splits: 0, shape: shapeOf(1, 12), dataLetters: 0, isAlone: true, hasTerms: false };
+    const content = { rows: 3, splits: 0, shape: shapeOf(1, 12), dataLetters: [], isAlone: true, hasTerms: false };
     const indexes = [{ index: 13, letters: 5 }];
     const { columns } = layoutBoard({ width: 800, height: 600 }, { ...content, indexes, snapshotEnds: [12, 12, 6] });
     expect(columns.map(({ last }) => last)).toEqual([6, 12, 13]);

@@ -3,6 +3,7 @@
 import type { GroupId, LogIndex } from '../../../../model/base/ids.ts';
 import type { EventOf } from '../../../../model/event.ts';
 import { groupStores } from '../../../../model/kv/stores.ts';
+import type { ShownColumn } from '../../../../model/scenario/shownPart.ts';
 import type { ServerNode, World } from '../../../../model/world.ts';
 import type { ReplacedEntry } from '../../../figures/EntryFigure.tsx';
 import type { Size } from '../../../figures/geometry.ts';
@@ -32,8 +33,8 @@ export interface BoardRow {
   /** The entries whose commands could be shown. */
   readonly entries: readonly BoardCell[];
   readonly cells: readonly RowCell[];
-  /** The text of the store, or of the scene's variable. */
-  readonly data: string;
+  /** A text for each of the scene's columns, or else the text of the store. */
+  readonly data: readonly string[];
   readonly isBehind: boolean;
 }
 
@@ -105,10 +106,27 @@ function replacedBy(
 /** A struck-out entry's frame and its gap are as wide as two letters. */
 const lettersOfReplaced = ({ replaces }: BoardCell): number => (replaces ? lettersOf(replaces.text) + 2 : 0);
 
+/** A heading's letters are narrower than a value's. Only two columns have to save that room. */
+const PAIRED_HEADING_SCALE = 0.75;
+
+/** The width, in letters, of each column beside the logs. Stores without a text get no column. */
+function dataLettersOf(rows: readonly Pick<BoardRow, 'data'>[], columns: readonly ShownColumn[]): readonly number[] {
+  const longest = (i: number): number =>
+    Math.max(0, ...rows.flatMap(({ data }) => (data[i] ? [...data[i].split('\n'), 'x = 1'] : [])).map(lettersOf));
+  if (columns.length === 0) return [longest(0)].filter((letters) => letters > 0);
+  const scale = columns.length > 1 ? PAIRED_HEADING_SCALE : 1;
+  // What is on disk has a frame.
+  return columns.map((column, i) =>
+    column === 'disk'
+      ? longest(i) + 2
+      : Math.max(column === 'requests' ? 'x = 1'.length : column.length * scale, longest(i)),
+  );
+}
+
 function fittedTable(source: BoardSource, size: Size): BoardTable {
   const { world, scene, servers, keepsSessions, replaced, skipped, isAsking, hidesApplied } = source;
   const { setup } = world;
-  const { variable, showsRequests } = scene;
+  const { columns = [], showsRequests } = scene;
   const isAlone = scene.shown === 'logs';
   const named = isAlone || scene.named.length > 0 ? scene.named : firstConflict(servers);
   const indexes = indexesByImportance(
@@ -178,30 +196,23 @@ function fittedTable(source: BoardSource, size: Size): BoardTable {
     overflow: allowedOverflow(source, size),
   };
   const isStacked = isAlone && size.height / servers.length >= MIN_HEIGHT_FOR_TWO_LINES;
-  const variables = variable
-    ? variableTexts(servers, variable, isStacked)
-    : showsRequests
-      ? servers.map(lastRequestsText)
-      : [];
+  const columnTexts = columns.map((column) =>
+    column === 'requests' ? servers.map(lastRequestsText) : variableTexts(servers, column, isStacked),
+  );
   const tableWith = (shown: readonly string[]): BoardTable => {
     const rows = whole.map(({ store, ...row }, i) => ({
       ...row,
-      data: variables[i] ?? storeText(row.server, store, shown),
+      data: columns.length > 0 ? columnTexts.map((texts) => texts[i] ?? '') : [storeText(row.server, store, shown)],
       isBehind: !isAsking && store?.status === 'behind' && shown.some((key) => store.differing.includes(key)),
     }));
-    const letters = rows.map(({ data }) => (data ? Math.max(...data.split('\n').map(lettersOf), 'x = 1'.length) : 0));
-    // What is on disk has a frame.
-    const layout = layoutBoard(size, {
-      ...content,
-      dataLetters: Math.max(variable?.length ?? 0, ...letters) + (variable === 'disk' ? 2 : 0),
-    });
+    const layout = layoutBoard(size, { ...content, dataLetters: dataLettersOf(rows, columns) });
     const cellsOf = (server: ServerNode): readonly RowCell[] => {
       const drawn = serverRow(server, { ...source, stores, indexes: drawnIndexes(server, layout.columns) });
       return rowCells(server, layout.columns, drawn.entries.map(asShown));
     };
     return { rows: rows.map((row) => ({ ...row, cells: cellsOf(row.server) })), layout };
   };
-  const keys = stores && variables.length === 0 && !hidesApplied ? lessonKeys(world, servers, stores, scene.named) : [];
+  const keys = stores && columns.length === 0 && !hidesApplied ? lessonKeys(world, servers, stores, scene.named) : [];
   // The ring shows one key. Beside it, a store is only worth its room if it has more.
   const plain = tableWith(keys.slice(0, isAlone ? 1 : 0));
   if (isAsking || plain.layout.isNarrow) return plain;

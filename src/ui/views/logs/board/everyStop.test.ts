@@ -1,4 +1,5 @@
 // At every stop of every lesson and answer, each server's snapshot and the end of its log can be read back from the table.
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../../content/books/books.ts';
@@ -8,11 +9,13 @@ import { findClip } from '../../../../engine/findClip.ts';
 import { lessonPausesOf } from '../../../../engine/tests/lessonPauses.fixture.ts';
 import { answerOf } from '../../../../faq/answer.ts';
 import { snapshotEnd } from '../../../../model/raft/raft.ts';
+import { SHOWN_PARTS, SHOWN_VARIABLES, type ShownPart } from '../../../../model/scenario/shownPart.ts';
 import type { World } from '../../../../model/world.ts';
+import { showWarnings } from '../../../../wording/scenario/showWarnings.ts';
 import { pictureOf } from '../../../answers/picture.ts';
 import { scheduleOf } from '../../../answers/schedule.ts';
 import { lessonSceneAt, lessonScenes } from '../../../lessons/scene.ts';
-import { hasLogs, type LessonSceneSpec } from '../../../lessons/sceneSpec.ts';
+import { hasLogs, hasServers, type LessonSceneSpec } from '../../../lessons/sceneSpec.ts';
 import { read } from '../../../session/page.fixture.ts';
 import { isSingle, lastIndexOf } from '../axis/columns.ts';
 import { type LogGroup, logGroups } from '../logGroups.ts';
@@ -115,4 +118,46 @@ it('the controller’s log shows the join and folds the queries', () => {
     expect(shown).toContain('join');
     expect(shown.filter((type) => type === 'query').length).toBeLessThan(3);
   }
+});
+
+it('every part of `show` is drawn, or else warned about', () => {
+  const start = 'raft 1\nnodes 3\ntimeout n1\nawait leader n1\ncall c1 put x 1\nawait answered\n';
+  const { world } = stopsOf({ id: '', text: `${start}stop So.` })[0]!;
+  const columns: readonly ShownPart[] = [...SHOWN_VARIABLES, 'requests'];
+  const sceneOf = (lines: ShownPart[][]) => {
+    const { script } = read(`${start}${lines.map((parts) => `show ${parts.join(', ')}\n`).join('')}stop So.`);
+    return { scene: lessonScenes(script)[0]!, warning: showWarnings(script)[0]?.text ?? '' };
+  };
+  const tableOf = (screen: string, scene: LessonSceneSpec) =>
+    tableOn(screen, { name: '', world, scene }, logGroups(world)[0]!);
+  const column = (scene: LessonSceneSpec, at: number) =>
+    tableOf('laptop', scene).rows.map(({ data }) => data[at]?.replace(/\s+/g, ' '));
+  const isDrawn = (part: ShownPart, scene: LessonSceneSpec): boolean => {
+    const has = (figure: string) => scene.figures?.some((one) => one === figure) ?? false;
+    const isShown = !scene.hides.some((one) => one === part);
+    const hasView = hasServers(scene) || hasLogs(scene);
+    if (columns.includes(part)) {
+      const at = (scene.columns ?? []).map(String).indexOf(part);
+      return hasLogs(scene) && `${column(scene, at)}` === `${column(sceneOf([[part]]).scene, 0)}`;
+    }
+    if (part === 'logs') return hasLogs(scene);
+    if (part === 'servers' || part === 'clients' || part === 'timers') return isShown && hasServers(scene);
+    if (part === 'messages') return isShown && hasView;
+    return part === 'terms' ? isShown && (hasView || has('roles') || has('timeline')) : has(part);
+  };
+  const line = fc.shuffledSubarray([...SHOWN_PARTS], { minLength: 1, maxLength: 4 });
+  const property = fc.property(fc.array(line, { minLength: 1, maxLength: 2 }), (lines) => {
+    const { scene, warning } = sceneOf(lines);
+    const leftOut = /(?:not for|can’t draw) [^.]*/.exec(warning)?.[0] ?? '';
+    for (const part of lines.flat()) expect(isDrawn(part, scene), part).toBe(!leftOut.includes(`“${part}”`));
+    for (const screen of hasLogs(scene) ? Object.keys(SCREENS) : [])
+      expect(faultsOf(tableOf(screen, scene)), screen).toEqual([]);
+  });
+  const examples: [ShownPart[][]][] = [
+    [[['logs', 'nextIndex', 'matchIndex']]],
+    [[['commitIndex', 'lastApplied']]],
+    [[['logs'], ['terms']]],
+    [[['history', 'terms', 'messages']]],
+  ];
+  fc.assert(property, { seed: 1, numRuns: 80, examples });
 });

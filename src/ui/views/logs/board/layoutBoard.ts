@@ -34,8 +34,8 @@ export interface BoardContent {
   /** The length of the longest text of a snapshot's contents. It gets only room that is left over. */
   readonly snapshotLetters?: number;
   readonly hasTerms: boolean;
-  /** The length of the longest key-value text beside the logs, or 0 if there is none. */
-  readonly dataLetters: number;
+  /** The length of the longest text in each column beside the logs. */
+  readonly dataLetters: readonly number[];
   /** The stage is hidden, so each row shows its server's role. */
   readonly isAlone: boolean;
   /** How much wider than its room the table may get before columns are folded. It then scrolls sideways. */
@@ -61,6 +61,8 @@ export interface BoardLayout {
   readonly columns: readonly Column[];
   /** The width of the empty space for future entries. */
   readonly spare: number;
+  /** The width of each column beside the logs, and of all of them. */
+  readonly dataWidths: readonly number[];
   readonly data: number;
 }
 
@@ -149,10 +151,10 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
       const least = kind === 'small' ? smallWidth(font, isDense) : leastFold;
       return Math.ceil(Math.max(least, rangeText(range).length * CODE_LETTER_EM * minFont + 4));
     };
-    const data =
-      dataLetters === 0
-        ? 0
-        : Math.ceil((dataLetters * CODE_LETTER_EM + 1.5) * Math.max(minFont, DATA_FONT_SCALE * font));
+    const dataWidths = dataLetters.map((letters) =>
+      Math.ceil((letters * CODE_LETTER_EM + 1.5) * Math.max(minFont, DATA_FONT_SCALE * font)),
+    );
+    const data = dataWidths.reduce((sum, one) => sum + one, 0);
     // However much the table may overflow, it needs no more than this.
     const ample = [...widths.values()].reduce((sum, one) => sum + one, 2 * rows * FOLD_WIDTH.snapshot);
     const columns = boardColumns(content.shape, {
@@ -165,7 +167,21 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
       hasPlainFolds: isNarrow && content.required === undefined,
       snapshotEnds: [...content.snapshotEnds, ...(content.coveredEnds ?? [])],
     });
-    return { font, pitch, lane, isTall, isNarrow, isPacked, isDense, wordyFold, head, data, spare: 0, columns };
+    return {
+      font,
+      pitch,
+      lane,
+      isTall,
+      isNarrow,
+      isPacked,
+      isDense,
+      wordyFold,
+      head,
+      dataWidths,
+      data,
+      spare: 0,
+      columns,
+    };
   };
   const leftOver = ({ columns, data }: BoardLayout): number => room - data - totalWidth(columns);
   const commands = ({ columns }: BoardLayout): number =>

@@ -1,13 +1,13 @@
 // The values of one variable of Figure 2, for the column beside the logs.
 import { stateOnDisk } from '../../../../model/raft/onDisk.ts';
-import type { ShownVariable } from '../../../../model/scenario/shownPart.ts';
+import type { ShownColumn, ShownVariable } from '../../../../model/scenario/shownPart.ts';
 import type { ServerNode } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { PAIR_GAP } from '../../../figures/valueTexts.ts';
 import { leaderIndexesFor } from '../cells.ts';
 
-export const variableHeading = (variable: ShownVariable): string =>
-  variable === 'disk' ? t`on disk [as column]` : variable;
+export const columnHeading = (column: ShownColumn): string =>
+  column === 'disk' ? t`on disk [as column]` : column === 'requests' ? t`ran [as last request]` : column;
 
 /**
  * Returns a text for each server, which is empty if there is no value. nextIndex and matchIndex are the newest leader's.
