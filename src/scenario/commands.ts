@@ -22,6 +22,7 @@ import type { PriorityOrder } from '../model/scenario/setupOption.ts';
 import { DEFAULT_NEMESIS, DEFAULT_WORKLOAD, SYNTAX_LIMITS } from './bounds.ts';
 import { readMessage } from './messages.ts';
 import {
+  acceptSwitch,
   acceptSymbol,
   acceptWord,
   errorAt,
@@ -163,7 +164,7 @@ function skipEqualsSign(reader: Reader): void {
 
 function readWorkload(reader: Reader): Command {
   const clerks: SelectorList = readOptionalSelection(reader) ?? [{ kind: 'clerks' }];
-  if (acceptWord(reader, 'off')) return { type: 'workload', clerks, load: null };
+  if (acceptSwitch(reader, 'off')) return { type: 'workload', clerks, load: null };
   const words = ['keys', 'gap', ...KV_OP_TYPES, 'until', 'words'] as const;
   let load: Workload = DEFAULT_WORKLOAD;
   let mixAt = peek(reader);
@@ -188,7 +189,7 @@ function readWorkload(reader: Reader): Command {
 }
 
 function readNemesis(reader: Reader): Command {
-  if (acceptWord(reader, 'off')) return { type: 'nemesis', nemesis: null };
+  if (acceptSwitch(reader, 'off')) return { type: 'nemesis', nemesis: null };
   const words = [...FAULT_KINDS, 'every', 'until'] as const;
   const kinds: FaultKind[] = [];
   let nemesis: Nemesis = DEFAULT_NEMESIS;

@@ -13,7 +13,18 @@ import {
 import type { ExpectedName } from './expected.ts';
 import { printPercent, printRange } from './printValues.ts';
 import { quoteIfNeeded } from './quote.ts';
-import { errorAt, isAtEnd, peek, peekValue, type Reader, readOneOf, takeToken, takeValue } from './reader.ts';
+import {
+  acceptSwitch,
+  errorAt,
+  isAtEnd,
+  peek,
+  peekValue,
+  type Reader,
+  readOneOf,
+  readOnOrOff,
+  takeToken,
+  takeValue,
+} from './reader.ts';
 import { readInteger, readPercent, readRange, readTicks } from './readValues.ts';
 import { tokenAt } from './tokens.ts';
 
@@ -39,8 +50,6 @@ function jobOption<F extends JobField>(
   };
 }
 
-const onOff = ['on', 'off'] as const;
-
 /** The options, in printing order. */
 const JOB_OPTIONS: readonly JobOption[] = [
   jobOption('input', 'input', readInput, printInput),
@@ -48,12 +57,7 @@ const JOB_OPTIONS: readonly JobOption[] = [
   jobOption('reduces', 'reduces', (r) => readInteger(r, 'reduces', JOB_LIMITS.reduces), String),
   jobOption('workers', 'workers', (r) => readInteger(r, 'workers', JOB_LIMITS.workers), String),
   jobOption('coordinator', 'coordinator', (r) => readOneOf(r, ['pull', 'push', 'replicated']), String),
-  jobOption(
-    'backups',
-    'backups',
-    (r) => readOneOf(r, onOff) === 'on',
-    (on) => (on ? 'on' : 'off'),
-  ),
+  jobOption('backups', 'backups', readOnOrOff, (on) => (on ? 'on' : 'off')),
   jobOption('task-timeout', 'taskTimeout', (r) => readTicks(r, 'task-timeout', 1), String),
   jobOption('speed', 'speed', (r) => readInteger(r, 'speed', JOB_LIMITS.speed), String),
   jobOption('store', 'store', (r) => readRange(r, 'file-access'), printRange),
@@ -132,12 +136,8 @@ function readText(reader: Reader, what: ExpectedName, most: number): string {
 
 /** Reads `2000..5000` (every task), `10% 2000..5000` (one in ten) or `off`. */
 function readSleep(reader: Reader): TaskSleep | null {
-  const token = peek(reader);
-  if (token.kind === 'word' && token.text === 'off') {
-    takeToken(reader);
-    return null;
-  }
-  const chance = token.text.endsWith('%') ? readPercent(reader, 'sleep-chance', [1, 1000]) : 1000;
+  if (acceptSwitch(reader, 'off')) return null;
+  const chance = peek(reader).text.endsWith('%') ? readPercent(reader, 'sleep-chance', [1, 1000]) : 1000;
   return { chance, time: readRange(reader, 'sleep-time') };
 }
 

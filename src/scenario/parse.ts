@@ -295,5 +295,6 @@ function isScriptLine(reader: Reader, token: Token): boolean {
   const next = tokenAt(reader.source, token.offset + token.length);
   // A bad value must not end the setup, or the setup lines below it would be reported as errors too.
   if (token.text === 'network') return NETWORK_CHANGES.some((word) => word === next.text);
+  if (token.text === 'duplicate' && next.text === 'next') return true;
   return token.text === 'bug' ? /^(on|off)$/.test(next.text) : isSelectorStart(next);
 }

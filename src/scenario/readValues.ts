@@ -6,6 +6,7 @@ import type { Bounds, ChoiceOption, OptionType, PriorityOrder, ValueOf } from '.
 import type { ExpectedName, ExpectedNumber, NumberContext } from './expected.ts';
 import { printPercent, printPriorities, printRange } from './printValues.ts';
 import {
+  acceptSwitch,
   acceptSymbol,
   acceptWord,
   errorAt,
@@ -13,6 +14,7 @@ import {
   peek,
   type Reader,
   readOneOf,
+  readOnOrOff,
   takeToken,
   unexpectedToken,
 } from './reader.ts';
@@ -153,10 +155,10 @@ export function readOption(
     case 'range':
       return readRange(reader, use, option.least);
     case 'switch':
-      return readOneOf(reader, ['on', 'off']) === 'on';
+      return readOnOrOff(reader);
     case 'order':
-      if (acceptWord(reader, 'on')) return true;
-      if (acceptWord(reader, 'off')) return false;
+      if (acceptSwitch(reader, 'on')) return true;
+      if (acceptSwitch(reader, 'off')) return false;
       return readOrder(reader, named);
     case 'choice':
       return readChoice(reader, option);

@@ -1,11 +1,11 @@
 // The parser's state (position and errors) and its basic functions, which read a keyword, a value or a symbol. Errors are thrown
 // as `ParseError` and caught where parsing can continue.
 import { idsOfKind } from '../model/scenario/processes.ts';
-import { SCENARIO_LIMITS, type Setup } from '../model/scenario/setup.ts';
+import { SCENARIO_LIMITS, SETUP_OPTIONS, type Setup } from '../model/scenario/setup.ts';
 import { explainChineseTyping } from './chineseTyping.ts';
 import type { LookalikeCharacter, ScenarioError, SyntaxProblem } from './errors.ts';
 import type { ExpectedName, ExpectedSyntax, FreeTextKind } from './expected.ts';
-import { findIgnoringCase, normalizeCharacters } from './spelling.ts';
+import { findIgnoringCase, normalizeCharacters, switchValueOf } from './spelling.ts';
 import { suggestWords } from './synonyms.ts';
 import { captionTokenAt, exactTokenAt, type Token, tokenAt, valueTokenAt } from './tokens.ts';
 
@@ -122,8 +122,18 @@ export function peek(reader: Reader): Token {
   const token = tokenAt(reader.source, reader.offset);
   // Server names in a recording are case-sensitive, so they aren't normalized.
   const isServer = reader.counts.serverNames?.some((name) => reader.source.startsWith(name, token.offset));
-  reader.ahead = isServer && token.kind === 'word' ? { ...token, text: asWritten(reader, token) } : token;
+  if (token.kind !== 'word') reader.ahead = token;
+  else if (isServer) reader.ahead = { ...token, text: asWritten(reader, token) };
+  else reader.ahead = withKeywordCase(reader, token);
   return reader.ahead;
+}
+
+const OPTION_KEYWORDS: readonly string[] = Object.values(SETUP_OPTIONS).map(({ keyword }) => keyword);
+
+/** The tokenizer keeps a capital inside a word, for `commitIndex`. In an option or a command, such as `PreVote`, it means nothing. */
+function withKeywordCase({ firstWords }: Reader, token: Token): Token {
+  const text = /[A-Z]/.test(token.text) && findIgnoringCase([...OPTION_KEYWORDS, ...firstWords], token.text);
+  return text ? { ...token, text } : token;
 }
 
 /** Returns the original source text of a token. */
@@ -229,6 +239,21 @@ export function acceptWord(reader: Reader, word: string): boolean {
   const found = isNext(reader, word);
   if (found) takeToken(reader);
   return found;
+}
+
+/** Consumes `on` or `off` if it comes next, or another word for it such as `no`, and returns whether it did. */
+export function acceptSwitch(reader: Reader, word: 'on' | 'off'): boolean {
+  const token = peek(reader);
+  const found = isNext(reader, word) || (token.kind === 'word' && switchValueOf(token.text) === (word === 'on'));
+  if (found) takeToken(reader);
+  return found;
+}
+
+/** Reads `on` or `off`, or another word for one of them. */
+export function readOnOrOff(reader: Reader): boolean {
+  if (acceptSwitch(reader, 'on')) return true;
+  if (acceptSwitch(reader, 'off')) return false;
+  throw unexpectedToken(reader, expectedKeywords(['on', 'off']), ['on', 'off']);
 }
 
 /** Consumes the symbol if it comes next, and returns whether it did. */

@@ -6,11 +6,13 @@ import { propertySuites } from '../../scripts/suites.ts';
 import { decodeText } from '../files/decodeText.ts';
 import { printable } from '../files/printable.ts';
 import { serverProcesses } from '../model/scenario/processes.ts';
-import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
+import { DEFAULT_SETUP, SETUP_OPTIONS } from '../model/scenario/setup.ts';
 import { encodingProblemText } from '../wording/problems/encoding.ts';
+import { commandArbitrary } from './arbitrary.fixture.ts';
 import { formatError, parseErrorsOf } from './errors.fixture.ts';
 import { parse, parseCondition } from './parse.ts';
 import { print } from './print.ts';
+import { printCommand } from './printCommand.ts';
 import { reparse } from './sourceText.ts';
 
 const CLEAN = `raft 1
@@ -86,6 +88,55 @@ describe('a scenario means the same', () => {
     const setup = { ...parsed.scenario.setup, seed: 2 };
     expect(reparse({ ...parsed.scenario, setup, userCommands })).toMatchObject({ scenario: { setup, userCommands } });
   });
+});
+
+describe('other spellings of options and commands', () => {
+  const switches = Object.values(SETUP_OPTIONS).filter(({ kind }) => kind === 'switch' || kind === 'order');
+  const starts = [...switches.map(({ keyword }) => keyword), 'heal; switch prevote', 'job wordcount backups'];
+
+  it.each([
+    ['on', ['yes', 'True', 'ENABLED'], starts],
+    ['off', ['no', 'False', 'disabled'], [...starts, 'workload', 'nemesis', 'job wordcount map-sleep']],
+  ])('mean %s', (word, others, lines) => {
+    for (const line of lines)
+      for (const other of others)
+        expect(meaning(`raft 1\n${line} ${other}`)).toEqual(meaning(`raft 1\n${line} ${word}`));
+  });
+
+  it('never get the opposite as a suggestion', () => {
+    expect(errors('raft 1\nheal\nbug no no-dedup')[0]).toMatch(/Did you mean "off"/);
+  });
+
+  it.each([
+    'Conflict-Hints off  CHECK-quorum on  PreVote on  NoOp off',
+    'vary PreVote on | Read-Index on',
+    'job wordcount Task-Timeout 500',
+    'Bug No-Dedup',
+    'TimeOut n1; Give-Up c1; Switch PreVote On; expect Harm Double-Append',
+  ])('may have capitals: %s', (line) => {
+    const withoutLabels = (text: string) => {
+      const scenario = meaning(`raft 1\n${text}`);
+      return { ...scenario, rows: scenario.rows?.map(({ setup }) => setup) };
+    };
+    expect(withoutLabels(line)).toEqual(withoutLabels(line.toLowerCase()));
+  });
+
+  it('take `duplicate next` for the command, and `duplicate 5%` for the option', () => {
+    const { setup, script } = meaning('raft 1\nduplicate 5%\nduplicate next RequestVoteReply n2 > n1');
+    expect([setup.duplicate, script.length]).toEqual([50, 1]);
+  });
+
+  for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
+    it('let any command be the first line of the script', suite, () => {
+      const asFirstLine = fc.property(commandArbitrary(DEFAULT_SETUP), (command) => {
+        const line = printCommand(command);
+        fc.pre(parse(`raft 1\nheal\n${line}`).ok);
+        expect(meaning(`raft 1\n${line}`).script[0]?.action).toEqual(
+          meaning(`raft 1\nheal\n${line}`).script[1]?.action,
+        );
+      });
+      fc.assert(asFirstLine, runs);
+    });
 });
 
 describe('what the writer has chosen stays as it is', () => {

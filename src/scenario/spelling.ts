@@ -22,12 +22,21 @@ export function normalizeCharacters(text: string): string {
   });
 }
 
-/** Normalizes characters and case: `AWAIT` becomes `await`, `N1.CommitIndex` becomes `n1.commitIndex`. A `$name` keeps its case. */
+/**
+ * Normalizes characters and case: `AWAIT` becomes `await`, `Give-Up` becomes `give-up`, and `N1.CommitIndex` becomes
+ * `n1.commitIndex`. A `$name` keeps its case.
+ */
 export function normalizeWord(word: string): string {
   if (!/[^ -@[-~]/.test(word)) return word; // fast path: most words need no change
-  return normalizeCharacters(word).replace(/(?<![^.])[A-Z][^.]*/g, (part) =>
+  return normalizeCharacters(word).replace(/(?<![^.-])[A-Z][^.-]*/g, (part) =>
     /[a-z]/.test(part) ? part.charAt(0).toLowerCase() + part.slice(1) : part.toLowerCase(),
   );
+}
+
+/** What `on`, `off` and the other words for them mean. Undefined for any other word. */
+export function switchValueOf(word: string): boolean | undefined {
+  if (/^(on|yes|true|enabled?)$/i.test(word)) return true;
+  return /^(off|no|false|disabled?)$/i.test(word) ? false : undefined;
 }
 
 /** Returns the element of `words` that equals `text`, ignoring case. */

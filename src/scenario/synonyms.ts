@@ -1,5 +1,7 @@
 // Synonyms of the scenario language's keywords, for the parser's suggestions and the command palette's search.
+
 import { closestWord, isSlipFor } from './closestWord.ts';
+import { switchValueOf } from './spelling.ts';
 
 /** Maps words that users may type to keywords, best match first. */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
@@ -126,6 +128,9 @@ export function synonymsOf(word: string): readonly string[] {
 /** Returns the candidates to suggest for a wrong word: its synonyms, or else the closest spelling. */
 export function suggestWords(word: string, candidates: readonly string[]): readonly string[] {
   const others = candidates.filter((candidate) => candidate !== word);
+  const isOn = switchValueOf(word);
+  // Where both can stand, `no` is no slip for `on`.
+  if (isOn !== undefined && others.includes('on') && others.includes('off')) return [isOn ? 'on' : 'off'];
   const same = synonymsOf(word).filter((meant) => others.includes(meant));
   const near =
     same.length > 0

@@ -31,6 +31,14 @@ it.each([
   ['x=5', 'c1 put x 5'],
   ['delete=del', 'c1 put delete del'],
   ['c1 "a b" += "1"', 'c1 append "a b" 1'],
+  ['城市＝上海', 'c1 put 城市 上海'],
+  ['ｃ１ “a b” ＋＝ １', 'c1 append "a b" １'],
+  ['put x＝5 to n2', 'c1 put x 5 to n2'],
+  ['set x ＝ 5', 'c1 put x 5'],
+  ['x＝a＝b', 'c1 put x a＝b'],
+  ['a＝b=c', 'c1 put a＝b c'],
+  ['put a＝b c', 'c1 put a＝b c'],
+  ['get a＝b', 'c1 get a＝b'],
   ['del x', 'c1 delete x'],
   ['set name Ada', 'c1 put name Ada'],
   ['c1 SET x=5 to n2', 'c1 put x 5 to n2'],
@@ -42,9 +50,12 @@ it.each([
   expect(typeof command === 'string' ? command : printCommand(command)).toBe(`call ${line}`);
 });
 
-it.each(['x!=5', 'x==5', 'x-=1', 'incr age', 'settle x 1'])('names the usual operations for %s', (typed) => {
-  expect(request(typed)).toBe('Begin with put, get, append, cas or delete.');
-});
+it.each(['x!=5', 'x==5', 'x＝＝5', 'x！＝5', 'x-=1', 'incr age', 'settle x 1'])(
+  'names the usual operations for %s',
+  (typed) => {
+    expect(request(typed)).toBe('Begin with put, get, append, cas or delete.');
+  },
+);
 
 it.each(['cas lock me none', 'cas lock me none to n2', 'put lock none', 'lock=none', 'vput lock none 0'])(
   'doesn’t store a text for %s',

@@ -48,6 +48,9 @@ export function requestExample(typed: string): string {
 
 /** An optional client, a key, and `=` or `+=`. The key is quoted or ends in a letter or digit, so `x!=5` is no write to `x!`. */
 const ASSIGNMENT = /^\s*(c\d+\s+)?("(?:\\.|[^"\\])*"|[^\s="]*[\p{L}\p{N}_])\s*(\+?)=(?!=)/iu;
+/** The same from a Chinese keyboard. It's tried second, because a full-width `＝` can be part of a key. */
+const FULL_WIDTH_ASSIGNMENT =
+  /^\s*([cｃ][\d０-９]+\s+)?("(?:\\.|[^"\\])*"|[“„＂][^"“”＂]*[“”＂]|[^\s=＝"]*[\p{L}\p{N}_])\s*([+＋]?)[=＝](?![=＝])/iu;
 const OPERATION_FIRST = new RegExp(String.raw`^\s*(c\d+\s+)?(${KV_OP_TYPES.join('|')}|del)\s`, 'i');
 const SET_FIRST = /^(\s*(?:(?:call\s+)?c\d+\s+)?)set(?=\s|$)/i;
 
@@ -55,20 +58,22 @@ const SET_FIRST = /^(\s*(?:(?:call\s+)?c\d+\s+)?)set(?=\s|$)/i;
  * Rewrites `set x 5` and `x=5` to `put x 5`, and `x += a` to `append x a`. Other text stays as it is. The search doesn't take these
  * forms, because `set election timeout` is no request.
  */
-export function expandShortForm(typed: string): string {
+export function expandShortForm(typed: string, assignments = [ASSIGNMENT, FULL_WIDTH_ASSIGNMENT]): string {
   if (OPERATION_FIRST.test(typed)) return typed;
-  return typed
-    .replace(ASSIGNMENT, (_, client = '', key, plus) => `${client}${plus ? 'append' : 'put'} ${key} `)
-    .replace(SET_FIRST, '$1put');
+  const assignment = assignments.find((one) => one.test(typed));
+  return assignment
+    ? typed.replace(assignment, (_, client = '', key, plus) => `${client}${plus ? 'append' : 'put'} ${key} `)
+    : typed.replace(SET_FIRST, '$1put');
 }
 
-/** Whether the text begins as a request to a store does, with an operation and something after it. */
+/** Whether the text begins as a request to a store does, with an operation and something after it. `x＝5` doesn't count. */
 export const looksLikeRequest = (typed: string): boolean =>
-  OPERATION_FIRST.test(expandShortForm(typed.replace(/^\s*call\s+(?=c\d)/i, '')));
+  OPERATION_FIRST.test(expandShortForm(typed.replace(/^\s*call\s+(?=c\d)/i, ''), [ASSIGNMENT]));
 
-/** Returns the command, or else what is wrong, with an example. `clerk` sends it, unless the text names a client. */
-export function parseRequest(typed: string, clerk: NodeId, setup: Setup): Extract<Command, { type: 'call' }> | string {
-  const read = readAlone(typed.trim(), setup, (reader) => {
+type Request = Extract<Command, { type: 'call' }>;
+
+function readTyped(typed: string, clerk: NodeId, setup: Setup): ReturnType<typeof readAlone<Request | string>> {
+  return readAlone(typed.trim(), setup, (reader) => {
     reader.isRequestLine = true;
     const namesClerk = acceptWord(reader, 'call') || /^c\d+$/.test(peek(reader).text);
     const request = readRequest(reader, namesClerk ? readSelector(reader) : { kind: 'id', id: clerk });
@@ -80,7 +85,15 @@ export function parseRequest(typed: string, clerk: NodeId, setup: Setup): Extrac
     const writesNone = 'key' in call && KV_OP_TRAITS[call.type].replaces && call.value === 'none' && reader.lastValue;
     return writesNone ? noneAdvice(`delete ${quoteIfNeeded(call.key)}`) : request;
   });
+}
+
+/** Returns the command, or else what is wrong, with an example. `clerk` sends it, unless the text names a client. */
+export function parseRequest(typed: string, clerk: NodeId, setup: Setup): Request | string {
+  const read = readTyped(typed, clerk, setup);
   if (read.ok) return read.value;
+  // In `put x＝1`, the sign can't be part of the key, because the value would be missing.
+  const withSign = typed.includes('＝') ? readTyped(typed.replace('＝', '='), clerk, setup) : read;
+  if (withSign.ok) return withSign.value;
   if (read.error.code === 'unexpected' && read.error.wanted === 'request')
     return t`Begin with ${orList(USUAL_OPERATIONS)}.`;
   const example = requestExample(typed);
