@@ -89,3 +89,46 @@ test('the page says when the storage is full', async ({ playground, page }) => {
   await expect(dialogOf(page)).toContainText('This browser doesn’t keep your work');
   await expect(dialogOf(page)).toContainText('Code for 1 exercise');
 });
+
+test('the page names the other versions that fill the storage, and empties their list', async ({
+  playground,
+  page,
+}) => {
+  await playground.open();
+  await playground.area('Build');
+  await page.evaluate(() => {
+    const items = ['a', 'b'].map((letter) => ({ of: 'draft', text: `title Version ${letter}` }));
+    for (let size = 1 << 22; size >= 1; size >>= 1) {
+      const longer = { of: 'draft', text: `${items[0]?.text}${' '.repeat(size)}` };
+      try {
+        localStorage.setItem('raft-playground.copies', JSON.stringify({ version: 1, items: items.with(0, longer) }));
+        items[0] = longer;
+      } catch {
+        // A smaller piece may still fit.
+      }
+    }
+  });
+  await rewrite(codeOf(page, 'electionQuorum'), 'return 2; // for which there is no room');
+  const warning = page.getByText('the list “Other versions” takes up room');
+  await expect(warning).toBeVisible();
+  await page.getByRole('button', { name: 'Make room…' }).click();
+  await dialogOf(page).getByRole('button', { name: 'Empty the list…' }).click();
+  await expect(dialogOf(page).locator('details')).toHaveCount(2);
+  await dialogOf(page).getByRole('button', { name: 'Delete all 2 for good' }).click();
+  await expect(dialogOf(page).locator('details')).toHaveCount(0);
+  await expect(warning).toHaveCount(0);
+  expect(await page.evaluate(() => localStorage.getItem('raft-playground.exercises'))).toContain('there is no room');
+});
+
+test('a reload says so if the run didn’t fit into the tab’s storage', async ({ playground, page }) => {
+  await playground.open();
+  await page.evaluate(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, text) {
+      if (this === sessionStorage && text.length > 50) throw new DOMException('full', 'QuotaExceededError');
+      setItem.call(this, key, text);
+    };
+  });
+  await page.reload();
+  await expect(page.getByText('Your last changes to this run may be missing')).toBeVisible();
+});

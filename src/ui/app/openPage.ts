@@ -45,5 +45,7 @@ export async function openPage(onShown: () => void): Promise<void> {
 }
 
 async function openAddress(): Promise<void> {
-  if (!isReload() || !(await (await import('./visits.ts')).resumeVisit())) await openFirstUrl();
+  const visits = isReload() ? await import('./visits.ts') : null;
+  if (!visits || !(await visits.resumeVisit())) await openFirstUrl();
+  visits?.warnIfResumedOld();
 }

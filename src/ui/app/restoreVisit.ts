@@ -1,4 +1,6 @@
 // Restores a run and view that this browser tab has saved.
+import { t } from '../../translations/translate.ts';
+import { notify } from '../session/notices.ts';
 import { session } from '../session/pageSession.ts';
 import { asReplayOf, screenWithoutSheet } from '../store/screen.ts';
 import type { StorageKey } from '../store/storage.ts';
@@ -6,12 +8,25 @@ import { pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { returnToRecording } from './debugArea.ts';
 import { openLink } from './permalink.ts';
-import { readVisit, type Visit } from './savedVisit.ts';
+import { isOldVisit, readVisit, type Visit } from './savedVisit.ts';
 
 /** Restores the visit saved under a storage key. Returns false if it is missing or can't be opened. */
 export async function restoreSavedVisit(slot: StorageKey): Promise<boolean> {
   const visit = readVisit(slot);
-  return visit !== null && restoreVisit(visit);
+  const isRestored = visit !== null && (await restoreVisit(visit));
+  if (isRestored) warnIfOld(slot);
+  return isRestored;
+}
+
+/** Call this after a visit was opened, because opening a run removes the notices. */
+export function warnIfOld(slot: StorageKey): void {
+  if (!isOldVisit(slot)) return;
+  notify(pageStore, {
+    tone: 'warning',
+    title: t`Your last changes to this run may be missing`,
+    detail: t`This tab’s storage was full, so the page couldn’t keep the run as you left it.`,
+    action: null,
+  });
 }
 
 export async function restoreVisit({

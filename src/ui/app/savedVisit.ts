@@ -2,13 +2,15 @@
 
 import * as v from 'valibot';
 import type { StepIndex } from '../../model/base/ids.ts';
+import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import type { BranchState } from '../session/restore.ts';
 import { type AreaId, PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
 import { readSaved } from '../store/saved.ts';
-import { SAVED_VERSION } from '../store/savedFormat.ts';
+import { objectOrEmpty, SAVED_VERSION } from '../store/savedFormat.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
 import {
   isUnsaved,
+  readBrowserStorage,
   STORAGE_KEYS,
   type StorageKey,
   storedVisitKeys,
@@ -98,8 +100,18 @@ export function writeVisit(slot: StorageKey, visit: Visit | null): void {
     if (!isUnsaved(slot)) return;
   }
   dropTexts(slot);
-  writeMemoryOnly(slot, text); // Back still finds the history, until a reload.
+  if (isUnsaved(slot)) markAsOld(slot);
+  writeMemoryOnly(slot, text); // Back still finds the run and its history, until a reload.
 }
+
+/** Notes in the stored visit that a later state didn't fit. The note takes the room of `testTab`, which has a default. */
+function markAsOld(slot: StorageKey): void {
+  const { testTab: _, ...old } = objectOrEmpty(tryParseJson(readBrowserStorage(slot) ?? '{}'));
+  writeStorage(slot, JSON.stringify({ ...old, isOld: true }));
+}
+
+/** Whether the run went on after it was last stored here. */
+export const isOldVisit = (slot: StorageKey): boolean => readSaved(slot).isOld === true;
 
 /** Stores a visit without its history of texts. Returns whether it had one. */
 function dropTexts(slot: StorageKey): boolean {

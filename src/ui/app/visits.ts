@@ -13,7 +13,7 @@ import { watchAddressBar } from './addressBar.ts';
 import { toFile } from './keptLogs.ts';
 import { applyLanguageFromUrl } from './language.ts';
 import { openFromUrl, servedFileToken } from './openFromUrl.ts';
-import { restoreSavedVisit, restoreVisit } from './restoreVisit.ts';
+import { restoreSavedVisit, restoreVisit, warnIfOld } from './restoreVisit.ts';
 import { firstReleaseVisit, readVisit, type Visit } from './savedVisit.ts';
 import { storeVisit } from './storeVisit.ts';
 import '../script/pageHistory.ts';
@@ -88,6 +88,8 @@ export async function resumeVisit(): Promise<boolean> {
   });
   return true;
 }
+
+export const warnIfResumedOld = (): void => warnIfOld(STORAGE_KEYS.visit(entry));
 
 /** Restores the history entry that the browser has moved to. A null `state` means that the user edited the URL. */
 export async function handlePopState(state: unknown): Promise<void> {

@@ -263,14 +263,14 @@ it('a full storage drops the oldest histories first, and keeps every run', async
       map.set(key, text);
     },
   });
-  const { writeVisit, STORAGE_KEYS } = await tab();
-  const write = (entry: number, size: number) =>
+  const { writeVisit, isOldVisit, STORAGE_KEYS } = await tab();
+  const write = (entry: number, size: number, link = `run ${entry}`) =>
     writeVisit(STORAGE_KEYS.visit(entry), {
       area: 'play',
       testTab: TEST_TABS[0].id,
       isPreview: false,
       recordedStep: null,
-      link: `run ${entry}`,
+      link,
       futures: null,
       texts: 'x'.repeat(size),
     });
@@ -288,4 +288,13 @@ it('a full storage drops the oldest histories first, and keeps every run', async
   ]);
   write(11, 3000);
   expect(await afterReload()).toEqual([9, 10, 11].map((entry) => [`run ${entry}`, undefined]));
+
+  const isOldAfterReload = async () => (await tab()).isOldVisit(STORAGE_KEYS.visit(11));
+  expect(await isOldAfterReload()).toBe(false);
+  map.set('other', 'x'.repeat(2500 - [...map.values()].join('').length));
+  write(11, 0, 'a run that has grown');
+  expect(isOldVisit(STORAGE_KEYS.visit(11))).toBe(false); // Back finds it in memory.
+  expect([(await afterReload())[2], await isOldAfterReload()]).toEqual([['run 11', undefined], true]);
+  write(11, 0, 'run');
+  expect(await isOldAfterReload()).toBe(false);
 });

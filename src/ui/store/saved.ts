@@ -8,7 +8,15 @@ import {
   SAVED_VERSION,
   type SavedFields,
 } from './savedFormat.ts';
-import { isUnsaved, readStorage, STORAGE_KEYS, type StorageKey, writeMemoryOnly, writeStorage } from './storage.ts';
+import {
+  isUnsaved,
+  readStorage,
+  STORAGE_KEYS,
+  type StorageKey,
+  TYPED_WORK_KEYS,
+  writeMemoryOnly,
+  writeStorage,
+} from './storage.ts';
 
 /** A saved text that was replaced by another text. */
 export interface Backup {
@@ -73,9 +81,15 @@ export function addBackups(copies: readonly Backup[]): void {
   });
 }
 
-export function deleteBackup(copy: Backup): void {
-  if (!readBackups().some((item) => isSameBackup(item, copy))) return;
-  updateSaved(STORAGE_KEYS.copies, ({ items }) => ({
-    items: arrayOrEmpty(items).filter((item) => !isSameBackup(item, copy)),
-  }));
+export function deleteBackup(...copies: readonly Backup[]): void {
+  const isDeleted = (item: unknown): boolean => copies.some((copy) => isSameBackup(item, copy));
+  if (!readBackups().some(isDeleted)) return;
+  updateSaved(STORAGE_KEYS.copies, ({ items }) => ({ items: arrayOrEmpty(items).filter((item) => !isDeleted(item)) }));
+}
+
+/** Deletes backups at the user's word, and stores the work for which there was no room. */
+export function makeRoom(copies: readonly Backup[]): void {
+  deleteBackup(...copies);
+  for (const slot of [...TYPED_WORK_KEYS, STORAGE_KEYS.lessons, STORAGE_KEYS.attempts])
+    if (isUnsaved(slot)) replaceWithBackup(slot, readStorage(slot), null);
 }

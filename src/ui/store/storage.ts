@@ -36,6 +36,14 @@ export const STORAGE_KEYS = {
   firstRun: sessionKey('run'),
 } as const;
 
+/** The keys of what the user has typed. */
+export const TYPED_WORK_KEYS: readonly StorageKey[] = [
+  STORAGE_KEYS.exercises,
+  STORAGE_KEYS.draft,
+  STORAGE_KEYS.lessonDraft,
+  STORAGE_KEYS.copies,
+];
+
 /** Values that the browser refused to store, by key. They stay in memory, so that the user can still export them. */
 const unsaved = new Map<string, string | null>();
 
@@ -44,8 +52,11 @@ const watchers = new Set<(key: string) => void>();
 export const isUnsaved = ({ key }: StorageKey): boolean => unsaved.has(key);
 
 /** Returns null if nothing is saved, or if the browser blocks storage (a private window, a sandboxed iframe). */
-export function readStorage({ key, where }: StorageKey): string | null {
-  if (unsaved.has(key)) return unsaved.get(key) ?? null;
+export const readStorage = (slot: StorageKey): string | null =>
+  isUnsaved(slot) ? (unsaved.get(slot.key) ?? null) : readBrowserStorage(slot);
+
+/** Returns what a reload would find, without the values that are only in memory. */
+export function readBrowserStorage({ key, where }: StorageKey): string | null {
   try {
     return globalThis[where].getItem(key);
   } catch {

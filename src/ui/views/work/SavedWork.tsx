@@ -1,7 +1,7 @@
 // A dialog that saves the user's progress and code to a file, loads such a file, and lists other saved versions.
 
 import { Download, Upload } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { USER_RULE_IDS } from '../../../model/raft/userRule.ts';
 import { later, t } from '../../../translations/translate.ts';
@@ -10,8 +10,8 @@ import { count, sentences } from '../../../wording/text/richText.ts';
 import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
 import { storageFailedText } from '../../app/unsavedWork.ts';
 import { LESSON_DRAFT_KEY } from '../../store/lessonDraft.ts';
-import { type Backup, deleteBackup } from '../../store/saved.ts';
-import { isUnsaved, STORAGE_KEYS, watchStorageKey } from '../../store/storage.ts';
+import { type Backup, makeRoom } from '../../store/saved.ts';
+import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/storage.ts';
 import { openDialog } from '../../store/view.ts';
 import { readSavedWork } from '../../store/workFile.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -20,13 +20,7 @@ import { useFilePicker } from '../../widgets/useFilePicker.ts';
 import { draftTitle } from './draftTitle.ts';
 import './work.css';
 
-const WORK_SLOTS = [
-  STORAGE_KEYS.lessons,
-  STORAGE_KEYS.exercises,
-  STORAGE_KEYS.draft,
-  STORAGE_KEYS.lessonDraft,
-  STORAGE_KEYS.copies,
-];
+const WORK_SLOTS = [STORAGE_KEYS.lessons, ...TYPED_WORK_KEYS];
 
 const DRAFTS = new Map([
   ['draft', later`A draft of a scenario`],
@@ -77,6 +71,7 @@ export default function SavedWork() {
       {copies.length > 0 && (
         <section aria-label={t`Other versions`}>
           <h3 className="heading">{t`Other versions`}</h3>
+          {copies.length > 1 && <EmptyList copies={copies} />}
           {copies.toReversed().map((copy) => (
             <OtherVersion key={`${copy.of}\n${copy.text}`} copy={copy} />
           ))}
@@ -98,6 +93,21 @@ function Buttons() {
         <Download aria-hidden /> {t`Save to a file`}
       </Button>
     </>
+  );
+}
+
+/** Asks first. The button that asks becomes the one that keeps the list, so a double click deletes nothing. */
+function EmptyList({ copies }: { readonly copies: readonly Backup[] }): ReactElement {
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <div className="saved-work-choice">
+      <Button className="small" onClick={() => setIsAsking(!isAsking)}>
+        {isAsking ? t`Keep these versions` : t`Empty the list…`}
+      </Button>
+      {isAsking && (
+        <Button className="small" onClick={() => makeRoom(copies)}>{t`Delete all ${copies.length} for good`}</Button>
+      )}
+    </div>
   );
 }
 
@@ -123,7 +133,7 @@ function OtherVersion({ copy }: { readonly copy: Backup }) {
         {title !== null && (
           <Button className="small" onClick={() => restoreBackup(copy)}>{t`Swap with the one in use`}</Button>
         )}
-        <Button className="small" onClick={() => deleteBackup(copy)}>{t`Delete`}</Button>
+        <Button className="small" onClick={() => makeRoom([copy])}>{t`Delete`}</Button>
       </div>
     </details>
   );
