@@ -7,7 +7,7 @@ import type { Event } from '../../model/event.ts';
 import { type AckedWrite, type ClientGhost, type Ghost, makeGhost } from '../../model/ghost.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
 import type { Operation } from '../../model/kv/operation.ts';
-import { isKvWrite } from '../../model/kv/opTraits.ts';
+import { isKvRead, isKvWrite } from '../../model/kv/opTraits.ts';
 import type { ClerkReply } from '../../model/network/message.ts';
 import type { LeaseClocks } from '../../model/problems/breach.ts';
 import { serversInGroup } from '../../model/raft/group.ts';
@@ -34,7 +34,7 @@ export function recordClientHistory(ghost: Ghost, before: World, world: World, e
 
 function withCall({ acked, reads: known, tries: earlier }: ClientGhost, { clerk, op }: Operation): ClientGhost {
   const tries = append(earlier, 1);
-  const newest = op.type === 'get' ? ownValue(acked, op.key) : undefined;
+  const newest = isKvRead(op) ? ownValue(acked, op.key) : undefined;
   if (!newest) return { acked, reads: known, tries };
   const reads: Record<NodeId, ClientGhost['reads'][NodeId]> = { ...known };
   reads[clerk] = { requestId: op.requestId, newest };

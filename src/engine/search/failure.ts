@@ -1,6 +1,7 @@
 // What the search looks for: a broken invariant, a non-linearizable history, a stuck cluster, or the user's goal.
 
 import { toArray } from '../../model/base/list.ts';
+import { isKvRead } from '../../model/kv/opTraits.ts';
 import { type InvariantId, sortBySeverity } from '../../model/raft/invariants.ts';
 import type { World } from '../../model/world.ts';
 import { decideLinearizability } from '../history/linearizability.ts';
@@ -25,7 +26,7 @@ export function brokenInvariant(start: World, world: World): SearchFailure | nul
 export function linearizabilityFailure({ operations }: World): SearchFailure | null {
   if (operations.size < 2) return null;
   const calls = toArray(operations);
-  if (!calls.some(({ op, returnedAt }) => op.type === 'get' && returnedAt !== null)) return null;
+  if (!calls.some(({ op, returnedAt }) => isKvRead(op) && returnedAt !== null)) return null;
   return decideLinearizability(calls, JUDGE_BUDGET).verdict === 'illegal' ? 'linearizable' : null;
 }
 

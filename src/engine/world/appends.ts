@@ -6,11 +6,11 @@ import { ownValue } from '../../model/base/ownKeys.ts';
 import { type KvOp, requestName } from '../../model/kv/kv.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
 import { isStoreOperation, type Operation, type StoreOperation } from '../../model/kv/operation.ts';
-import { valueAfter } from '../../model/kv/opTraits.ts';
+import { addsText, valueAfter } from '../../model/kv/opTraits.ts';
 import type { ClientMismatch } from '../../model/problems/mismatch.ts';
 
 /** An empty append leaves nothing in the value to check. */
-const addsText = ({ type, value }: KvOp): boolean => type === 'append' && value !== '';
+const leavesText = (op: KvOp): boolean => addsText(op) && op.value !== '';
 
 /** Returns the first append that is duplicated, missing or out of order, or null. `executed` has the writes that ran, in order. */
 export function findWrongAppend(
@@ -18,7 +18,7 @@ export function findWrongAppend(
   stored: KvState['data'],
   executed: readonly KvOp[],
 ): ClientMismatch | null {
-  const appends = operations.filter(isStoreOperation).filter(({ op }) => addsText(op));
+  const appends = operations.filter(isStoreOperation).filter(({ op }) => leavesText(op));
   const writesByKey = groupBy(executed, ({ key }) => key);
   for (const [key, calls] of groupBy(appends, ({ op }) => op.key)) {
     const wrong = firstMistake(key, calls, appendRuns(calls, writesByKey.get(key) ?? [], ownValue(stored, key) ?? ''));
@@ -36,11 +36,14 @@ interface AppendRuns {
 function appendRuns(calls: readonly StoreOperation[], writes: readonly KvOp[], value: string): AppendRuns {
   const values: (string | null)[] = [];
   for (const op of writes) values.push(valueAfter(op, values.at(-1) ?? null));
-  const lastReplacing = writes.findLastIndex((op, i) => op.type !== 'append' && value.startsWith(values[i] ?? ''));
-  const replaced = writes.slice(0, lastReplacing + 1).filter(addsText);
-  const later = writes.slice(lastReplacing + 1).filter(addsText);
+  const isAsLogged = value === (values.at(-1) ?? '');
+  const lastReplacing = writes.findLastIndex(
+    (op, i) => !addsText(op) && (isAsLogged || value.startsWith(values[i] ?? '')),
+  );
+  const replaced = writes.slice(0, lastReplacing + 1).filter(leavesText);
+  const later = writes.slice(lastReplacing + 1).filter(leavesText);
   const appended = value.slice(values[lastReplacing]?.length ?? 0);
-  if (appended === later.map((op) => op.value).join('')) return { replaced, inValue: later };
+  if (isAsLogged || appended === later.map((op) => op.value).join('')) return { replaced, inValue: later };
   // The value isn't what the log gives, for example after a wrong snapshot. So only its text can tell what became of the appends.
   const ran = new Set(writes.map(requestName));
   const others = calls.map(({ op }) => op).filter((op) => !ran.has(requestName(op)));

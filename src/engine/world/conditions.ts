@@ -6,7 +6,7 @@ import { committedAt } from '../../model/ghost.ts';
 import { isKvOp, machineData, type Op } from '../../model/kv/kv.ts';
 import type { OpResult } from '../../model/kv/kvState.ts';
 import type { Operation } from '../../model/kv/operation.ts';
-import { isConditional, KV_OP_TRAITS, setsKey } from '../../model/kv/opTraits.ts';
+import { addsText, isConditional, KV_OP_TRAITS, setsKey } from '../../model/kv/opTraits.ts';
 import { unappliedChange } from '../../model/raft/applier.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
@@ -268,7 +268,7 @@ function succeeded(world: World, server: ServerNode, index: LogIndex): boolean {
 /** An append counts by the text that it adds. A null value is a delete, or the text that `put x none` stores. */
 function writes(op: Op, key: string | null, value: string | null): boolean {
   if (key === null) return op.type === 'value' && op.value === value;
-  if (op.type === 'append') return op.key === key && op.value === (value ?? 'none');
+  if (addsText(op)) return op.key === key && op.value === (value ?? 'none');
   return setsKey(op, key, value) || setsKey(op, key, value ?? 'none');
 }
 

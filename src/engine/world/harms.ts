@@ -1,9 +1,9 @@
 // Finds the harm that a `harm` condition asks for.
 
 import { toArray } from '../../model/base/list.ts';
-import { isKvOp, type KvOp, machineData } from '../../model/kv/kv.ts';
+import { isKvOp, machineData } from '../../model/kv/kv.ts';
 import { isStoreOperation } from '../../model/kv/operation.ts';
-import { isKvWrite } from '../../model/kv/opTraits.ts';
+import { addsText, isKvWrite, valueAfter } from '../../model/kv/opTraits.ts';
 import { serversInGroup } from '../../model/raft/group.ts';
 import { votingLists } from '../../model/raft/members.ts';
 import { hasMajority } from '../../model/raft/quorum.ts';
@@ -100,8 +100,8 @@ function staleRead({ ghost, operations }: World): Harm | null {
 /** Finds a value that has a character more often than all writes of its key together. Appends needn't have distinct texts. */
 function doubleAppend(world: World): Harm | null {
   const ops = toArray(world.operations).flatMap(({ op }) => (isKvOp(op) ? [op] : []));
-  for (const key of new Set(ops.filter(({ type }) => type === 'append').map((op) => op.key))) {
-    const written = ops.map((op) => (op.key === key ? charactersFrom(op) : '')).join('');
+  for (const key of new Set(ops.filter(addsText).map((op) => op.key))) {
+    const written = ops.map((op) => (op.key === key ? (valueAfter(op, null) ?? '') : '')).join('');
     for (const { id, machine } of serversOf(world)) {
       const data = machineData(machine);
       const value = Object.hasOwn(data, key) ? (data[key] as string) : '';
@@ -110,18 +110,4 @@ function doubleAppend(world: World): Harm | null {
     }
   }
   return null;
-}
-
-/** Returns the characters that one run of an operation can bring into a value. */
-function charactersFrom({ type, value }: KvOp): string {
-  switch (type) {
-    case 'get':
-    case 'delete':
-      return '';
-    case 'put':
-    case 'append':
-    case 'cas':
-    case 'vput':
-      return value;
-  }
 }

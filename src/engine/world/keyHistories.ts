@@ -1,8 +1,10 @@
 // Works out which requests have written each key, and what the servers store for it.
+
 import type { GroupId, ShardId, StepIndex } from '../../model/base/ids.ts';
 import { committedAt } from '../../model/ghost.ts';
 import { isKvOp, type KvOp, type MachineState, requestName } from '../../model/kv/kv.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
+import { addsText, isKvRead } from '../../model/kv/opTraits.ts';
 import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import type { World } from '../../model/world.ts';
@@ -56,7 +58,7 @@ export function executedWrites(world: World): KvOp[] {
   const writes: KvOp[] = [];
   for (const { op, repeated } of replayed.sort((a, b) => a.committedStep - b.committedStep)) {
     const name = requestName(op);
-    const hasRun = ran.has(name) ? op.type === 'append' && ranAgain.has(name) : !repeated;
+    const hasRun = ran.has(name) ? addsText(op) && ranAgain.has(name) : !repeated;
     if (!hasRun) continue;
     ran.add(name);
     writes.push(op);
@@ -81,7 +83,7 @@ function replayWrites(world: World, group: GroupId): ReplayedWrite[] {
   for (let index = 1; index <= furthest.last; index++) {
     const committed = committedAt(world.ghost, group, index);
     const op = (entryAt(furthest.server.raft.log, index) ?? committed?.entry)?.op;
-    if (!op || op.type === 'get') continue;
+    if (!op || isKvRead(op)) continue;
     const { state, result, repeated } = applyOp(machine, op, rules);
     machine = state;
     if (isKvOp(op) && (repeated || result?.ok))

@@ -3,7 +3,7 @@ import { slice } from '../base/list.ts';
 import type { World } from '../world.ts';
 import type { KvOp } from './kv.ts';
 import type { KvState } from './kvState.ts';
-import { isKvWrite } from './opTraits.ts';
+import { addsTextAtEnd, isKvWrite } from './opTraits.ts';
 
 type Operations = World['operations'];
 type WritesByKey = ReadonlyMap<string, readonly KvOp[]>;
@@ -20,7 +20,7 @@ function writesByKey(operations: Operations): WritesByKey {
   const writes = new Map<string, KvOp[]>();
   for (const { op } of slice(operations, Math.max(0, operations.size - RECENT_COUNT), operations.size)) {
     if (!isKvWrite(op)) continue;
-    if (op.type === 'append' && !writes.has(op.key)) writes.set(op.key, []);
+    if (addsTextAtEnd(op) && !writes.has(op.key)) writes.set(op.key, []);
     writes.get(op.key)?.push(op);
   }
   known.set(operations, writes);
@@ -30,8 +30,9 @@ function writesByKey(operations: Operations): WritesByKey {
 /** Goes by the value, because a snapshot or a slow server may lack the last writes, and a request may never take effect. */
 export function isAppended(operations: Operations, key: string, value: string | null): boolean {
   const explains = (op: KvOp): boolean =>
-    op.type === 'append' ? op.value !== '' && value?.endsWith(op.value) === true : op.value === value;
-  return writesByKey(operations).get(key)?.findLast(explains)?.type === 'append';
+    addsTextAtEnd(op) ? op.value !== '' && value?.endsWith(op.value) === true : op.value === value;
+  const write = writesByKey(operations).get(key)?.findLast(explains);
+  return write !== undefined && addsTextAtEnd(write);
 }
 
 export const appendedKeys = (operations: Operations, data: KvState['data']): readonly string[] =>

@@ -52,6 +52,12 @@ export const isKvRead = (op: Pick<Op, 'type'>): op is OpWith<{ writes: false }> 
 
 export const isKvWrite = (op: Op): op is OpWith<{ writes: true }> => isKvOp(op) && KV_OP_TRAITS[op.type].writes;
 
+/** Whether the operation adds its text to the key's old value, so that a second run shows in the value. */
+export const addsText = (op: Op): op is OpWith<{ writes: true; replaces: false }> =>
+  isKvWrite(op) && !KV_OP_TRAITS[op.type].replaces;
+
+export const addsTextAtEnd = (op: Op): boolean => addsText(op) && valueAfter({ ...op, value: 'b' }, 'a') === 'ab';
+
 export const isSessionWrite = (op: Op): op is OpWith<{ usesSession: true }> =>
   isKvOp(op) && KV_OP_TRAITS[op.type].usesSession;
 

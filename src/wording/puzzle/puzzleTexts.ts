@@ -1,5 +1,7 @@
 // Describes a puzzle's messages, its moves with the decisions that they cause, and the harm at its end.
+
 import type { Event, EventType } from '../../model/event.ts';
+import { addsText } from '../../model/kv/opTraits.ts';
 import type { ClerkReply, Message } from '../../model/network/message.ts';
 import type { Harm } from '../../model/scenario/harm.ts';
 import type { ServerMoveType } from '../../model/scenario/puzzle.ts';
@@ -94,7 +96,7 @@ function decisionsIn(events: readonly Event[]): readonly Event[] {
     (one) =>
       one.wrong ||
       !MINOR.includes(one.type) ||
-      (one.type === 'EntryApplied' && (one.repeated || one.entry.op.type === 'append')),
+      (one.type === 'EntryApplied' && (one.repeated || addsText(one.entry.op))),
   );
   return major.length > 0 ? major : told.slice(-1);
 }

@@ -5,7 +5,7 @@ import { at, type List, last, toArray } from '../../../model/base/list.ts';
 import { isKvOp, type KvOp } from '../../../model/kv/kv.ts';
 import { isUnanswered, type OpResult } from '../../../model/kv/kvState.ts';
 import type { Operation } from '../../../model/kv/operation.ts';
-import { KV_OP_TRAITS, valueAfter } from '../../../model/kv/opTraits.ts';
+import { addsText, KV_OP_TRAITS, valueAfter } from '../../../model/kv/opTraits.ts';
 import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import type { LinearizabilityResult } from '../../../wire/protocol.ts';
@@ -36,7 +36,7 @@ export function linearizabilityText(
       const calls = judgement.piece.map((offset) => at(operations, offset)).filter(isAnswered);
       const [only] = calls;
       // An append returns the old value, which the page shows nowhere else.
-      if (calls.length === 1 && only?.op.type === 'append' && only.result?.value)
+      if (calls.length === 1 && only && addsText(only.op) && only.result?.value)
         return t`Not linearizable: the answer says that ${only.op.key} was ${truncateStart(keyOrValueText(only.result.value))} before, which can’t be.`;
       return calls.length === 1
         ? t`Not linearizable: a single store could never give this answer.`
