@@ -63,6 +63,9 @@ test('stores a value as it was typed, and deletes it', async ({ playground }) =>
   await send(page, 'del __proto__');
   await send(page, 'get __proto__');
   await expect(playground.node('c1')).toHaveAccessibleName(/get __proto__.*(none|no such key)/);
+  await send(page, 'delete lock');
+  await expect(playground.node('c1')).toHaveAccessibleName(/delete lock, no such key/);
+  await expect(playground.node('c1').locator('.tick')).toHaveCount(0);
 });
 
 test('makes a retry, and learns why it ran once', { tag: '@phone-only' }, async ({ playground }) => {

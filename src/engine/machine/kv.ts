@@ -23,6 +23,7 @@ function execute(data: KvState['data'], op: KvOp): { data: KvState['data']; resu
   if (!result.ok) return { data, result };
   const value = valueAfter(op, old);
   if (value !== null) return { data: withKey(data, op.key, value), result };
+  if (old === null) return { data, result: { ...result, wasMissing: true } };
   const { [op.key]: _deleted, ...rest } = data;
   return { data: rest, result };
 }

@@ -1,8 +1,10 @@
 // The store does what its clients were told, whatever the keys and the network, and the checks agree.
+
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { toArray } from '../../model/base/list.ts';
 import { KV_OP_TYPES } from '../../model/kv/kv.ts';
+import { KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
 import { parse } from '../../scenario/parse.ts';
 import { rand } from '../base/rand.ts';
 import { runTrial } from '../trial.ts';
@@ -43,11 +45,47 @@ it('runs an abandoned vput after later writes of its client', () => {
   expect(failuresOf(PLAIN, abandon, ...later, 'wait 500', ask('get x', 'old'))).toEqual([]);
 });
 
+const ADDING_TYPES = KV_OP_TYPES.filter((type) => KV_OP_TRAITS[type].writes && !KV_OP_TRAITS[type].replaces);
+
+describe.each(ADDING_TYPES)('%s, like every operation that adds to a value,', (type) => {
+  const retried = `drop next answer n1 > c1; call c1 ${type} x a; await answered; wait 200`;
+
+  it('is committed with its text, and runs once and in order', () => {
+    const later = [`call c1 put x b; call c1 ${type} x c; call c1 ${type} x d`, 'await answered; wait 200'];
+    const checks = 'expect committed x=a on 3; expect not harm double-append';
+    expect(failuresOf(PLAIN, retried, checks, ...later)).toEqual([]);
+  });
+
+  it('is reported if a bug runs it again', () => {
+    const checks = 'expect harm double-append; expect not linearizable; expect not appends once; expect violation I32';
+    expect(scenarioFailures(['bug no-dedup', PLAIN, retried, checks, 'end'].join('\n'))).toEqual([]);
+  });
+});
+
 describe('delete', () => {
   it.each([PLAIN, SHARDED])('releases a lock (%#)', (start) => {
     const taken = [ask('cas delete none del', 'ok'), ask('cas delete none you', 'refused', 'c2')];
     const released = [ask('del delete', 'ok'), ask('delete delete', 'ok'), ask('cas delete none you', 'ok', 'c2')];
     expect(failuresOf(start, ...taken, ...released)).toEqual([]);
+  });
+
+  it.each([PLAIN, SHARDED])('says whether the key was missing, also to a retry (%#)', (start) => {
+    const lost = 'drop next answer servers > c1';
+    const requests = [
+      ask('delete x', 'ok'),
+      ask('put x 1', 'ok'),
+      lost,
+      ask('delete x', 'ok'),
+      lost,
+      ask('delete x', 'ok'),
+    ];
+    const parsed = parse(['raft 1', start, ...requests, 'end'].join('\n'));
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
+    const deletes = toArray(runTrial(parsed.scenario, { until: null }).world.operations).filter(
+      ({ op }) => op.type === 'delete',
+    );
+    expect(deletes.map(({ result }) => result?.wasMissing)).toEqual([true, undefined, true]);
+    expect(failuresOf(start, ...requests)).toEqual([]);
   });
 
   it('runs once, and is reported if a bug runs it again', () => {

@@ -14,6 +14,8 @@ export interface OpResult {
   readonly refusal?: 'wrong-group';
   /** Set if a vput is refused because an earlier copy of the same request was applied. */
   readonly isCopy?: true;
+  /** Set if a delete has found no key. It's `ok` all the same, and no check, fingerprint or simulated size depends on this. */
+  readonly wasMissing?: true;
   readonly config?: ShardConfig;
   /** The answer of a replicated MapReduce coordinator. */
   readonly job?: JobResult;

@@ -12,7 +12,7 @@ import { commandEventText } from '../../wording/scenario/commandText.ts';
 import { durationText } from '../../wording/text/amounts.ts';
 import { messageText } from '../../wording/text/message.ts';
 import { truncate, truncatedOpText } from '../../wording/text/op.ts';
-import { opResultText } from '../../wording/text/opResult.ts';
+import { fullResultText } from '../../wording/text/opResult.ts';
 import { toPlainText } from '../../wording/text/richText.ts';
 import { muted, newerLogWord, orderSign, voteReasonWords } from './decisionTexts.ts';
 import type { EntryState } from './EntryFigure.tsx';
@@ -168,7 +168,7 @@ export function markLabel(event: Event, decision: Decision | null, voters = 0): 
       return { verb: t`tries again` };
     case 'OperationReturned': {
       const { op, result } = event.operation;
-      const answer = result ? truncate(opResultText(op, result)) : '';
+      const answer = result ? truncate(fullResultText(op, result)) : '';
       return { verb: t`answered [as decision]`, evidence: text(`${truncatedOpText(op)} → ${answer}`) };
     }
     case 'RequestRefused':

@@ -256,7 +256,7 @@ function applied({
       paragraph(applies, result.ok ? t`This creates a new configuration.` : t`This changes nothing.`),
     );
   if (op.type === 'vput' && result.ok) return factSentence(paragraph(applies, configWriteText(op)));
-  if (op.type === 'get' || op.type === 'query' || !result.ok)
+  if (op.type === 'get' || op.type === 'query' || !result.ok || result.wasMissing)
     return factSentence(write`${{ node }} applies ${at}: **${what}** ${opOutcomeText(op, result)}.`);
   return factSentence(applies);
 }

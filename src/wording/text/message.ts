@@ -207,11 +207,12 @@ function clerkReply({ requestId, result, leaderId, isUnchanged }: ClerkReply): M
       short: t`wrong group`,
       detail: t`a refusal of request ${requestId} (this group doesn’t serve the shard)`,
     };
-  const isMissing = (result.value === null && !isUnchanged) || result.value === 'nokey';
-  const outcome = result.ok ? t`ok [as reply]` : isMissing ? t`no such key` : t`not done`;
+  const isMissing = result.wasMissing || (result.value === null && !isUnchanged) || result.value === 'nokey';
+  const isDone = result.ok && !result.wasMissing;
+  const outcome = isDone ? t`ok [as reply]` : isMissing ? t`no such key` : t`not done`;
   const value = result.value === null || isMissing ? null : truncate(keyOrValueText(result.value));
   return {
-    short: result.ok ? t`ok [as reply]` : isMissing ? t`no key` : t`no [as result]`,
+    short: isDone ? t`ok [as reply]` : isMissing ? t`no key` : t`no [as result]`,
     detail:
       value === null
         ? t`the answer to request ${requestId} (${outcome})`

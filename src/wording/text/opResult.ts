@@ -33,6 +33,10 @@ export function opResultText(op: Pick<Op, 'type'>, result: OpResult): string {
   return result.ok ? 'ok' : op.type === 'vput' ? valueText : t`no, ${valueText}`;
 }
 
+/** Like `opResultText`, but also says that a delete has found no key. The history and transcripts have only what is checked. */
+export const fullResultText = (op: Pick<Op, 'type'>, result: OpResult): string =>
+  result.wasMissing ? t`no such key` : opResultText(op, result);
+
 function isChange({ type }: Pick<Op, 'type'>): boolean {
   return type === 'join' || type === 'leave' || type === 'move' || type === 'recover' || type === 'change';
 }
@@ -57,7 +61,7 @@ export function opOutcomeText(op: Pick<Op, 'type'>, result: OpResult): string {
   if (config) return t`returns configuration ${shardConfigText(config)}`;
   const valueText = result.value === null ? null : truncate(keyOrValueText(result.value));
   if (op.type === 'get') return valueText === null ? t`finds no such key` : t`returns ${valueText}`;
-  if (result.ok) return t`is done`;
+  if (result.ok) return result.wasMissing ? t(REFUSALS.nokey) : t`is done`;
   if (isShardOp(op) || isChange(op)) return t`changes nothing`;
   if (result.isCopy) return t`changes nothing, because it repeats an earlier request`;
   if (op.type === 'vput') return t(REFUSALS[result.value as VersionedPutError]);

@@ -9,7 +9,7 @@ import { t } from '../../../translations/translate.ts';
 import { pendingRequestText } from '../../../wording/events/clerks.ts';
 import { durationText } from '../../../wording/text/amounts.ts';
 import { opText } from '../../../wording/text/op.ts';
-import { opResultText } from '../../../wording/text/opResult.ts';
+import { fullResultText } from '../../../wording/text/opResult.ts';
 import { count, secondsText, sentences } from '../../../wording/text/richText.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
 import { selectSelection, selectShownTick } from '../../store/selectors.ts';
@@ -170,7 +170,7 @@ function callRow(
   const { clerk: id, op, calledAt, returnedAt, result, server } = operation;
   const common = { offset, key: String(offset), clerk: id, op: opText(op), calledAt };
   if (returnedAt !== null) {
-    const answer = result ? opResultText(op, result) : t`refused [as answer]`;
+    const answer = result ? fullResultText(op, result) : t`refused [as answer]`;
     const text = server ? t`${answer}, by ${server}` : answer;
     return { ...common, state: 'answered', text, took: returnedAt - calledAt };
   }

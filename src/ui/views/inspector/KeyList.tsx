@@ -91,9 +91,13 @@ export function sessionsOf(machine: MachineState): readonly (readonly [string, C
 }
 
 /** The answer to an append or a cas has the value that the key had before. */
-function answerText({ result: { ok, value } }: ClientSession): string {
+function answerText({ result: { ok, value, wasMissing } }: ClientSession): string {
   const outcome = ok ? t`answer: ok` : t`answer: failed`;
-  return joinWithCommas(outcome, value !== null && t`found ${truncate(keyOrValueText(value))}`);
+  return joinWithCommas(
+    outcome,
+    wasMissing === true && t`no such key`,
+    value !== null && t`found ${truncate(keyOrValueText(value))}`,
+  );
 }
 
 export function Sessions({ machine }: { readonly machine: MachineState }): ReactNode {

@@ -16,7 +16,7 @@ import { workloadText } from '../../../wording/scenario/commandText.ts';
 import { groupName } from '../../../wording/shards/groupNames.ts';
 import { durationText } from '../../../wording/text/amounts.ts';
 import { opText, shardConfigText } from '../../../wording/text/op.ts';
-import { opResultText } from '../../../wording/text/opResult.ts';
+import { fullResultText } from '../../../wording/text/opResult.ts';
 import { joinWithCommas, secondsText } from '../../../wording/text/richText.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
 import { session } from '../../session/pageSession.ts';
@@ -138,7 +138,7 @@ function operationFacts(world: World, operation: Operation, offset: number): Fac
         ? unansweredText(world, operation, offset)
         : t`${secondsText(returnedAt)} s, after ${durationText(returnedAt - calledAt)}`,
     ),
-    ...(result ? [fact(t`answer [as to a client]`, opResultText(op, result))] : []),
+    ...(result ? [fact(t`answer [as to a client]`, fullResultText(op, result))] : []),
     ...(server ? [fact(t`by [as server that answered]`, server)] : []),
     ...(tries === null ? [] : [fact(t`tries`, tries)]),
   ];

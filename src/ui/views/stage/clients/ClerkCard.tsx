@@ -13,7 +13,7 @@ import { pendingRequestText } from '../../../../wording/events/clerks.ts';
 import { isShardServed, neededShard } from '../../../../wording/shards/shardSummary.ts';
 import { fitCallText } from '../../../../wording/text/fitOp.ts';
 import { keyOrValueText, opText } from '../../../../wording/text/op.ts';
-import { opResultText } from '../../../../wording/text/opResult.ts';
+import { fullResultText, opResultText } from '../../../../wording/text/opResult.ts';
 import { joinWithCommas } from '../../../../wording/text/richText.ts';
 import { textWidth, truncateToWidth, widthInLetters } from '../../../figures/textWidth.ts';
 import { setAttributeIfChanged, useAnimatedRef } from '../../../store/useAnimatedRef.ts';
@@ -189,7 +189,7 @@ function RetryLine({ timer, width, height }: { timer: Timer; width: number; heig
 }
 
 interface ClerkCardContent {
-  readonly state: 'idle' | 'waiting' | 'answered' | 'failed' | 'unsure' | 'stale' | 'crashed' | 'paused';
+  readonly state: 'idle' | 'waiting' | 'answered' | 'unchanged' | 'failed' | 'unsure' | 'stale' | 'crashed' | 'paused';
   /** The clerk's current or last operation, or null if it has had none. */
   readonly op: Parameters<typeof fitCallText>[0] | null;
   /** Short status texts, most important first, such as `asks n4`, `1 waiting`, `attempt 3`. */
@@ -245,11 +245,12 @@ export function clerkCardContent(
   if (last?.result && isUnanswered(last.result))
     return { state: 'idle', op, status: [opResultText(last.op, last.result)] };
   if (last?.result) {
-    const answer = opResultText(last.op, last.result);
+    const answer = fullResultText(last.op, last.result);
     const rest = [...(last.server ? [last.server] : []), ...more];
     if (isStale) return { state: 'stale', op, status: [t`stale: ${answer} [as value read]`, ...rest], got: answer };
     if (last.op.type === 'vput' && last.result.value === 'maybe')
       return { state: 'unsure', op, status: [answer, ...rest], got: answer };
+    if (last.result.wasMissing) return { state: 'unchanged', op, status: [answer, ...rest], got: answer };
     if (hasFailed(last.op, last.result))
       return { state: 'failed', op, status: [...failureTexts(last.op, last.result), ...rest], got: answer };
     return last.op.type === 'get' && last.result.value !== null
