@@ -57,7 +57,8 @@ describe.each(ADDING_TYPES)('%s, like every operation that adds to a value,', (t
   });
 
   it('is reported if a bug runs it again', () => {
-    const checks = 'expect harm double-append; expect not linearizable; expect not appends once; expect violation I32';
+    const checks =
+      'expect harm double-append; expect not linearizable; expect not appends once; expect violation I32; expect violation I25';
     expect(scenarioFailures(['bug no-dedup', PLAIN, retried, checks, 'end'].join('\n'))).toEqual([]);
   });
 });

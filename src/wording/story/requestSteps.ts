@@ -75,7 +75,7 @@ export function answerText(op: Op, result: OpResult): string {
   const found =
     result.value === null ? t`${key} doesn’t exist` : t`${key} is ${truncate(storedValueText(result.value))}`;
   if (isKvRead(op)) return found;
-  if (result.ok) return result.wasMissing ? t`there was no key ${key}` : 'ok';
+  if (result.ok) return result.wasMissing ? t`there was no such key` : 'ok';
   if (KV_OP_TRAITS[op.type].condition === 'value') return t`failed, ${found}`;
   if (result.value === 'version') return t`failed, ${key} has another version`;
   return result.value === 'nokey' ? t`failed, ${key} doesn’t exist` : t`maybe it was executed`;
