@@ -82,14 +82,26 @@ function withoutController(world: World, config: ShardConfig): string {
   if (gidsOf(config).length === 0) return t`For now, no group can join, so no shard can be used.`;
   const behind = groupsBehindConfig(world, config);
   const usable = usableShards(world);
+  const kept = shardsAtOldOwners(world);
   const all = config.shards.flatMap((owner, shard) => (owner === NO_OWNER ? [] : [shard]));
   const still = all.every((shard) => usable.has(shard))
     ? t`Clients that know it already can still use the shards.`
     : t`Clients that know it already can still use ${shardsText([...usable])}.`;
   return sentences(
     t`For now, nobody can read or change the configuration.`,
-    usable.size > 0 ? still : t`At the moment, clients can’t use any shard.`,
+    usable.size > 0 ? still : kept.length === 0 && t`At the moment, clients can’t use any shard.`,
+    keptText(kept, config.num),
     behind.length > 0 ? t`Configuration ${config.num} isn’t in use yet in ${groupsText(behind)}.` : '',
+  );
+}
+
+/** Names the shards that an old owner still serves, although configuration `num` has moved them. */
+function keptText(kept: readonly ShardId[], num: number): string {
+  if (kept.length === 0) return '';
+  return plural(
+    kept.length,
+    t`${capitalShardsText(kept)} is still with its old group. Clients that haven’t heard of configuration ${num} can still use it.`,
+    t`${capitalShardsText(kept)} are still with their old group. Clients that haven’t heard of configuration ${num} can still use them.`,
   );
 }
 
@@ -102,21 +114,14 @@ function outageEffectText(world: World, config: ShardConfig, moves: readonly Sha
   if (stuck.length === 0 && owned.length === 0 && shardsNotHandedOver(world, gid).length === 0) return null;
   const kept = shardsAtOldOwners(world);
   const available = availableText(shards, usableShards(world), kept);
-  const keptText =
-    kept.length > 0 &&
-    plural(
-      kept.length,
-      t`${capitalShardsText(kept)} is still with its old group. Clients that haven’t heard of configuration ${num} can still use it.`,
-      t`${capitalShardsText(kept)} are still with their old group. Clients that haven’t heard of configuration ${num} can still use them.`,
-    );
   if (stuck.length === 0) {
     const waiting = kept.some((shard) => shards[shard] === gid) ? [] : waitingFor(gid, num, moves);
-    return sentences(available, keptText, ...waiting);
+    return sentences(available, keptText(kept, num), ...waiting);
   }
   const waiting = [...new Set(stuck.map(({ to }) => to))].sort((a, b) => a - b);
   const [who, what] = [capitalGroupsText(waiting), shardsText(stuck.map(({ shard }) => shard))];
   const stay = plural(waiting.length, t`${who} still lacks ${what}.`, t`${who} still lack ${what}.`);
-  return sentences(stay, available, keptText);
+  return sentences(stay, available, keptText(kept, num));
 }
 
 /** Names the groups that can't switch to the newest configuration until group `gid` accepts their shards. */

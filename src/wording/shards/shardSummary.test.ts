@@ -11,6 +11,7 @@ import {
   clerksApplyingConfig,
   groupOutageReason,
   haveAllGroupsLeft,
+  isShardServed,
   storedShardsOf,
 } from './shardSummary.ts';
 
@@ -279,6 +280,29 @@ end`;
     expect(crash(storeUntil(isNew(2)), 101)).toBe(
       'Shards 0 and 1 still work. Shards 2 and 3 are still with their old group. Clients that haven’t heard of configuration 2 can still use them.',
     );
+    expect(crash(storeUntil(isNew(2)), 0)).toContain(
+      'can still use shards 0 and 1. Shards 2 and 3 are still with their old group.',
+    );
+  });
+
+  it('names every shard that some group serves while the controller is down, at each step of two changes', () => {
+    const nodes = [{ kind: 'of', group: 0, of: { kind: 'servers' } }] as const;
+    let world = storeUntil((now) => shardConfigsOf(now).at(-1)?.num === 2, 'await answered\ncall c1 leave 100');
+    const seen = new Set<string>();
+    for (let step = 0; phases(world, 100).length > 0; step++) {
+      expect(step).toBeLessThan(2000);
+      const down = performCommand(world, { type: 'crash', nodes }, world.now, 0).world;
+      const text = captionLine(down);
+      const served = [0, 1, 2, 3].filter((shard) => isShardServed(down, shard));
+      const named = [...text.matchAll(/(?:can still use shards?|Shards?) (\d(?:(?:, | and | to )\d)*)/g)]
+        .flatMap(([, list = '']) => list.split(/, | and /))
+        .flatMap((range) => [0, 1, 2, 3].filter((n) => n >= Number(range[0]) && n <= Number(range.at(-1))));
+      expect(text.includes('use the shards') ? [0, 1, 2, 3] : named.sort(), text).toEqual(served);
+      expect(text.includes('can’t use any shard'), text).toBe(served.length === 0);
+      seen.add(text);
+      world = checkedStep(world).world;
+    }
+    expect(seen.size).toBeGreaterThan(2);
   });
 });
 
