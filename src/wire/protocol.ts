@@ -7,7 +7,7 @@ import type { Drawing } from '../model/drawing/drawing.ts';
 import type { Event } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { KeyTrail } from '../model/jobs/keyTrail.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
+import type { JobData, JobSetup, TaskSizes } from '../model/jobs/mapreduce.ts';
 import type { Operation } from '../model/kv/operation.ts';
 import type { Dot, DotDetails } from '../model/measure/measurement.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
@@ -134,6 +134,8 @@ export type EngineRequest =
   | { readonly type: 'recap'; readonly end: Moment }
   /** Asks where a key of the MapReduce job is at the cursor. With null, the engine chooses a frequent key. */
   | { readonly type: 'followKey'; readonly key: string | null }
+  /** Asks how much the tasks of a job would read. The loaded run doesn't change. */
+  | { readonly type: 'taskSizes'; readonly job: JobSetup; readonly data: JobData }
   /** Asks for the events in a range of the branch's steps. The cursor doesn't move. */
   | SegmentRequest
   /** Runs a whole scenario without changing the loaded run. Without `budgetMs` it has no time limit, so send it to a background thread. */
@@ -373,6 +375,7 @@ export type EngineReply =
   | { readonly type: 'before'; readonly delta: Delta }
   | WhyReply
   | { readonly type: 'recap'; readonly items: readonly RecapItem[] }
+  | { readonly type: 'taskSizes'; readonly sizes: TaskSizes }
   | { readonly type: 'keyTrail'; readonly trail: KeyTrail | null }
   | { readonly type: 'segment'; readonly segment: RunSegment }
   /** The request has failed, and the run is unchanged. */

@@ -65,6 +65,7 @@ const TOOL_REQUESTS = [
   'why',
   'whatIf',
   'followKey',
+  'taskSizes',
 ] as const;
 
 export type ToolRequest = Extract<EngineRequest, { readonly type: (typeof TOOL_REQUESTS)[number] }>;

@@ -5,6 +5,7 @@ import { answerDrawing } from '../engine/drawing/answer.ts';
 import { momentFinder } from '../engine/findMoment.ts';
 import { flattenRun } from '../engine/flattenRun.ts';
 import { type LineRun, startLineRun } from '../engine/lineRun.ts';
+import { largestTasks } from '../engine/mapreduce/taskSizes.ts';
 import { dotDetails, runDot } from '../engine/measurement.ts';
 import { replayToStop } from '../engine/replayToStop.ts';
 import { reviewPuzzle } from '../engine/reviewPuzzle.ts';
@@ -90,6 +91,8 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
         const timeline = run.timeline();
         return { type: 'keyTrail', trail: timeline && followKey(timeline, request.key) };
       }
+      case 'taskSizes':
+        return { type: 'taskSizes', sizes: largestTasks(request.job, request.data) };
       case 'origin':
       case 'why':
       case 'whatIf':

@@ -60,9 +60,23 @@ export function keyInInputs(job: JobSetup, plan: JobPlan, inputs: readonly strin
       functions?.map(name, piecesWith(text, key, hasLineKeys(job.name) ? '\n' : ' '), (emitted) => {
         if (emitted === key) count++;
       });
-    const text = documents.map((document) => document.text).join('');
-    return { count, excerpt: excerptOf(text.replace(/^\n+/, ''), count === 0 ? '' : key, keyPatternOf(job.name)) };
+    const text = documents
+      .map((document) => document.text)
+      .join('')
+      .replace(/^\n+/, '');
+    if (job.name === 'grep') return { count, ...matchesIn(text, job) };
+    return { count, excerpt: excerptOf(text, key, count === 0 ? [] : offsetsOfKey(text, key, keyPatternOf(job.name))) };
   });
+}
+
+function matchesIn(text: string, job: JobSetup): Pick<KeyInInput, 'matches' | 'excerpt'> {
+  let matches = 0;
+  jobFunctionsOf(job)?.map('', text, () => matches++);
+  return { matches, excerpt: excerptOf(text, job.pattern, matches === 0 ? [] : offsetsOfPart(text, job.pattern)) };
+}
+
+function* offsetsOfPart(text: string, part: string): Generator<number> {
+  for (let at = part === '' ? -1 : text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length)) yield at;
 }
 
 /** Finds the key where `pattern` matches it whole, and so skips "the" in "other". */
@@ -74,10 +88,10 @@ function* offsetsOfKey(text: string, key: string, pattern: RegExp): Generator<nu
   }
 }
 
-function excerptOf(text: string, key: string, pattern: RegExp): string[] {
+function excerptOf(text: string, key: string, offsets: Iterable<number>): string[] {
   const pieces: string[] = [];
   let [from, end] = [0, QUOTED_CHARS];
-  for (const at of offsetsOfKey(text, key, pattern)) {
+  for (const at of offsets) {
     if (pieces.length === 0) {
       const lead = text.slice(Math.max(0, at - QUOTED_CHARS), at);
       pieces.push(lead.length < at ? lead.replace(/^(\S*\s+|.)/u, '…') : lead);

@@ -13,7 +13,9 @@ export interface KeyRecords {
 export interface KeyInInput {
   /** How many records of the key the map function emits for this input. */
   readonly count: number;
-  /** An excerpt of the input, as the texts between the key's occurrences. Without any, it's the input's beginning. */
+  /** Only for grep: how many lines match, whichever of them is the key. */
+  readonly matches?: number;
+  /** An excerpt of the input, as the texts between the occurrences of the key, or of grep's pattern. Without any, it's the beginning. */
   readonly excerpt: readonly string[];
 }
 

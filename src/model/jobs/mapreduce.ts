@@ -142,6 +142,9 @@ export interface JobData {
 
 export const NO_JOB_DATA: JobData = { texts: {}, results: null };
 
+/** How many bytes a job's largest map task and its largest reduce task read. */
+export type TaskSizes = Readonly<Record<TaskKind, number>>;
+
 /** The input file of one map task. */
 export interface InputSplit {
   readonly file: string;

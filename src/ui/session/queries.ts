@@ -2,6 +2,7 @@
 
 import type { EventRef } from '../../model/base/ids.ts';
 import type { KeyTrail } from '../../model/jobs/keyTrail.ts';
+import type { JobData, JobSetup, TaskSizes } from '../../model/jobs/mapreduce.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import type { Moment, RecapItem } from '../../model/scenario/recap.ts';
 import type { Condition } from '../../model/scenario/scenario.ts';
@@ -28,6 +29,8 @@ export interface RunQueries {
   worldBefore(world: World): Promise<World | null>;
   /** Returns where a key of the job is, with the world that the answer is about. */
   followKey(key: string | null): Promise<{ readonly trail: KeyTrail; readonly world: World } | null>;
+  /** Measures a job that is yet to be loaded. */
+  taskSizes(job: JobSetup, data: JobData): Promise<TaskSizes | null>;
   holds(condition: Condition): Promise<QueryAnswer | null>;
   accepts(command: Command): Promise<QueryAnswer | null>;
 }
@@ -93,5 +96,11 @@ export function createRunQueries({ getState }: PageStore, { ask }: EngineRequest
       },
     );
 
-  return { followKey, recap, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
+  const taskSizes: RunQueries['taskSizes'] = (job, data) =>
+    ask(
+      () => ({ type: 'taskSizes', job, data }),
+      (reply) => (reply.type === 'taskSizes' ? reply.sizes : null),
+    );
+
+  return { followKey, taskSizes, recap, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
 }

@@ -1,7 +1,6 @@
 // What the cells of a job's table hold.
 import { Check, Clock } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import type { FileState } from '../../../model/jobs/jobFileCounts.ts';
 import type { StoredFile } from '../../../model/jobs/jobFiles.ts';
 import type { KeyRecords } from '../../../model/jobs/keyTrail.ts';
 import { t } from '../../../translations/translate.ts';
@@ -11,6 +10,7 @@ import { attemptText } from './attemptBars.ts';
 import { type AttemptMark, markAttempts } from './attemptMarks.ts';
 import { listRecords } from './fileRecords.ts';
 import { fitQuote } from './fitQuote.ts';
+import type { ShownState } from './followedKey.ts';
 import type { TaskSummary } from './tasks.ts';
 
 /** CSS strikes out an ignored attempt. */
@@ -43,7 +43,7 @@ export function Attempts({ task }: { readonly task: TaskSummary }): ReactNode {
   );
 }
 
-/** A piece of a task's input, with the key `name` highlighted. `room` is in letters. */
+/** A piece of a task's input, with `name` highlighted. `room` is in letters. */
 export function Quote(props: {
   readonly name: string;
   readonly excerpt: readonly string[];
@@ -81,7 +81,7 @@ export function Progress({ task: { title, share } }: { readonly task: TaskSummar
 }
 
 interface FileBoxProps {
-  readonly state: FileState;
+  readonly state: ShownState;
   /** The tooltip, which screen readers read too. */
   readonly about?: string;
   readonly isFollowed?: boolean;
@@ -142,10 +142,16 @@ const RECORDS_IN_BOX = 5;
 export function FirstRecords({ file }: { readonly file: StoredFile }): ReactNode {
   const { records, others } = listRecords(file, RECORDS_IN_BOX);
   if (records.length === 0) return t`empty [as file]`;
-  const texts = records.map(({ key, value }) => shortened(`${key} ${value}`).trim() || t`blank line`);
   return (
     <code className="data-text" translate="no">
-      {`${texts.join(' · ')}${others > 0 ? ' …' : ''}`}
+      {[...records.entries()].map(([i, { key, value }]) => (
+        <Fragment key={i}>
+          {i > 0 && ' · '}
+          {`${key}${value}`.trim() === '' ? t`blank line` : shortened(key)}
+          {value !== '' && <b> {shortened(value)}</b>}
+        </Fragment>
+      ))}
+      {others > 0 && ' …'}
     </code>
   );
 }
@@ -172,17 +178,17 @@ export function FollowButton({ name, value, onFollow }: FollowButtonProps): Reac
   );
 }
 
-const STATES: readonly FileState[] = ['missing', 'temporary', 'there'];
+const STATES: readonly ShownState[] = ['missing', 'omitted', 'temporary', 'there'];
 
 interface MarksProps {
-  readonly states: readonly FileState[];
+  readonly states: readonly ShownState[];
   readonly label: string;
   readonly onClick?: () => void;
 }
 
 /** A small mark for each file. There is one path for each state, because a job can have 20,000 files. */
 export function Marks({ states, label, onClick }: MarksProps): ReactNode {
-  const pathOf = (wanted: FileState): string =>
+  const pathOf = (wanted: ShownState): string =>
     states.map((state, i) => (state === wanted ? `M${i}.15 0h.7v1h-.7Z` : '')).join('');
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: marks can be too small for a button, and the row's name lists these files too

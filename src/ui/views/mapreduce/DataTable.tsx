@@ -12,8 +12,10 @@ import { CODE_LETTER_EM } from '../../figures/textWidth.ts';
 import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { Attempts, FileBox, FirstRecords, FollowButton, Marks, Progress, Quote, Records } from './DataCells.tsx';
 import { DetailsRow, type Opened, type RowFiles } from './DetailsRow.tsx';
+import type { FollowedKey, ShownState } from './followedKey.ts';
 import type { TaskSummary } from './tasks.ts';
 import {
+  emittedCount,
   emittedText,
   fileText,
   isOutputWrong,
@@ -24,7 +26,6 @@ import {
   totalInInput,
   trailText,
 } from './trailText.ts';
-import type { FollowedKey } from './useKeyTrail.ts';
 import { type TaskRange, useTasksInSight } from './useTasksInSight.ts';
 import './dataTable.css';
 
@@ -161,6 +162,7 @@ function MapRow(props: RowProps & { readonly task: TaskSummary; readonly room: n
   const { opened, toggle } = useOpening();
   const { trail } = followed;
   const map = task.number;
+  const marked = job.name === 'grep' ? job.pattern : trail.key;
   const [files = [], input, records = null] = [followed.files.parts[map], trail.inputs[map], trail.parts[map]];
   const row = { files, opened, toggle, nameOf: (reduce: number): string => intermediateFileName(map, reduce) };
   return (
@@ -177,8 +179,8 @@ function MapRow(props: RowProps & { readonly task: TaskSummary; readonly room: n
         <td>
           {input && (
             <div className="data-line data-input">
-              <Quote name={trail.key} excerpt={input.excerpt} room={room} />{' '}
-              {trail.key !== '' && <span className="data-amount">{emittedText(job.name, input.count)}</span>}
+              <Quote name={marked} excerpt={input.excerpt} room={room} />{' '}
+              {marked !== '' && <span className="data-amount">{emittedText(job.name, emittedCount(input))}</span>}
             </div>
           )}
         </td>
@@ -212,7 +214,7 @@ function MapRow(props: RowProps & { readonly task: TaskSummary; readonly room: n
         >
           {input && (
             <p className="data-narrow-input">
-              <Quote name={trail.key} excerpt={input.excerpt} room={Number.POSITIVE_INFINITY} />
+              <Quote name={marked} excerpt={input.excerpt} room={Number.POSITIVE_INFINITY} />
             </p>
           )}
         </DetailsRow>
@@ -242,12 +244,15 @@ function ReduceRows(props: RowProps & { readonly children: ReactNode }): ReactNo
   const { trail, files } = followed;
   const { key, shuffled, output } = trail;
   const row = { files: files.outputs, opened, toggle, nameOf: outputFileName };
+  // A task that is done without having read its files has given up.
+  const readState = (task: TaskSummary | undefined): ShownState =>
+    hasRead(task) ? 'there' : task && files.outputs[task.number]?.state === 'omitted' ? 'omitted' : 'missing';
   const shuffleCell = ({ kind, from, to }: Column): ReactNode => {
     if (kind === 'marks') {
       const tasks = reduces.slice(from, to);
       const [done, total] = [tasks.filter(hasRead).length, tasks.length];
       const label = t`${done} of ${total} have read their files`;
-      return <Marks states={tasks.map((task) => (hasRead(task) ? 'there' : 'missing'))} label={label} />;
+      return <Marks states={tasks.map(readState)} label={label} />;
     }
     if (kind === 'followed' && shuffled && (shuffled.count > 0 || isShuffleWrong(trail)))
       return (
@@ -255,11 +260,9 @@ function ReduceRows(props: RowProps & { readonly children: ReactNode }): ReactNo
           <Records name={key} records={shuffled} amount={count(shuffled.count, 'value')} listsValues />
         </FileBox>
       );
-    return hasRead(reduces[from]) ? (
-      <FileBox state="there">{t`files read`}</FileBox>
-    ) : (
-      <FileBox state="missing" about={t`not read yet`} />
-    );
+    const state = readState(reduces[from]);
+    if (state === 'missing') return <FileBox state={state} about={t`not read yet`} />;
+    return <FileBox state={state}>{state === 'there' ? t`files read` : t`gave up`}</FileBox>;
   };
   const outputCell = (column: Column): ReactNode => {
     const task = reduces[column.from];
@@ -337,8 +340,10 @@ function Files({ column, files, nameOf, opened, toggle, name, records, amountTex
     >
       {isFollowed ? (
         <Records name={name} records={records} amount={amountText(records.count)} />
+      ) : status.file ? (
+        <FirstRecords file={status.file} />
       ) : (
-        status.file && <FirstRecords file={status.file} />
+        status.state === 'omitted' && t`no file`
       )}
     </FileBox>
   );

@@ -1,19 +1,19 @@
 // An opened row of a job's table: the attempts of its tasks, and its files with their first records.
 import { Fragment, type ReactNode } from 'react';
-import type { TaskFileStatus } from '../../../model/jobs/jobFileCounts.ts';
 import type { StoredFile } from '../../../model/jobs/jobFiles.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { attemptText } from './attemptBars.ts';
 import { FollowButton } from './DataCells.tsx';
 import { listRecords } from './fileRecords.ts';
+import type { ShownFile } from './followedKey.ts';
 import type { TaskSummary } from './tasks.ts';
 import { fileText } from './trailText.ts';
 import type { TaskRange } from './useTasksInSight.ts';
 
 /** A row's files, by reduce task. */
 export interface RowFiles {
-  readonly files: readonly TaskFileStatus[];
+  readonly files: readonly ShownFile[];
   readonly nameOf: (reduce: number) => string;
 }
 

@@ -5,7 +5,7 @@ import { JOB_LIMITS, JOB_NAMES, type JobName } from '../../../model/jobs/mapredu
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { JOB_TITLES } from '../../../wording/jobs/jobTitle.ts';
 import { exactSizeText, roundedSizeText } from '../../../wording/text/amounts.ts';
-import { addJobInputText } from '../../session/jobData.ts';
+import { addJobInputText, jobDataFor } from '../../session/jobData.ts';
 import { session } from '../../session/pageSession.ts';
 import { openDialog, openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -18,10 +18,12 @@ import {
   DEFAULT_JOB_DRAFT,
   EXAMPLE_JOB_CODE,
   fitsIntoScenario,
+  indexDocuments,
   type JobDraft,
   type JobFormErrors,
   parseJobDraft,
   reducesOf,
+  withSpeedFor,
 } from './jobDraft.ts';
 import './jobForm.css';
 
@@ -44,8 +46,10 @@ export default function JobForm() {
     if (!read.ok) return;
     if (draft.source === 'own' && draft.own) addJobInputText(draft.own.name, draft.own.text);
     close();
+    const { scenario } = read;
+    const sizes = scenario.setup.job && (await session.taskSizes(scenario.setup.job, await jobDataFor(scenario)));
     openTab('mapreduce');
-    await session.load(read.scenario, { autoplay: true });
+    await session.load(sizes ? withSpeedFor(scenario, sizes) : scenario, { autoplay: true });
   };
   const isTooLargeForLink = draft.source === 'own' && draft.own !== null && !fitsIntoScenario(draft.own);
   return (
@@ -234,13 +238,18 @@ interface OwnProps extends FieldsProps {
 /** A longer text isn't shown, because a text area with a whole book is slow. */
 const MAX_EDITABLE_CHARS = JOB_LIMITS.text;
 
+const DOCUMENT_HINTS = {
+  file: later`Each file is one document. Open several files to compare them.`,
+  paragraph: later`Each paragraph of this text is one document.`,
+  line: later`Each line of this text is one document.`,
+} as const;
+
 function OwnFields({ draft: { name, own }, errors, set, refusal, onFiles }: OwnProps) {
   const accept = 'text/*,.txt,.md,.csv,.log,.json';
   const [fileField, chooseFile] = useFilePicker((...files) => onFiles(files), { accept, multiple: true });
   const messageId = useId();
   const isLong = own !== null && own.text.length > MAX_EDITABLE_CHARS;
-  const hint =
-    name === 'index' ? t`Each file is one document, and so is a typed text. Open several files to compare them.` : '';
+  const hint = name === 'index' ? t(DOCUMENT_HINTS[indexDocuments({ name, own })?.unit ?? 'file']) : '';
   return (
     <div className="job-own">
       <div className="job-own-bar">

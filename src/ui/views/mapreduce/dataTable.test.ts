@@ -14,9 +14,10 @@ import { read } from '../../session/page.fixture.ts';
 import { markAttempts } from './attemptMarks.ts';
 import { listRecords } from './fileRecords.ts';
 import { fitQuote } from './fitQuote.ts';
+import { followedKeyIn } from './followedKey.ts';
 import { outputRows } from './outputRows.ts';
 import { taskSummaries } from './tasks.ts';
-import { needsExplaining, otherTasks } from './trailText.ts';
+import { emittedCount, fileText, needsExplaining, otherTasks, trailText } from './trailText.ts';
 
 function runOf(text: string, tick: number): Timeline {
   const timeline = createTimeline(simulatedSource(read(text)));
@@ -69,6 +70,39 @@ await job done`;
   expect(marksAt(2000)[1]).toMatch(/^w2 overdue/);
 });
 
+const CATS = 'input text "the cat sat on the mat\\nthe dog saw the cat\\na cat and a dog"  splits 3';
+
+function followedAt(timeline: Timeline, key: string | null = null) {
+  const trail = followKey(timeline, key);
+  if (!trail) throw new Error('no trail');
+  return followedKeyIn(timeline.place.world, trail);
+}
+
+it('marks every match of grep, whichever line is followed', () => {
+  const { trail } = followedAt(runOf(`raft 1\njob grep cat  ${CATS}`, 0));
+  expect(trail.inputs.map((input) => [emittedCount(input), input.excerpt.join('[cat]')])).toEqual([
+    [1, 'the [cat] sat on the mat\n'],
+    [1, 'the dog saw the [cat]\n'],
+    [1, 'a [cat] and a dog\n'],
+  ]);
+});
+
+it('tells a file that will never be written from one that is still to come', () => {
+  const text = `raft 1\njob wordcount  ${CATS}  reduces 4\nbug no-empty-file`;
+  const cellsAt = (tick: number) => {
+    const { parts, outputs } = followedAt(runOf(text, tick)).files;
+    return [parts[2]?.[2], outputs[2]].map((cell) => cell && fileText('file', cell));
+  };
+  expect(cellsAt(10)).toEqual(Array(2).fill('file: not written yet'));
+  expect(cellsAt(5000)).toEqual(Array(2).fill('file: missing, although its task is done'));
+  const timeline = runOf(text, 5000);
+  const followed = followedAt(timeline);
+  expect(needsExplaining('wordcount', followed)).toBe(true);
+  expect(trailText({ name: 'wordcount', pattern: '' }, followed, mapsOf(timeline).maps).replace(/\s/g, ' ')).toBe(
+    'The file of map 2 for reduce 2 is missing. Without all its files, reduce 2 gave up and wrote nothing. The output has no line for “the”.',
+  );
+});
+
 const word = fc.constantFrom('the', 'there', 'The', 'didn’t', '鲸', 'http://a.b', 'http://a.b/the', '');
 const randomJob = fc.record({
   name: fc.constantFrom<JobName>('wordcount', 'index', 'sort', 'urls', 'grep'),
@@ -95,17 +129,21 @@ restart workers`,
       );
       const trail = followKey(timeline, null);
       if (!trail) throw new Error('no trail');
-      const followed = { trail, files: countJobFiles(timeline.place.world) };
+      const followed = followedKeyIn(timeline.place.world, trail);
       const { table, maps } = mapsOf(timeline);
-      // The rows in sight and the line about the others add up to what the reduce task has read.
+      // The rows in sight and the line about the others add up to what the reduce task has read, or to grep's matching lines.
       const inSight = trail.inputs.slice(from, from + rows);
       const others = otherTasks(followed, { from, to: from + rows });
       expect(inSight.length + others.tasks).toBe(maps.length);
-      expect(inSight.reduce((sum, { count }) => sum + count, others.records)).toBe(trail.shuffled?.count);
+      expect(inSight.reduce((sum, one) => sum + emittedCount(one), others.records)).toBe(
+        name === 'grep' ? input.split('\\n').filter((line) => line.includes('he')).length : trail.shuffled?.count,
+      );
       // Without a bug, nothing is called wrong.
       expect(needsExplaining(name, followed)).toBe(false);
-      // These inputs are quoted whole, with a highlight for each record.
-      if (name !== 'index') for (const { count, excerpt } of trail.inputs) expect(excerpt).toHaveLength(count + 1);
+      // These inputs are quoted whole, with a highlight for each record, or for each match of grep.
+      if (name === 'grep')
+        expect(trail.inputs.flatMap(({ excerpt }) => excerpt.slice(1))).toHaveLength(input.split('he').length - 1);
+      else if (name !== 'index') for (const { count, excerpt } of trail.inputs) expect(excerpt).toHaveLength(count + 1);
       // The tick is on the worker whose result the coordinator has.
       for (const task of maps.filter(({ attempts }) => attempts.length > 1)) {
         const ticked = markAttempts(task).filter(({ mark }) => mark === 'counts');

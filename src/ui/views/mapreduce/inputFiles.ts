@@ -45,6 +45,25 @@ export function joinDocuments(texts: readonly { readonly name: string; readonly 
   return ownText(t`${first.name} and ${more.length} more [as files]`, text);
 }
 
+/** A text in which each paragraph, or each line, is a document. */
+export interface DividedText {
+  readonly unit: 'paragraph' | 'line';
+  readonly text: string;
+}
+
+/** Makes documents such as `paragraph-1`, or `line-1` if there is one paragraph. Null if the text has documents, or just one line. */
+export function divideIntoDocuments(text: string): DividedText | null {
+  if (/^\f/m.test(text)) return null;
+  const piecesAt = (gap: RegExp): string[] => text.split(gap).filter((piece) => piece.trim() !== '');
+  const paragraphs = piecesAt(/\n\s*\n/);
+  const [unit, pieces] =
+    paragraphs.length > 1 ? (['paragraph', paragraphs] as const) : (['line', piecesAt(/\n/)] as const);
+  if (pieces.length < 2) return null;
+  // An index sorts the names as texts.
+  const nameOf = (i: number): string => `${unit}-${`${i + 1}`.padStart(`${pieces.length}`.length, '0')}`;
+  return { unit, text: joinDocuments(pieces.map((piece, i) => ({ name: nameOf(i), text: piece }))).text };
+}
+
 function endedLine(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n`;
 }

@@ -1,6 +1,13 @@
 // The values of the MapReduce job form: validates them and turns them into a scenario.
 
-import { DEFAULT_JOB, JOB_LIMITS, type JobInput, type JobName, type JobSetup } from '../../../model/jobs/mapreduce.ts';
+import {
+  DEFAULT_JOB,
+  JOB_LIMITS,
+  type JobInput,
+  type JobName,
+  type JobSetup,
+  type TaskSizes,
+} from '../../../model/jobs/mapreduce.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { defaultSetupFor, SETUP_OPTIONS } from '../../../model/scenario/setup.ts';
 import { t, verbatim } from '../../../translations/translate.ts';
@@ -8,7 +15,7 @@ import { jobTitle } from '../../../wording/jobs/jobTitle.ts';
 import { roundedSizeText } from '../../../wording/text/amounts.ts';
 import { andList, plural } from '../../../wording/text/richText.ts';
 import { clamp } from '../../figures/geometry.ts';
-import type { UserText } from './inputFiles.ts';
+import { type DividedText, divideIntoDocuments, type UserText } from './inputFiles.ts';
 
 /** The job form's values, with numbers as typed. */
 export interface JobDraft {
@@ -67,8 +74,19 @@ export const DEFAULT_JOB_DRAFT: JobDraft = {
 /** The built-in input text. */
 export const DEFAULT_BOOK = { name: 'moby-dick', bytes: 1_205_000 } as const;
 
-/** The virtual time that a map task should take: long enough to watch, and much longer than a message. */
-const TARGET_MAP_MS = 400;
+/**
+ * The longest that a task computes, in virtual ms: long enough to watch, and much longer than a message. The rest of the default
+ * timeout is for messages, and for a user's map function that emits more than a word count does.
+ */
+const LONGEST_MS = { map: 400, reduce: 800 } as const;
+
+/** Gives the scenario's job the lowest speed at which no task takes too long. */
+export function withSpeedFor(scenario: Scenario, sizes: TaskSizes): Scenario {
+  const { setup } = scenario;
+  const needed = Math.ceil(Math.max(sizes.map / LONGEST_MS.map, sizes.reduce / LONGEST_MS.reduce));
+  const job = setup.job && { ...setup.job, speed: clamp(needed, ...JOB_LIMITS.speed) };
+  return { ...scenario, setup: { ...setup, job } };
+}
 
 /** Whether the user's text is short enough to be stored in the scenario, and so in a link. */
 export function fitsIntoScenario({ text }: Pick<UserText, 'text'>): boolean {
@@ -84,7 +102,16 @@ export function reducesOf({ reduces, source, own }: JobDraft): string {
   return reduces ?? `${isShort ? SHORT_TEXT_REDUCES : DEFAULT_JOB.reduces}`;
 }
 
-/** Turns the form's values into a scenario, or returns their errors. */
+/**
+ * An index of one document would say the same of every word, so a single text is divided. Returns null if it stays whole. A text
+ * that doesn't fit into a link does, because the link's readers open the undivided file.
+ */
+export function indexDocuments({ name, own }: Pick<JobDraft, 'name' | 'own'>): DividedText | null {
+  const divided = name === 'index' && own && fitsIntoScenario(own) ? divideIntoDocuments(own.text) : null;
+  return divided && fitsIntoScenario(divided) ? divided : null;
+}
+
+/** Turns the form's values into a scenario, or returns their errors. `withSpeedFor` completes the scenario. */
 export function parseJobDraft(
   draft: JobDraft,
 ): { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly errors: JobFormErrors } {
@@ -99,7 +126,7 @@ export function parseJobDraft(
   if (draft.name === 'grep' && draft.pattern === '') errors.pattern = t`Enter the text to find.`;
   const wrongCode = draft.name === 'custom' ? jobCodeError(draft.code) : null;
   if (wrongCode !== null) errors.code = wrongCode;
-  const [input, bytes] = readInput(draft, whole, errors);
+  const input = readInput(draft, whole, errors);
   const splits = whole('splits', JOB_LIMITS.splits);
   const job: JobSetup = {
     ...DEFAULT_JOB,
@@ -113,7 +140,6 @@ export function parseJobDraft(
     coordinator: draft.coordinator,
     backups: draft.backups,
     taskTimeout: whole('taskTimeout', [1, 600_000]),
-    speed: clamp(Math.round(bytes / splits / TARGET_MAP_MS), ...JOB_LIMITS.speed),
   };
   const seed = whole('seed', SETUP_OPTIONS.seed.bounds);
   if (Object.keys(errors).length > 0) return { ok: false, errors };
@@ -125,26 +151,23 @@ function readInput(
   draft: JobDraft,
   whole: (field: 'numbers', bounds: readonly [number, number]) => number,
   errors: Partial<Record<JobField, string>>,
-): readonly [JobInput, number] {
+): JobInput {
   switch (draft.source) {
     case 'book':
-      return [{ kind: 'named', name: DEFAULT_BOOK.name, digest: null }, DEFAULT_BOOK.bytes];
-    case 'numbers': {
-      const count = whole('numbers', JOB_LIMITS.numbers);
-      return [{ kind: 'numbers', count }, 5 * count];
-    }
+      return { kind: 'named', name: DEFAULT_BOOK.name, digest: null };
+    case 'numbers':
+      return { kind: 'numbers', count: whole('numbers', JOB_LIMITS.numbers) };
     case 'own': {
       const { own } = draft;
       if (own === null || own.text === '') {
         errors.own = t`Drop a file here, open one, or paste text.`;
-        return [DEFAULT_JOB.input, 1];
+        return DEFAULT_JOB.input;
       }
       const wrong = inputSizeError(own);
       if (wrong !== null) errors.own = wrong;
-      const input: JobInput = fitsIntoScenario(own)
-        ? { kind: 'text', text: own.text }
+      return fitsIntoScenario(own)
+        ? { kind: 'text', text: indexDocuments(draft)?.text ?? own.text }
         : { kind: 'named', name: own.name, digest: null };
-      return [input, own.bytes];
     }
   }
 }

@@ -10,6 +10,7 @@ import {
   type JobDraft,
   jobCodeError,
   parseJobDraft,
+  withSpeedFor,
 } from './jobDraft.ts';
 
 const read = (draft: Partial<JobDraft>) => parseJobDraft({ ...DEFAULT_JOB_DRAFT, ...draft });
@@ -41,10 +42,20 @@ describe('the form of a job', () => {
     }
   });
 
-  it('gives a map so much to do that it takes about 400 ms', () => {
-    const { job } = scenario({ splits: '10' }).setup;
-    expect(1_205_000 / 10 / (job?.speed ?? 1)).toBeCloseTo(400, -1);
-    expect(scenario({ source: 'own', own: pastedText('a\n') }).setup.job?.speed).toBe(JOB_LIMITS.speed[0]);
+  it('gives the largest map task 400 ms, unless a reduce task would then be too slow', () => {
+    const speed = (map: number, reduce: number) => withSpeedFor(scenario({}), { map, reduce }).setup.job?.speed;
+    expect([speed(40_000, 10), speed(40_000, 800_000), speed(0, 0)]).toEqual([100, 1000, JOB_LIMITS.speed[0]]);
+  });
+
+  it('divides a single short text into named documents, but only for an index', () => {
+    const input = (text: string, name: JobDraft['name'] = 'index') =>
+      scenario({ name, source: 'own', own: pastedText(text) }).setup.job?.input;
+    expect(input('a cat\na dog\n')).toMatchObject({ text: '\fline-1\na cat\n\fline-2\na dog\n' });
+    expect(input('a\nb\n \n\nc')).toMatchObject({ text: '\fparagraph-1\na\nb\n\fparagraph-2\nc\n' });
+    expect(input('a\n'.repeat(10))).toMatchObject({ text: expect.stringMatching(/^\fline-01\n.*\fline-10\na\n$/s) });
+    for (const text of ['one line\n', '\fa.txt\na\nb\n\fb.txt\nc\n', 'a\n'.repeat(9000)])
+      expect(input(text)).toEqual({ kind: 'text', text });
+    expect(input('a\nb', 'grep')).toMatchObject({ text: 'a\nb' });
   });
 
   it('puts a short text into the scenario, and hands a long one over beside it', () => {

@@ -1,6 +1,5 @@
 // The texts about a followed key and its files.
-import type { TaskFileStatus } from '../../../model/jobs/jobFileCounts.ts';
-import type { KeyTrail } from '../../../model/jobs/keyTrail.ts';
+import type { KeyInInput, KeyTrail } from '../../../model/jobs/keyTrail.ts';
 import { hasLineKeys, type JobName, type JobSetup } from '../../../model/jobs/mapreduce.ts';
 import { utf8Length } from '../../../model/kv/kv.ts';
 import { countText } from '../../../translations/formats.ts';
@@ -10,8 +9,8 @@ import { exactSizeText } from '../../../wording/text/amounts.ts';
 import { truncate } from '../../../wording/text/op.ts';
 import { andList, count, joinWithCommas, sentences } from '../../../wording/text/richText.ts';
 import { taskLabel } from '../../figures/names.ts';
+import type { FollowedKey, ShownFile } from './followedKey.ts';
 import type { TaskSummary } from './tasks.ts';
-import type { FollowedKey } from './useKeyTrail.ts';
 import type { TaskRange } from './useTasksInSight.ts';
 
 /** A key may be a whole line. */
@@ -27,9 +26,20 @@ export function isPartWrong({ trail, files }: FollowedKey, map: number): boolean
 export const isShuffleWrong = (trail: KeyTrail): boolean =>
   trail.shuffled !== null && trail.shuffled.count !== totalInInput(trail);
 
-/** How often the map function emits the key. In an index or a user's job, that isn't how often the text has it. */
-export const emittedText = (job: JobName, records: number): string =>
-  job === 'index' || job === 'custom' ? count(records, 'record') : timesText(records);
+/** The map tasks that are done without a file for the key's reduce task. */
+const mapsWithoutFile = ({ trail, files }: FollowedKey): number[] =>
+  files.parts.flatMap((row, map) => (row[trail.reduce]?.state === 'omitted' ? map : []));
+
+const isOutputOmitted = ({ trail, files }: FollowedKey): boolean => files.outputs[trail.reduce]?.state === 'omitted';
+
+/** The number beside an input: grep's matching lines, or else how often the map function emits the key. */
+export const emittedCount = ({ matches, count: records }: KeyInInput): number => matches ?? records;
+
+/** Words an `emittedCount`. In an index or a user's job, that isn't how often the text has the key. */
+export function emittedText(job: JobName, records: number): string {
+  if (job === 'grep') return count(records, 'line');
+  return job === 'index' || job === 'custom' ? count(records, 'record') : timesText(records);
+}
 
 /** Sums up the key in the map tasks outside a range. */
 export function otherTasks(
@@ -37,10 +47,11 @@ export function otherTasks(
   { from, to }: TaskRange,
 ): { readonly tasks: number; readonly records: number; readonly isWrong: boolean } {
   const others = [...followed.trail.inputs.entries()].filter(([map]) => map < from || map >= to);
+  const withoutFile = mapsWithoutFile(followed);
   return {
     tasks: others.length,
-    records: others.reduce((sum, [, input]) => sum + input.count, 0),
-    isWrong: others.some(([map]) => isPartWrong(followed, map)),
+    records: others.reduce((sum, [, input]) => sum + emittedCount(input), 0),
+    isWrong: others.some(([map]) => isPartWrong(followed, map) || withoutFile.includes(map)),
   };
 }
 
@@ -57,12 +68,13 @@ export function isOutputWrong(job: JobName, { trail, files }: FollowedKey): bool
   return isSumWrong || output.count !== expectedLines(job, trail);
 }
 
-/** Whether the key doesn't occur, or a count is wrong. Otherwise, the table speaks for itself. */
+/** Whether the key doesn't occur, a count is wrong, or a file is missing. Otherwise, the table speaks for itself. */
 export function needsExplaining(job: JobName, followed: FollowedKey): boolean {
   const { trail } = followed;
   return (
     totalInInput(trail) === 0 ||
     isShuffleWrong(trail) ||
+    omissionText(followed) !== '' ||
     isOutputWrong(job, followed) ||
     trail.parts.some((_, map) => isPartWrong(followed, map))
   );
@@ -84,11 +96,33 @@ export function trailText(
     earlier,
     isOutputWrong(job.name, followed) && !isExplained && outputFaultText(job.name, trail),
   );
-  if (faults !== '') return faults;
+  const omission = omissionText(followed);
+  if (faults !== '' || (total > 0 && omission !== '')) return sentences(omission, faults);
   if (total > 0) return t`The map function emits “${key}” ${timesText(total)} in all. This key belongs to ${reduce}.`;
   const start =
     key === '' ? t`The map function emits nothing for this input.` : t`The map function never emits “${key}”.`;
-  return sentences(start, keyRuleText(job));
+  return sentences(start, keyRuleText(job), omission);
+}
+
+/** Says which files of the key's column are missing although their tasks are done, or returns ''. */
+function omissionText(followed: FollowedKey): string {
+  const { trail } = followed;
+  const [key, reduce] = [truncate(trail.key, MAX_KEY_LENGTH), taskLabel({ kind: 'reduce', number: trail.reduce })];
+  const [first, ...more] = mapsWithoutFile(followed);
+  const [map, tasks] = [taskLabel({ kind: 'map', number: first ?? 0 }), more.length + 1];
+  const parts =
+    more.length === 0
+      ? t`The file of ${map} for ${reduce} is missing.`
+      : t`The files of ${tasks} map tasks for ${reduce} are missing.`;
+  const output =
+    trail.shuffled === null
+      ? t`Without all its files, ${reduce} gave up and wrote nothing.`
+      : t`Although it’s done, ${reduce} wrote no file.`;
+  return sentences(
+    first !== undefined && parts,
+    isOutputOmitted(followed) && output,
+    isOutputOmitted(followed) && totalInInput(trail) > 0 && t`The output has no line for “${key}”.`,
+  );
 }
 
 function keyRuleText(job: Pick<JobSetup, 'name' | 'pattern'>): string {
@@ -142,11 +176,13 @@ function faultBeforeOutputText(followed: FollowedKey, maps: readonly TaskSummary
 }
 
 /** Returns a file's name, state and size. `finalName` is used until the file exists. */
-export function fileText(finalName: string, { state, file }: TaskFileStatus): string {
+export function fileText(finalName: string, { state, file }: ShownFile): string {
   const name = file?.name ?? finalName;
   const stateText = state === 'there' ? t`written [as state of a file]` : t`unfinished [as state of a file]`;
   const facts = file
     ? joinWithCommas(stateText, exactSizeText(file.partial ? utf8Length(file.text) : file.bytes))
-    : t`not written yet`;
+    : state === 'omitted'
+      ? t`missing, although its task is done`
+      : t`not written yet`;
   return t`${name}: ${facts}`;
 }

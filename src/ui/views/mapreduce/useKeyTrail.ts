@@ -1,15 +1,10 @@
 // Asks the engine's worker where a key is, whenever the job's files or attempts change.
-import { useEffect, useState } from 'react';
-import { countJobFiles, type JobFileCounts } from '../../../model/jobs/jobFileCounts.ts';
+import { useEffect, useMemo, useState } from 'react';
+import { countJobFiles } from '../../../model/jobs/jobFileCounts.ts';
 import type { KeyTrail } from '../../../model/jobs/keyTrail.ts';
 import type { World } from '../../../model/world.ts';
 import { session } from '../../session/pageSession.ts';
-
-/** A trail with the files that it was counted in, so that the table never mixes the files of two moments. */
-export interface FollowedKey {
-  readonly trail: KeyTrail;
-  readonly files: JobFileCounts;
-}
+import { type FollowedKey, followedKeyIn } from './followedKey.ts';
 
 /** With an empty `key`, a frequent one is followed. Returns null until the first answer about this job. */
 export function useKeyTrail(world: World, key: string): FollowedKey | null {
@@ -20,5 +15,6 @@ export function useKeyTrail(world: World, key: string): FollowedKey | null {
     // Answers come in the order of the questions.
     void session.followKey(key || null).then(setAnswer);
   }, [key, files, attempts]);
-  return answer?.world.job === world.job ? { trail: answer.trail, files: countJobFiles(answer.world) } : null;
+  const followed = useMemo(() => answer && followedKeyIn(answer.world, answer.trail), [answer]);
+  return answer?.world.job === world.job ? followed : null;
 }
