@@ -1,5 +1,5 @@
-// Chooses the columns of Play's logs, so that each index has a place in a fixed width. The shape comes first. Then the newest
-// entries get their commands, the ones before them their own columns, and the oldest stay folded.
+// Chooses the columns of Play's logs, so that each index has a place in a fixed width. The shape comes first. Then the entries
+// that differ and the newest entries get their commands, the ones before them their own columns, and the oldest stay folded.
 //
 // While a log grows, nothing that has shrunk or been folded opens again. That follows from two rules, and needs no memory:
 // whether an entry has its command depends only on the room that the newer ones leave, and the columns before the first command
@@ -22,6 +22,8 @@ export interface ColumnRequest extends AxisRoom {
   readonly focused?: LogIndex | undefined;
   /** The width that a snapshot at the start would like, and a larger one for when every entry has its command. */
   readonly snapshotWidths?: readonly [usual: number, roomy: number];
+  /** If set, all entries that differ get their commands first, and leave only this width to a snapshot at the start. */
+  readonly snapshotBesideConflicts?: number | undefined;
   /** The columns up to the one under the pointer. They stay in place, unless that would hide some of the shape. */
   readonly held?: readonly Column[];
 }
@@ -42,7 +44,7 @@ export function chooseColumns(shape: LogShape, request: ColumnRequest): readonly
 }
 
 function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Column[]): readonly Column[] {
-  const { required = [], wanted = [], snapshotWidths = [0, 0], newestOnlyWithin } = request;
+  const { required = [], wanted = [], newestOnlyWithin } = request;
   const { newest, firstConflict, hasPolling } = shape;
   const axis = createAxis(shape, request, held);
   const { columns, cut, unfold, show, widenSnapshot } = axis;
@@ -58,12 +60,26 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
   while (end > 0 && cut(end)) end = shape.stretchStart(end) - 1;
   for (const index of named) if (newestOnlyWithin === undefined || wanted.includes(index)) show(index);
 
+  const isCrowded = !hasPolling && !showConflicts(shape, request, axis);
+  const snapshotWidths = (!isCrowded && request.snapshotWidths) || ([0, 0] as const);
   if (hasPolling) showChanges(shape, axis);
-  else if (columns().every(({ kind }) => kind !== 'mixed')) showNewest(shape, request, axis, held);
+  else if (columns().every(({ kind }) => kind !== 'mixed'))
+    showNewest(shape, { ...request, snapshotWidths }, axis, held);
   widenSnapshot(snapshotWidths[0]);
   if (!hasPolling) axis.showWithin(newestOnlyWithin ?? request.room, newest);
   if (columns().every(({ kind }) => kind === 'full' || kind === 'snapshot')) widenSnapshot(snapshotWidths[1]);
   return columns();
+}
+
+/** Gives the entries that differ their commands, from the newest on. Returns false if the room runs out. */
+function showConflicts(shape: LogShape, { snapshotBesideConflicts }: ColumnRequest, axis: Axis): boolean {
+  if (snapshotBesideConflicts === undefined || shape.firstConflict === undefined) return true;
+  axis.widenSnapshot(snapshotBesideConflicts);
+  for (let index = shape.newest; index >= Math.max(shape.firstConflict, axis.heldEnd); index--) {
+    if (!shape.hasConflict({ first: index, last: index })) index = shape.stretchStart(index);
+    else if (!axis.show(index)) return false;
+  }
+  return true;
 }
 
 /** Gives all but the polling its commands, from the newest on. */

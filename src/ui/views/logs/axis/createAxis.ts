@@ -20,6 +20,8 @@ export function kindOf(shape: LogShape, { first, last }: ColumnRange): ColumnKin
 /** Each change is made only if the columns still fit, and returns whether they do. */
 export interface Axis {
   readonly columns: () => readonly Column[];
+  /** The last index of the held columns, or 0. */
+  readonly heldEnd: LogIndex;
   /** Ends a column at this index. */
   readonly cut: (end: LogIndex) => boolean;
   /** Gives each of these indexes its own column. `limit` is a width to stay within, if it's less than the room. */
@@ -67,6 +69,7 @@ export function createAxis(shape: LogShape, { room, widthOf }: AxisRoom, held: r
   }
   return {
     columns: () => columns,
+    heldEnd,
     cut: (end) => accept(withCut(columns, end)),
     unfold: (first, last = first, limit = room) => !shape.hasEntry(last) || accept(withSingles(first, last), limit),
     show: (index) => showWithin(room, index),

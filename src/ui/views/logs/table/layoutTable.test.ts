@@ -6,6 +6,7 @@ import { serversInGroup } from '../../../../model/raft/group.ts';
 import { type ServerNode, serversOf, type World } from '../../../../model/world.ts';
 import { read } from '../../../session/page.fixture.ts';
 import { indexesIn, lastIndexOf, totalWidth } from '../axis/columns.ts';
+import { columnWidths } from '../axis/logAxis.ts';
 import { serverRow } from '../serverRow.ts';
 import { haveSameTable } from './drawnWorld.ts';
 import { layoutTable, type TableContent, tableRow } from './layoutTable.ts';
@@ -64,6 +65,29 @@ it('the logs of random runs can be read back from their cells, at any width', ()
 it('so can those of more runs', LONG, () => {
   expect(indexesIn({ first: 4, last: 20 }).flatMap(checkRun)).toEqual(expect.arrayContaining([...USUAL, 'skipped']));
 });
+
+for (const seed of [1, 2, 3, 4, 5, 6])
+  it(`entries that differ lose their commands last (seed ${seed})`, longUnless(seed === 1), () => {
+    const worlds = worldsOf(`seed ${seed}  clerks 3  retry 100  snapshot 350
+      await leader; workload; wait 500; await leader; partition leader, c1 | rest; wait 1200`);
+    let [crowded, withKeys] = [0, 0];
+    for (const world of worlds.filter((_, i) => i % 13 === 0)) {
+      const width = 600 + ((world.step ** 2 * 7) % 1300);
+      const { columns, axis, shape } = layoutTable(contentOf(world), width);
+      const hasKeys = columns.some((one) => one.kind === 'snapshot' && one.width > 100);
+      const hidden = columns.findLast(({ hasConflict, kind }) => hasConflict && kind !== 'full');
+      if (hasKeys && shape.firstConflict) withKeys++;
+      if (!hidden || columns.some(({ kind }) => kind === 'mixed')) continue;
+      crowded++;
+      const where = `step ${world.step}, ${width} px`;
+      expect(hasKeys, where).toBe(false);
+      // The free room is less than the entry's command needs, with the arrow's room and a new heading for the rest of its fold.
+      const { servers } = contentOf(world);
+      const needed = columnWidths(servers, shape, world.setup, 24)('full', { first: hidden.last, last: hidden.last });
+      expect(axis - totalWidth(columns), where).toBeLessThan(needed + 30);
+    }
+    expect(Math.min(crowded, withKeys)).toBeGreaterThan(0);
+  });
 
 /** Returns the world each time that every log has grown to a new length, and every server has applied all of it. */
 function settledWorlds(seed: number): readonly World[] {

@@ -90,6 +90,7 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
       widthOf,
       olderRoom: isNarrow ? room : isTight ? 0 : OLDER_SHARE * room,
       newestOnlyWithin: isThin ? room - THIN_STORE_WIDTH : isTight ? room : undefined,
+      snapshotBesideConflicts: isNarrow || isTight || isThin ? undefined : SNAPSHOT_WIDTHS.name,
       snapshotWidths: [
         hasContents ? SNAPSHOT_WIDTHS.contents : SNAPSHOT_WIDTHS.name,
         hasContents && snapshotKeys > 1 ? SNAPSHOT_WIDTHS.severalKeys : 0,
