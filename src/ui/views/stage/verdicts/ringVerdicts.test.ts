@@ -149,6 +149,20 @@ it.each([1, 2, 3])('no vote outlives the start of a later election (seed %i)', (
   expect(overtaken).toBeGreaterThan(0);
 });
 
+it('no server is shown refusing the candidate that has its vote, when requests overtake each other', () => {
+  let lateRefusals = 0;
+  for (const seed of [1, 2, 3, 4]) {
+    const script = `nodes 5  seed ${seed}  latency 5..60  election 900..1200; timeout n1; wait 1; timeout n1; wait 130`;
+    for (const moment of momentsOf(`raft 1; ${script}; end`)) {
+      const voters = serversOf(moment.world).filter(({ raft }) => raft.currentTerm === 2 && raft.votedFor === 'n1');
+      const cards = verdictsOf(moment).filter(({ node }) => voters.some(({ id }) => id === node));
+      expect(cards.map(textOf).join(), `seed ${seed}`).not.toContain('No vote');
+      if (moment.events.some(({ type }) => type === 'VoteRefused')) lateRefusals++;
+    }
+  }
+  expect(lateRefusals).toBeGreaterThan(0);
+});
+
 it('keeps each card on its server’s side of a partition', LONG, () => {
   const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
   const verdict = verdictsOf(atStop('add-a-server', 5))[0] as RingVerdict;

@@ -153,8 +153,27 @@ function isSettled(event: Event, context: Context): boolean {
   return isPreVote && ownEventsAfter(event, context).some(({ type }) => type === 'AppendAccepted');
 }
 
+type Vote = EventOf<(typeof VOTES)[number]>;
+
+const VOTES = ['VoteGranted', 'VoteRefused', 'PreVoteAnswered', 'CandidateIgnored'] as const;
+
+const isVote = (event: Event): event is Vote => VOTES.some((type) => type === event.type);
+
+const electionOf = (vote: Vote): Term => (vote.type === 'VoteGranted' ? vote.term : vote.electionTerm);
+
+/** Whether a server has decided on the same candidate in a later election, whichever request arrived first. */
+const hasLaterVote = (vote: Vote, events: readonly Event[]): boolean =>
+  events.some(
+    (one) =>
+      isVote(one) &&
+      one.node === vote.node &&
+      one.candidate === vote.candidate &&
+      (electionOf(one) - electionOf(vote) || one.step - vote.step) > 0,
+  );
+
 /** Whether a later election has made a decision history, even if its server hasn't heard of that election. */
 function isOvertaken(event: Event, { server, events }: Context): boolean {
+  if (isVote(event) && hasLaterVote(event, events)) return true;
   const follows = (test: (later: Event) => boolean): boolean =>
     events.some((one) => one.step > event.step && test(one));
   const { currentTerm } = server.raft;
@@ -247,10 +266,7 @@ function wordingOf(event: Event, context: Context): Wording | null {
   }
 }
 
-function voteWording(
-  verdict: EventOf<'VoteGranted' | 'VoteRefused' | 'PreVoteAnswered' | 'CandidateIgnored'>,
-  { isOldLeader }: Context,
-): Wording {
+function voteWording(verdict: Vote, { isOldLeader }: Context): Wording {
   const { candidate } = verdict;
   if (verdict.type === 'CandidateIgnored')
     return { answer: no(t`Ignores ${candidate}`), reasons: [[knownLeaderWord(verdict, isOldLeader)]] };
