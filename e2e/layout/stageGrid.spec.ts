@@ -108,6 +108,18 @@ test('the ring keeps its form, and the request line opens from a button @phone-o
   await expect(playground.node('c1')).toHaveAccessibleName(/put color red/);
   await button(page, 'Type a request').tap();
   await expect(request).toBeHidden();
+
+  await test.step('the line closes when Details opens', async () => {
+    await button(page, 'Details').tap();
+    await expect(button(page, 'Open the logs')).toBeVisible();
+    if (await request.isHidden()) await button(page, 'Type a request').tap();
+    await request.fill('put pet hamster');
+    await button(page, 'Open the logs').tap();
+    await expect(playground.view('Logs')).toBeVisible();
+    await expect(request).toBeHidden();
+    await button(page, 'Type a request').tap();
+    await expect(request).toHaveValue('put pet hamster');
+  });
 });
 
 test('Figure 7 opens with its seven logs @phone-only', async ({ playground, page }) => {

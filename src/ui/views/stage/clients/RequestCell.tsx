@@ -1,9 +1,10 @@
 // The request line's place on the stage. A small stage shows a button in its place, which opens it (stageGrid.css).
 import { Keyboard } from 'lucide-react';
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { idsOfKind } from '../../../../model/scenario/processes.ts';
 import { t } from '../../../../translations/translate.ts';
+import { selectHasDetails } from '../../../store/phoneDetails.ts';
 import { usePage } from '../../../store/store.ts';
 import { Button } from '../../../widgets/Button.tsx';
 import RequestForm from './RequestForm.tsx';
@@ -13,6 +14,11 @@ export default function RequestCell(): ReactNode {
   const clerks = useMemo(() => idsOfKind(processes ?? [], 'clerk'), [processes]);
   const [isOpen, setOpen] = useState(false);
   const cell = useRef<HTMLDivElement>(null);
+  const hasDetails = usePage(selectHasDetails);
+  // Details takes much of a phone's height, and the ring and its caption need the rest.
+  useEffect(() => {
+    if (hasDetails) setOpen(false);
+  }, [hasDetails]);
 
   function toggle(): void {
     // A phone shows its keyboard only if the field gets the focus during the tap.
