@@ -62,6 +62,16 @@ test('the arrow keys pass a fold in one step, and Enter leads through its list',
   await expect(page.getByRole('heading', { name: `Entry ${last - 2}` })).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(row).toContainText(`v${last - 2}`);
+  await test.step('after scrolling away, Enter picks a row that is in sight', async () => {
+    await list.evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
+    await expect(row).not.toContainText(`v${last - 2}`);
+    await expect(row).toBeInViewport({ ratio: 0.4 });
+    const index = await row.locator('.fold-index').textContent();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: `Entry ${index}` })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(list).toBeFocused();
+  });
   await page.keyboard.press('Escape');
   await expect(fold).toBeFocused();
 });

@@ -1,7 +1,15 @@
 // The list of a fold's entries. Only the rows near the visible part exist.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the list keeps the focus, because rows come and go
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the list handles the keys
-import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useId, useLayoutEffect } from 'react';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type UIEvent,
+  useEffect,
+  useEffectEvent,
+  useId,
+  useLayoutEffect,
+} from 'react';
 import type { World } from '../../../../model/world.ts';
 import { later, t, type Untranslated } from '../../../../translations/translate.ts';
 import { fitOpText } from '../../../../wording/text/fitOp.ts';
@@ -61,6 +69,12 @@ export function FoldList({ world, rows, title, place, onMove, onPick, onLeave }:
     list.current?.scrollTo(0, next);
     onMove({ top: next, active: row });
   }
+  /** The active row stays in sight, so that the keys act on what the user sees. */
+  function onScroll({ currentTarget: { scrollTop, clientHeight } }: UIEvent): void {
+    const first = Math.round((scrollTop * speed) / pitch);
+    const last = Math.round((scrollTop * speed + clientHeight) / pitch) - 1;
+    onMove({ top: scrollTop, active: clamp(active, first, Math.max(first, last)) });
+  }
   const restore = useEffectEvent(() => moveTo(active));
   useLayoutEffect(() => restore(), []);
   useEffect(() => {
@@ -89,7 +103,7 @@ export function FoldList({ world, rows, title, place, onMove, onPick, onLeave }:
       tabIndex={0}
       style={{ '--digits': `${rows.rowAt(count - 1)?.entry.index}`.length }}
       onKeyDown={onKeyDown}
-      onScroll={({ currentTarget }) => onMove({ top: currentTarget.scrollTop, active })}
+      onScroll={onScroll}
     >
       <div role="presentation" style={{ height: total }}>
         {near.map((n) => {

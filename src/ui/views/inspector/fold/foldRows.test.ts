@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { runTrial } from '../../../../engine/trial.ts';
-import { toArray } from '../../../../model/base/list.ts';
+import { listOf, toArray } from '../../../../model/base/list.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
 import { decodeSelection, encodeSelection } from '../../../app/linkSelection.ts';
+import { entry, logOf, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { read } from '../../../session/page.fixture.ts';
 import { foldRows } from './foldRows.ts';
 
@@ -42,6 +43,25 @@ it('lists exactly the entries of every log, each once', () => {
 
 it('does so on many runs', LONG, () => {
   for (let seed = 6; seed < 26; seed++) checkRun(seed);
+});
+
+it('finds different entries of one term in the middle of a fold, once a guarantee is broken', () => {
+  const { world } = runTrial(
+    read(`raft 1
+      nodes 3  noop off  latency 10  election 900..1200
+      bug vote-twice
+      timeout n1, n2; wait 25
+      end`),
+    { until: null },
+  );
+  expect(world.ghost.violations).not.toEqual([]);
+  const logWith = (...values: string[]) => ({
+    ...logOf(),
+    entries: listOf(values.map((value, i) => entry(i + 1, 1, put('x', value, 1)))),
+  });
+  const logs = worldOf([server('n1', { log: logWith('a', 'b', 'c') }), server('n2', { log: logWith('a', 'x', 'c') })]);
+  const { count, rowAt } = foldRows({ ...logs, ghost: world.ghost }, { node: 'n1', first: 1, last: 3 });
+  expect(Array.from({ length: count }, (_, row) => rowAt(row)?.entry.index)).toEqual([1, 2, 2, 3]);
 });
 
 it('keeps a fold, and an entry from its list, in a link', () => {
