@@ -114,6 +114,11 @@ describe('what a reader sees', () => {
 describe('style sheets', () => {
   it('use only the named widths and font sizes', () => expect(styleSizeRule(repository)).toEqual([]));
 
+  it('name only the line in text-decoration, because WebKit drops a shorthand that has more', () => {
+    const shorthand = /text-?decoration: \S+[^,;\n] .*/gi;
+    expect(repository.flatMap(({ path, text }) => (text.match(shorthand) ?? []).map((one) => [path, one]))).toEqual([]);
+  });
+
   it.each([
     ['@media (max-width: 41rem), (height > 40rem) {', 2],
     ['@container tab (max-width: 40px) {', 1],

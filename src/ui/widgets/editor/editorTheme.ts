@@ -1,6 +1,5 @@
 // How the editor looks. The page's styles don't reach into its shadow root, but the page's variables do.
 import { EditorView } from '@codemirror/view';
-import { verbatim } from '../../../translations/translate.ts';
 
 export const editorTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--text)' },
@@ -43,7 +42,10 @@ export const editorTheme = EditorView.theme({
 
   '.cm-lintRange-error': {
     backgroundImage: 'none',
-    textDecoration: verbatim`underline wavy var(--text) 1px`,
+    textDecoration: 'underline',
+    textDecorationStyle: 'wavy',
+    textDecorationColor: 'var(--text)',
+    textDecorationThickness: '1px',
     textUnderlineOffset: '0.2em',
   },
   '.cm-lintRange-active': { background: 'var(--changed)' },
