@@ -77,8 +77,9 @@ const captionEntries = (preset: NamedScenario): Entry[] =>
 const bugEntries = (): Entry[] =>
   BUG_IDS.map((bug) => {
     const { title, what, right, seen } = BUG_TEXTS[bug];
-    const details = [right, ...seen.map(({ where }) => where)].map((text) => t(text)).join(' ');
-    return { kind: 'bug', id: bug, title: t(title), answer: t(what), wordings: bug, details, target: { bug } };
+    const foundIn = seen.map(({ where }) => t(where)).join(' ');
+    const details = `${t(right)} ${foundIn}`;
+    return { kind: 'bug', id: bug, title: t(title), answer: t(what), wordings: bug, details, foundIn, target: { bug } };
   });
 
 const exerciseEntries = (): Entry[] =>

@@ -38,6 +38,8 @@ export interface Entry {
   readonly wordings?: string;
   /** More text to search, which counts least. It isn't shown. */
   readonly details?: string;
+  /** The projects that had this bug. */
+  readonly foundIn?: string;
   /** Settings, actions and guides to something outside the page have none. */
   readonly target?: Target;
 }

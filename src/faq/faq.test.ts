@@ -3,9 +3,11 @@ import { afterEach, expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { QUESTIONS } from '../content/questions/questions.ts';
 import { decodeLink, scenarioOfLink } from '../links/link.ts';
+import { BUG_IDS } from '../model/scenario/setup.ts';
 import { ENGLISH } from '../translations/catalogue.ts';
 import { loadTranslation } from '../translations/load.ts';
 import { setTranslation } from '../translations/translate.ts';
+import { BUG_TEXTS } from '../wording/bugs/bugTexts.ts';
 import { allEntries, entryOfRelatedItem } from './entries.ts';
 import { entryKey } from './entry.ts';
 import { languageOfQuestion, loadFaq } from './faq.ts';
@@ -30,6 +32,16 @@ it.each(['en', 'zh-Hans'] as const)('finds each question first by its own words,
 it('leads from “puzzles” to the warm-up', async () => {
   expect((await ask('puzzles')).entries.map(entryKey)[0]).toBe('lesson puzzle-warm-up');
 });
+
+it.each(['KVRaftDB', 'kvraftdb', 'bugs in KVRaftDB', 'PySyncObj', 'LogCabin', 'ScyllaDB', 'TiKV'])(
+  'leads from “%s” to all bugs that were found in that project',
+  async (typed) => {
+    const project = new RegExp(`github.com/[^/]+/${typed.replace('bugs in ', '')}/`, 'i');
+    const bugs = BUG_IDS.filter((bug) => BUG_TEXTS[bug].seen.some(({ source }) => project.test(source)));
+    expect(bugs).not.toEqual([]);
+    expect((await ask(typed)).entries.map(({ id }) => id)).toEqual(expect.arrayContaining(bugs));
+  },
+);
 
 it('leads from each figure of the paper to the answer that is nearest to it', async () => {
   const nearest =

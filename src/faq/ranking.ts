@@ -2,6 +2,7 @@
 import { type Entry, type EntryKind, entryKey } from './entry.ts';
 import { type EntryIndex, type IndexedEntry, plainText } from './entryIndex.ts';
 import { keysOfFigure } from './paperFigures.ts';
+import { entriesOfProject } from './projects.ts';
 import { type Query, readQuery, totalWeight } from './query.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { hasChinese, isOtherSubject, termsOfWords } from './terms.ts';
@@ -159,7 +160,7 @@ export interface Answers {
   readonly isSure: boolean;
 }
 
-/** An entry with exactly the typed title is the first. Next are those for a figure of the paper. */
+/** An entry with exactly the typed title is the first. Next are those for a figure of the paper, or for a project. */
 export function bestAnswers(index: EntryIndex, typed: string): Answers {
   const query = readQuery(index, typed);
   const subject = subjectOf(index, query);
@@ -173,7 +174,7 @@ export function bestAnswers(index: EntryIndex, typed: string): Answers {
     .withTitle(typed)
     .filter(({ entry }) => entry.kind !== 'lab' || [entry.title, entry.id].includes(typed.trim()));
   const ofFigure = keysOfFigure(typed).flatMap((key) => index.all().filter(({ entry }) => entryKey(entry) === key));
-  const named = [...titled, ...ofFigure];
+  const named = [...titled, ...ofFigure, ...entriesOfProject(index, query.words)];
   const [best] = good;
   const isSure = named.length > 0 || (best !== undefined && isAnswer(query, subject, best.found));
   const functionCount = isSure || subject === 'raft' ? 1 : 2;
@@ -182,7 +183,10 @@ export function bestAnswers(index: EntryIndex, typed: string): Answers {
   const groups = entries.map(groupOf);
   const shown = entries
     .filter((entry, i) => groups.indexOf(groupOf(entry)) === i)
-    .filter(({ kind }, i, all) => all.slice(0, i).filter((one) => one.kind === kind).length < MAX_OF_ONE_KIND)
+    .filter(
+      ({ kind }, i, all) =>
+        i < named.length || all.slice(0, i).filter((one) => one.kind === kind).length < MAX_OF_ONE_KIND,
+    )
     .slice(0, MAX_ANSWERS);
   return { entries: shown, isSure };
 }

@@ -10,8 +10,8 @@ export const COMPARISONS: Topic = {
       id: 'raft-and-paxos',
       question: later`How does Raft differ from Paxos?`,
       wordings: later`raft vs paxos | is raft just multi-paxos | why is raft easier to understand than paxos | which is better or faster, paxos or raft | why was raft invented | what is paxos | advantages of raft over paxos | why choose raft instead of paxos | similarities and differences`,
-      answer: later`Raft and Multi-Paxos give the same guarantees at a similar cost. Raft was designed to be easier to understand: it elects only a server that has all committed entries, and its logs have no holes.`,
-      section: 'paper §10',
+      answer: later`Raft and Multi-Paxos give the same guarantees at a similar cost, but Raft elects only a server that has all committed entries, and its logs have no holes. It was designed to be easier to understand: in its authors’ user study, 33 of 43 students scored higher on Raft (Figure 14), and 33 of 41 thought it easier to implement (Figure 15).`,
+      section: 'paper §9.1, §10',
       related: [{ scenario: 'newest-log' }],
     },
     {
