@@ -115,6 +115,8 @@ export function importWarningText(remark: ImportWarning): string {
       return t`The logs are implied by the messages: a leader has what it sends, and a follower what it has confirmed.`;
     case 'empty-entries':
       return t`The logs couldn’t be checked, because their entries are written as null. If an older raft-trace.go wrote the file, record it again.`;
+    case 'termless-entries':
+      return t`The logs couldn’t be checked, because no term was found in their entries. These checks need a term in each entry.`;
     case 'counts-from-zero':
       return t`The program counts its log from 0. Here the first entry is entry 1, as it is for the service.`;
     case 'time-unit':

@@ -266,3 +266,16 @@ it.each([
   const text = toNdjson(trace.lines).replaceAll(/"PrevLogTerm":\d/g, `"${name}":7`);
   expect(examineFile(text, { 'AppendEntries.prevLogTerm': name })[0]?.outcome).toBe(outcome);
 });
+
+it.each([[[null, 7]], [[0, 7]], [[null, { Command: 7 }]], [[null]]])('says that the entries %j have no term', (log) => {
+  const is = { state: 'Leader', currentTerm: 1, log: { '@': log.map((_, i) => i + 1).join() }, terms: [0, 1] };
+  const lines = [
+    { t: 0, e: 'trace', version: 2 },
+    { t: 0, e: 'boot', n: 0, life: 1, of: 1 },
+    ...log.map((entry, i) => ({ e: 'entry', id: i + 1, is: entry })),
+    { t: 1000, e: 'state', n: 0, is },
+  ];
+  const { outcome, remarks, unchecked } = examine(toNdjson(lines));
+  expect([outcome, remarks]).toEqual(['ok', [{ code: 'termless-entries' }]]);
+  expect(unchecked).toContainEqual({ rule: 'append', code: 'no-logs' });
+});

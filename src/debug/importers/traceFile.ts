@@ -236,7 +236,7 @@ export function createTraceImporter(): Importer {
       keepsLines ||= isDoubtful || lines.length <= MAX_KEPT_LINES;
       if (!keepsLines) numbered.lines.length = 0;
       if (evidence.shift.log === 1) remarks.push({ code: 'counts-from-zero' });
-      if (untold.includes('logs') && Object.values(entries).includes(null)) remarks.push({ code: 'empty-entries' });
+      if (untold.includes('logs') && !fieldMapOf(ENTRY_STRUCT).term) remarks.push(...whyNoEntryTerms(entries, untold));
       const impliesLogs = untold.includes('logs') && sendsEntries(messageKindsByMethod(shapes), fieldMapOf);
       if (impliesLogs) remarks.push({ code: 'implied-logs' });
       if (now === null) untold.push('times');
@@ -305,6 +305,14 @@ function missingData(
   if (!log || !numbering || fieldMapOf(ENTRY_STRUCT).term === null) untold.push('logs');
   if (!lines.some(({ e }) => e === 'apply')) untold.push('applied');
   return untold;
+}
+
+/** A lone null may be the placeholder in slot 0, unless the run has applied entries. */
+function whyNoEntryTerms(entries: readonly unknown[], untold: readonly MissingData[]): ImportWarning[] {
+  const all = Object.values(entries);
+  if (all.length === 0) return [];
+  const areEmpty = all.every((entry) => entry === null) && (all.length > 1 || !untold.includes('applied'));
+  return [{ code: areEmpty ? 'empty-entries' : 'termless-entries' }];
 }
 
 /** Returns whether some AppendEntries request has entries, together with their position in the log. */

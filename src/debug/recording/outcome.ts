@@ -16,6 +16,7 @@ const IS_DATA_LOSS: Readonly<Record<ImportWarning['code'], boolean>> = {
   'missing-lines': true,
   'no-term': true,
   'empty-entries': true,
+  'termless-entries': false,
   'other-lines': false,
   'other-calls': false,
   'other-events': false,

@@ -181,8 +181,10 @@ export type ImportWarning =
   | { readonly code: 'no-verdict' }
   /** A log has entries that no line describes. */
   | { readonly code: 'missing-lines' }
-  /** empty-entries: the log entries are written as null. counts-from-zero: the program's first entry has index 0. */
-  | { readonly code: 'empty-entries' | 'counts-from-zero' | 'implied-logs' }
+  /** The log entries are written as null, or have no field for their term. */
+  | { readonly code: 'empty-entries' | 'termless-entries' }
+  /** counts-from-zero: the program's first entry has index 0. */
+  | { readonly code: 'counts-from-zero' | 'implied-logs' }
   /** The whole run seems to last only `us` microseconds, so the file's time unit may be wrong. */
   | { readonly code: 'time-unit'; readonly us: number }
   /** Pairs of a server's name in the file and its new id. */

@@ -43,7 +43,7 @@ function ContinueRecording() {
         <>
           <p>{t`The servers’ ${persistentPartsText(missing)} can’t be read from this file. Record them, and more rules can be checked.`}</p>
           <Button onClick={() => showDebugStart(true)}>
-            {t`How to record them`} <ArrowRight aria-hidden />
+            {t`How to record the ${persistentPartsText(missing)}`} <ArrowRight aria-hidden />
           </Button>
         </>
       ) : (

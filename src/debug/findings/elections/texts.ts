@@ -55,7 +55,7 @@ export const ELECTION_FINDING_TEXTS: FindingTexts<ElectionFacts> = {
             more: ledTerm === null || request === null ? null : t`It had led term ${ledTerm} until a moment before.`,
             advice:
               ledTerm === null || request === null
-                ? t`It has to check its role and read its term without unlocking in between (§5.2).`
+                ? t`It has to check that it’s the leader, and use the term that it had at that check (§5.2).`
                 : t`Look for an Unlock between the check of its role and the code that builds the request, and check the role again after it (§5.2).`,
           },
   },
