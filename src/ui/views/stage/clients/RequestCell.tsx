@@ -15,9 +15,10 @@ export default function RequestCell(): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const cell = useRef<HTMLDivElement>(null);
   const hasDetails = usePage(selectHasDetails);
-  // Details takes much of a phone's height, and the ring and its caption need the rest.
+  // Details takes much of a phone's height, and the ring and its caption need the rest. But a request can open Details too,
+  // and its sender may want to type the next one.
   useEffect(() => {
-    if (hasDetails) setOpen(false);
+    if (hasDetails && !cell.current?.contains(document.activeElement)) setOpen(false);
   }, [hasDetails]);
 
   function toggle(): void {
