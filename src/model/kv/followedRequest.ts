@@ -1,8 +1,7 @@
 // Finds the request that playback follows: the one that the user has just sent, if it's alone and nothing is in its way.
 import type { NodeId, Tick } from '../base/ids.ts';
 import { at } from '../base/list.ts';
-import { actingLeaders, formQuorum, serversInGroup } from '../raft/group.ts';
-import { votingLists } from '../raft/members.ts';
+import { actingLeaders, reachesMajority } from '../raft/group.ts';
 import type { Milestone } from '../timeline.ts';
 import { type ClerkNode, clerksOf, hasActiveWorkload, isCut, nodeOf, type ServerNode, type World } from '../world.ts';
 import { isStoreOperation, type StoreOperation } from './operation.ts';
@@ -49,8 +48,7 @@ function leaderBehind(world: World, clerk: ClerkNode, askedId: NodeId): ServerNo
   if (leader?.health !== 'up' || isCut(world, clerk.id, asked.id) || isCut(world, clerk.id, leader.id)) return null;
   const mayAnswer = asked === leader || (world.setup.followerReads && clerk.pending?.op.type === 'get');
   if (!mayAnswer && (clerk.pending?.via || asked.raft.role.kind === 'leader')) return null;
-  const reached = serversInGroup(world, asked.group).filter(
-    (one) => one === leader || (one.health === 'up' && !isCut(world, leader.id, one.id)),
-  );
-  return reached.includes(asked) && formQuorum(votingLists(leader.raft.members), reached) ? leader : null;
+  // The asked server may be a learner, so `reachedVoters` needn't have it.
+  const hearsLeader = asked === leader || (asked.health === 'up' && !isCut(world, leader.id, asked.id));
+  return hearsLeader && reachesMajority(world, leader) ? leader : null;
 }

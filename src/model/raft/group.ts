@@ -2,7 +2,7 @@
 import type { GroupId, NodeId } from '../base/ids.ts';
 import type { MachineState } from '../kv/kv.ts';
 import { MAIN_GROUP } from '../scenario/setup.ts';
-import { newestMachine, type ServerNode, serversOf, type World } from '../world.ts';
+import { isCut, newestMachine, type ServerNode, serversOf, type World } from '../world.ts';
 import { allVoters, type MemberKind, type Members, memberKindOf, type VotingLists, votingLists } from './members.ts';
 import { hasMajority } from './quorum.ts';
 import { isLogNewer } from './raft.ts';
@@ -91,6 +91,26 @@ export function groupVotingLists(world: Pick<World, 'nodes'>, group: GroupId = M
 /** Whether the servers are a majority of every voter list. */
 export function formQuorum(lists: VotingLists, servers: readonly ServerNode[]): boolean {
   return hasMajority(lists, (id) => servers.some((server) => server.id === id));
+}
+
+type Network = Pick<World, 'nodes' | 'link' | 'links' | 'unplugged'>;
+
+/** A server goes by its own configuration, which can differ from the leader's. A recording may lack it. */
+function ownVotingLists(world: Network, { group, raft: { members } }: ServerNode): VotingLists {
+  return allVoters(members).length === 0 ? groupVotingLists(world, group) : votingLists(members);
+}
+
+/** Returns the server's running voters that exchange messages with it, and the server itself if it is a voter. */
+export function reachedVoters(world: Network, server: ServerNode): ServerNode[] {
+  const voters = ownVotingLists(world, server).flat();
+  return serversInGroup(world, server.group).filter(
+    ({ id, health }) => voters.includes(id) && (id === server.id || (health === 'up' && !isCut(world, server.id, id))),
+  );
+}
+
+/** Whether `reachedVoters` are a majority. The server's own health is ignored. */
+export function reachesMajority(world: Network, server: ServerNode): boolean {
+  return formQuorum(ownVotingLists(world, server), reachedVoters(world, server));
 }
 
 /** Whether a majority of the group's voters is running. Network faults are ignored. */

@@ -1,7 +1,7 @@
 // Builds a caption from the state of the world. The page shows it above the cluster while the scenario has no caption.
 
 import { NEVER, type NodeId, type Tick } from '../../model/base/ids.ts';
-import { actingLeaders, clusterMembers, formQuorum, memberKindsOf } from '../../model/raft/group.ts';
+import { actingLeaders, clusterMembers, formQuorum, memberKindsOf, reachesMajority } from '../../model/raft/group.ts';
 import { brokenRules, sortBySeverity } from '../../model/raft/invariants.ts';
 import { whyNotCampaign } from '../../model/raft/members.ts';
 import { majority } from '../../model/raft/quorum.ts';
@@ -25,7 +25,6 @@ import {
   commitIndexes,
   currentTermOf,
   majorityText,
-  reachableVoters,
   removedServersText,
   runningCountText,
   serverListText,
@@ -239,7 +238,7 @@ function staleLeader(summary: ClusterSummary): CaptionText | null {
   const [old] = stale;
   if (!leader || !old) return null;
   // If the new leader can't commit either, the caption explains that problem instead.
-  if (!formQuorum(summary.lists, reachableVoters(summary.world, leader))) return null;
+  if (!reachesMajority(summary.world, leader)) return null;
   return {
     title: stillThinks(old),
     detail: sentences(

@@ -99,11 +99,6 @@ export function serverListText(servers: readonly ServerNode[]): string {
   return andList(servers.map((s) => s.id));
 }
 
-/** Returns the running voters that `from` can reach in both directions. `from` is included if it is a voter. */
-export function reachableVoters(world: World, from: ServerNode): ServerNode[] {
-  return votingServers(world).filter((s) => s === from || canReach(world, from, s.id));
-}
-
 /**
  * Whether a running server of the group can win an election. It must reach a majority whose logs are not newer than its own and
  * who answer before it times out. The server `without` is treated as crashed.
@@ -380,10 +375,4 @@ function silentVoters(world: World, candidate: ServerNode): NodeId[] {
     return asked || (isOpen(id, voter) && isHeldByDisk(disk, voter, request, wanted));
   };
   return allVoters(members).filter((voter) => !(voter in role.votes) && !mayAnswer(voter));
-}
-
-/** Judges a server by its own configuration, which can differ from the leader's while the members change. */
-export function reachesOwnMajority(world: World, from: ServerNode): boolean {
-  const reach = serversOf(world).filter((s) => s === from || canReach(world, from, s.id));
-  return formQuorum(votingLists(from.raft.members), reach);
 }

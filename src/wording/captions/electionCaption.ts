@@ -1,7 +1,7 @@
 // The caption during an election: who asks for votes, how many each has, and why nobody wins.
 
 import type { Tick } from '../../model/base/ids.ts';
-import { formQuorum } from '../../model/raft/group.ts';
+import { reachesMajority } from '../../model/raft/group.ts';
 import type { ServerNode } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { andList, count, plural, sentences } from '../text/richText.ts';
@@ -13,7 +13,6 @@ import {
   currentTermOf,
   isPreCandidate,
   missingVotesText,
-  reachableVoters,
   removedServersText,
   serverListText,
   votersNeededToWin,
@@ -31,7 +30,7 @@ export function electionCaption(summary: ClusterSummary, at: Tick, nextTimeout: 
   if (!first || (leader && (hopeless || candidacyTerm(first) <= currentTermOf(leader)))) return null;
   const tally = tallyText(candidates);
   if (!promising) {
-    const apart = candidates.filter((one) => !formQuorum(summary.lists, reachableVoters(world, one)));
+    const apart = candidates.filter((one) => !reachesMajority(world, one));
     const why =
       candidates.length === 1
         ? missingVotesText(world, first)

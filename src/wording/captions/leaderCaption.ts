@@ -1,7 +1,7 @@
 // The caption while a server leads: who follows the leader, and what stops it from committing.
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
-import { formQuorum } from '../../model/raft/group.ts';
+import { reachedVoters, reachesMajority } from '../../model/raft/group.ts';
 import { memberKindOf, votingLists } from '../../model/raft/members.ts';
 import { linkRule, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
@@ -11,8 +11,6 @@ import {
   type ClusterSummary,
   currentTermOf,
   majorityText,
-  reachableVoters,
-  reachesOwnMajority,
   removedServersText,
   serverListText,
   stoppedServersText,
@@ -21,7 +19,7 @@ import { snapshotNeed } from './logGapText.ts';
 import { applyLagText, commitWaitText, ownEntryWaitText, skippedRetryText } from './waiting.ts';
 
 export function leaderCaption(summary: ClusterSummary, leader: ServerNode, at: Tick): CaptionText {
-  const { world, lists } = summary;
+  const { world } = summary;
   const { id, health, raft } = leader;
   const isLeaving = memberKindOf(raft.members, id) === 'none';
   const leaving = isLeaving && t`It leads only until its removal is committed.`;
@@ -31,9 +29,8 @@ export function leaderCaption(summary: ClusterSummary, leader: ServerNode, at: T
       detail: sentences(t`It sends no heartbeats now.`, leaving),
     };
   }
-  const reach = reachableVoters(world, leader);
-  if (!formQuorum(lists, reach)) {
-    const { title, detail } = withoutMajority(summary, leader, reach);
+  if (!reachesMajority(world, leader)) {
+    const { title, detail } = withoutMajority(summary, leader, reachedVoters(world, leader));
     return { title, detail: sentences(leaving, detail) };
   }
   const need = snapshotNeed(world, leader);
@@ -59,14 +56,13 @@ export function leaderCaption(summary: ClusterSummary, leader: ServerNode, at: T
 
 /** Says what a leader waits for, as far as the picture doesn't show it. */
 export function leaderWaitText(summary: ClusterSummary, leader: ServerNode, at: Tick): string {
-  const { world, lists } = summary;
+  const { world } = summary;
   const { health, raft } = leader;
   if (health !== 'up') return '';
-  const reach = reachableVoters(world, leader);
   return sentences(
     raft.role.kind === 'leader' && raft.role.transferTo !== undefined && t`Meanwhile, it takes no new requests.`,
     !ownEntryWaitText(leader) && commitWaitText(world, leader, at),
-    !formQuorum(lists, reach) && noOtherMajorityText(summary, reach),
+    !reachesMajority(world, leader) && noOtherMajorityText(summary, reachedVoters(world, leader)),
     snapshotNeed(world, leader)?.reason,
     applyLagText(world),
     removedServersText(world),
@@ -125,7 +121,7 @@ function withoutMajority(summary: ClusterSummary, leader: ServerNode, reach: rea
 /** Says that the servers beyond the leader's reach have no majority either. '' if one has, or if none of them runs. */
 function noOtherMajorityText({ world, servers }: ClusterSummary, reach: readonly ServerNode[]): string {
   const others = servers.filter((s) => s.health === 'up' && !reach.includes(s));
-  const hasMajority = (s: ServerNode) => s.health === 'up' && reachesOwnMajority(world, s);
+  const hasMajority = (s: ServerNode) => s.health === 'up' && reachesMajority(world, s);
   if (others.length === 0 || servers.some(hasMajority)) return '';
   return t`${serverListText(others)} can’t exchange messages with a majority either.`;
 }

@@ -4,7 +4,7 @@ import type { GroupId, LogIndex, NodeId } from '../../model/base/ids.ts';
 import { at, emptyList, last } from '../../model/base/list.ts';
 import { type GroupGhost, voteOf } from '../../model/ghost.ts';
 import type { Envelope } from '../../model/network/message.ts';
-import { actingLeaders, leaderOf, shownMembers } from '../../model/raft/group.ts';
+import { actingLeaders, leaderOf, reachedVoters, reachesMajority, shownMembers } from '../../model/raft/group.ts';
 import { allVoters, votingLists } from '../../model/raft/members.ts';
 import { committedIndex, majority } from '../../model/raft/quorum.ts';
 import { followerProgress } from '../../model/raft/raft.ts';
@@ -12,7 +12,6 @@ import { groupIds } from '../../model/scenario/processes.ts';
 import { clerksOf, isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { andList, plural } from '../text/richText.ts';
-import { reachableVoters } from './clusterSummary.ts';
 import { ownEntryWaitText } from './waiting.ts';
 
 /** A warning needs this many failed elections, leaders or heartbeats in a row. Two split votes are normal, five are rare. */
@@ -58,9 +57,7 @@ function failedElectionsWarning({ terms, committed }: History, world: World, gro
   }
   if (held < MIN_REPEATS) return null;
   // If no server can reach a majority, the caption says that instead.
-  const reach = (one: ServerNode) => reachableVoters(world, one).filter(({ id }) => voters.includes(id)).length;
-  const canWin = (one: ServerNode) =>
-    one.health === 'up' && voters.includes(one.id) && reach(one) >= majority(voters.length);
+  const canWin = (one: ServerNode) => one.health === 'up' && voters.includes(one.id) && reachesMajority(world, one);
   if (!serversOf(world).some(canWin)) return null;
   if (won === 0) return leader ? null : t`At least ${held} elections in a row have had no winner so far.`;
   const hasWork = world.setup.noop || clerksOf(world).some(({ pending }) => pending !== null);
@@ -90,7 +87,7 @@ function leaderWarning(world: World, history: History, leader: ServerNode): stri
 function memberChangeWarning(world: World, group: GroupId): string | null {
   const leader = leaderOf(world, group);
   if (leader?.raft.members.outgoing === undefined) return null;
-  const near = reachableVoters(world, leader).map(({ id }) => id);
+  const near = reachedVoters(world, leader).map(({ id }) => id);
   for (const voters of votingLists(leader.raft.members)) {
     const missing = voters.filter((id) => !near.includes(id));
     const needed = majority(voters.length);

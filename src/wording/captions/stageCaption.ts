@@ -2,7 +2,7 @@
 // The headline and its reason say only what lasts through a whole election or request, so they stand still while the run plays.
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
-import { formQuorum } from '../../model/raft/group.ts';
+import { formQuorum, reachesMajority } from '../../model/raft/group.ts';
 import { majority } from '../../model/raft/quorum.ts';
 import type { Milestone } from '../../model/timeline.ts';
 import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
@@ -21,13 +21,7 @@ import {
   worldCaption,
 } from './caption.ts';
 import type { CaptionText } from './captionText.ts';
-import {
-  type ClusterSummary,
-  majorityText,
-  reachableVoters,
-  removedServersText,
-  summarizeCluster,
-} from './clusterSummary.ts';
+import { type ClusterSummary, majorityText, removedServersText, summarizeCluster } from './clusterSummary.ts';
 import { electionWaitText } from './electionCaption.ts';
 import { leaderTitle, leaderWaitText } from './leaderCaption.ts';
 import { snapshotNeed } from './logGapText.ts';
@@ -101,7 +95,7 @@ function stuckText(summary: ClusterSummary, at: Tick): string {
 const firstSentence = (text: string): string => splitSentences(text)[0]?.trimEnd() ?? '';
 
 function leadershipCaption(summary: ClusterSummary, milestones: readonly Milestone[]): CaptionText {
-  const { world, lists, leader, stale } = summary;
+  const { world, leader, stale } = summary;
   const newest = milestones.findLast(({ kind, step }) => kind === 'leader' && step <= world.step);
   // A leader stays the subject during the election that replaces it, but not once that has been won.
   const last = leader ?? stale.find(({ raft }) => raft.currentTerm >= (newest?.term ?? 0));
@@ -111,7 +105,7 @@ function leadershipCaption(summary: ClusterSummary, milestones: readonly Milesto
   const servers = [id];
   if (health === 'paused')
     return { title: t`Leader ${id} is paused.`, detail: t`It sends no heartbeats now.`, servers };
-  if (!formQuorum(lists, reachableVoters(world, last)))
+  if (!reachesMajority(world, last))
     return { title: minorityTitle(summary, last), detail: t`It can’t commit new entries.`, servers };
   if (!leader) return { ...election(stillThinks(last)), servers };
   const { text, server } = leaderReason(summary, leader);
@@ -131,7 +125,7 @@ function minorityTitle({ world, servers, lists }: ClusterSummary, { id }: Server
 }
 
 function electionText({ world, servers, lists }: ClusterSummary): string {
-  if (!servers.some((one) => one.health === 'up' && formQuorum(lists, reachableVoters(world, one))))
+  if (!servers.some((one) => one.health === 'up' && reachesMajority(world, one)))
     return t`No majority can exchange messages.`;
   return lists.length > 1 || servers.length === 1
     ? t`Winning an election takes ${majorityText(lists)}.`

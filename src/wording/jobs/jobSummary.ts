@@ -3,16 +3,16 @@
 import type { NodeId } from '../../model/base/ids.ts';
 import type { WorkerNode } from '../../model/jobs/jobNodes.ts';
 import { jobTable, runningAttempts } from '../../model/jobs/jobTable.ts';
-import { formQuorum, groupVotingLists, leaderOf } from '../../model/raft/group.ts';
+import { leaderOf, reachesMajority } from '../../model/raft/group.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { coordinatorOf, isCut, linkRule, serversOf, storeOf, type World, workersOf } from '../../model/world.ts';
-import { canElectLeader, reachableVoters } from '../captions/clusterSummary.ts';
+import { canElectLeader } from '../captions/clusterSummary.ts';
 
 /** Whether the coordinator is replicated by Raft and has no running leader that reaches a majority. */
 export function isCoordinatorLeaderless(world: World): boolean {
   if (serversOf(world).length === 0) return false;
   const leader = leaderOf(world, MAIN_GROUP);
-  return leader?.health !== 'up' || !formQuorum(groupVotingLists(world), reachableVoters(world, leader));
+  return leader?.health !== 'up' || !reachesMajority(world, leader);
 }
 
 /**

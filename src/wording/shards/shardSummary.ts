@@ -17,11 +17,10 @@ import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import { announcedConfig, groupConfig, shardConfigsOf } from '../../model/kv/worldShardConfigs.ts';
 import {
   actingLeaders,
-  formQuorum,
   groupMachine,
-  groupVotingLists,
   hasRunningMajority,
   leaderOf,
+  reachesMajority,
   serversInGroup,
 } from '../../model/raft/group.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
@@ -176,9 +175,7 @@ export function groupOutageReason(world: LinkedWorld, gid: GroupId): OutageReaso
   const acting = actingLeaders(world, gid);
   const leaders = acting.filter(({ health }) => health === 'up');
   if (leaders.length === 0) return acting.length === 0 ? 'no-leader' : 'leader-paused';
-  const reached = ({ id }: ServerNode) =>
-    members.filter((one) => one.id === id || (one.health === 'up' && !isCut(world, id, one.id)));
-  return leaders.some((leader) => formQuorum(groupVotingLists(world, gid), reached(leader))) ? null : 'leader-cut-off';
+  return leaders.some((leader) => reachesMajority(world, leader)) ? null : 'leader-cut-off';
 }
 
 /** Returns the shards whose owner in the newest configuration serves them and has a leader with a majority. */

@@ -7,8 +7,7 @@ import { isKvOp, type Op } from '../../model/kv/kv.ts';
 import type { OpResult } from '../../model/kv/kvState.ts';
 import { isKvRead, KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
 import { holdersOf } from '../../model/kv/requestTrail.ts';
-import { actingLeaders, formQuorum, serversInGroup } from '../../model/raft/group.ts';
-import { votingLists } from '../../model/raft/members.ts';
+import { actingLeaders, reachesMajority } from '../../model/raft/group.ts';
 import { hasFastReads } from '../../model/raft/reads.ts';
 import type { RequestProgress, RequestStepKind } from '../../model/story.ts';
 import { isCut, nodeOf, type ServerNode, type World } from '../../model/world.ts';
@@ -134,10 +133,6 @@ function leaderObstacle({ clerk: id, entry }: RequestProgress, world: World, ste
 }
 
 function canCommit(world: World, leader: ServerNode, term: number): boolean {
-  const { id, health, group, raft } = leader;
-  if (health !== 'up' || raft.role.kind !== 'leader' || raft.currentTerm !== term) return false;
-  const reached = serversInGroup(world, group).filter(
-    (one) => one === leader || (one.health === 'up' && !isCut(world, id, one.id)),
-  );
-  return formQuorum(votingLists(raft.members), reached);
+  const { health, raft } = leader;
+  return health === 'up' && raft.role.kind === 'leader' && raft.currentTerm === term && reachesMajority(world, leader);
 }
