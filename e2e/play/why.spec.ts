@@ -119,7 +119,7 @@ test('the offer to lose a message is in sight, and so are the titles of both fut
   await expect(why.getByRole('region', { name: 'It’s lost' }).locator('.why-arrow.lost')).toBeInViewport();
 });
 
-test('a broken guarantee shows its story, a click goes to the wrong decision, and a link leads back there', async ({
+test('a broken guarantee shows its key events, a click goes to the wrong decision, and a link leads back there', async ({
   playground,
   context,
 }) => {

@@ -38,10 +38,10 @@ export interface Explanation {
   /** The event and everything that led to it, in the order of the run. */
   readonly causes: readonly Cause[];
   /**
-   * Set for a broken invariant, and for an expectation that fails after a wrong decision. `causes` then has only the main events.
+   * Set for a broken invariant, and for an expectation that fails after a wrong decision. `causes` then has only the key events.
    * `facts` are those that conflict: two, one if the other has no event, or none for an expectation.
    */
-  readonly story?: { readonly facts: readonly EventRef[] };
+  readonly keyEvents?: { readonly facts: readonly EventRef[] };
   /** Set if the script measures a time that ends with the event. The `causes` of an election then cover that time. */
   readonly measuredMs?: Tick;
   /** All processes, as they are just after the event. */

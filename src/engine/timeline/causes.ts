@@ -20,7 +20,7 @@ interface Path {
   readonly hasMajority: boolean;
   /** The start of the majority's decision. What its answers rest on before that belongs to other decisions. */
   readonly floor: EventRef | null;
-  /** The cause is one of a snapshot's two. Their own causes are another story, except the sending of a lost message. */
+  /** The cause is one of a snapshot's two. Their own causes are left out, except the sending of a lost message. */
   readonly isBackground?: boolean;
 }
 
@@ -74,7 +74,7 @@ function follow(past: Past, event: Event, path: Path, isAsked: boolean): (readon
   ];
 }
 
-/** Whether an event is a good place to begin the story. A timeout is followed further only if the question is about it. */
+/** Whether an event is a good place to begin the explanation. A timeout is followed further only if the question is about it. */
 function isBeginning(event: Event, { hops, hasTimer }: Path): boolean {
   if (event.type === 'TimerFired') return event.timer === 'heartbeat' || hasTimer || hops > 0;
   return event.type === 'OperationCalled';

@@ -1,4 +1,4 @@
-// Finds what changed the situation in the course of a story: crashes, restarts, partitions and new leaders.
+// Finds what changed the situation between the key events: crashes, restarts, partitions and new leaders.
 
 import type { Event } from '../../model/event.ts';
 import { eventProcess } from '../../model/eventTraits.ts';
@@ -40,7 +40,7 @@ export function turningPoints(past: Past, main: readonly Event[], end: Event): (
   );
 }
 
-/** A partition belongs to a story that begins during it. */
+/** A partition belongs to an explanation that begins during it. */
 function startOf(past: Past, main: readonly Event[]): number {
   const step = Math.min(...main.map((event) => event.step));
   const change = past.findLast({ step, n: 0 }, (event) => isCommand(event, SPLITS) || isCommand(event, REPAIRS));

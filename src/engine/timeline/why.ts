@@ -8,9 +8,9 @@ import { serversOf } from '../../model/world.ts';
 import type { Cause, Explanation, WhySubject } from '../../wire/why.ts';
 import { type CauseGraph, causesOf } from './causes.ts';
 import { addsEntry, covers } from './facts.ts';
+import { keyEventsOf } from './keyEvents.ts';
 import { timeMeasuredAt, withWait } from './measuredWait.ts';
 import { compareEvents, type Past, readPast } from './past.ts';
-import { storyOf } from './story.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Explains an event of the current branch. Null if the event doesn't exist. */
@@ -27,9 +27,9 @@ export function explain({ branch, source }: Timeline, ref: EventRef): Explanatio
 
 /** `also` is a second event whose causes are added. */
 export function explainIn(past: Past, event: Event, also: Event = event): Explanation {
-  const story = also === event ? storyOf(past, event) : null;
-  if (!story) return explanationOf(past, event, causesOf(past, event, also));
-  return { ...explanationOf(past, event, story.graph), story: { facts: story.facts.map(refOf) } };
+  const keyEvents = also === event ? keyEventsOf(past, event) : null;
+  if (!keyEvents) return explanationOf(past, event, causesOf(past, event, also));
+  return { ...explanationOf(past, event, keyEvents.graph), keyEvents: { facts: keyEvents.facts.map(refOf) } };
 }
 
 function explanationOf(past: Past, event: Event, graph: CauseGraph): Explanation {

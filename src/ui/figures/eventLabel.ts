@@ -208,7 +208,7 @@ export function labelOf(
   return { ...label, ...(isReboot && { verb: t`crashes and restarts` }), ...(mistake && { evidence: text(mistake) }) };
 }
 
-/** A story has no sentences beside its marks, so a rare event gets its first one as its label. */
+/** Key events have no sentences beside their marks, so a rare event gets its first one as its label. */
 const sentenceLabel = (event: Event): MarkLabel => ({
   verb: splitSentences(toPlainText(describeEvent(event)))[0] ?? '',
 });

@@ -15,11 +15,11 @@ import { selectIsRecording } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { markColors } from './colors.ts';
 import { Diagram, type Stepping } from './Diagram.tsx';
-import { EventText, StoryNotes, WrongDecisionNote } from './Notes.tsx';
+import { EventText, KeyEventNotes, WrongDecisionNote } from './Notes.tsx';
 import { type Mark, pictureOf, withSameLanes } from './picture.ts';
 import { comparisonRows } from './verdict.ts';
 import './why.css';
-import './story.css';
+import './keyEvents.css';
 
 interface CausesProps {
   readonly explanation: Explanation;
@@ -36,9 +36,9 @@ export function Causes({ explanation, isNarrow = false, onLose, onAsk, stepping 
   const isRecording = usePage(selectIsRecording);
   const node = 'node' in event ? event.node : null;
   const reason = usePage(({ world }) => reasonWithBugs(describeEvent(event), node, world ? serversOf(world) : []));
-  // A story leaves its other sentences to the panel of the step.
-  if (explanation.story && stepping) {
-    const notes = (mark: Mark) => <StoryNotes mark={mark} isBelow={isNarrow} />;
+  // Key events leave their other sentences to the panel of the step.
+  if (explanation.keyEvents && stepping) {
+    const notes = (mark: Mark) => <KeyEventNotes mark={mark} isBelow={isNarrow} />;
     return (
       <Diagram
         picture={picture}

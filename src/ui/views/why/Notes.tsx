@@ -29,7 +29,7 @@ export function WrongDecisionNote({ event }: { readonly event: Event }) {
 }
 
 /** Says only what went wrong at a mark, if anything did. */
-export function StoryNotes({ mark, isBelow }: { readonly mark: Mark; readonly isBelow: boolean }) {
+export function KeyEventNotes({ mark, isBelow }: { readonly mark: Mark; readonly isBelow: boolean }) {
   const notes = mark.described.flatMap((event) => {
     if (event.wrong) return <WrongDecisionNote key={event.n} event={event} />;
     if (event.type === 'InvariantViolated')

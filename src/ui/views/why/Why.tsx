@@ -77,7 +77,7 @@ export default function Why({ stepPanel, foot }: Props) {
                 {t`The measured time is ${durationText(explanation.measuredMs)}.`}{' '}
                 {hasEarlierTerms(explanation) && t`Each earlier term shows only its first candidate.`}
               </p>
-            ) : panel && explanation.story ? (
+            ) : panel && explanation.keyEvents ? (
               <p>{t`Pick a number to go to that step.`}</p>
             ) : (
               canLose && explanation && !future && !problem && <Offer explanation={explanation} onLose={ask} />

@@ -37,8 +37,8 @@ function checkPreset(text: string, steps: number, isWanted: (event: Event) => bo
   for (const event of kinds.values()) {
     const explanation = explain(timeline, event) as Explanation;
     checkPicture(explanation);
-    // A story also has events that caused nothing, such as the first of two votes.
-    if (!explanation.story) checkMajority(explanation);
+    // Key events include some that caused nothing, such as the first of two votes.
+    if (!explanation.keyEvents) checkMajority(explanation);
     if ('needed' in event && membersOf(event).length > 0 && !hasBug)
       expect(membersOf(event).length).toBeGreaterThanOrEqual(event.needed);
   }

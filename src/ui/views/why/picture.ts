@@ -72,8 +72,8 @@ interface Group {
   voters?: number;
 }
 
-export function pictureOf({ event: asked, causes, processes, story }: Explanation): Picture {
-  const isFact = (event: Event) => story?.facts.some((fact) => keyOf(fact) === keyOf(event)) ?? false;
+export function pictureOf({ event: asked, causes, processes, keyEvents }: Explanation): Picture {
+  const isFact = (event: Event) => keyEvents?.facts.some((fact) => keyOf(fact) === keyOf(event)) ?? false;
   const isKey = (event: Event) => isFact(event) || event.wrong !== undefined;
   const isStressed = (event: Event) => keyOf(event) === keyOf(asked) || isKey(event);
   const groups: Group[] = [];
@@ -83,8 +83,8 @@ export function pictureOf({ event: asked, causes, processes, story }: Explanatio
     const lane = laneOf(event, causes);
     const earlier = after.flatMap((ref) => groupOf.get(keyOf(ref)) ?? []);
     const isAsked = keyOf(event) === keyOf(asked);
-    // A story's broken invariant stands with the last decision, wherever that was. Facts and wrong decisions don't share a mark.
-    const isEnding = story && isAsked && event.type === 'InvariantViolated';
+    // Among key events, a broken invariant stands with the last decision, wherever that was. Facts and wrong decisions don't share a mark.
+    const isEnding = keyEvents && isAsked && event.type === 'InvariantViolated';
     const near = isEnding
       ? groups.at(-1)
       : groupToJoin({ event, lane, isStressed: isStressed(event) }, groups, earlier);
@@ -92,7 +92,7 @@ export function pictureOf({ event: asked, causes, processes, story }: Explanatio
     group.events.push(event);
     if (voters !== undefined) group.voters = voters;
     groupOf.set(keyOf(event), group);
-    if (after.length === 0 && event.cause !== null && !isAsked && !story)
+    if (after.length === 0 && event.cause !== null && !isAsked && !keyEvents)
       group.open ??= { step: event.step, n: event.n };
     const sender = isArrival(event) ? groupOf.get(keyOf(event.envelope.cause)) : undefined;
     if (sender && isArrival(event) && !arrows.some(({ id }) => id === messageId(event.envelope))) {

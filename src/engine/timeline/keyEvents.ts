@@ -1,5 +1,5 @@
 // Chooses the few events that tell why an invariant broke: the two facts that conflict, the wrong decisions that led to them, and
-// the turning points in between. An expectation that fails after a wrong decision has a story too.
+// the turning points in between. An expectation that fails after a wrong decision has key events too.
 
 import type { NodeId } from '../../model/base/ids.ts';
 import type { Event, EventOf } from '../../model/event.ts';
@@ -11,7 +11,7 @@ import { earlierViolation } from './directCauses.ts';
 import { compareEvents, type Past } from './past.ts';
 import { turningPoints } from './turningPoints.ts';
 
-export interface Story {
+export interface KeyEvents {
   readonly facts: readonly Event[];
   readonly graph: CauseGraph;
 }
@@ -22,13 +22,13 @@ const MAX_STEPS = 8;
 const MAX_WRONG_DECISIONS = 2;
 
 /** Returns null for an event that its causes explain. */
-export function storyOf(past: Past, event: Event): Story | null {
+export function keyEventsOf(past: Past, event: Event): KeyEvents | null {
   if (past.isRecorded) return null;
-  if (event.type === 'InvariantViolated') return violationStory(past, event);
-  return event.type === 'ExpectationFailed' ? failureStory(past, event) : null;
+  if (event.type === 'InvariantViolated') return keyEventsOfViolation(past, event);
+  return event.type === 'ExpectationFailed' ? keyEventsOfFailure(past, event) : null;
 }
 
-function violationStory(past: Past, broken: EventOf<'InvariantViolated'>): Story {
+function keyEventsOfViolation(past: Past, broken: EventOf<'InvariantViolated'>): KeyEvents {
   const facts = conflictOf(past, broken);
   const earlier = earlierViolation(past, broken);
   const earlierFacts = earlier?.type === 'InvariantViolated' ? conflictOf(past, earlier) : [];
@@ -45,8 +45,8 @@ function violationStory(past: Past, broken: EventOf<'InvariantViolated'>): Story
   return { facts, graph: graphOf(past, withPartsThatFit(main, parts)) };
 }
 
-/** Nothing tells which wrong decision an expectation depends on, so the story has the first and the last. */
-function failureStory(past: Past, failure: Event): Story | null {
+/** Nothing tells which wrong decision an expectation depends on, so the first and the last are chosen. */
+function keyEventsOfFailure(past: Past, failure: Event): KeyEvents | null {
   const wrong = [...past.before(failure)].filter((event) => event.wrong);
   const [last, first] = [wrong[0], wrong.at(-1)];
   if (!first || !last) return null;

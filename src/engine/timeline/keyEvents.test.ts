@@ -1,4 +1,4 @@
-// The stories of the bugs' own scenarios: their facts, their wrong decisions and what happened in between.
+// The key events of the bugs' own scenarios: their facts, their wrong decisions and what happened in between.
 import { expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { loadJobBook } from '../../content/books/books.ts';
@@ -55,12 +55,12 @@ const FACTS: readonly (readonly [BugId, string, string])[] = [
 
 for (const [cases, suite] of bySuite(FACTS, (_, i) => i % 5 === 0))
   it.each(cases)('%s breaks %s with two facts: %s', suite, (bug, invariant, expected) => {
-    const { causes, story } = explainedBug(bug, BOOKS, invariant).explanation;
-    const facts = causes.filter(({ event }) => story?.facts.some((fact) => compareEvents(fact, event) === 0));
+    const { causes, keyEvents } = explainedBug(bug, BOOKS, invariant).explanation;
+    const facts = causes.filter(({ event }) => keyEvents?.facts.some((fact) => compareEvents(fact, event) === 0));
     expect(facts.map(({ event }) => `${event.at} ${eventProcess(event)} ${event.type}`).join(', ')).toBe(expected);
   });
 
-/** The steps of a story. `!` marks one with a wrong decision. */
+/** The steps of the key events. `!` marks one with a wrong decision. */
 function stepsOf(events: readonly Event[]): string {
   const steps = new Set(events.filter(({ type, wrong }) => type !== 'MessageSent' || wrong).map(({ step }) => step));
   return [...steps].map((step) => (events.some((e) => e.step === step && e.wrong) ? `${step}!` : step)).join(' ');
@@ -74,12 +74,12 @@ it.each<readonly [BugId, string, string]>([
   ['only-last-known', 'no turning point', '28 30 46 50!'],
   ['leader-unseated', 'what followed the wrong decisions', '19! 20! 25 32'],
   ['waits-for-anyone', 'the first and the last wrong decision', '27! 177 179! 181'],
-])('the story of %s has %s', (bug, _, expected) => {
+])('the key events of %s have %s', (bug, _, expected) => {
   expect(stepsOf(explainedBug(bug, BOOKS).explanation.causes.map(({ event }) => event))).toBe(expected);
 });
 
 it.each<BugId>(['vote-not-durable', 'longer-log-wins'])(
-  'in the story of %s, each cause is earlier than its effect',
+  'among the key events of %s, each cause is earlier than its effect',
   (bug) => {
     const { causes } = explainedBug(bug, BOOKS).explanation;
     const orders = causes.flatMap(({ event, after }) => after.map((cause) => Math.sign(compareEvents(cause, event))));
