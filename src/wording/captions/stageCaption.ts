@@ -26,7 +26,7 @@ import { electionWaitText } from './electionCaption.ts';
 import { leaderTitle, leaderWaitText } from './leaderCaption.ts';
 import { snapshotNeed } from './logGapText.ts';
 import { progressWarnings } from './progressWarnings.ts';
-import { lastingObstacle, repeatedRequestText, stuckRequestText } from './waiting.ts';
+import { repeatedRequestText, stuckRequestText, timeoutWait } from './waiting.ts';
 
 export interface StageCaption extends CaptionText {
   /** What a pause adds: why something is still stuck. */
@@ -141,7 +141,7 @@ function leaderReason(
   // Any other old leader steps down at the next heartbeat.
   const old = stale.find(({ id, health }) => health === 'paused' || isCut(world, leader.id, id));
   if (old) return { text: stillThinks(old), server: old.id };
-  const obstacle = lastingObstacle(world);
+  const obstacle = timeoutWait(world);
   if (obstacle) return obstacle;
   const need = snapshotNeed(world, leader);
   return need ? { text: need.reason, server: need.follower } : { text: removedServersText(world) };

@@ -91,7 +91,7 @@ describe('a standstill explains itself:', () => {
     const run = startSampleRun({ servers: 3, latency: [10, 10], election: [1000, 2000] });
     callNow(run, 'c1', 'put', 'x', '2');
     runToTick(run, 25);
-    expect(wait(run)).toMatch(/^The server that it asked has refused. c1 asks n\d next, in \d+ ms.$/);
+    expect(wait(run)).toMatch(/^The server that it asked has refused. No server leads. c1 asks n\d next, in \d+ ms.$/);
     expect(seen(run)).toMatch(/c1 has no answer yet\. The server that it asked has refused. c1 asks n\d next/);
   });
 
@@ -165,7 +165,7 @@ describe('a standstill explains itself:', () => {
       return wait(run);
     };
     expect(asking((run) => performNow(run, { type: 'crash', nodes: idSelectors('n1') }))).toMatch(
-      /^The request went to n1, which has crashed\. Without an answer, c1 tries again in \d+ ms\.$/,
+      /^The request went to n1, which has crashed\. No server leads\. Without an answer, c1 tries again in \d+ ms\.$/,
     );
     expect(asking((run) => performNow(run, { type: 'pause', nodes: idSelectors('n1') }))).toMatch(
       /^The request went to n1, which is paused\. Without an answer, c1 tries/,

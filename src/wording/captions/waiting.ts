@@ -3,23 +3,15 @@
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import { last, slice } from '../../model/base/list.ts';
 import { isSessionWrite } from '../../model/kv/opTraits.ts';
-import type { Envelope } from '../../model/network/message.ts';
+import { isLasting, type Obstacle, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { leadersOf } from '../../model/raft/group.ts';
 import { allVoters, votingLists } from '../../model/raft/members.ts';
 import { countVoters, majority } from '../../model/raft/quorum.ts';
 import { type Entry, followerProgress, type PersistentState } from '../../model/raft/raft.ts';
 import type { ReadWait } from '../../model/raft/reads.ts';
-import {
-  type ClerkNode,
-  clerksOf,
-  isLostAtCut,
-  linkRule,
-  nodeOf,
-  type ServerNode,
-  serversOf,
-  type World,
-} from '../../model/world.ts';
+import { type ClerkNode, clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
+import { obstacleText } from '../story/obstacleText.ts';
 import { truncatedOpText } from '../text/op.ts';
 import { andList, plural, sentences } from '../text/richText.ts';
 import { commitIndexes, runsCorrectRaft } from './clusterSummary.ts';
@@ -134,29 +126,10 @@ export function voteWaitText(server: ServerNode, at: Tick): string | null {
   return sentences(saving, t`That takes another ${timeLeftText(until, at)}.`);
 }
 
-/** Says what keeps a client's request from reaching the leader. Null if nothing does, or there is no request. */
-function obstacleText(world: World, { id, pending, health }: ClerkNode): string | null {
-  if (!pending) return null;
-  if (health !== 'up') return health === 'down' ? t`${id} has crashed.` : t`${id} is paused.`;
-  const { requestId } = pending.op;
-  const isAnswer = ({ to, message }: Envelope) =>
-    to === id && message.type === 'ClerkReply' && message.requestId === requestId;
-  if (world.bus.some((one) => isAnswer(one) && !isLostAtCut(world, one))) return null;
-  const { server: asked, backingOff } = pending;
-  // After a refusal, `asked` is already the next server. The client doesn't remember which server refused.
-  if (backingOff === 'not-leader')
-    return pending.via === null
-      ? t`The server that it asked has refused.`
-      : t`${pending.via} has refused it, and the request is only for ${pending.via}.`;
-  if (backingOff === 'wrong-group') return t`${asked} has refused this key.`;
-  if (backingOff === 'no-owner') return t`No group owned its shard when it asked.`;
-  const server = nodeOf(world, asked);
-  if (server?.health === 'down') return t`The request went to ${asked}, which has crashed.`;
-  if (server?.health === 'paused') return t`The request went to ${asked}, which is paused.`;
-  if (linkRule(world, id, asked).cut) return t`${id} can’t reach ${asked}, because the link is cut.`;
-  if (linkRule(world, asked, id).cut) return t`Answers from ${asked} don’t get through to ${id}.`;
-  const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
-  return pending.via !== null && pending.attempts > 1 && isFollower ? t`${asked} isn’t the leader.` : null;
+/** Returns what holds up a client or its latest attempt. The headline tells what is wrong with the leader. */
+function clientObstacle(world: World, { pending, health }: ClerkNode): Obstacle | null {
+  const obstacle = pending && requestObstacle(world, pending.op, null);
+  return obstacle && isLasting(obstacle) && health === 'up' ? (obstacle.attempt ?? null) : obstacle;
 }
 
 /** Says when a client sends its request again. Returns '' if it won't. */
@@ -224,31 +197,45 @@ export function requestWaitText(world: World, clerk: ClerkNode, at: Tick): strin
   const server = nodeOf(world, pending.server);
   const waiters = server?.kind === 'server' ? server.waiters : [];
   const waiter = waiters.find((one) => one.clerk === id && one.requestId === pending.op.requestId);
-  const stuck = obstacleText(world, clerk);
-  const read = server?.kind === 'server' && !stuck ? heldReadText(world, server, id, id) : null;
+  const obstacle = requestObstacle(world, pending.op, null);
+  const stuck = clientObstacle(world, clerk);
+  const cause = obstacle && causeText(obstacle);
+  const retry = retryText(world, clerk, at);
+  if (stuck) return sentences(obstacleText(stuck), clerk.health === 'up' && cause, retry);
+  const read = server?.kind === 'server' ? heldReadText(world, server, id, id) : null;
   if (read) return read;
-  if (waiter && !stuck)
-    return t`${pending.server} has added the request as entry ${waiter.index}, but hasn’t applied it yet.`;
-  return sentences(stuck ?? t`${id} is waiting for an answer from ${pending.server}.`, retryText(world, clerk, at));
+  if (!waiter) return sentences(t`${id} is waiting for an answer from ${pending.server}.`, cause, retry);
+  return sentences(
+    t`${pending.server} has added the request as entry ${waiter.index}, but hasn’t applied it yet.`,
+    cause,
+  );
+}
+
+/** Returns '' if the text of the attempt, or that of the retry, tells the lasting obstacle already. */
+function causeText(obstacle: Obstacle): string {
+  if (!isLasting(obstacle) || obstacle.kind === 'only-for') return '';
+  const isOfLeader = obstacle.kind === 'cut-off' || obstacle.kind === 'leader-paused';
+  const isTold = isOfLeader && obstacle.attempt?.server === obstacle.leader && obstacle.attempt.why !== 'not-leader';
+  return isTold ? '' : obstacleText(obstacle);
 }
 
 /** Describes the first client whose request doesn't reach a leader. Returns '' if there is none. */
 export function stuckRequestText(world: World, at: Tick): string {
   if (world.ghost.services) return '';
   for (const clerk of clerksOf(world)) {
-    const stuck = obstacleText(world, clerk);
-    if (stuck) return sentences(t`${clerk.id} has no answer yet.`, stuck, retryText(world, clerk, at));
+    const stuck = clientObstacle(world, clerk);
+    if (stuck) return sentences(t`${clerk.id} has no answer yet.`, obstacleText(stuck), retryText(world, clerk, at));
   }
   return '';
 }
 
 /** Says what holds up the first client that waits for its timeout. A refusal is over too soon to be told. */
-export function lastingObstacle(world: World): { readonly text: string; readonly server: NodeId } | undefined {
+export function timeoutWait(world: World): { readonly text: string; readonly server: NodeId } | undefined {
   if (world.ghost.services) return undefined;
   const waiting = clerksOf(world).filter(({ pending }) => !pending?.backingOff);
   for (const clerk of waiting) {
-    const text = obstacleText(world, clerk);
-    if (text && clerk.pending) return { text, server: clerk.pending.server };
+    const stuck = clientObstacle(world, clerk);
+    if (stuck && clerk.pending) return { text: obstacleText(stuck), server: clerk.pending.server };
   }
   return undefined;
 }

@@ -1,0 +1,170 @@
+// Works out why a request waits. Every text that says so phrases this value.
+
+import type { GroupId, NodeId } from '../base/ids.ts';
+import { at, last } from '../base/list.ts';
+import { committedAt } from '../ghost.ts';
+import type { ClerkReply } from '../network/message.ts';
+import { actingLeaders, formQuorum, reachedVoters, reachesMajority, serversInGroup } from '../raft/group.ts';
+import { votingLists } from '../raft/members.ts';
+import type { RequestProgress } from '../story.ts';
+import {
+  type ClerkNode,
+  isCut,
+  isLostAtCut,
+  linkRule,
+  nodeOf,
+  type PendingOp,
+  type ServerNode,
+  type World,
+} from '../world.ts';
+import { type ClientOp, isKvOp, type Op } from './kv.ts';
+import { isKvRead } from './opTraits.ts';
+import { holdersOf, isSameRequest } from './requestTrail.ts';
+
+/** `holders` have the entry. Null if they are a majority. */
+type Uncommitted = { readonly leader: NodeId; readonly holders: readonly NodeId[] | null };
+
+export type LastingObstacle =
+  | { readonly kind: 'client-down' | 'client-paused' | 'queued' | 'given-up'; readonly client: NodeId }
+  /** `reached` are the other voters that the entry's leader exchanges messages with. */
+  | ({ readonly kind: 'minority'; readonly reached: readonly NodeId[] } & Uncommitted)
+  | ({ readonly kind: 'leader-gone'; readonly how: 'down' | 'paused' | 'deposed' } & Uncommitted)
+  | { readonly kind: 'replaced'; readonly index: number }
+  | { readonly kind: 'deleted' }
+  | { readonly kind: 'earlier-term'; readonly leader: NodeId; readonly hasOwnEntry: boolean }
+  /** `group` is null without shards. */
+  | { readonly kind: 'no-leader'; readonly group: GroupId | null }
+  | { readonly kind: 'leader-paused'; readonly leader: NodeId }
+  | { readonly kind: 'cut-off'; readonly client: NodeId; readonly leader: NodeId }
+  | { readonly kind: 'only-for'; readonly server: NodeId };
+
+/** What is wrong with the client's latest attempt. A client that looks for the leader asks another server every few ms. */
+export interface FailedAttempt {
+  readonly kind: 'attempt';
+  readonly why: NonNullable<PendingOp['backingOff']> | 'down' | 'paused' | 'request-cut' | 'answer-cut' | 'follower';
+  readonly client: NodeId;
+  /** After `not-leader`, this is already the next server, unless `isOnly`. The client doesn't remember which one refused. */
+  readonly server: NodeId;
+  /** The request is only for this server. */
+  readonly isOnly: boolean;
+}
+
+export type Obstacle = (LastingObstacle & { readonly attempt?: FailedAttempt }) | FailedAttempt;
+
+type RequestEntry = NonNullable<RequestProgress['entry']>;
+
+export const isLasting = (obstacle: Obstacle): obstacle is Exclude<Obstacle, FailedAttempt> =>
+  obstacle.kind !== 'attempt';
+
+/**
+ * Returns why a request that has no answer yet waits, or null if nothing is in its way. Without `entry`, a client's uncommitted
+ * entry is looked up in the logs.
+ */
+export function requestObstacle(world: World, op: Op, entry: RequestEntry | null): Obstacle | null {
+  const clerk = 'clientId' in op ? nodeOf(world, op.clientId) : undefined;
+  if (!('clientId' in op) || clerk?.kind !== 'clerk')
+    return entry && (clientlessObstacle(world, entry) ?? proposerObstacle(world, entry));
+  const { id: client, health, pending, queue } = clerk;
+  if (health !== 'up') return { kind: health === 'down' ? 'client-down' : 'client-paused', client };
+  if (queue.some((one) => one.op.requestId === op.requestId)) return { kind: 'queued', client };
+  // A client that moves shards gives its steps newer numbers.
+  if (isKvOp(op) && pending?.op.requestId !== op.requestId) return { kind: 'given-up', client };
+  if (!pending) return null;
+  const replies = arrivingReplies(world, clerk);
+  if (replies.some(({ result }) => result && !result.refusal)) return null;
+  const own = entry ?? uncommittedEntry(world, pending.group, op);
+  const lasting = (own && proposerObstacle(world, own)) ?? leaderObstacle(world, client, pending, own !== null);
+  const why = replies.length === 0 ? attemptFailure(world, client, pending) : null;
+  if (!why) return lasting;
+  const attempt: FailedAttempt = { kind: 'attempt', why, client, server: pending.server, isOnly: pending.via !== null };
+  return lasting ? { ...lasting, attempt } : attempt;
+}
+
+function arrivingReplies(world: World, { id, pending }: ClerkNode): ClerkReply[] {
+  return world.bus.flatMap((sent) => {
+    const { to, message } = sent;
+    const isReply = to === id && message.type === 'ClerkReply' && message.requestId === pending?.op.requestId;
+    return isReply && !isLostAtCut(world, sent) ? message : [];
+  });
+}
+
+/** Returns the copy with the highest term. Null if no log has an uncommitted one, or a later term has committed one. */
+function uncommittedEntry(world: World, group: GroupId, op: ClientOp): RequestEntry | null {
+  const history = world.ghost.groups[group];
+  if (!history) return null;
+  const { terms, committed } = history;
+  let newest: RequestEntry | null = null;
+  for (const { raft } of serversInGroup(world, group)) {
+    for (let offset = raft.log.entries.size - 1; offset >= 0; offset--) {
+      const entry = at(raft.log.entries, offset);
+      if (!entry || committedAt(world.ghost, group, entry.index)?.entry.term === entry.term) break;
+      const { index, term } = entry;
+      const leader = at(terms, term)?.leader;
+      if (leader && isSameRequest(entry.op, op) && term >= (newest?.term ?? 0)) newest = { leader, index, term };
+    }
+  }
+  for (let offset = committed.size - 1; newest && offset >= 0; offset--) {
+    const entry = at(committed, offset)?.entry;
+    if (!entry || entry.term <= newest.term) break;
+    if (isSameRequest(entry.op, op)) return null;
+  }
+  return newest;
+}
+
+/** Returns the server that appended an entry, unless the entry is committed. */
+function proposerOf(world: World, { leader, index, term }: RequestEntry): ServerNode | null {
+  const server = nodeOf(world, leader);
+  return server?.kind === 'server' && committedAt(world.ghost, server.group, index)?.entry.term !== term
+    ? server
+    : null;
+}
+
+/** No client sends an entry again that was proposed straight to a leader, so its fate is up to the next leader. */
+function clientlessObstacle(world: World, entry: RequestEntry): LastingObstacle | null {
+  const proposer = proposerOf(world, entry);
+  if (!proposer) return null;
+  if (committedAt(world.ghost, proposer.group, entry.index)) return { kind: 'replaced', index: entry.index };
+  const holders = holdersOf(world, proposer.group, entry);
+  const [leader] = actingLeaders(world, proposer.group);
+  if (!leader || !holders.includes(leader) || leader.raft.currentTerm === entry.term) return null;
+  // §5.4.2: a leader commits an entry of an earlier term only together with one of its own.
+  const hasOwnEntry = last(leader.raft.log.entries)?.term === leader.raft.currentTerm;
+  return { kind: 'earlier-term', leader: leader.id, hasOwnEntry };
+}
+
+function proposerObstacle(world: World, entry: RequestEntry): LastingObstacle | null {
+  const proposer = proposerOf(world, entry);
+  if (!proposer) return null;
+  const { id: leader, group, health, raft } = proposer;
+  const leads = raft.role.kind === 'leader' && raft.currentTerm === entry.term;
+  if (health === 'up' && leads && reachesMajority(world, proposer)) return null;
+  const servers = holdersOf(world, group, entry);
+  if (servers.length === 0) return { kind: 'deleted' };
+  const holders = formQuorum(votingLists(raft.members), servers) ? null : servers.map(({ id }) => id);
+  if (health !== 'up' || !leads)
+    return { kind: 'leader-gone', leader, holders, how: health === 'up' ? 'deposed' : health };
+  const reached = reachedVoters(world, proposer).flatMap(({ id }) => (id === leader ? [] : id));
+  return { kind: 'minority', leader, holders, reached };
+}
+
+function leaderObstacle(world: World, client: NodeId, pending: PendingOp, hasEntry: boolean): LastingObstacle | null {
+  const { op, group, via } = pending;
+  const [leader] = actingLeaders(world, group);
+  if (!leader) return { kind: 'no-leader', group: world.setup.shards > 0 ? group : null };
+  if (leader.health === 'paused') return { kind: 'leader-paused', leader: leader.id };
+  // A follower may answer this read.
+  if (world.setup.followerReads && isKvRead(op)) return null;
+  if (via !== null && via !== leader.id) return hasEntry ? null : { kind: 'only-for', server: via };
+  return isCut(world, client, leader.id) ? { kind: 'cut-off', client, leader: leader.id } : null;
+}
+
+function attemptFailure(world: World, client: NodeId, pending: PendingOp): FailedAttempt['why'] | null {
+  const { server: asked, backingOff, via, attempts } = pending;
+  if (backingOff) return backingOff;
+  const server = nodeOf(world, asked);
+  if (server && server.health !== 'up') return server.health;
+  if (linkRule(world, client, asked).cut) return 'request-cut';
+  if (linkRule(world, asked, client).cut) return 'answer-cut';
+  const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
+  return via !== null && attempts > 1 && isFollower ? 'follower' : null;
+}
