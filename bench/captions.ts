@@ -2,9 +2,7 @@
 import { FRAME_MS, freePlay, type PlayedFrame } from '../src/ui/session/freePlay.fixture.ts';
 import { createPlayPace } from '../src/ui/session/playPace.ts';
 import { stageCaption } from '../src/wording/captions/stageCaption.ts';
-import { actionsText } from '../src/wording/story/actionText.ts';
-import { storyLines } from '../src/wording/story/lines.ts';
-import { requestSteps } from '../src/wording/story/requestSteps.ts';
+import { currentBlock } from '../src/wording/story/blocks.ts';
 import type { Benchmark } from './row.ts';
 
 const SEEDS = 50;
@@ -19,17 +17,17 @@ interface Text {
 }
 type Shown = Text & { ms: number };
 
-function textsOf({ world, milestones, shownAt, story }: PlayedFrame): Text[] {
+function textsOf({ world, milestones, shownAt, story, episodes }: PlayedFrame): Text[] {
   const { title, detail } = stageCaption({ world, milestones, at: Math.floor(shownAt), isPaused: false });
-  const lines = story ? storyLines(story, world) : [];
-  const steps = story?.request ? requestSteps(story.request, world) : [];
+  const block = story && currentBlock({ story, episodes, lastEpisode: null, world, notes: [] });
+  const rows = block ? [...block.actions, ...block.rows] : [];
+  const textsOfKind = (wanted: string): string[] => rows.flatMap(({ kind, text }) => (kind === wanted ? text : []));
   const texts = {
     headline: [title],
     reason: [detail],
-    // A run's start is named only with its first line.
-    action: story && story.actions.length + lines.length > 0 ? [actionsText(story)] : [],
-    line: lines.map(({ text }) => text),
-    step: steps.map(({ text, obstacle }) => `${text} ${obstacle}`.trim()),
+    action: textsOfKind('action'),
+    line: textsOfKind('line'),
+    step: textsOfKind('step'),
   };
   return PARTS.flatMap((part) => texts[part].filter(Boolean).map((text) => ({ part, text })));
 }

@@ -18,12 +18,12 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
     'tools/ClusterToolbar.tsx',
     'checks/RulesState.tsx',
     'stage/Caption.tsx',
+    'story/TourButtons.tsx',
     'announcer/storyNews.ts',
     'stage/clients/RequestCell.tsx',
   ],
   details: ['inspector/Inspector.tsx', 'events/Events.tsx', 'logs/Logs.tsx', 'logs/table/LogStrip.tsx'],
   wide: ['ui/WidePanels.tsx'],
-  recap: ['recap/Recap.tsx'],
   job: ['stage/job/JobStage.tsx', 'mapreduce/WordTable.tsx', 'session/jobData.ts'],
   figures: ['runFigures/RunFigures.tsx'],
   chart: ['chart/Chart.tsx', 'worker/tools.ts'],
@@ -56,7 +56,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'ui/lessons/runToStop.ts',
     'ui/store/preferences.ts',
     'ui/store/problem.ts',
-    'ui/widgets/recap/Notes.tsx',
+    'ui/widgets/story/Notes.tsx',
   ],
   // With these modules in `learn`, Play's controls would wait for that.
   screen: [

@@ -6,7 +6,7 @@ import { compareTimes } from '../model/scenario/byHand.ts';
 import type { Command } from '../model/scenario/command.ts';
 import { beginsWithLogs, isInHistory } from '../model/scenario/director.ts';
 import { type FlatLine, type FlatRun, type RunMark, scenarioOfRun } from '../model/scenario/flatRun.ts';
-import type { Moment } from '../model/scenario/recap.ts';
+import type { Moment } from '../model/scenario/moment.ts';
 import type { Annotation, ExactTime, Scenario } from '../model/scenario/scenario.ts';
 import type { Node, World } from '../model/world.ts';
 import { stateFingerprint } from './base/stateFingerprint.ts';

@@ -1,20 +1,25 @@
-// The story of a moment: the last action, and what has followed it. The engine extends it in every step, so a moment has the same
-// story however the user got there. Its size is bounded, however long ago the action was.
+// The story of a run: its actions, each with what has followed it. An episode is an action, or a quick series of them, with its
+// outcomes. The engine extends the current one in every step, so a moment has the same story however the user got there. An
+// episode's size is bounded, however long ago its action was.
 
 import type { EventRef, GroupId, LogIndex, NodeId, ShardId, StepIndex, Term, Tick } from './base/ids.ts';
-import type { StepDownReason } from './event.ts';
+import type { List } from './base/list.ts';
+import type { EventOf, StepDownReason } from './event.ts';
 import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
+import type { Obstacle } from './kv/requestObstacle.ts';
+import type { Envelope } from './network/message.ts';
 import type { Configuration, MemberKind } from './raft/members.ts';
-import type { Command } from './scenario/command.ts';
-import type { Moment } from './scenario/recap.ts';
+import type { Command, MessageCommand } from './scenario/command.ts';
+import type { Moment } from './scenario/moment.ts';
 
 /** A command that the user, the script or a random fault has carried out. */
 export interface Action {
   readonly ref: EventRef;
   readonly at: Tick;
   readonly by: 'hand' | 'script' | 'nemesis';
+  /** It names the processes that a leader, a variable or a random choice stood for. */
   readonly command: Command;
   /** The processes that it acted on. For a partition into two sides, those of the smaller side. */
   readonly nodes: readonly NodeId[];
@@ -22,16 +27,37 @@ export interface Action {
   readonly isOnLeader: boolean;
   /** The request or the entry that it has made. */
   readonly op: Op | null;
+  /** The client had to finish another request first. */
+  readonly isQueued: boolean;
+  /** The message that it has acted on, unless that was sent in a later episode. */
+  readonly envelope: Envelope | null;
 }
+
+/** Why a voter didn't vote for a candidate. `lost`: the request never arrived. */
+export type Refusal = Exclude<EventOf<'VoteRefused'>['reason'], 'leading'> | 'lost';
+
+/**
+ * Why an election had no winner. `split`: together, the candidates had enough votes. `unanswered`: enough votes were given, but
+ * didn't arrive. The last three say what has ended it before the voters had decided it.
+ */
+export type Defeat = Refusal | 'split' | 'unanswered' | 'crashed' | 'timed-out' | 'yielded';
 
 /** `round` is the step at which an election's first candidate began. */
 export type OutcomeBody =
   | { readonly kind: 'campaigned'; readonly term: Term; readonly round: StepIndex; readonly isTransfer: boolean }
-  /** None of these candidates can win any more. Another server may still win their term. `isSplit`: together, they had enough votes. */
-  | { readonly kind: 'failed'; readonly term: Term; readonly round: StepIndex; readonly isSplit: boolean }
-  | { readonly kind: 'failedPreVote' }
+  /** None of these candidates can win any more. Another server may still win their term. */
+  | {
+      readonly kind: 'failed' | 'failedPreVote';
+      readonly term: Term;
+      readonly round: StepIndex;
+      readonly defeat: Defeat;
+      /** The voters that have refused for that reason. After `lost`, those that the candidate has reached. */
+      readonly voters: readonly NodeId[];
+    }
   | { readonly kind: 'elected'; readonly term: Term; readonly round: StepIndex; readonly voters: readonly NodeId[] }
-  | { readonly kind: 'steppedDown'; readonly reason: StepDownReason; readonly term: Term }
+  | { readonly kind: 'steppedDown'; readonly reason: StepDownReason; readonly term: Term; readonly by: NodeId }
+  /** A server that was restarted has heard from a leader. */
+  | { readonly kind: 'cameBack'; readonly leader: NodeId; readonly term: Term }
   | { readonly kind: 'stopped'; readonly reason: 'disk' | 'removed' }
   /** A crash has lost entries that weren't on the disk yet. */
   | { readonly kind: 'lostUnwritten'; readonly entries: number }
@@ -39,18 +65,38 @@ export type OutcomeBody =
       readonly kind: 'deleted';
       readonly from: LogIndex;
       readonly to: LogIndex;
-      /** The operation of these entries, if all have the same. */
-      readonly op: Op | null;
+      /** The different operations of these entries, unless they are too many to name. */
+      readonly ops: readonly Op[];
+      /** The leader whose log, or whose snapshot, differs from these entries. Null if a bug has deleted them without that. */
+      readonly leader: NodeId | null;
+      readonly isBySnapshot: boolean;
+      /** A deleted request that its client has sent again, and that is committed already. */
+      readonly copy: { readonly op: Op; readonly index: LogIndex } | null;
       /** The first of them that had been committed by then. */
       readonly committed: LogIndex | null;
     }
   | { readonly kind: 'installed'; readonly leader: NodeId; readonly index: LogIndex }
-  /** A follower that had missed entries now has all that are committed. */
+  | { readonly kind: 'compacted'; readonly index: LogIndex }
+  /** A follower that had missed entries of this leader now has all that are committed. */
   | { readonly kind: 'caughtUp'; readonly leader: NodeId }
   /** These two happen when the configuration is committed. */
   | { readonly kind: 'joint' }
-  | { readonly kind: 'member'; readonly becomes: MemberKind }
-  | { readonly kind: 'answered'; readonly op: ClientOp; readonly result: OpResult; readonly wasRetried: boolean }
+  /** `voters` is their new number, or null if that hasn't changed. */
+  | { readonly kind: 'member'; readonly becomes: MemberKind; readonly voters: number | null }
+  /** The first thing that has held up a request. */
+  | { readonly kind: 'waited'; readonly op: Op; readonly obstacle: Obstacle }
+  /** `retried` is the answer to a request that was `resent`. */
+  | {
+      readonly kind: 'answered' | 'retried';
+      readonly op: ClientOp;
+      readonly result: OpResult;
+      readonly server: NodeId;
+      /** An earlier episode has sent it. */
+      readonly isEarlier: boolean;
+    }
+  | { readonly kind: 'ignored'; readonly command: Command }
+  /** A command of an earlier episode has got the message that it waited for. */
+  | { readonly kind: 'hit'; readonly command: MessageCommand; readonly envelope: Envelope }
   | { readonly kind: 'skipped'; readonly op: ClientOp; readonly index: LogIndex }
   /** The controller has given the shard to `group`. The other three are what `group` has done with its copy. */
   | { readonly kind: 'shardAssigned'; readonly group: GroupId; readonly shard: ShardId; readonly num: number }
@@ -77,9 +123,11 @@ export type Outcome = OutcomeBody & {
   readonly ref: EventRef;
   readonly nodes: readonly NodeId[];
   readonly group: GroupId | null;
+  /** An earlier event that explains it better than `ref` does. */
+  readonly cause?: EventRef;
 };
 
-export type OutcomeOf<K extends OutcomeKind> = Extract<Outcome, { readonly kind: K }>;
+export type OutcomeOf<K extends OutcomeKind> = Outcome & { readonly kind: K };
 
 /** The oldest outcomes of a kind that has too many to keep. `ref` is that of the first. */
 export interface Tally {
@@ -101,6 +149,16 @@ export interface RequestProgress {
   readonly result: OpResult | null;
 }
 
+export interface OpenRequest {
+  readonly op: ClientOp;
+  /** The last copy that was skipped, or 0. */
+  readonly skipped: LogIndex;
+  /** The story has said why it waits. */
+  readonly hasWaited: boolean;
+  /** `resent`: the client has sent it again after a timeout, or after a leader had appended it. A redirect doesn't count. */
+  readonly stage: 'sent' | 'appended' | 'resent';
+}
+
 /** An election or a PreVote that a candidate may still win. */
 export interface Round {
   readonly step: StepIndex;
@@ -111,26 +169,53 @@ export interface Round {
   /** The servers whose votes its candidates have counted. */
   readonly voters: readonly NodeId[];
   readonly needed: number;
+  readonly ballots: readonly Ballot[];
 }
 
-export interface Story {
+/** What has become of a candidate's request to one voter. `refusal` is null for a vote. */
+export interface Ballot {
+  readonly candidate: NodeId;
+  readonly voter: NodeId;
+  readonly refusal: Refusal | null;
+  readonly ref: EventRef;
+}
+
+/** How things stood right after an action. It's told if nothing else is. */
+export type Standing =
+  /** `reached` are the other voters that exchange messages with the leader. */
+  | {
+      readonly of: 'leader';
+      readonly leader: NodeId;
+      readonly reached: readonly NodeId[];
+      readonly extent: 'paused' | 'all' | 'majority' | 'minority';
+    }
+  | { readonly of: 'nobody' }
+  /** How many groups have a leader with a majority, or how many workers run. */
+  | { readonly of: 'groups' | 'workers'; readonly working: number; readonly all: number };
+
+export interface Episode {
   /** The step and the time of the first action, or of the run's start. */
   readonly step: StepIndex;
   readonly at: Tick;
-  /** The latest actions, and how many came before them. The run's start has none. */
+  /** The run's start has none. */
   readonly actions: readonly Action[];
-  readonly earlierActions: number;
+  readonly standing: Standing | null;
   /** In the order in which they happened. */
   readonly outcomes: readonly Outcome[];
   readonly tallies: Readonly<Partial<Record<OutcomeKind, Tally>>>;
   /** The only request among the actions, or else the newest entry that they have proposed straight to a leader. */
   readonly request: RequestProgress | null;
-  // What is under way. It carries over into the next story.
+}
+
+/** The current episode, and what is under way. That carries over into the next episode. */
+export interface Story extends Episode {
   readonly rounds: readonly Round[];
   /** The servers that have missed entries, and haven't caught up. */
   readonly behind: readonly NodeId[];
-  /** The requests of actions, as opposed to those of a workload. `skipped` is the last copy that was skipped, or 0. */
-  readonly requests: readonly { readonly op: ClientOp; readonly skipped: LogIndex }[];
+  /** The servers that were restarted, and haven't heard from a leader or run for it. */
+  readonly returning: readonly NodeId[];
+  /** The requests of actions, as opposed to those of a workload. */
+  readonly requests: readonly OpenRequest[];
   /** Each group's last committed configuration that isn't a joint one. */
   readonly members: Readonly<Record<GroupId, Configuration>>;
   /**
@@ -140,7 +225,17 @@ export interface Story {
   readonly opening: Moment | null;
 }
 
+/** What the page knows of a run's story. */
+export interface RunStory {
+  /** The story of the moment shown. Null in a recording. */
+  readonly story: Story | null;
+  /** The episodes that have ended on this branch, also those after the moment shown. */
+  readonly episodes: List<Episode>;
+  /** The episode at the branch's head, or null if the head is shown. */
+  readonly lastEpisode: Episode | null;
+}
+
 /** Counts the outcomes of a kind, with those that weren't kept. */
-export function countOutcomes({ outcomes, tallies }: Story, kind: OutcomeKind): number {
+export function countOutcomes({ outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>, kind: OutcomeKind): number {
   return outcomes.filter((one) => one.kind === kind).length + (tallies[kind]?.count ?? 0);
 }

@@ -9,6 +9,7 @@ import { DRAW_LOGS_ACTION, ENLARGE_ACTIONS, showChartOfRun } from './actions/pag
 import { DEBUG_PARTS } from './debugParts.ts';
 import { Events, Inspector, Logs, StepPanel, type View, ViewSlot } from './LazyViews.tsx';
 import { selectAnsweredQuestion, selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
+import { selectShared } from './store/shared.ts';
 import { type PageState, type PanelId, usePage } from './store/store.ts';
 import type { TabId } from './store/tabs.ts';
 import { useTabs } from './store/useTabs.ts';
@@ -17,6 +18,7 @@ import { ScenarioButton } from './views/topbar/TopBar.tsx';
 import { Button } from './widgets/Button.tsx';
 import { LazyMenu } from './widgets/LazyMenu.tsx';
 import { lazyView } from './widgets/lazyView.ts';
+import { TourButtons } from './widgets/story/Notes.tsx';
 import './theme/panes.css';
 
 const Tools = lazyView(() => import('./views/tools/ClusterToolbar.tsx'));
@@ -27,6 +29,7 @@ export const VIEWS: Readonly<Record<TabId, View | undefined>> = {
   findings: DEBUG_PARTS.Findings,
   logs: Logs,
   inspector: Inspector,
+  story: lazyView(() => import('./widgets/story/PlayStory.tsx')),
   events: Events,
   messages: lazyView(() => import('./views/messages/MessagesTab.tsx')),
   prints: DEBUG_PARTS.Prints,
@@ -45,7 +48,7 @@ export const VIEWS: Readonly<Record<TabId, View | undefined>> = {
 const selectIsFromDrawing = ({ screen }: PageState) =>
   screen.kind === 'play' && screen.from !== undefined && screen.from.kind !== 'chart' && screen.from.kind !== 'answer';
 
-/** The toolbar row. With `hasScenario`, it also holds the scenario menu. */
+/** The toolbar row. With `hasScenario`, it also holds the scenario menu, and the buttons of a shared run. */
 export function ToolRow({
   hasScenario = false,
   children,
@@ -57,6 +60,7 @@ export function ToolRow({
   const isFromDrawing = usePage(selectIsFromDrawing);
   const question = usePage(selectAnsweredQuestion);
   const scenario = usePage(selectScenario);
+  const shared = usePage(selectShared);
   const isMeasurement = useMemo(() => hasChart(scenario), [scenario]);
   return (
     <div className="tool-row">
@@ -91,6 +95,7 @@ export function ToolRow({
         </Button>
       )}
       {hasScenario && area === 'play' && <ScenarioButton />}
+      {hasScenario && shared && <TourButtons shared={shared} />}
       <ViewSlot name={t`The tools`} view={Tools} />
       {children}
     </div>

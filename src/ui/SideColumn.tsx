@@ -1,17 +1,15 @@
-// The side column of a wide page: the details of the selection or the step, or else what was done in a shared run, and then the tabs.
+// The side column of a wide page: the details of the selection or the step, and then the tabs.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { inEnglish, t } from '../translations/translate.ts';
 import { Inspector, StepPanel, ViewSlot } from './LazyViews.tsx';
 import { Pane, ProblemPanel, VIEWS } from './Panes.tsx';
 import { selectHasProblem } from './store/problem.ts';
 import { selectIsAskingWhy, selectIsStepOpen, selectScenario } from './store/selectors.ts';
-import { selectIsRecapFolded, selectShared } from './store/shared.ts';
+import { selectShared } from './store/shared.ts';
 import { type PageState, usePage } from './store/store.ts';
 import { sideTabs, type TabId } from './store/tabs.ts';
 import { openTab } from './store/view.ts';
-import { ErrorBoundary } from './widgets/ErrorBoundary.tsx';
 import { focusSource } from './widgets/focusSource.ts';
-import { Recap } from './widgets/recap/Notes.tsx';
 import { Tabs } from './widgets/Tabs.tsx';
 
 const selectHasSelection = ({ selection }: PageState): boolean => selection !== null;
@@ -22,7 +20,6 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   const hasProblem = usePage(selectHasProblem);
   const isStepOpen = usePage(selectIsStepOpen);
   const shared = usePage(selectShared);
-  const isRecapFolded = usePage(selectIsRecapFolded);
   const wanted = usePage(selectSideTab);
   const tabs = sideTabs(usePage(selectScenario).setup);
   const open = tabs.find(({ id }) => id === wanted) ?? tabs[0];
@@ -37,7 +34,6 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   return (
     <Pane id="side" foot={foot}>
       <div className="side-column" data-shared={shared ? '' : undefined} data-tab={hasProblem ? 'findings' : open?.id}>
-        <ErrorBoundary name={t`What was done`}>{shared && !isRecapFolded && <Recap shared={shared} />}</ErrorBoundary>
         {hasSelection && (
           <div className="side-details" ref={details} tabIndex={-1} data-focus-layer>
             <ViewSlot name={t`The inspector`} view={Inspector} />

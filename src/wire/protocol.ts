@@ -23,8 +23,8 @@ import type { Command } from '../model/scenario/command.ts';
 import type { ScriptFailure } from '../model/scenario/director.ts';
 import type { FlatRun } from '../model/scenario/flatRun.ts';
 import type { MomentResult } from '../model/scenario/foundMoment.ts';
+import type { Moment, PlacedNote } from '../model/scenario/moment.ts';
 import type { PuzzleReview } from '../model/scenario/puzzleReview.ts';
-import type { Moment, RecapItem } from '../model/scenario/recap.ts';
 import type {
   Annotation,
   AnnotationAction,
@@ -35,7 +35,6 @@ import type {
 } from '../model/scenario/scenario.ts';
 import type { StopContents } from '../model/scenario/stopContents.ts';
 import type { StopReplay } from '../model/scenario/stopReplay.ts';
-import type { Story } from '../model/story.ts';
 import type { BranchInfo, Milestone, MilestoneKind, UndoneCommand } from '../model/timeline.ts';
 import type { Delta } from './delta.ts';
 import type { LineResults, LinesProgress, LinesRequest } from './lines.ts';
@@ -131,7 +130,7 @@ export type EngineRequest =
   | { readonly type: 'before' }
   | WhyRequest
   /** What the lines by hand have done up to a moment. */
-  | { readonly type: 'recap'; readonly end: Moment }
+  | { readonly type: 'notes'; readonly shownAt: number }
   /** Asks where a key of the MapReduce job is at the cursor. With null, the engine chooses a frequent key. */
   | { readonly type: 'followKey'; readonly key: string | null }
   /** Asks how much the tasks of a job would read. The loaded run doesn't change. */
@@ -285,8 +284,8 @@ export interface FrameReply {
   /** The current branch's milestones. They replace the page's list if `freshMilestones` is true, and extend it otherwise. */
   readonly milestones: readonly Milestone[];
   readonly freshMilestones: boolean;
-  /** The story of this moment, or null in a recording. Absent if it hasn't changed. */
-  readonly story?: Story | null;
+  /** The change of the `RunStory`. */
+  readonly story: Delta;
   /** All branches, or null if they haven't changed. */
   readonly branches: readonly BranchInfo[] | null;
   readonly branch: number;
@@ -374,7 +373,7 @@ export type EngineReply =
   /** `delta` turns the world at the cursor into the world one step earlier. */
   | { readonly type: 'before'; readonly delta: Delta }
   | WhyReply
-  | { readonly type: 'recap'; readonly items: readonly RecapItem[] }
+  | { readonly type: 'notes'; readonly notes: readonly PlacedNote[] }
   | { readonly type: 'taskSizes'; readonly sizes: TaskSizes }
   | { readonly type: 'keyTrail'; readonly trail: KeyTrail | null }
   | { readonly type: 'segment'; readonly segment: RunSegment }

@@ -9,7 +9,7 @@ import { branchInfo, saveBranchHead } from '../engine/timeline/branch.ts';
 import { EVENT_WINDOW_SIZE, latestEvents } from '../engine/timeline/eventWindow.ts';
 import { jumpToEvent, jumpToNextMilestone, jumpToPreviousMilestone } from '../engine/timeline/jump.ts';
 import { nextClusterEvent, replayLastStep } from '../engine/timeline/neighbours.ts';
-import { recapUpTo } from '../engine/timeline/recap.ts';
+import { placeNotes } from '../engine/timeline/notes.ts';
 import { restoreBranches } from '../engine/timeline/restoreBranches.ts';
 import { segmentAfter } from '../engine/timeline/segment.ts';
 import { MARKING_STEPPER, type Stepper, simulatedSource } from '../engine/timeline/source.ts';
@@ -37,7 +37,7 @@ import type { Event } from '../model/event.ts';
 import type { RequestProblem } from '../model/problems/requestProblem.ts';
 import type { Trigger } from '../model/scenario/breakpoint.ts';
 import type { Cursor } from '../model/scenario/scenario.ts';
-import type { Story } from '../model/story.ts';
+import type { RunStory } from '../model/story.ts';
 import { type Milestone, milestoneBetween } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
@@ -105,7 +105,7 @@ interface Sent {
   events: number;
   milestones: readonly Milestone[] | null;
   count: number;
-  story: Story | null;
+  story: RunStory | null;
   revision: number;
 }
 
@@ -239,8 +239,8 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
         const { before, after } = replayLastStep(timeline);
         return { type: 'before', delta: diff(after, before) };
       }
-      case 'recap':
-        return { type: 'recap', items: recapUpTo(timeline, request.end) };
+      case 'notes':
+        return { type: 'notes', notes: placeNotes(timeline, request.shownAt) };
       case 'segment':
         return { type: 'segment', segment: segmentAfter(timeline, request) };
     }
@@ -256,7 +256,9 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
   /** Builds the frame for the cursor's position, with only the changes since the last frame. */
   function frame(timeline: Timeline, reached: boolean, withFingerprint: boolean): FrameReply {
     const { branch, place, source, tick, window, revision } = timeline;
-    const { world, story = null } = place;
+    const { world } = place;
+    const lastEpisode = (place.world.step < branch.head.world.step && branch.head.story) || null;
+    const story: RunStory = { story: place.story ?? null, episodes: branch.episodes, lastEpisode };
     const fresh = window.total - sent.events;
     const freshEvents = window.epoch !== sent.epoch || fresh > EVENT_WINDOW_SIZE;
     const { list } = branch.milestones;
@@ -274,7 +276,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       freshEvents,
       milestones: freshMilestones ? list : list.slice(sent.count),
       freshMilestones,
-      ...((sent.world === null || story !== sent.story) && { story }),
+      story: diff(sent.story, story),
       branches: revision === sent.revision ? null : timeline.branches.map(branchInfo),
       branch: branch.id,
       headStep: branch.head.world.step,

@@ -1,13 +1,14 @@
 // Follows each election until it's won, or none of its candidates can win it.
 
-import type { NodeId } from '../../model/base/ids.ts';
+import type { EventRef, NodeId, Term } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
 import type { Message } from '../../model/network/message.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { Round, Story } from '../../model/story.ts';
+import type { Ballot, Outcome, Refusal, Round, Story } from '../../model/story.ts';
 import { nodeOf, serversOf, type World } from '../../model/world.ts';
-import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
+import { defeatOf } from './defeat.ts';
+import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
 export function afterCandidacy(
   story: Story,
@@ -20,10 +21,10 @@ export function afterCandidacy(
   const ofTerm = story.rounds.filter((one) => one.group === group && one.term === term);
   const open = ofTerm.find((one) => one.isPreVote === isPreVote);
   const candidates = [...new Set([...(open?.candidates ?? []), node])];
-  const round: Round = { step, group, term, isPreVote, voters: [], needed, ...open, candidates };
+  const round: Round = { step, group, term, isPreVote, voters: [], needed, ballots: [], ...open, candidates };
   // A PreVote that has led to an election hasn't failed.
   const others = story.rounds.filter((one) => (isPreVote ? one !== open : !ofTerm.includes(one)));
-  const next = { ...story, rounds: [...others, round] };
+  const next = { ...story, rounds: [...others, round], returning: story.returning.filter((id) => id !== node) };
   if (isPreVote) return next;
   const body = { kind: 'campaigned', term, round: round.step, isTransfer: event.rule === 'mayHandOver' } as const;
   return withOutcomes(next, outcomeAt(world, event, [node], body));
@@ -39,36 +40,91 @@ export function afterVote(story: Story, { node, voter, granted }: EventOf<'VoteC
   return { ...story, rounds: story.rounds.map((one) => (one === round ? counted : one)) };
 }
 
+type Decision = EventOf<'VoteGranted' | 'VoteRefused' | 'PreVoteAnswered' | 'CandidateIgnored'>;
+
+export function afterDecision(story: Story, event: Decision): Story {
+  const { node: voter, candidate } = event;
+  const term = event.type === 'VoteGranted' ? event.term : event.electionTerm;
+  const ballot = { candidate, voter, refusal: refusalOf(event), ref: refOf(event) };
+  return withBallot(story, term, event.type === 'PreVoteAnswered', ballot);
+}
+
+function refusalOf(event: Decision): Refusal | null {
+  if (event.type === 'VoteRefused') return event.reason === 'leading' ? 'has-leader' : event.reason;
+  if (event.type === 'PreVoteAnswered') return event.refusal;
+  return event.type === 'CandidateIgnored' ? 'has-leader' : null;
+}
+
+export function afterLostRequest(story: Story, event: EventOf<'MessageLost'>): Story {
+  const { from, to, message } = event.envelope;
+  if (message.type !== 'RequestVote' && message.type !== 'PreVote') return story;
+  const ballot = { candidate: from, voter: to, refusal: 'lost', ref: refOf(event) } as const;
+  return withBallot(story, message.term, message.type === 'PreVote', ballot);
+}
+
+/** A copy of a request changes nothing, unless the first one was lost. */
+function withBallot(story: Story, term: Term, isPreVote: boolean, ballot: Ballot): Story {
+  const { candidate, voter } = ballot;
+  const round = story.rounds.find(
+    (one) => one.term === term && one.isPreVote === isPreVote && one.candidates.includes(candidate),
+  );
+  const known = round?.ballots.find((one) => one.candidate === candidate && one.voter === voter);
+  if (!round || (known && known.refusal !== 'lost')) return story;
+  const next = { ...round, ballots: [...round.ballots.filter((one) => one !== known), ballot] };
+  return { ...story, rounds: story.rounds.map((one) => (one === round ? next : one)) };
+}
+
 export function afterWin(story: Story, event: EventOf<'BecameLeader'>, world: World): Story {
   const { node, term, votes, step } = event;
   const round = electionOf(story, node)?.step ?? step;
   const voters = votes.filter((id) => id !== node);
-  return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'elected', term, round, voters }));
+  // What a server has missed of the old leader's log may not be in this one.
+  const group = groupOfProcess(world.processes, node);
+  const behind = story.behind.filter((id) => groupOfProcess(world.processes, id) !== group);
+  return withOutcomes({ ...story, behind }, outcomeAt(world, event, [node], { kind: 'elected', term, round, voters }));
 }
 
-/** Ends the rounds that are over after this step, and tells those without a winner. */
+/** Ends the rounds that are over after this step, and tells why their candidates have lost. */
 export function withoutLostRounds(story: Story, { world, events }: Step): Story {
-  const isWon = ({ group, term, isPreVote }: Round): boolean => {
-    const terms = world.ghost.groups[group]?.terms;
-    return !isPreVote && terms !== undefined && Boolean(at(terms, term)?.leader);
-  };
-  const over = story.rounds.filter((one) => isWon(one) || !one.candidates.some((id) => mayStillWin(world, one, id)));
+  const over = story.rounds.filter(
+    (one) => winnerOf(world, one) || !one.candidates.some((id) => mayStillWin(world, one, id)),
+  );
   const event = events.find(({ type }) => type === 'VoteCounted' || type === 'PreVoteCounted') ?? events[0];
   if (over.length === 0 || !event) return story;
-  const failures = over
-    .filter((round) => !isWon(round))
-    .map(({ step, term, isPreVote, candidates, voters, needed }) => {
-      const isSplit = candidates.length > 1 && voters.length >= needed;
-      const body = isPreVote
-        ? ({ kind: 'failedPreVote' } as const)
-        : ({ kind: 'failed', term, round: step, isSplit } as const);
-      return outcomeAt(world, event, candidates, body);
-    });
   // A candidate that times out again ends its old election before it begins the next one.
-  const newer = story.outcomes.filter(({ ref, kind }) => ref.step === world.step && kind === 'campaigned');
-  const outcomes = story.outcomes.filter((one) => !newer.includes(one));
+  const next = story.outcomes.findIndex(({ ref, kind }) => ref.step === world.step && kind === 'campaigned');
+  const [outcomes, newer] =
+    next < 0 ? [story.outcomes, []] : [story.outcomes.slice(0, next), story.outcomes.slice(next)];
   const rounds = story.rounds.filter((one) => !over.includes(one));
-  return withOutcomes({ ...story, outcomes, rounds }, ...failures, ...newer);
+  return withOutcomes(
+    { ...story, outcomes, rounds },
+    ...over.flatMap((one) => failuresOf(one, world, event)),
+    ...newer,
+  );
+}
+
+function winnerOf({ ghost }: World, { group, term, isPreVote }: Round): NodeId | null {
+  const terms = ghost.groups[group]?.terms;
+  return (!isPreVote && terms && at(terms, term)?.leader) || null;
+}
+
+function failuresOf(round: Round, world: World, event: EventRef): Outcome[] {
+  const { step, term, isPreVote, candidates, voters, needed, ballots } = round;
+  const body = { kind: isPreVote ? 'failedPreVote' : 'failed', term, round: step } as const;
+  const winner = winnerOf(world, round);
+  const defeats = candidates.flatMap((id) => (id === winner ? [] : { id, ...defeatOf(round, id, world) }));
+  const isOlder = ({ defeat }: (typeof defeats)[number]): boolean => defeat === 'log-behind';
+  if (!winner && candidates.length > 1 && voters.length >= needed && !defeats.some(isOlder)) {
+    const cause = ballots.findLast(({ refusal }) => refusal === 'already-voted')?.ref;
+    return [
+      { ...outcomeAt(world, event, candidates, { ...body, defeat: 'split', voters: [] }), ...(cause && { cause }) },
+    ];
+  }
+  // That a rival was quicker needs no line.
+  return (winner ? defeats.filter(isOlder) : defeats).map(({ id, cause, ...why }) => ({
+    ...outcomeAt(world, event, [id], { ...body, ...why }),
+    ...(cause && { cause }),
+  }));
 }
 
 /**

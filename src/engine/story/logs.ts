@@ -1,32 +1,50 @@
 // Notes how followers' logs are repaired: deleted entries, installed snapshots, and catching up.
 
-import type { NodeId } from '../../model/base/ids.ts';
+import type { LogIndex, NodeId } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { toArray } from '../../model/base/list.ts';
+import { at, slice, toArray } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
 import { committedAt } from '../../model/ghost.ts';
+import type { Op } from '../../model/kv/kv.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { actingLeaders } from '../../model/raft/group.ts';
 import type { Entry } from '../../model/raft/raft.ts';
 import { sameEntry } from '../../model/raft/sameEntry.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { Outcome, Story } from '../../model/story.ts';
+import type { Outcome, OutcomeOf, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 
 export const withBehind = (story: Story, id: NodeId): Story =>
   story.behind.includes(id) ? story : { ...story, behind: [...story.behind, id] };
 
-export function afterLoss(story: Story, { to, message }: Envelope): Story {
-  const hasNews =
-    message.type === 'InstallSnapshot' || (message.type === 'AppendEntries' && message.entries.length > 0);
-  return hasNews ? withBehind(story, to) : story;
+/** Only what the acting leader sends can be missed. */
+export function afterLoss(story: Story, { from, to, message }: Envelope, world: World): Story {
+  if (story.behind.includes(to) || (message.type !== 'InstallSnapshot' && message.type !== 'AppendEntries'))
+    return story;
+  const server = nodeOf(world, to);
+  if (server?.kind !== 'server') return story;
+  const { log } = server.raft;
+  const isNews = ({ index, term }: Entry): boolean =>
+    index > log.base && at(log.entries, index - log.base - 1)?.term !== term;
+  const hasNews = message.type === 'InstallSnapshot' || message.entries.slice(-1).some(isNews);
+  return hasNews && actingLeaders(world, server.group)[0]?.id === from ? withBehind(story, to) : story;
 }
 
-/** Copying a replaced leader's entries isn't catching up. */
+/** Notes the first leader that a restarted server follows. */
+export function afterHearing(story: Story, event: EventOf<'AppendAccepted' | 'AppendRefused'>, world: World): Story {
+  const { node, leader } = event;
+  const server = story.returning.includes(node) ? nodeOf(world, node) : undefined;
+  if (server?.kind !== 'server') return story;
+  const body = { kind: 'cameBack', leader, term: server.raft.currentTerm } as const;
+  const returning = story.returning.filter((id) => id !== node);
+  return withOutcomes({ ...story, returning }, outcomeAt(world, event, [node], body));
+}
+
+/** Copying a replaced leader's entries isn't catching up. A server that still has entries to delete hasn't caught up either. */
 export function afterAccepting(story: Story, event: EventOf<'AppendAccepted'>, world: World): Story {
-  const { node, leader, matchIndex, added } = event;
-  if (!story.behind.includes(node)) return story;
+  const { node, leader, matchIndex, added, differsAt } = event;
+  if (!story.behind.includes(node) || differsAt !== undefined) return story;
   const group = groupOfProcess(world.processes, node) ?? 0;
   const [current] = actingLeaders(world, group);
   if (current?.id !== leader || matchIndex < (world.ghost.groups[group]?.committed.size ?? 0)) return story;
@@ -36,8 +54,10 @@ export function afterAccepting(story: Story, event: EventOf<'AppendAccepted'>, w
   return added === 0 ? next : withOutcomes(next, outcomeAt(world, event, [node], { kind: 'caughtUp', leader }));
 }
 
-export function afterDeleting(story: Story, event: EventOf<'EntriesTruncated'>, { before }: Step): Story {
-  return withOutcomes(story, ...deletion(before, event, event.deleted ?? []));
+export function afterDeleting(story: Story, event: EventOf<'EntriesTruncated'>, { before, events }: Step): Story {
+  const differs = event.leaderTerm > 0 && event.leaderTerm !== event.ownTerm;
+  const leader = (differs && events.find((one) => one.type === 'AppendAccepted')?.leader) || null;
+  return withOutcomes(story, ...deletion(before, event, event.deleted ?? [], leader));
 }
 
 /** A snapshot also deletes the entries from the first one that differs from what is committed. */
@@ -48,7 +68,7 @@ export function afterInstalling(story: Story, event: EventOf<'SnapshotInstalled'
   const first = own.findIndex((entry) => entry.index > index || !isCommitted(before, node, entry));
   return withOutcomes(
     withBehind(story, node),
-    ...deletion(before, event, first < 0 ? [] : own.slice(first)),
+    ...deletion(before, event, first < 0 ? [] : own.slice(first), leader),
     outcomeAt(world, event, [node], { kind: 'installed', leader, index }),
   );
 }
@@ -59,15 +79,33 @@ function isCommitted({ ghost, processes }: World, node: NodeId, entry: Entry): b
   return known !== undefined && sameEntry(known.entry, entry);
 }
 
+/** More operations would fill the line. */
+const MAX_NAMED_OPS = 2;
+
 function deletion(
   before: World,
   event: EventOf<'EntriesTruncated' | 'SnapshotInstalled'>,
   entries: readonly Entry[],
+  leader: NodeId | null,
 ): Outcome[] {
   const [first] = entries;
   if (!first) return [];
-  const op = entries.every((entry) => isEqual(entry.op, first.op)) ? first.op : null;
+  const all = [...new Map(entries.map(({ op }) => [JSON.stringify(op), op])).values()];
+  const ops = all.length > MAX_NAMED_OPS ? [] : all;
   const committed = entries.find((entry) => isCommitted(before, event.node, entry))?.index ?? null;
   const range = { from: first.index, to: first.index + entries.length - 1 };
-  return [outcomeAt(before, event, [event.node], { kind: 'deleted', ...range, op, committed })];
+  const copy = committed === null ? committedCopy(before, event.node, first.index, ops) : null;
+  const cause = { leader, isBySnapshot: event.type === 'SnapshotInstalled' };
+  return [outcomeAt(before, event, [event.node], { kind: 'deleted', ...range, ...cause, ops, committed, copy })];
+}
+
+/** Finds one of these requests among the committed entries from index `from` on. */
+function committedCopy(world: World, node: NodeId, from: LogIndex, ops: readonly Op[]): OutcomeOf<'deleted'>['copy'] {
+  const requests = ops.filter((op) => 'clientId' in op);
+  const committed = world.ghost.groups[groupOfProcess(world.processes, node) ?? 0]?.committed;
+  if (!committed || requests.length === 0 || from > committed.size) return null;
+  const copy = slice(committed, from - 1, committed.size).find(({ entry }) =>
+    requests.some((op) => isEqual(op, entry.op)),
+  );
+  return copy ? { op: copy.entry.op, index: copy.entry.index } : null;
 }

@@ -23,9 +23,11 @@ export function afterCommit(story: Story, event: EventOf<'CommitAdvanced' | 'Clu
     const op = at(history.committed, index - 1)?.entry.op;
     if (op?.type !== 'config') continue;
     const old: Configuration = next.members[group] ?? op;
+    const size = op.voters.length;
+    const voters = size === old.voters.length ? null : size;
     const changes = [...new Set([...allMembers(op), ...allMembers(old)])]
       .filter((id) => memberKindOf(op, id) !== memberKindOf(old, id))
-      .map((id) => outcomeAt(world, event, [id], { kind: 'member', becomes: memberKindOf(op, id) }));
+      .map((id) => outcomeAt(world, event, [id], { kind: 'member', becomes: memberKindOf(op, id), voters }));
     next = op.outgoing
       ? withOutcomes(next, outcomeAt(world, event, [event.node], { kind: 'joint' }))
       : withOutcomes({ ...next, members: { ...next.members, [group]: op } }, ...changes);

@@ -28,6 +28,8 @@ export function withOutcomes(story: Story, ...added: readonly Outcome[]): Story 
 
 function withOutcome(story: Story, added: Outcome): Story {
   const outcomes = [...story.outcomes, added];
+  // There are no more answers than requests, and each tells what has become of its action.
+  if (added.kind === 'answered' || added.kind === 'retried') return { ...story, outcomes };
   const [oldest, ...others] = outcomes.filter(({ kind }) => kind === added.kind);
   if (!oldest || others.length < MAX_OUTCOMES_PER_KIND) return { ...story, outcomes };
   const { ref = oldest.ref, count = 0, nodes = [] } = story.tallies[added.kind] ?? {};

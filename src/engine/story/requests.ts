@@ -1,40 +1,85 @@
 // Follows the requests of actions to their answers, and a single request through its steps.
 
+import type { EventRef } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import { slice } from '../../model/base/list.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
-import { holdersOf, isSameRequest } from '../../model/kv/requestTrail.ts';
+import { isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
+import { holdersOf, isAwaited, isSameRequest } from '../../model/kv/requestTrail.ts';
 import { formQuorum } from '../../model/raft/group.ts';
 import { votingLists } from '../../model/raft/members.ts';
 import type { Entry } from '../../model/raft/raft.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { RequestProgress, Story } from '../../model/story.ts';
+import type { OpenRequest, RequestProgress, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
 /** A script can queue thousands of requests. Only the answers to the latest ones are told. */
-const MAX_REQUESTS = 25;
+export const MAX_REQUESTS = 100;
 
 export function withRequest(story: Story, op: Op | null): Story {
   if (!op || !('clientId' in op)) return story;
-  return { ...story, requests: [...story.requests, { op: op as ClientOp, skipped: 0 }].slice(-MAX_REQUESTS) };
+  const request: OpenRequest = { op: op as ClientOp, skipped: 0, hasWaited: false, stage: 'sent' };
+  return { ...story, requests: [...story.requests, request].slice(-MAX_REQUESTS) };
 }
 
-/** Whether the client hasn't finished the request. One that moves shards gives its steps newer numbers. */
-export function isAwaited(world: World, { clientId, requestId }: ClientOp): boolean {
-  const clerk = nodeOf(world, clientId);
-  if (clerk?.kind !== 'clerk' || !clerk.pending) return false;
-  return clerk.pending.reconfiguration !== null || clerk.pending.op.requestId <= requestId;
+function withChange(story: Story, op: Op, change: Partial<OpenRequest>): Story {
+  return { ...story, requests: story.requests.map((one) => (one.op === op ? { ...one, ...change } : one)) };
 }
 
-export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, { before, world }: Step): Story {
+export function afterProposal(story: Story, { entry }: EventOf<'EntryProposed'>): Story {
+  const request = story.requests.find(({ op, stage }) => stage === 'sent' && isSameRequest(entry.op, op));
+  return request ? withChange(story, request.op, { stage: 'appended' }) : story;
+}
+
+/** Notes what holds up the requests that still wait in `world`, at the end of their episode. */
+export function withWaits(story: Story, world: World): Story {
+  const { request, requests, outcomes, actions } = story;
+  const ref = outcomes.at(-1)?.ref ?? { step: story.step, n: 0 };
+  const latest = Object.values(request?.done ?? {}).reduce((a, b) => (b.step > a.step ? b : a), ref);
+  const ops = requests.flatMap(({ op, hasWaited }) => (hasWaited || !isAwaited(world, op) ? [] : op));
+  const own = ops.filter((op) => actions.some((one) => one.op === op));
+  const entry = request?.clerk === null && !request.done.commit ? [request.op] : [];
+  return [...own, ...entry].reduce((so, op) => withWait(so, op, world, latest, false), story);
+}
+
+/** A client that has to try again has waited. */
+export function afterRetry(story: Story, event: EventOf<'OperationRetried'>, { before }: Step): Story {
+  const { clerk, requestId, reason } = event;
+  const hasTimedOut = reason === 'no-answer' || reason === 'call-failed';
+  const request = story.requests.find(({ op }) => op.clientId === clerk && op.requestId === requestId);
+  if (!request) return story;
+  const { op, stage, hasWaited } = request;
+  const isResent = stage !== 'resent' && (hasTimedOut || (stage === 'appended' && reason === 'not-leader'));
+  const next = isResent ? withChange(story, op, { stage: 'resent' }) : story;
+  return hasWaited ? next : withWait(next, op, before, event, hasTimedOut);
+}
+
+function withWait(story: Story, op: Op, world: World, event: EventRef, hasTimedOut: boolean): Story {
+  const obstacle = requestObstacle(world, op, story.request?.op === op ? story.request.entry : null);
+  // The action's own sentence tells of a queue.
+  if (!obstacle || obstacle.kind === 'queued' || !(isLasting(obstacle) || hasTimedOut)) return story;
+  const nodes = 'clientId' in op ? [op.clientId] : [];
+  return withOutcomes(
+    withChange(story, op, { hasWaited: true }),
+    outcomeAt(world, event, nodes, { kind: 'waited', op, obstacle }),
+  );
+}
+
+export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, { before, world, events }: Step): Story {
   const { op, result, clerk } = event.operation;
-  if (!result || !story.requests.some((one) => isSameRequest(op, one.op))) return story;
+  const request = story.requests.find((one) => isSameRequest(op, one.op));
+  if (!result || !request) return story;
   const sender = nodeOf(before, clerk);
-  // A redirect is routine. A retry after a missing reply or a change of leader explains why a deleted request succeeds.
-  const wasRetried = sender?.kind === 'clerk' && isKvOp(op) && sender.pending?.mayHaveRun === true;
-  return withOutcomes(story, outcomeAt(world, event, [clerk], { kind: 'answered', op, result, wasRetried }));
+  const pending = sender?.kind === 'clerk' ? sender.pending : null;
+  // A retry explains why a deleted request succeeds.
+  const kind = isKvOp(op) && request.stage === 'resent' ? 'retried' : 'answered';
+  const [server = pending?.server ?? ''] = events.flatMap((one) =>
+    one.type === 'MessageDelivered' ? one.envelope.from : [],
+  );
+  const isEarlier = !story.actions.some((one) => one.op !== null && isSameRequest(one.op, op));
+  return withOutcomes(story, outcomeAt(world, event, [clerk], { kind, op, result, server, isEarlier }));
 }
 
 /** Every server skips the same entries, and the first one stands for all. */
@@ -42,9 +87,8 @@ export function afterSkipping(story: Story, event: EventOf<'EntryApplied'>, worl
   const { index, op } = event.entry;
   const request = story.requests.find((one) => one.skipped < index && isSameRequest(op, one.op));
   if (!request) return story;
-  const requests = story.requests.map((one) => (one === request ? { ...one, skipped: index } : one));
   const outcome = outcomeAt(world, event, [event.node], { kind: 'skipped', op: request.op, index });
-  return withOutcomes({ ...story, requests }, outcome);
+  return withOutcomes(withChange(story, request.op, { skipped: index }), outcome);
 }
 
 export function withProgress(story: Story, event: Event, step: Step): Story {

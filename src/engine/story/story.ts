@@ -4,15 +4,22 @@ import type { Event } from '../../model/event.ts';
 import { shownMembers } from '../../model/raft/group.ts';
 import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
-import type { Story } from '../../model/story.ts';
+import type { Episode, Story } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
-import { afterCommand } from './actions.ts';
-import { afterCandidacy, afterVote, afterWin, withoutLostRounds } from './elections.ts';
+import { afterCommand, afterIgnoring, episodeOf, withHits } from './actions.ts';
+import {
+  afterCandidacy,
+  afterDecision,
+  afterLostRequest,
+  afterVote,
+  afterWin,
+  withoutLostRounds,
+} from './elections.ts';
 import { afterJobEvent } from './jobs.ts';
-import { afterAccepting, afterDeleting, afterInstalling, afterLoss, withBehind } from './logs.ts';
+import { afterAccepting, afterDeleting, afterHearing, afterInstalling, afterLoss, withBehind } from './logs.ts';
 import { afterCommit } from './members.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
-import { afterAnswer, afterSkipping, withProgress } from './requests.ts';
+import { afterAnswer, afterProposal, afterRetry, afterSkipping, withProgress, withWaits } from './requests.ts';
 import { withShardChanges } from './shards.ts';
 
 /** The story of a run's start. */
@@ -21,12 +28,13 @@ export function firstStory(world: World): Story {
     step: world.step,
     at: world.now,
     actions: [],
-    earlierActions: 0,
+    standing: null,
     outcomes: [],
     tallies: {},
     request: null,
     rounds: [],
     behind: [],
+    returning: [],
     requests: [],
     members: Object.fromEntries(groupIds(world.processes).map((group) => [group, shownMembers(world, group)])),
     opening: null,
@@ -38,8 +46,18 @@ export function nextStory(before: Story, step: Step): Story {
   if (finishesDrawnLogs(step)) return storyOfDrawnLogs(step.world);
   let story = before;
   for (const event of step.events) story = withProgress(afterEvent(story, event, step), event, step);
+  if (step.before.nextMessages) story = withHits(story, step);
   if (story.rounds.length > 0) story = withoutLostRounds(story, step);
   return step.world.setup.shards > 0 ? withShardChanges(story, step) : story;
+}
+
+/**
+ * Returns the episode that a step has ended, if it has. `world` and `story` are from before that step. The history that leads to
+ * drawn logs is nobody's doing, and has no episodes.
+ */
+export function endedEpisode(world: World, story: Story, next: Story): Episode | null {
+  const isPreparing = isInHistory(world.director, world.script) && world.director.handStep === null;
+  return next.step === story.step || isPreparing ? null : episodeOf(withWaits(story, world));
 }
 
 const finishesDrawnLogs = ({ before, world: { director, script } }: Step): boolean =>
@@ -57,17 +75,24 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
   switch (event.type) {
     case 'CommandPerformed':
       return afterCommand(story, event, step);
+    case 'CommandIgnored':
+      return afterIgnoring(story, event, world);
     case 'BecameCandidate':
     case 'PreVoteStarted':
       return afterCandidacy(story, event, world);
+    case 'VoteGranted':
+    case 'VoteRefused':
+    case 'PreVoteAnswered':
+    case 'CandidateIgnored':
+      return afterDecision(story, event);
     case 'VoteCounted':
       return afterVote(story, event);
     case 'BecameLeader':
       return afterWin(story, event, world);
     case 'BecameFollower': {
-      const { node, was, reason, term } = event;
+      const { node, was, reason, term, by } = event;
       if (was !== 'leader') return story;
-      return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'steppedDown', reason, term }));
+      return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'steppedDown', reason, term, by }));
     }
     case 'WriteFailed':
       if (!event.stops) return story;
@@ -79,13 +104,21 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
         return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'stopped', reason: 'removed' }));
       return entries ? withOutcomes(story, outcomeAt(world, event, [node], { kind: 'lostUnwritten', entries })) : story;
     }
+    case 'NodeRestarted':
+      return event.nodeKind ? story : { ...story, returning: [...new Set([...story.returning, event.node])] };
     case 'MessageLost':
+      return afterLoss(afterLostRequest(story, event), event.envelope, world);
     case 'MessageHeld':
-      return afterLoss(story, event.envelope);
+      return afterLoss(story, event.envelope, world);
     case 'AppendRefused':
-      return event.reason === 'old-term' ? story : withBehind(story, event.node);
+      return event.reason === 'old-term' ? story : withBehind(afterHearing(story, event, world), event.node);
     case 'AppendAccepted':
-      return afterAccepting(story, event, world);
+      return afterAccepting(afterHearing(story, event, world), event, world);
+    case 'SnapshotTaken':
+      return withOutcomes(
+        story,
+        outcomeAt(world, event, [event.node], { kind: 'compacted', index: event.lastIncludedIndex }),
+      );
     case 'EntriesTruncated':
       return afterDeleting(story, event, step);
     case 'SnapshotInstalled':
@@ -95,6 +128,10 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       return afterCommit(story, event, step);
     case 'EntryApplied':
       return event.repeated ? afterSkipping(story, event, world) : story;
+    case 'EntryProposed':
+      return afterProposal(story, event);
+    case 'OperationRetried':
+      return afterRetry(story, event, step);
     case 'OperationReturned':
       return afterAnswer(story, event, step);
     default:

@@ -1,8 +1,10 @@
 // One branch of a run: the scenario plus a list of user commands, simulated up to a head.
 import type { StepIndex, Tick } from '../../model/base/ids.ts';
+import { append, emptyList, type List, take, toArray } from '../../model/base/list.ts';
 import type { Annotation, UserCommand } from '../../model/scenario/scenario.ts';
+import type { Episode } from '../../model/story.ts';
 import type { BranchInfo } from '../../model/timeline.ts';
-import { firstStory } from '../story/story.ts';
+import { endedEpisode, firstStory } from '../story/story.ts';
 import { advanceRun, type RunPosition, type StepResult, sortUserCommands } from './advance.ts';
 import { addCheckpoint, type Checkpoints, checkpointsUpTo } from './checkpoints.ts';
 import { collectMilestones, type Milestones, milestonesAtStart, milestonesUpTo } from './milestones.ts';
@@ -26,6 +28,8 @@ export interface Branch {
   /** The time up to which the branch was simulated. Nothing happens between the head and this time. */
   headTick: Tick;
   milestones: Milestones;
+  /** The episodes of its story that have ended. The head has the current one. */
+  episodes: List<Episode>;
   /** The timeline's revision when this branch was last entered. */
   usedAt: number;
 }
@@ -45,12 +49,14 @@ export function createRootBranch({ start: world, userCommands, annotations = [] 
     head: start,
     headTick: 0,
     milestones: { list: milestonesAtStart(world), thinning: {} },
+    episodes: emptyList(),
     usedAt: 0,
   };
 }
 
 /** Creates a branch that leaves `parent` at a position and time. The parent's annotations and later user commands are left out. */
 export function forkBranch(parent: Branch, { world, done, story }: RunPosition, tick: Tick, id: number): Branch {
+  const ended = toArray(parent.episodes).filter(({ step }) => step < (story?.step ?? 0));
   return {
     id,
     parent: parent.id,
@@ -63,6 +69,7 @@ export function forkBranch(parent: Branch, { world, done, story }: RunPosition, 
     head: { world, done, story },
     headTick: tick,
     milestones: milestonesUpTo(parent.milestones, world.step),
+    episodes: take(parent.episodes, ended.length),
     usedAt: 0,
   };
 }
@@ -72,11 +79,13 @@ export function extendBranch(branch: Branch, stepper: Stepper): StepResult {
   return moveHead(branch, advanceRun(branch.head, branch.userCommands, stepper));
 }
 
-/** Moves the head to the result of the next step, and records its checkpoint and milestones. */
+/** Moves the head to the result of the next step, and records its checkpoint, milestones and story. */
 export function moveHead(branch: Branch, arrival: StepResult): StepResult {
   const { head } = branch;
   if (arrival.world === head.world) return arrival;
   if (arrival.done > head.done) branch.userCommandSteps.push(head.world.step);
+  const ended = head.story && arrival.story && endedEpisode(head.world, head.story, arrival.story);
+  if (ended) branch.episodes = append(branch.episodes, ended);
   branch.head = arrival;
   branch.headTick = Math.max(branch.headTick, arrival.world.now);
   branch.checkpoints = addCheckpoint(branch.checkpoints, branch.head);
@@ -89,10 +98,10 @@ export function moveHead(branch: Branch, arrival: StepResult): StepResult {
  * command fork a new branch.
  */
 export function saveBranchHead(branch: Branch): () => void {
-  const { head, headTick, checkpoints } = branch;
+  const { head, headTick, checkpoints, episodes } = branch;
   const userCommandSteps = [...branch.userCommandSteps];
   const milestones = milestonesUpTo(branch.milestones, head.world.step);
-  return () => Object.assign(branch, { head, headTick, checkpoints, userCommandSteps, milestones });
+  return () => Object.assign(branch, { head, headTick, checkpoints, userCommandSteps, milestones, episodes });
 }
 
 /** Whether a position is the end of a branch: the head, with no user commands left to perform. */

@@ -20,14 +20,21 @@ function dependsOnPlace(selector: Selector): boolean {
 
 const named = (ids: readonly NodeId[]): SelectorList => ids.map((id) => ({ kind: 'id', id }));
 
-/** Returns a command that does what `command` does as the next step after `before`, at time `now`. */
-export function settledCommand(command: Command, before: World, now: Tick): Command {
+/**
+ * Returns a command that does what `command` does as the next step after `before`, at time `now`. `alsoNames` chooses further
+ * selectors to replace by their processes.
+ */
+export function settledCommand(
+  command: Command,
+  before: World,
+  now: Tick,
+  alsoNames: (selector: Selector) => boolean = () => false,
+): Command {
+  const isNamed = (selector: Selector): boolean => dependsOnPlace(selector) || alsoNames(selector);
   const scope = selectorScopeOf(before, `${now}.${before.after}`);
   const step = before.step + 1;
   const list = (selection: SelectorList, others: SelectorList = []): SelectorList =>
-    selection.some(dependsOnPlace)
-      ? named(resolveSelection(scope, selection, resolveSelection(scope, others)))
-      : selection;
+    selection.some(isNamed) ? named(resolveSelection(scope, selection, resolveSelection(scope, others))) : selection;
   const one = (selector: Selector): Selector => list([selector])[0] ?? selector;
 
   if (command.type === 'call') {
@@ -40,7 +47,7 @@ export function settledCommand(command: Command, before: World, now: Tick): Comm
   if (command.type === 'start')
     return { ...command, nodes: list(command.nodes), value: expandWildcard(command.value, step) };
   if (command.type === 'partition') {
-    if (!command.sides.flat().some(dependsOnPlace)) return command;
+    if (!command.sides.flat().some(isNamed)) return command;
     // A side that matches nobody changes nothing, and the language can't write it.
     const sides = resolvePartitionSides(scope, command.sides).filter((side) => side.length > 0);
     return { ...command, sides: [...sides.map(named), ...(sides.length < 2 ? [[{ kind: 'rest' } as const]] : [])] };

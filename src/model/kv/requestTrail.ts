@@ -15,6 +15,13 @@ export function isSameRequest(op: Op, { type, clientId, requestId }: ClientOp): 
   return 'clientId' in op && op.type === type && op.clientId === clientId && op.requestId === requestId;
 }
 
+/** Whether the client hasn't finished the request. One that moves shards gives its steps newer numbers. */
+export function isAwaited(world: World, { clientId, requestId }: ClientOp): boolean {
+  const clerk = nodeOf(world, clientId);
+  if (clerk?.kind !== 'clerk' || !clerk.pending) return false;
+  return clerk.pending.reconfiguration !== null || clerk.pending.op.requestId <= requestId;
+}
+
 /** Whether a message is the request or a reply to it, or else carries or confirms its entry. */
 export function isMessageOfRequest(world: World, { to, message }: Envelope, request: ClientOp): boolean {
   switch (message.type) {

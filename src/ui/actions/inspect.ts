@@ -10,7 +10,7 @@ import { areaOfScreen } from '../store/screen.ts';
 import { selectArea } from '../store/selectors.ts';
 import { type Fold, pageStore, type Selection } from '../store/store.ts';
 import type { TabId } from '../store/tabs.ts';
-import { enlargePanel, openTab, setSelection, withTab } from '../store/view.ts';
+import { enlargePanel, openTab, setSelection } from '../store/view.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 
 /** The tab that was open before the selection. It can be the inspector tab itself. */
@@ -48,17 +48,6 @@ export function explainEvent(ref: EventRef): void {
   setSelection({ kind: 'event', ref });
   // A lesson has no timeline, and would take the move for the reader's.
   if (selectArea(state) !== 'learn') void session.seek({ step: ref.step });
-}
-
-/** Moves the run to an event and marks it in Events, from where its causes are one click away. */
-export async function showEvent(ref: EventRef): Promise<void> {
-  session.pause();
-  leaveWhy();
-  pageStore.setState((state) => ({
-    markedEvent: ref,
-    ...(!matchesMedia(ONE_PANEL_QUERY) && state.sideTab !== 'scenario' && withTab(state, 'events')),
-  }));
-  await session.seek({ step: ref.step });
 }
 
 /** Shows why a server leads, or has an entry or a value. */

@@ -1,18 +1,19 @@
 // What a screen reader hears of Play's story: each outcome once, and never faster than it can be spoken. What happens meanwhile
 // waits, and shares lines as it does on the stage.
 import type { StepIndex } from '../../model/base/ids.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
 import type { Action, Outcome, OutcomeKind, Story } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
 import { scriptCaption } from '../../wording/captions/caption.ts';
 import { progressWarnings } from '../../wording/captions/progressWarnings.ts';
 import { stageCaption } from '../../wording/captions/stageCaption.ts';
-import { actionsText } from '../../wording/story/actionText.ts';
-import { storyLines } from '../../wording/story/lines.ts';
+import { actionSentences } from '../../wording/story/commandSentences.ts';
+import { type StoryLine, storyLines } from '../../wording/story/lines.ts';
 import { requestSteps } from '../../wording/story/requestSteps.ts';
-import { sentences } from '../../wording/text/richText.ts';
+import { count, sentences } from '../../wording/text/richText.ts';
 import { widthInLetters } from '../figures/textWidth.ts';
 import { hasStory, type StoryState } from '../store/freePlay.ts';
-import { selectSendersActions } from '../store/shared.ts';
+import { selectShared, sendersTest } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
 
 /** What has happened up to `step`, and hasn't been said. It outlasts the story that it came from. */
@@ -46,7 +47,9 @@ export function nothingUntold(state: PageState): Untold {
 export function withNewEvents(untold: Untold, { story, step }: StoryState, nowMs: number): Untold {
   if (step <= untold.step) return untold;
   const isNew = ({ ref }: Action | Outcome): boolean => ref.step > untold.step;
-  const added = story.outcomes.filter((one) => isNew(one) && !isRepeat(story, one));
+  // What holds up the followed request is said as soon as it does.
+  const isSaid = (one: Outcome): boolean => one.kind === 'waited' && isEqual(one.op, story.request?.op);
+  const added = story.outcomes.filter((one) => isNew(one) && !isRepeat(story, one) && !isSaid(one));
   const isFirst = untold.outcomes.length === 0 && added.length > 0;
   return {
     ...untold,
@@ -58,7 +61,7 @@ export function withNewEvents(untold: Untold, { story, step }: StoryState, nowMs
 }
 
 /** These can go on for ever, as on a server that is cut off, or behind a lossy link. */
-const ENDLESS: readonly OutcomeKind[] = ['campaigned', 'failed', 'failedPreVote', 'caughtUp', 'installed'];
+const ENDLESS: readonly OutcomeKind[] = ['campaigned', 'failed', 'failedPreVote', 'caughtUp', 'installed', 'compacted'];
 const MAX_REPEATS = 2;
 
 /** Whether each of its servers has done the same twice since its group's last new leader. */
@@ -89,24 +92,29 @@ export function storyNews(
   return { texts, untold: { step: untold.step, actions: [], outcomes: [], known: present.map(withoutCounts), dueMs } };
 }
 
-/** The actions of the present story get a text of their own, so that earlier outcomes come before it. */
+/** Only the last few sentences are said, so that the speech keeps up with the run. */
+const MAX_ACTION_SENTENCES = 4;
+
 function actionTexts(all: readonly Action[], state: StoryState): StepText[] {
-  const { story } = state;
-  return [all.filter(({ ref }) => ref.step < story.step), all.filter(({ ref }) => ref.step >= story.step)].flatMap(
-    (actions) => {
-      const part = { ...story, actions, earlierActions: 0 };
-      const senders = selectSendersActions(state, part);
-      return actions[0] ? { step: actions[0].ref.step, text: actionsText(part, (one) => senders.includes(one)) } : [];
-    },
-  );
+  const told = actionSentences(all, { isSenders: sendersTest(state.shared, selectShared(state) !== null) });
+  const [first] = told;
+  const omitted = told.slice(0, -MAX_ACTION_SENTENCES).flatMap(({ actions }) => actions).length;
+  return [
+    ...(first && omitted > 0 ? [{ ...first, text: t`${count(omitted, 'other action')} came first.` }] : []),
+    ...told.slice(-MAX_ACTION_SENTENCES),
+  ].map(({ text, actions }) => ({ step: actions[0].ref.step, text }));
 }
 
+/** Of more lines than this, only those that matter are said. */
+const MAX_SPOKEN_LINES = 5;
+
 /** The newest answer is never merged into a count, because the reader waits for it. */
-function outcomeTexts(all: readonly Outcome[], { story, world }: StoryState): StepText[] {
-  const answer = all.findLast(({ kind }) => kind === 'answered');
-  return [all.filter((one) => one !== answer), answer ? [answer] : []]
-    .flatMap((outcomes) => storyLines({ ...story, outcomes, tallies: {}, request: null }, world))
-    .map(({ ref, text }) => ({ step: ref.step, text }));
+function outcomeTexts(all: readonly Outcome[], { world }: StoryState): StepText[] {
+  const answer = all.findLast(({ kind }) => kind === 'answered' || kind === 'retried');
+  const linesOf = (outcomes: readonly Outcome[]): StoryLine[] => storyLines({ outcomes, tallies: {} }, world);
+  const lines = linesOf(all.filter((one) => one !== answer));
+  const spoken = lines.filter(({ matters }) => matters || lines.length <= MAX_SPOKEN_LINES);
+  return [...spoken, ...linesOf(answer ? [answer] : [])].map(({ ref, text }) => ({ step: ref.step, text }));
 }
 
 /** Returns the headline, a warning, and what holds up the story's request. A broken guarantee has its own alert. */

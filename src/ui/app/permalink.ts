@@ -256,7 +256,7 @@ function showView(store: PageStore, { cursor, view, breakpoints = [] }: Link): v
   const tab = view.tab === 'shards' ? 'logs' : isTab(view.tab) && view.tab;
   store.setState({
     ...(cursor && cursor.tick > shownAt && cursor.tick < nextAt && { shownAt: cursor.tick }),
-    sideTab: view.open?.includes('script') ? 'scenario' : 'events',
+    sideTab: view.open?.includes('script') ? 'scenario' : 'story',
     ...(tab && withTab(store.getState(), tab)),
     ...(view.open?.includes('step') && { isStepOpen: true }),
     wantsDetails: view.open?.includes('details') ?? false,

@@ -15,7 +15,6 @@ export type PartId =
   | 'play'
   | 'details'
   | 'wide'
-  | 'recap'
   | 'job'
   | 'figures'
   | 'chart';
@@ -88,8 +87,7 @@ function partsOfLink(fields: URLSearchParams, home: Visitor['home'], isPhone: bo
   if (fields.has('stop') || (!fields.has('v') && home !== 'play')) return ['links', 'lessons', 'verdicts'];
   const isRun = !fields.has('v') || ['p', 's', 't'].some((name) => fields.has(name));
   if (!isRun) return ['links'];
-  const recap: PartId[] = fields.has('at') && (fields.has('s') || fields.has('t')) ? ['recap'] : [];
-  return ['links', 'verdicts', 'play', 'details', ...recap, ...(isPhone ? [] : (['wide'] as const))];
+  return ['links', 'verdicts', 'play', 'details', ...(isPhone ? [] : (['wide'] as const))];
 }
 
 /** Splits the parts into rounds for a slow line, so that the browser runs one round while the next downloads. */
@@ -97,7 +95,7 @@ export function downloadOrder(parts: readonly PartId[], showsVerdict: boolean): 
   // A phone folds the logs and the events away.
   const views = parts.includes('wide') ? 2 : 3;
   const later: Partial<Record<PartId, number>> = parts.includes('play')
-    ? { screen: 1, wide: 1, play: 2, learn: views, verdicts: views, details: views, recap: 3 }
+    ? { screen: 1, wide: 1, play: 2, learn: views, verdicts: views, details: views }
     : { verdicts: showsVerdict ? 0 : 1 };
   return [0, 1, 2, 3].map((round) => parts.filter((part) => (later[part] ?? 0) === round));
 }

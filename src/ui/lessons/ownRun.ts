@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { linesByHand } from '../../model/scenario/byHand.ts';
 import type { FlatRun } from '../../model/scenario/flatRun.ts';
-import type { Moment } from '../../model/scenario/recap.ts';
+import type { Moment } from '../../model/scenario/moment.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { TRIAL_TAIL_MS } from '../../scenario/bounds.ts';

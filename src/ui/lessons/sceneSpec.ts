@@ -44,7 +44,7 @@ export function sceneOfParts(parts: readonly ShownPart[], named: readonly Mentio
     named,
     ...(figures.length > 0 && { figures }),
     ...(columns.length > 0 && { columns }),
-    ...(has('requests') && { showsRequests: true }),
+    ...(columns.includes('requests') && { showsRequests: true }),
   };
 }
 

@@ -1,5 +1,6 @@
 // Applies a frame (the engine's reply with the new world) to the page state.
 import type { Event } from '../../model/event.ts';
+import type { RunStory } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { applyDelta } from '../../wire/delta.ts';
 import type { FrameReply } from '../../wire/protocol.ts';
@@ -11,6 +12,7 @@ const MAX_KEPT_EVENTS = 4000;
 
 /** Returns the state update for a frame. `shownAt` is the virtual time to draw, by default the frame's time. */
 export function applyFrame(state: PageState, frame: FrameReply, shownAt: number = frame.tick): Partial<PageState> {
+  const { story, episodes, lastEpisode } = state;
   const world = applyDelta(state.world, frame.delta) as World;
   return {
     world,
@@ -29,7 +31,7 @@ export function applyFrame(state: PageState, frame: FrameReply, shownAt: number 
       : frame.milestones.length === 0
         ? state.milestones
         : [...state.milestones, ...frame.milestones],
-    story: frame.story === undefined ? state.story : frame.story,
+    ...(applyDelta({ story, episodes, lastEpisode }, frame.story) as RunStory),
     branches: frame.branches ?? state.branches,
     branch: frame.branch,
     canUndo: frame.canUndo,

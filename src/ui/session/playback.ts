@@ -1,7 +1,7 @@
 // Plays and pauses a run. It asks the engine for each time that the player needs, and pauses at milestones.
 
 import { NEVER } from '../../model/base/ids.ts';
-import type { Moment } from '../../model/scenario/recap.ts';
+import type { Moment } from '../../model/scenario/moment.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
 import { areaOfScreen } from '../store/screen.ts';

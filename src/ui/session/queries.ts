@@ -4,7 +4,7 @@ import type { EventRef } from '../../model/base/ids.ts';
 import type { KeyTrail } from '../../model/jobs/keyTrail.ts';
 import type { JobData, JobSetup, TaskSizes } from '../../model/jobs/mapreduce.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import type { Moment, RecapItem } from '../../model/scenario/recap.ts';
+import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Condition } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { applyDelta } from '../../wire/delta.ts';
@@ -25,7 +25,8 @@ export interface RunQueries {
   /** Sends any request about causes. The caller reads the reply. */
   askWhy(request: WhyRequest): Promise<RemoteReply>;
   segmentAfter(request: Omit<SegmentRequest, 'type'>): Promise<RunSegment | null>;
-  recap(end: Moment): Promise<readonly RecapItem[]>;
+  /** The notes by hand that the run has reached. */
+  notes(): Promise<readonly PlacedNote[]>;
   worldBefore(world: World): Promise<World | null>;
   /** Returns where a key of the job is, with the world that the answer is about. */
   followKey(key: string | null): Promise<{ readonly trail: KeyTrail; readonly world: World } | null>;
@@ -81,10 +82,10 @@ export function createRunQueries({ getState }: PageStore, { ask }: EngineRequest
   const accepts = (command: Command) =>
     judge(() => ({ type: 'accepts', command, tick: Math.floor(getState().shownAt) }));
 
-  const recap = (end: Moment): Promise<readonly RecapItem[]> =>
+  const notes = (): Promise<readonly PlacedNote[]> =>
     ask(
-      () => ({ type: 'recap', end }),
-      (reply) => (reply.type === 'recap' ? reply.items : []),
+      () => ({ type: 'notes', shownAt: getState().shownAt }),
+      (reply) => (reply.type === 'notes' ? reply.notes : []),
     );
 
   const followKey: RunQueries['followKey'] = (key) =>
@@ -102,5 +103,5 @@ export function createRunQueries({ getState }: PageStore, { ask }: EngineRequest
       (reply) => (reply.type === 'taskSizes' ? reply.sizes : null),
     );
 
-  return { followKey, taskSizes, recap, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
+  return { followKey, taskSizes, notes, origin, askWhy, segmentAfter, worldBefore, holds, accepts };
 }

@@ -1,8 +1,8 @@
 // "Watch from the start": plays a shared run at a lesson's pace, waits at each note, and ends at the sender's moment.
 import type { Tick } from '../../model/base/ids.ts';
-import { compareMoments, type Moment } from '../../model/scenario/recap.ts';
+import { toArray } from '../../model/base/list.ts';
+import { compareMoments, type Moment } from '../../model/scenario/moment.ts';
 import type { Milestone } from '../../model/timeline.ts';
-import type { RecapLine } from '../../wording/scenario/recapText.ts';
 import { decodeSelection } from '../app/linkSelection.ts';
 import { selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
@@ -26,10 +26,16 @@ export async function showMoment({ seek, store }: Session, moment: Moment): Prom
 const watched = new WeakSet<SharedMoment>();
 
 /** Plays on from a moment before the shared one, and otherwise from the start. Until the end, Play continues the tour too. */
-export async function watchShared(session: Session, shared: SharedMoment, lines: readonly RecapLine[]): Promise<void> {
+export async function watchShared(session: Session, shared: SharedMoment): Promise<void> {
   const { getState, setState } = session.store;
-  const stops = [...lines.filter((line) => line.isNote && compareMoments(line, shared) < 0), shared];
-  const sights = [...lines.map(({ tick }) => tick), ...turningPoints(getState().milestones)].sort((a, b) => a - b);
+  const stops = [...(await session.notes()).filter((note) => compareMoments(note, shared) < 0), shared];
+  const { episodes, story, lastEpisode, milestones } = getState();
+  const actions = [...toArray(episodes), lastEpisode ?? story].flatMap((episode) => episode?.actions ?? []);
+  const sights = [
+    ...actions.flatMap(({ by, at }) => (by === 'nemesis' ? [] : at)),
+    ...stops.map(({ tick }) => tick),
+    ...turningPoints(milestones),
+  ].sort((a, b) => a - b);
   // The link has the sender's speed, which may be too fast to follow. After that, the reader's choice stays.
   if (!watched.has(shared)) session.setSpeed(speedFor(getState().scenario.setup));
   watched.add(shared);

@@ -2,7 +2,7 @@
 import { commandsBefore } from '../../model/scenario/byHand.ts';
 import type { Annotation } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
-import type { Action, Story } from '../../model/story.ts';
+import type { Action } from '../../model/story.ts';
 import { selectAnnotations, selectUserCommands } from './selectors.ts';
 import type { SharedMoment } from './sharedMoment.ts';
 import type { PageState } from './store.ts';
@@ -29,10 +29,6 @@ export function selectShared(state: PageState): SharedMoment | null {
   return selectCommandsJson(state) === shared.commands ? shared : null;
 }
 
-/** Details need the side column's height, so what was done is then behind a button. The sender's selection keeps it there. */
-export const selectIsRecapFolded = ({ selection, isStepOpen, shared }: PageState): boolean =>
-  selection !== null || isStepOpen || Boolean(shared?.selection);
-
 /** Counts the user commands up to the step shown. */
 export function countCommandsDone(state: PageState): number {
   const now = state.world?.now ?? 0;
@@ -58,13 +54,10 @@ export function notesAtMoment(state: PageState): Note[] {
     .reverse();
 }
 
-/** Returns the actions by hand of a story that came with a link, as opposed to the reader's own. */
-export function selectSendersActions(state: PageState, { actions }: Story): Action[] {
-  const { shared } = state;
-  if (shared === null) return [];
-  const isUnchanged = selectShared(state) !== null;
-  return actions.filter(
-    ({ by, ref, at }) =>
-      by === 'hand' && (isUnchanged || (ref.step <= shared.step && shared.commands.includes(`"tick":${at},`))),
-  );
+/** Returns a test for the actions by hand that came with a link, as opposed to the reader's own. */
+export function sendersTest(shared: SharedMoment | null, isUnchanged: boolean): (action: Action) => boolean {
+  return ({ by, ref, at }) =>
+    shared !== null &&
+    by === 'hand' &&
+    (isUnchanged || (ref.step <= shared.step && shared.commands.includes(`"tick":${at},`)));
 }

@@ -1,5 +1,5 @@
 // The moment that a link has opened.
-import type { Moment } from '../../model/scenario/recap.ts';
+import type { Moment } from '../../model/scenario/moment.ts';
 
 export interface SharedMoment extends Moment {
   /** The sender's commands as JSON, which tell their run from the reader's changes. */

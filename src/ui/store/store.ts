@@ -6,7 +6,7 @@ import { subscribeWithSelector } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
 import type { EventRef, GroupId, ShardId } from '../../model/base/ids.ts';
 import { type LogIndex, type MessageId, NEVER, type NodeId, type StepIndex, type Tick } from '../../model/base/ids.ts';
-import type { List } from '../../model/base/list.ts';
+import { emptyList, type List } from '../../model/base/list.ts';
 import type { Drawing } from '../../model/drawing/drawing.ts';
 import type { Event } from '../../model/event.ts';
 import type { Operation } from '../../model/kv/operation.ts';
@@ -15,7 +15,7 @@ import type { RecordedProblem, RecordedRun } from '../../model/recordedRun.ts';
 import type { Breakpoint } from '../../model/scenario/breakpoint.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { DEFAULT_SETUP, type SetupField } from '../../model/scenario/setup.ts';
-import type { Story } from '../../model/story.ts';
+import type { RunStory } from '../../model/story.ts';
 import type { BranchInfo, Milestone, UndoneCommand } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
 import type { Language } from '../../translations/languages.ts';
@@ -116,7 +116,7 @@ export interface JudgedHistory {
   readonly judgement: LinearizabilityResult;
 }
 
-export interface PageState {
+export interface PageState extends RunStory {
   // ---- state that comes from the engine
   /** The scenario that runs, without the user's commands on the current branch (those are in `branches`). */
   readonly scenario: Scenario;
@@ -146,8 +146,6 @@ export interface PageState {
   readonly events: readonly Event[];
   /** The current branch's milestones (elections, commits, crashes, ...), in order. */
   readonly milestones: readonly Milestone[];
-  /** The last action, and what has followed it up to the current moment. A recording has none. */
-  readonly story: Story | null;
   readonly branches: readonly BranchInfo[];
   readonly branch: number;
   readonly canUndo: boolean;
@@ -194,6 +192,8 @@ export interface PageState {
   readonly tab: TabId;
   /** The open tab of a wide page's side column. */
   readonly sideTab: TabId;
+  /** The tab of the story shows all of the current action, so the stage needn't. */
+  readonly isStoryInSight: boolean;
   /** On a wide page, the panel of the step is open beside the view `tab`. */
   readonly isStepOpen: boolean;
   /** The user has asked for the view `tab`, so an upright phone shows it below the cluster. */
@@ -244,6 +244,8 @@ export const createPageStore = () =>
         events: [],
         milestones: [],
         story: null,
+        episodes: emptyList(),
+        lastEpisode: null,
         branches: [],
         branch: 0,
         canUndo: false,
@@ -270,7 +272,8 @@ export const createPageStore = () =>
         screen: { kind: 'play' },
         drawing: null,
         tab: 'logs',
-        sideTab: 'events',
+        sideTab: 'story',
+        isStoryInSight: false,
         isStepOpen: false,
         wantsDetails: false,
         large: null,

@@ -13,7 +13,7 @@ type Run = Pick<Setup, 'job' | 'servers' | 'processes' | 'isRecorded'> & {
 export interface ViewTab {
   readonly id: string;
   readonly label: Untranslated;
-  /** The tab's entry in the command palette. The inspector, the events and the messages have none. */
+  /** The tab's entry in the command palette. The inspector, the story, the events and the messages have none. */
   readonly command?: Untranslated;
   /** The tab's description in the menu. */
   readonly about: Untranslated;
@@ -71,6 +71,13 @@ export const VIEW_TABS = [
     about: later`What it changed, and breakpoints`,
     isPanel: true,
     hasContent: always,
+  },
+  {
+    id: 'story',
+    label: later`Story`,
+    about: later`Each action, and what followed`,
+    isPanel: true,
+    hasContent: (run) => !isRecorded(run),
   },
   { id: 'events', label: later`Events`, about: later`What has happened`, isPanel: true, hasContent: always },
   {
@@ -157,7 +164,7 @@ export function availableTabs(phone: boolean, run: Run): readonly (ViewTab & { r
   return VIEW_TABS.filter((tab) => (phone || !('isPanel' in tab)) && !('isInStep' in tab) && tab.hasContent(run));
 }
 
-const SIDE_TABS: readonly TabId[] = ['events', 'messages', 'scenario'];
+const SIDE_TABS: readonly TabId[] = ['story', 'events', 'messages', 'scenario'];
 
 /** Whether a wide page has this view among the tabs of its side column. */
 export const isSideTab = (id: TabId): boolean => SIDE_TABS.includes(id);

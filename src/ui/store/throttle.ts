@@ -30,6 +30,8 @@ const PLAYBACK_FIELDS: ReadonlySet<string> = new Set<keyof PageState>([
   'events',
   'milestones',
   'story',
+  'episodes',
+  'lastEpisode',
   'branches',
   'history',
 ]);

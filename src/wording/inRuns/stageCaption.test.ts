@@ -96,7 +96,7 @@ it.each([
 it.each(['pause n1', 'disconnect n1'])('no longer calls a replaced server the leader, after “%s”', (fault) => {
   const page = openPage(`nodes 5  seed 1001\ntimeout n1\nawait applied 1 on 5\n${fault}
 await leader != n1\n@900 crash leader`);
-  const [{ world, milestones }] = playFrames(page, 910, 930, () => 1);
+  const { world, milestones } = [...playFrames(page, 910, 930, () => 1)][0]!;
   const { title, detail } = stageCaption({ world, milestones, at: world.now, isPaused: false });
   expect([title, detail]).toEqual(['No server leads.', 'Winning an election takes 3 votes.']);
 });

@@ -255,7 +255,7 @@ function faultKindsText(kinds: readonly FaultKind[]): string {
 }
 
 /** Names the message that a command acts on: `message n1→n3`, `the next heartbeat from n1 to n3`. */
-function targetMessageText({ message }: MessageCommand): string {
+export function targetMessageText({ message }: MessageCommand): string {
   if (typeof message === 'string') return t`message ${messageDirectionText(message)}`;
   const { next, from, to } = message;
   if (next === 'answer') return t`the next answer from ${selectionText(from)} to ${selectionText(to)}`;
@@ -273,19 +273,19 @@ function addText({ as, nodes }: Extract<Command, { type: 'add' }>): string {
 }
 
 /** Lists servers by priority: `n3, then n1`. */
-function priorityOrderText(ids: readonly string[]): string {
+export function priorityOrderText(ids: readonly string[]): string {
   return ids.length === 0 ? '' : ids.reduce((before, id) => t`${before}, then ${id}`);
 }
 
 /** Formats the new value of an option with its unit: `8 batches`. */
-function newOptionValueText({ option, value }: Extract<Command, { type: 'change' }>): string {
+export function newOptionValueText({ option, value }: Extract<Command, { type: 'change' }>): string {
   if (option === 'election') return msRangeText(value);
   const { unit } = SETUP_OPTION_TEXTS[option];
   return unit ? `${value} ${t(unit)}` : `${value}`;
 }
 
 /** Formats thousandths as a percentage without a space: 125 gives `12.5%`. */
-function compactPercentText(thousandths: number): string {
+export function compactPercentText(thousandths: number): string {
   const rest = thousandths % 10;
   return `${(thousandths - rest) / 10}${rest === 0 ? '' : `.${rest}`}%`;
 }
@@ -312,7 +312,7 @@ export function networkChangeTexts({
 }
 
 /** Returns a phrase for the links that the command affects, and a phrase for each changed setting. */
-function linkChangeTexts(command: Extract<Command, { type: 'link' }>): readonly [string, readonly string[]] {
+export function linkChangeTexts(command: Extract<Command, { type: 'link' }>): readonly [string, readonly string[]] {
   const { from, to, both, loss, duplicate, latency } = command;
   const isAll = (side: SelectorList) => side.length === 1 && side[0]?.kind === 'all';
   const which =

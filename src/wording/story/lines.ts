@@ -1,127 +1,85 @@
-// Turns a story's outcomes into a few lines. Equal outcomes share a line, and the least important ones are merged until all fit.
+// Turns an episode's outcomes into lines. Outcomes that are alike share a line, which stands where the first of them happened.
 
 import type { EventRef } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { countOutcomes, type Outcome, type OutcomeKind, type Story } from '../../model/story.ts';
+import { countOutcomes, type Episode, type Outcome } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { capitalGroupName } from '../shards/groupNames.ts';
-import { sentences } from '../text/richText.ts';
-import { likenessOf, outcomesText, type Topic, topicOf } from './outcomeTexts.ts';
+import { likenessOf, outcomesText, topicOf, weightOf } from './outcomeTexts.ts';
 
 export interface StoryLine {
   /** It stays the same while the line grows. */
   readonly key: string;
   readonly text: string;
+  /** Its last outcome, from which on all of it is true. */
+  readonly last: Outcome;
   /** The event of its first outcome. */
   readonly ref: EventRef;
-  readonly outcomes: readonly Outcome[];
+  /** It stays when its episode shrinks. */
+  readonly matters: boolean;
 }
 
-export const MAX_LINES = 5;
-/** The steps of a request take the room of the other three. */
-const MAX_LINES_BESIDE_STEPS = 2;
+/** More lines of one kind become one, which counts them. */
+const MAX_LINES_PER_KIND = 3;
 
-/** Returns a new key for the outcomes that it merges, and null for the others. */
-type Merge = (outcome: Outcome) => string | null;
-
-const byKind =
-  (...kinds: readonly OutcomeKind[]): Merge =>
-  ({ kind }) =>
-    kinds.includes(kind) ? kind : null;
-
-const together =
-  (...kinds: readonly OutcomeKind[]): Merge =>
-  ({ kind }) =>
-    kinds.includes(kind) ? kinds.join() : null;
-
-const byKindIn =
-  (...topics: readonly Topic[]): Merge =>
-  ({ kind }) =>
-    topics.includes(topicOf(kind)) ? kind : null;
-
-const byTopic =
-  (topic: Topic): Merge =>
-  ({ kind }) =>
-    topicOf(kind) === topic ? topic : null;
-
-/** In the order in which they are tried. After the last one, each topic has one line. */
-const MERGES: readonly Merge[] = [
-  (one) => ('round' in one && one.kind !== 'failed' ? `round ${one.round}` : null),
-  byKind('caughtUp', 'failedPreVote', 'lostUnwritten', 'stopped'),
-  byKindIn('requests'),
-  byKindIn('work'),
-  together('mapsEnded', 'jobEnded'),
-  together('taskLost', 'taskTimedOut'),
-  together('taskRepeated', 'taskFinished', 'resultIgnored'),
-  together('shardFrozen', 'shardServed', 'shardDeleted'),
-  byKind('campaigned', 'failed', 'steppedDown'),
-  byKindIn('logs', 'members'),
-  byKind('elected'),
-  byTopic('requests'),
-  byTopic('work'),
-  byTopic('members'),
-  byTopic('logs'),
-  byTopic('leaders'),
-];
-
-export function storyLines(story: Story, world: Pick<World, 'setup'>): StoryLine[] {
-  const limit = story.request ? MAX_LINES_BESIDE_STEPS : MAX_LINES;
-  let outcomes = story.outcomes.filter((one) => isTold(story, one));
-  let keys = outcomes.map((one) => firstKey(story, one));
-  const fits = (): boolean => new Set(keys).size <= limit;
-  if (!fits()) {
-    // That an election began is implied by its result, and what still held matters only if little has happened.
-    const decided = new Set(
-      outcomes.flatMap((one) => (one.kind === 'elected' || one.kind === 'failed' ? one.round : [])),
-    );
-    outcomes = outcomes.filter(
-      (one) => topicOf(one.kind) !== 'held' && !(one.kind === 'campaigned' && decided.has(one.round)),
-    );
-    keys = outcomes.map((one) => firstKey(story, one));
+export function storyLines(
+  episode: Pick<Episode, 'outcomes' | 'tallies'>,
+  { setup }: Pick<World, 'setup'>,
+): StoryLine[] {
+  const hasRepeatedRounds = countOutcomes(episode, 'failed') > 1 || 'campaigned' in episode.tallies;
+  // After two failed elections, only a successful one gets a line for its beginning.
+  const isTold = (one: Outcome): boolean =>
+    one.kind !== 'campaigned' ||
+    !hasRepeatedRounds ||
+    (!episode.tallies.campaigned && episode.outcomes.some((won) => won.kind === 'elected' && won.round === one.round));
+  const outcomes = episode.outcomes.filter(isTold);
+  const keys = outcomes.map((one, i) => keyOf(one, outcomes.slice(0, i)));
+  const lines = new Map<string, Outcome[]>();
+  const keysOfKind = new Map<string, Set<string | undefined>>();
+  for (const [i, { kind }] of outcomes.entries())
+    keysOfKind.set(kind, (keysOfKind.get(kind) ?? new Set()).add(keys[i]));
+  for (const [i, one] of outcomes.entries()) {
+    const isCounted = one.kind in episode.tallies || (keysOfKind.get(one.kind)?.size ?? 0) > MAX_LINES_PER_KIND;
+    const key = (!isCounted && keys[i]) || one.kind;
+    lines.set(key, [...(lines.get(key) ?? []), one]);
   }
-  for (const merge of MERGES) if (!fits()) keys = outcomes.map((one, i) => merge(one) ?? keys[i] ?? '');
-  const lines = [...new Set(keys)].map((key) => {
-    const own = outcomes.filter((_, i) => keys[i] === key);
-    return lineOf(key, own, story, world.setup.shards > 0);
-  });
-  // A line stands where it became complete. An old leader steps down before it joins the servers that have deleted entries.
-  const endOf = (line: StoryLine): number => outcomes.indexOf(line.outcomes.at(-1) as Outcome);
-  return lines.sort((a, b) => endOf(a) - endOf(b));
+  return [...lines].map(([key, own]) => lineOf(key, own as [Outcome, ...Outcome[]], episode, setup.shards > 0));
 }
 
-/** A request's last step gives its answer. After two failed elections, only a successful one gets a line for its beginning. */
-function isTold(story: Story, outcome: Outcome): boolean {
-  if (outcome.kind === 'answered') return !isEqual(outcome.op, story.request?.op);
-  if (outcome.kind !== 'campaigned' || !hasRepeatedRounds(story)) return true;
-  return (
-    !story.tallies.campaigned && story.outcomes.some((one) => one.kind === 'elected' && one.round === outcome.round)
-  );
+/** A server catches up after its deletion, so it joins no line that stands above that. */
+function keyOf(outcome: Outcome, earlier: readonly Outcome[]): string {
+  const { kind, group, nodes } = outcome;
+  const key = `${kind} ${group} ${likenessOf(outcome)}`;
+  if (kind !== 'caughtUp') return key;
+  const deletions = earlier.filter((one) => one.kind === 'deleted');
+  const own = deletions.findLast((one) => isEqual(one.nodes, nodes));
+  if (!own) return key;
+  const line = earlier.findIndex((one) => one.kind === 'deleted' && likenessOf(one) === likenessOf(own));
+  const isAbove = earlier.slice(0, line).some((one) => one.kind === kind);
+  return isAbove ? `${key} ${likenessOf(own)}` : key;
 }
 
-const hasRepeatedRounds = (story: Story): boolean =>
-  countOutcomes(story, 'failed') > 1 || 'campaigned' in story.tallies;
-
-function firstKey(story: Story, outcome: Outcome): string {
-  const { kind, group } = outcome;
-  if (story.tallies[kind]) return kind;
-  return kind === 'failed' ? `${kind} ${group}` : `${kind} ${group} ${likenessOf(outcome)}`;
-}
-
-function lineOf(key: string, outcomes: readonly Outcome[], { tallies }: Story, isSharded: boolean): StoryLine {
-  const kinds = [...new Set(outcomes.map(({ kind }) => kind))];
-  const text = sentences(
-    ...kinds.map((kind) =>
-      outcomesText(
-        outcomes.filter((one) => one.kind === kind),
-        tallies[kind],
-      ),
-    ),
-  );
-  const refs = [...kinds.flatMap((kind) => tallies[kind]?.ref ?? []), ...outcomes.map(({ ref }) => ref)];
-  const ref = refs.reduce((first, one) => (one.step < first.step ? one : first));
-  const [group = null, ...otherGroups] = new Set(outcomes.map((one) => one.group));
-  const isOfOneGroup = isSharded && group !== null && otherGroups.length === 0;
-  const namesGroup = isOfOneGroup && kinds.every((kind) => topicOf(kind) !== 'work' && !tallies[kind]);
-  return { key, text: namesGroup ? t`${capitalGroupName(group)}: ${text}` : text, ref, outcomes };
+function lineOf(
+  key: string,
+  own: readonly [Outcome, ...Outcome[]],
+  { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>,
+  isSharded: boolean,
+): StoryLine {
+  const [first] = own;
+  const { kind, group } = first;
+  const tally = tallies[kind];
+  const text = outcomesText(own, tally);
+  const isOfOneGroup = isSharded && group !== null && own.every((one) => one.group === group);
+  const namesGroup = isOfOneGroup && !tally && topicOf(kind) === 'raft';
+  // That a request was sent again matters beside a deletion, or far from its action.
+  const isRoutineRetry =
+    first.kind === 'retried' && !first.isEarlier && !outcomes.some((one) => one.kind === 'deleted');
+  return {
+    key,
+    text: namesGroup ? t`${capitalGroupName(group)}: ${text}` : text,
+    last: own.at(-1) ?? first,
+    ref: tally?.ref ?? first.ref,
+    matters: weightOf(kind) === 'major' && !isRoutineRetry,
+  };
 }

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../model/base/ids.ts';
 import type { Op } from '../../model/kv/kv.ts';
-import { type FailedAttempt, isLasting, type Obstacle } from '../../model/kv/requestObstacle.ts';
+import type { FailedAttempt, Obstacle } from '../../model/kv/requestObstacle.ts';
 import { t } from '../../translations/translate.ts';
 import { opTextInQuotes } from '../text/op.ts';
 import { andList, plural } from '../text/richText.ts';
@@ -68,11 +68,12 @@ function attemptText({ why, client, server, isOnly }: FailedAttempt): string {
   }
 }
 
-/** Returns a sentence in the past tense that makes sense alone, or '' for an obstacle that doesn't last. */
+/** Returns a sentence in the past tense that makes sense alone. */
 export function waitedText(op: Op, obstacle: Obstacle): string {
-  if (!isLasting(obstacle)) return '';
   const request = opTextInQuotes(op);
   switch (obstacle.kind) {
+    case 'attempt':
+      return unansweredText(request, obstacle);
     case 'client-down':
       return t`“${request}” got no answer, because ${obstacle.client} had crashed.`;
     case 'client-paused':
@@ -107,4 +108,13 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
     case 'only-for':
       return t`“${request}” waited, because it was only for ${obstacle.server}, and another server led.`;
   }
+}
+
+function unansweredText(request: string, { why, client, server }: FailedAttempt): string {
+  if (why === 'down') return t`“${request}” went to ${server}, which had crashed.`;
+  if (why === 'paused') return t`“${request}” went to ${server}, which was paused.`;
+  if (why === 'request-cut') return t`“${request}” went to ${server}, which ${client} couldn’t reach.`;
+  return why === 'answer-cut'
+    ? t`“${request}” went to ${server}, whose answers couldn’t reach ${client}.`
+    : t`“${request}” went to ${server}, which didn’t take it.`;
 }

@@ -1,31 +1,32 @@
 // The sentences of a story, in the past tense. They say what followed an action, and claim no cause that the events don't have.
 
-import type { NodeId } from '../../model/base/ids.ts';
 import { taskName } from '../../model/jobs/mapreduce.ts';
-import type { MemberKind } from '../../model/raft/members.ts';
 import type { Outcome, OutcomeKind, OutcomeOf, Tally } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
+import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
-import { andList, count, plural } from '../text/richText.ts';
+import { plural, sentences } from '../text/richText.ts';
+import { sentMessageText } from './commandSentences.ts';
+import { waitedText } from './obstacleText.ts';
+import { defeatText, deletionText, memberText } from './reasons.ts';
 import { answerText } from './requestSteps.ts';
+import { type Subject, subjectOf } from './subject.ts';
 
-/** Outcomes of one topic can share a line. `work` is about shards and tasks, and `held` about what an action has left as it was. */
-export type Topic = 'leaders' | 'logs' | 'members' | 'requests' | 'work' | 'held';
+/** `raft` happens within one group. `work` is about shards and tasks. */
+type Topic = 'raft' | 'commands' | 'work';
 
-/** The processes of some outcomes: their names, and how many they are. */
-interface Subject {
-  readonly who: string;
-  readonly size: number;
-}
+/** Only a major line stays when its episode shrinks. */
+type Weight = 'major' | 'minor';
 
 interface Wording<K extends OutcomeKind> {
   readonly topic: Topic;
+  readonly weight: Weight;
   /** Outcomes with equal values differ only in their process or shard, and `alike` tells them. */
   readonly likeness: (outcome: OutcomeOf<K>) => unknown;
   readonly alike: (first: OutcomeOf<K>, subject: Subject, all: readonly OutcomeOf<K>[]) => string;
   /** Tells any `times` outcomes of the kind. Without it, all are alike. */
-  readonly mixed?: (subject: Subject, times: number) => string;
+  readonly mixed?: (subject: Subject, times: number, all: readonly OutcomeOf<K>[]) => string;
 }
 
 const SAME = (): null => null;
@@ -34,7 +35,8 @@ const shardsOf = (all: readonly { readonly shard: number }[]): string =>
 
 const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   campaigned: {
-    topic: 'leaders',
+    topic: 'raft',
+    weight: 'minor',
     likeness: ({ round, isTransfer }) => [round, isTransfer],
     alike: ({ term, isTransfer }, { who }) =>
       isTransfer
@@ -43,19 +45,26 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
     mixed: ({ who }) => t`${who} ran for leader.`,
   },
   failed: {
-    topic: 'leaders',
-    likeness: ({ round }) => round,
-    alike: ({ term, isSplit }, { who }) =>
-      isSplit ? t`The vote in term ${term} was split between ${who}.` : t`${who} got too few votes in term ${term}.`,
-    mixed: ({ who }, times) => t`${times} elections failed: ${who} got too few votes.`,
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ defeat, nodes, voters, round }) => [defeat, nodes, voters, defeat === 'split' && round],
+    alike: (first, { who }, all) =>
+      all.length > 1 ? t`${who} lost ${all.length} elections: ${defeatText(first)}` : failureText(first),
+    mixed: ({ who }, times, all) => sentences(t`${who} lost ${times} elections.`, ...all.slice(-1).map(failureText)),
   },
   failedPreVote: {
-    topic: 'leaders',
-    likeness: SAME,
-    alike: (_, { who }) => t`${who} timed out, but got too few pre-votes for an election.`,
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ defeat, nodes, voters }) => [defeat, nodes, voters],
+    alike: preVoteText,
+    mixed: ({ who, size }, _, all) =>
+      size > 1
+        ? t`${who} timed out, but got too few pre-votes for an election.`
+        : sentences(...all.slice(-1).map(preVoteText)),
   },
   elected: {
-    topic: 'leaders',
+    topic: 'raft',
+    weight: 'major',
     likeness: ({ ref }) => ref.step,
     alike: ({ term, voters }, { who }) => {
       if (voters.length === 0) return t`${who} won term ${term} with its own vote.`;
@@ -70,25 +79,35 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
       size === times ? t`${who} each won an election.` : t`${who} won ${times} elections.`,
   },
   steppedDown: {
-    topic: 'leaders',
-    likeness: ({ reason, term }) => [reason, term],
-    alike: ({ reason, term }, { who }) => {
-      if (reason === 'higher-term') return t`${who} heard of term ${term}, and stepped down.`;
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ reason, term, by }) => [reason, term, by],
+    alike: ({ reason, term, by: server }, { who }) => {
+      if (reason === 'higher-term') return t`${who} heard of term ${term} from ${server}, and stepped down.`;
       if (reason === 'removed') return t`${who} stepped down after its removal.`;
       const isAlone = reason === 'no-majority' || reason === 'no-joint-majority';
       return isAlone ? t`${who} heard from too few servers, and stepped down.` : t`${who} stepped down.`;
     },
     mixed: ({ who }) => t`${who} stepped down.`,
   },
+  cameBack: {
+    topic: 'raft',
+    weight: 'minor',
+    likeness: ({ leader, term }) => [leader, term],
+    alike: ({ leader, term }, { who }) => t`${who} came back, and followed ${leader} in term ${term}.`,
+    mixed: ({ who }) => t`${who} came back.`,
+  },
   stopped: {
-    topic: 'members',
+    topic: 'raft',
+    weight: 'major',
     likeness: ({ reason }) => reason,
     alike: ({ reason }, { who }) =>
       reason === 'disk' ? t`${who} stopped after a failed disk write.` : t`${who} stopped after the removal.`,
     mixed: ({ who }) => t`${who} stopped.`,
   },
   lostUnwritten: {
-    topic: 'logs',
+    topic: 'raft',
+    weight: 'major',
     likeness: ({ ref }) => ref,
     alike: ({ entries }, { who }) =>
       plural(
@@ -99,45 +118,95 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
     mixed: ({ who }) => t`${who} lost entries that weren’t on disk.`,
   },
   deleted: {
-    topic: 'logs',
-    likeness: ({ from, to, op, committed }) => [from, to, op, committed],
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ from, ops, committed, leader, isBySnapshot }) => [from, ops, committed, leader, isBySnapshot],
     alike: deletionText,
     mixed: ({ who }) => t`${who} deleted entries.`,
   },
   installed: {
-    topic: 'logs',
+    topic: 'raft',
+    weight: 'major',
     likeness: ({ leader, index }) => [leader, index],
     alike: ({ leader, index }, { who }) => t`${who} installed ${leader}’s snapshot, up to entry ${index}.`,
     mixed: ({ who }, times) => t`${who} installed ${times} snapshots.`,
   },
+  compacted: {
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ index }) => index,
+    alike: ({ index }, { who }) => t`${who} replaced the entries up to ${index} with a snapshot.`,
+    mixed: ({ who }, times) => t`${who} took ${times} snapshots.`,
+  },
   caughtUp: {
-    topic: 'logs',
+    topic: 'raft',
+    weight: 'minor',
     likeness: ({ leader }) => leader,
     alike: ({ leader }, { who }) => t`${who} caught up with ${leader}’s log.`,
     mixed: ({ who }) => t`${who} caught up.`,
   },
   joint: {
-    topic: 'members',
+    topic: 'raft',
+    weight: 'minor',
     likeness: SAME,
     alike: () => t`The old and the new voters committed a joint configuration.`,
   },
   member: {
-    topic: 'members',
+    topic: 'raft',
+    weight: 'major',
     likeness: ({ becomes, ref }) => [becomes, ref.step],
-    alike: ({ becomes }, subject) => memberText(becomes, subject),
+    alike: memberText,
     mixed: ({ who }) => t`The membership of ${who} changed.`,
   },
+  waited: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ op }) => op,
+    alike: ({ op, obstacle }) => waitedText(op, obstacle),
+    mixed: (_, times, all) =>
+      sentences(
+        t`${times} requests had to wait.`,
+        ...all.slice(-1).map(({ op, obstacle }) => waitedText(op, obstacle)),
+      ),
+  },
   answered: {
-    topic: 'requests',
-    likeness: ({ ref }) => ref.step,
-    alike: ({ op, result, wasRetried }, { who }) =>
-      wasRetried
-        ? t`${who} tried again, and got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`
-        : t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
-    mixed: ({ who }, times) => t`${who} got ${times} answers.`,
+    topic: 'commands',
+    weight: 'minor',
+    likeness: ({ op }) => op,
+    alike: ({ op, result }, { who }) =>
+      t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
+    mixed: ({ who }, times, all) => {
+      const earlier = all.filter(({ isEarlier }) => isEarlier).length;
+      return earlier > 0
+        ? t`${who} got ${times} answers, ${earlier} of them to earlier requests.`
+        : t`${who} got ${times} answers.`;
+    },
+  },
+  retried: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ op }) => op,
+    alike: ({ op, result, server }, { who }) =>
+      t`${who} sent “${truncatedOpText(op)}” again, and ${server} answered: ${answerText(op, result)}.`,
+    mixed: ({ who }, times) => t`${who} sent ${times} requests again, and got their answers.`,
+  },
+  ignored: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ command }) => command,
+    alike: ({ command }) => t`“${commandText(command)}” had no effect.`,
+    mixed: (_, times) => t`${times} commands had no effect.`,
+  },
+  hit: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ ref }) => ref,
+    alike: hitText,
+    mixed: (_, times) => t`Earlier commands hit ${times} messages.`,
   },
   skipped: {
-    topic: 'requests',
+    topic: 'commands',
+    weight: 'major',
     likeness: ({ op }) => op,
     alike: ({ op, index }, _, all) =>
       plural(
@@ -149,18 +218,21 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   },
   shardAssigned: {
     topic: 'work',
+    weight: 'minor',
     likeness: ({ group, num }) => [group, num],
     alike: ({ group, num }, _, all) => t`Configuration ${num} gave ${shardsOf(all)} to group ${group}.`,
     mixed: () => t`Shards got new owners.`,
   },
   shardFrozen: {
     topic: 'work',
+    weight: 'minor',
     likeness: ({ group }) => group,
     alike: ({ group }, _, all) => t`Group ${group} froze ${shardsOf(all)}.`,
     mixed: () => t`Old owners froze shards.`,
   },
   shardServed: {
     topic: 'work',
+    weight: 'major',
     likeness: ({ group, wasReceived }) => [group, wasReceived],
     alike: ({ group, wasReceived }, _, all) =>
       wasReceived
@@ -170,24 +242,28 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   },
   shardDeleted: {
     topic: 'work',
+    weight: 'minor',
     likeness: ({ group }) => group,
     alike: ({ group }, _, all) => t`Group ${group} deleted its copy of ${shardsOf(all)}.`,
     mixed: () => t`Old owners deleted their copies.`,
   },
   taskLost: {
     topic: 'work',
+    weight: 'major',
     likeness: ({ task }) => task,
     alike: ({ task }, { who }) => t`${who} left ${taskName(task)} unfinished.`,
     mixed: ({ who }) => t`${who} left tasks unfinished.`,
   },
   taskTimedOut: {
     topic: 'work',
+    weight: 'minor',
     likeness: ({ task }) => task,
     alike: ({ task }, { who }) => t`The coordinator stopped waiting for ${who} to do ${taskName(task)}.`,
     mixed: ({ who }) => t`The coordinator stopped waiting for ${who}.`,
   },
   taskRepeated: {
     topic: 'work',
+    weight: 'major',
     likeness: ({ task, isBackup }) => [task, isBackup],
     alike: ({ task, isBackup }, { who }) =>
       isBackup ? t`${who} got ${taskName(task)} too, as a backup.` : t`${who} got ${taskName(task)}, to do it again.`,
@@ -195,31 +271,41 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   },
   taskFinished: {
     topic: 'work',
+    weight: 'minor',
     likeness: ({ task }) => task,
     alike: ({ task }, { who }) => t`${who} finished ${taskName(task)}.`,
     mixed: ({ who }) => t`${who} finished tasks that were given out again.`,
   },
   resultIgnored: {
     topic: 'work',
+    weight: 'major',
     likeness: ({ task }) => task,
     alike: ({ task }, { who }) => t`The coordinator ignored a result of ${who} for ${taskName(task)}.`,
     mixed: ({ who }) => t`The coordinator ignored results of ${who}.`,
   },
-  mapsEnded: { topic: 'work', likeness: SAME, alike: () => t`The last map task ended.` },
-  jobEnded: { topic: 'work', likeness: SAME, alike: () => t`The last reduce task ended the job.` },
+  mapsEnded: { topic: 'work', weight: 'minor', likeness: SAME, alike: () => t`The last map task ended.` },
+  jobEnded: { topic: 'work', weight: 'major', likeness: SAME, alike: () => t`The last reduce task ended the job.` },
   keptMajority: {
-    topic: 'held',
+    topic: 'raft',
+    weight: 'minor',
     likeness: ({ group }) => group,
     alike: ({ reached, voters }, { who }) => t`${who} kept a majority: ${reached} of ${voters} voters.`,
     mixed: ({ who }) => t`${who} kept their majorities.`,
   },
-  missedNothing: { topic: 'held', likeness: SAME, alike: (_, { who }) => t`${who} had missed no entry.` },
-  wasIdle: { topic: 'held', likeness: SAME, alike: (_, { who }) => t`${who} had no task.` },
+  missedNothing: {
+    topic: 'raft',
+    weight: 'minor',
+    likeness: SAME,
+    alike: (_, { who }) => t`${who} had missed no entry.`,
+  },
+  wasIdle: { topic: 'work', weight: 'minor', likeness: SAME, alike: (_, { who }) => t`${who} had no task.` },
 };
 
 const wordingOf = (kind: OutcomeKind): Wording<OutcomeKind> => WORDINGS[kind] as Wording<OutcomeKind>;
 
 export const topicOf = (kind: OutcomeKind): Topic => WORDINGS[kind].topic;
+
+export const weightOf = (kind: OutcomeKind): Weight => WORDINGS[kind].weight;
 
 export const likenessOf = (outcome: Outcome): string => JSON.stringify(wordingOf(outcome.kind).likeness(outcome));
 
@@ -230,38 +316,26 @@ export function outcomesText(outcomes: readonly Outcome[], tally?: Tally): strin
   const { alike, mixed } = wordingOf(first.kind);
   const subject = subjectOf([...(tally?.nodes ?? []), ...outcomes.flatMap(({ nodes }) => nodes)]);
   const areAlike = !tally && outcomes.every((one) => likenessOf(one) === likenessOf(first));
-  return mixed && !areAlike ? mixed(subject, outcomes.length + (tally?.count ?? 0)) : alike(first, subject, outcomes);
+  return mixed && !areAlike
+    ? mixed(subject, outcomes.length + (tally?.count ?? 0), outcomes)
+    : alike(first, subject, outcomes);
 }
 
-/** A longer list would fill the line. */
-const MAX_NAMES = 6;
-
-export function subjectOf(nodes: readonly NodeId[]): Subject {
-  const ids = [...new Set(nodes)].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
-  const [named, others] = [ids.slice(0, MAX_NAMES / 2), ids.length - MAX_NAMES / 2];
-  return { who: andList(ids.length > MAX_NAMES ? [...named, count(others, 'other')] : ids), size: ids.length };
+function failureText(outcome: OutcomeOf<'failed'>): string {
+  const { term, defeat, nodes } = outcome;
+  const { who } = subjectOf(nodes);
+  if (defeat === 'split') return t`The vote in term ${term} was split between ${who}.`;
+  return t`${who} lost term ${term}: ${defeatText(outcome)}`;
 }
 
-/** "Uncommitted" is as of that moment. Another server's copy may still be committed later, as in Figure 8. */
-function deletionText({ from, to, op, committed }: OutcomeOf<'deleted'>, { who }: Subject): string {
-  const range =
-    from === to ? t`entry ${from}` : to === from + 1 ? t`entries ${from} and ${to}` : t`entries ${from} to ${to}`;
-  const entries = op ? t`${range} (${truncatedOpText(op)})` : range;
-  return committed === null
-    ? t`${who} deleted the uncommitted ${entries}.`
-    : t`${who} deleted ${entries}, although entry ${committed} was committed.`;
+function preVoteText(outcome: OutcomeOf<'failedPreVote'>): string {
+  const { who } = subjectOf(outcome.nodes);
+  return t`${who} got too few pre-votes: ${defeatText(outcome)}`;
 }
 
-function memberText(becomes: MemberKind, { who, size }: Subject): string {
-  switch (becomes) {
-    case 'voter':
-    case 'outgoing':
-      return plural(size, t`${who} became a voter.`, t`${who} became voters.`);
-    case 'learner':
-      return plural(size, t`${who} became a learner.`, t`${who} became learners.`);
-    case 'witness':
-      return plural(size, t`${who} became a witness.`, t`${who} became witnesses.`);
-    case 'none':
-      return plural(size, t`${who} was removed from the cluster.`, t`${who} were removed from the cluster.`);
-  }
+function hitText({ command, envelope }: OutcomeOf<'hit'>): string {
+  const message = sentMessageText(envelope);
+  if (command.type === 'delay') return t`${message} was delayed by ${command.by} ms.`;
+  if (command.type === 'drop') return t`${message} was dropped.`;
+  return command.type === 'duplicate' ? t`${message} was duplicated.` : t`${message} arrived at once.`;
 }

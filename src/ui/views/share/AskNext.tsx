@@ -11,11 +11,11 @@ import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { questionLesson } from '../../lessons/lessonOfRun.ts';
 import { flatRunOf, type OwnRun } from '../../lessons/ownRun.ts';
+import { whatWasDone } from '../../lessons/whatWasDone.ts';
 import { questionDraft } from '../../store/questionDraft.ts';
 import { openDialog } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
 import { richWith } from '../../widgets/Rich.tsx';
-import { whatWasDone } from '../../widgets/recap/recapContent.ts';
 import { CopyLink } from './CopyLink.tsx';
 import { checkQuestion, type QuestionProblem } from './checkQuestion.ts';
 import './ask.css';
@@ -24,7 +24,7 @@ import './ask.css';
 type Prepared = { readonly run: FlatRun; readonly done: string } | string;
 
 async function prepare(own: OwnRun): Promise<Prepared> {
-  const [run, done] = await Promise.all([flatRunOf(own), whatWasDone(own.shown, own.scenario.setup)]);
+  const [run, done] = await Promise.all([flatRunOf(own), whatWasDone()]);
   return typeof run === 'string' ? run : { run, done };
 }
 

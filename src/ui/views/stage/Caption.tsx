@@ -7,9 +7,10 @@ import { t } from '../../../translations/translate.ts';
 import { scriptCaption } from '../../../wording/captions/caption.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { selectWorld } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
-import { Notes, useNotes } from '../../widgets/recap/Notes.tsx';
+import { Notes, useNotes } from '../../widgets/story/Notes.tsx';
 import { Alarm, Alarms, RuleChanges } from './Alarms.tsx';
 import { StoryView } from './story/StoryView.tsx';
 import { useHeadline } from './useHeadline.ts';
@@ -29,8 +30,9 @@ export const Caption = memo(function Caption(props: Props): ReactNode {
 function CaptionOf({ world, verdictListRef }: Props & { readonly world: World }): ReactNode {
   const { title, detail, violation, stuck } = useHeadline(world);
   const notes = useNotes();
-  // Only a narrow stage hides lines, and opens the caption over the drawing to show them.
-  const [isOpen, setOpen] = useState(false);
+  const isInColumn = usePage(({ isStoryInSight }) => isStoryInSight);
+  const [wantsOpen, setOpen] = useState(false);
+  const isOpen = wantsOpen && !isInColumn;
   const cell = useRef<HTMLElement>(null);
   const isScrolled = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new text is read from its start
@@ -57,8 +59,8 @@ function CaptionOf({ world, verdictListRef }: Props & { readonly world: World })
         {detail && <p className={title ? 'reason' : 'lead'}>{noBreakBeforeUnits(detail)}</p>}
         <RuleChanges processes={world.nodes.filter((node) => 'bugs' in node)} />
         <CaptionsEnded director={world.director} className="replaced-rule" />
-        <StoryView world={world} isOpen={isOpen} onOpen={setOpen} />
-        {stuck && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
+        {!isInColumn && <StoryView isStuck={stuck !== ''} isOpen={isOpen} onOpen={setOpen} />}
+        {stuck && !isInColumn && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
         {/* Screen readers get these texts from the drawing. */}
         <ul className="verdict-list" ref={verdictListRef} aria-hidden />
       </div>

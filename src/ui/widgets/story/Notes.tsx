@@ -6,8 +6,7 @@ import { type PageState, usePage } from '../../store/store.ts';
 import { lazyView } from '../lazyView.ts';
 import './notes.css';
 
-export const Recap = lazyView(() => import('./Recap.tsx'));
-export const TourButtons = lazyView(async () => ({ default: (await import('./Recap.tsx')).TourButtons }));
+export const TourButtons = lazyView(() => import('./TourButtons.tsx'));
 
 const selectTexts = (state: PageState): string[] => notesAtMoment(state).map(({ action }) => action.text);
 

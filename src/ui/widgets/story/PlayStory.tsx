@@ -1,0 +1,73 @@
+// Play's whole story, with the way back. It's the side column's first tab, and what a tap on the stage's line opens.
+import { type ReactNode, useCallback, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { scriptCaption } from '../../../wording/captions/caption.ts';
+import { stageCaption } from '../../../wording/captions/stageCaption.ts';
+import { laterRows } from '../../../wording/story/blocks.ts';
+import type { StoryRow } from '../../../wording/story/episodeRows.ts';
+import { selectHeadTick, selectScenario } from '../../store/selectors.ts';
+import { type PageState, pageStore, usePage } from '../../store/store.ts';
+import { useThrottled } from '../../store/throttle.ts';
+import { BackButton, ReplayButton } from './BlockView.tsx';
+import { LISTED_BLOCKS, StoryList } from './StoryList.tsx';
+import { setupRemarks } from './setupRemarks.ts';
+import { type ShownStory, usePlacedNotes, useStorySource } from './useStorySource.ts';
+import { storyVisit, visitRow } from './visit.ts';
+
+function tellSight(isStoryInSight: boolean): void {
+  pageStore.setState({ isStoryInSight });
+}
+
+export default function StoryTab(): ReactNode {
+  const scenario = usePage(selectScenario);
+  // What the reader has opened, and where they have scrolled, belongs to one run.
+  return <PlayStory key={`${scenario.title} ${scenario.setup.seed}`} onSight={tellSight} />;
+}
+
+interface Props {
+  readonly onSight?: (isWhole: boolean) => void;
+  /** The reader has chosen a moment to look at. */
+  readonly onLeave?: () => void;
+}
+
+export function PlayStory(props: Props): ReactNode {
+  const source = useStorySource(usePlacedNotes(), useStore(storyVisit)?.origin);
+  return source && <Told source={source} {...props} />;
+}
+
+function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStory }): ReactNode {
+  const visit = useStore(storyVisit);
+  const { story, world, episodes, lastEpisode, laterNotes, bugTitle, isSenders } = source;
+  const { setup } = usePage(selectScenario);
+  const pausedAt = useThrottled('caption', (live) => pausedTick(visit?.origin ?? live));
+  const headTick = useThrottled('caption', (state) => (state.step < state.headStep ? selectHeadTick(state) : null));
+  const stuck = useMemo(() => {
+    if (pausedAt === null || scriptCaption(world) !== null) return '';
+    return stageCaption({ world, milestones: [], at: pausedAt, isPaused: true }).stuck;
+  }, [world, pausedAt]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only passing an action changes what comes later
+  const later = useMemo(
+    () => laterRows({ ...source, notes: laterNotes }, world.step, LISTED_BLOCKS),
+    [episodes, lastEpisode, story.actions, laterNotes, bugTitle, isSenders],
+  );
+  const remarks = useMemo(() => setupRemarks(setup, bugTitle), [setup, bugTitle]);
+  const onVisit = useCallback(
+    (row: StoryRow): void => {
+      onLeave?.();
+      void visitRow(row);
+    },
+    [onLeave],
+  );
+  const origin = visit?.origin.shownAt ?? headTick;
+  return (
+    <div className="story whole">
+      <StoryList {...{ source, remarks, stuck, later, onSight, onVisit }} visited={visit?.row} />
+      <div className="story-buttons">
+        {story.actions.length > 0 && !visit && <ReplayButton from={story.step} onClick={onLeave} />}
+        {origin !== null && <BackButton to={origin} />}
+      </div>
+    </div>
+  );
+}
+
+const pausedTick = ({ playing, shownAt }: PageState): number | null => (playing ? null : Math.floor(shownAt));

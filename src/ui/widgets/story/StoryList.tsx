@@ -1,0 +1,107 @@
+// The whole story: how the run was set up, its earlier actions, the current one in full, and dimmed those that come later.
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { memo, type ReactNode, useMemo, useState } from 'react';
+import type { StepIndex } from '../../../model/base/ids.ts';
+import { t } from '../../../translations/translate.ts';
+import { currentBlock, earlierBlocks, type StoryBlock, type StorySource } from '../../../wording/story/blocks.ts';
+import type { StoryRow } from '../../../wording/story/episodeRows.ts';
+import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
+import { BlockView, type RowControls } from './BlockView.tsx';
+import { useFollowedEnd } from './useFollowedEnd.ts';
+
+/** So many earlier blocks are listed at first, and so many more at each click. */
+export const LISTED_BLOCKS = 30;
+
+interface Props extends RowControls {
+  readonly source: StorySource;
+  /** The run's bugs and unusual settings. */
+  readonly remarks: readonly string[];
+  /** What a pause adds. */
+  readonly stuck: string;
+  readonly later: readonly StoryRow[];
+  /** Told whether all of the current action is in sight. */
+  readonly onSight?: ((isWhole: boolean) => void) | undefined;
+}
+
+export function StoryList({ source, remarks, stuck, later, onSight, ...controls }: Props): ReactNode {
+  const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set());
+  const [limit, setLimit] = useState(LISTED_BLOCKS);
+  const { story, episodes, notes, isSenders, bugTitle } = source;
+  const answers = story.outcomes.filter(({ kind }) => kind === 'answered' || kind === 'retried').length;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only an action or an answer changes an earlier block
+  const earlier = useMemo(
+    () => earlierBlocks(source, opened, limit),
+    [episodes, story.step, story.actions, answers, notes, isSenders, bugTitle, opened, limit],
+  );
+  const current = useMemo(() => currentBlock(source), [source]);
+  const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];
+  const { list, end, onScroll, stopFollowing } = useFollowedEnd(words.join(), onSight);
+  const folds = useMemo(
+    (): Folds => ({
+      onToggle(step) {
+        stopFollowing();
+        setOpened((old) => new Set(old.has(step) ? [...old].filter((one) => one !== step) : [...old, step]));
+      },
+      onMore() {
+        stopFollowing();
+        setLimit((old) => old + LISTED_BLOCKS);
+      },
+    }),
+    [stopFollowing],
+  );
+  const isEmpty = earlier.length + current.actions.length + current.rows.length + later.length === 0;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <section className="story-list more-below" aria-label={t`The story`} tabIndex={0} ref={list} onScroll={onScroll}>
+      {remarks.map((remark) => (
+        <p key={remark} className="story-remark">
+          {remark}
+        </p>
+      ))}
+      <Earlier blocks={earlier} {...folds} {...controls} />
+      <div className="story-current" ref={end}>
+        {isEmpty && <p className="story-remark">{t`Each action, and what follows it, is told here.`}</p>}
+        <BlockView block={current} {...controls} />
+        {stuck && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
+      </div>
+      {later.length > 0 && (
+        <section className="story-later" aria-label={t`Later actions`}>
+          <BlockView block={{ actions: later, rows: [] }} {...controls} />
+        </section>
+      )}
+    </section>
+  );
+}
+
+interface Folds {
+  readonly onToggle: (step: StepIndex) => void;
+  readonly onMore: () => void;
+}
+
+const Earlier = memo(function Earlier(
+  props: Folds & RowControls & { readonly blocks: readonly StoryBlock[] },
+): ReactNode {
+  const { blocks, onToggle, onMore, ...controls } = props;
+  return blocks.map((block) => {
+    const { step, isOpen, skips: n } = block;
+    const label = isOpen ? t`Tell less of this` : t`Tell all of this`;
+    return (
+      <div key={step} className="story-earlier">
+        {n > 0 && <button type="button" className="story-more" onClick={onMore}>{t`${n} earlier…`}</button>}
+        <BlockView block={block} {...controls}>
+          {isOpen !== null && (
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              aria-label={label}
+              title={label}
+              onClick={() => onToggle(step)}
+            >
+              {isOpen ? <ChevronDown aria-hidden /> : <ChevronRight aria-hidden />}
+            </button>
+          )}
+        </BlockView>
+      </div>
+    );
+  });
+});

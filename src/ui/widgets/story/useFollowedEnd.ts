@@ -1,0 +1,61 @@
+// Keeps the current action of a scrolling story in sight, unless the reader has scrolled away from it.
+import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
+
+interface FollowedEnd {
+  readonly list: RefObject<HTMLElement | null>;
+  /** The current action. The list must be its offset parent. */
+  readonly end: RefObject<HTMLDivElement | null>;
+  readonly onScroll: () => void;
+  /** For a change that the reader has made further up. */
+  readonly stopFollowing: () => void;
+}
+
+/** Of the list's height, so much goes to the later actions, if the current one leaves it. */
+const LATER_SHARE = 0.4;
+/** Scroll positions are rounded. */
+const SLACK_PX = 2;
+
+function scrollToEnd(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
+  const lowest = offsetTop + offsetHeight - list.clientHeight;
+  list.scrollTop = Math.max(lowest, Math.min(offsetTop, lowest + LATER_SHARE * list.clientHeight));
+}
+
+/** `content` changes whenever the end may have moved. `onSight` is told whether all of it is in sight. */
+export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => void): FollowedEnd {
+  const list = useRef<HTMLElement>(null);
+  const end = useRef<HTMLDivElement>(null);
+  const isFollowing = useRef(true);
+  const follow = useCallback((): void => {
+    if (isFollowing.current && list.current && end.current) scrollToEnd(list.current, end.current);
+  }, []);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: see `content`
+  useLayoutEffect(follow, [content]);
+  useLayoutEffect(() => {
+    if (!list.current || !end.current) return;
+    const onChange = (entries: IntersectionObserverEntry[]): void => {
+      const { isIntersecting = false, intersectionRatio = 0 } = entries.at(-1) ?? {};
+      const isWhole = isIntersecting && intersectionRatio >= 0.98;
+      isFollowing.current ||= isWhole;
+      onSight?.(isWhole);
+    };
+    const [sight, size] = [new IntersectionObserver(onChange, { threshold: [0, 0.98] }), new ResizeObserver(follow)];
+    sight.observe(end.current);
+    size.observe(list.current);
+    // It mostly is, and the observer answers only after the first paint.
+    onSight?.(true);
+    return () => {
+      sight.disconnect();
+      size.disconnect();
+      onSight?.(false);
+    };
+  }, [follow, onSight]);
+  function onScroll(): void {
+    if (!list.current || !end.current) return;
+    const below = end.current.offsetTop + end.current.offsetHeight - list.current.scrollTop;
+    isFollowing.current = below > 0 && below <= list.current.clientHeight + SLACK_PX;
+  }
+  const stopFollowing = useCallback((): void => {
+    isFollowing.current = false;
+  }, []);
+  return { list, end, onScroll, stopFollowing };
+}

@@ -1,0 +1,80 @@
+// Collects what the story is told from: the run's episodes, its notes, and the titles of its bugs.
+import { useEffect, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { compareMoments, type PlacedNote } from '../../../model/scenario/moment.ts';
+import type { BugId } from '../../../model/scenario/setup.ts';
+import { t } from '../../../translations/translate.ts';
+import type { StorySource } from '../../../wording/story/blocks.ts';
+import { session } from '../../session/pageSession.ts';
+import { shownMoment } from '../../session/tour.ts';
+import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';
+import { isNote, selectShared, sendersTest } from '../../store/shared.ts';
+import { type PageState, usePage } from '../../store/store.ts';
+import { useThrottled } from '../../store/throttle.ts';
+
+const NO_NOTES: readonly PlacedNote[] = [];
+
+const selectReachedNotes = (state: PageState): number =>
+  selectAnnotations(state).filter((one) => isNote(one) && one.tick <= selectHeadTick(state)).length;
+
+export function usePlacedNotes(): readonly PlacedNote[] {
+  const annotations = usePage(selectAnnotations);
+  const reached = usePage(selectReachedNotes);
+  const [placed, setPlaced] = useState({ annotations, notes: NO_NOTES });
+  useEffect(() => {
+    let isCurrent = reached > 0;
+    if (isCurrent) void session.notes().then((notes) => isCurrent && setPlaced({ annotations, notes }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [annotations, reached]);
+  return reached > 0 && placed.annotations === annotations ? placed.notes : NO_NOTES;
+}
+
+type BugTitle = (bug: BugId) => string;
+
+export async function loadBugTitles(): Promise<BugTitle> {
+  const texts = await import('../../../wording/bugs/bugTexts.ts').catch(() => null);
+  return texts ? (bug) => t(texts.BUG_TEXTS[bug].title) : String;
+}
+
+/** The texts of all bugs are large, so they are loaded when a title is first asked for. Until then, a bug has its id. */
+function useBugTitle(): BugTitle {
+  const [titles, setTitles] = useState<{ readonly of: BugTitle } | null>(null);
+  return useMemo(() => {
+    let isLoading = false;
+    const askFor: BugTitle = (bug) => {
+      if (!isLoading) void loadBugTitles().then((of) => setTitles({ of }));
+      isLoading = true;
+      return bug;
+    };
+    return titles?.of ?? askFor;
+  }, [titles]);
+}
+
+export interface ShownStory extends StorySource {
+  readonly bugTitle: BugTitle;
+  /** The notes after the moment shown. `notes` has the others. */
+  readonly laterNotes: readonly PlacedNote[];
+}
+
+/** Returns the story of the moment shown, or that of the page `kept`. Null in a recording. */
+export function useStorySource(allNotes: readonly PlacedNote[] = NO_NOTES, kept?: PageState): ShownStory | null {
+  const select = (live: PageState) => {
+    const state = kept ?? live;
+    const { story, episodes, lastEpisode, world, shared } = state;
+    const past = allNotes.filter((note) => compareMoments(note, shownMoment(state)) <= 0).length;
+    return { story, episodes, lastEpisode, world, shared, past, isUnchanged: selectShared(state) !== null };
+  };
+  const { story, episodes, lastEpisode, world, shared, past, isUnchanged } = useThrottled(
+    'caption',
+    useShallow(select),
+  );
+  const bugTitle = useBugTitle();
+  const isSenders = useMemo(() => sendersTest(shared, isUnchanged), [shared, isUnchanged]);
+  const [notes, laterNotes] = useMemo(() => [allNotes.slice(0, past), allNotes.slice(past)] as const, [allNotes, past]);
+  return useMemo(
+    () => story && world && { story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isSenders },
+    [story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isSenders],
+  );
+}

@@ -1,0 +1,234 @@
+// Tells a whole run as blocks of rows, oldest first. A block is an episode, or a series of uneventful ones.
+
+import type { StepIndex } from '../../model/base/ids.ts';
+import { toArray } from '../../model/base/list.ts';
+import type { ClientOp, Op } from '../../model/kv/kv.ts';
+import { isAwaited } from '../../model/kv/requestTrail.ts';
+import type { PlacedNote } from '../../model/scenario/moment.ts';
+import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/story.ts';
+import { nodeOf, type World } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
+import type { Telling } from './commandSentences.ts';
+import { actionRows, hasOnlyRequests, isOfElection, outcomeRows, type StoryRow } from './episodeRows.ts';
+import { weightOf } from './outcomeTexts.ts';
+import { answerText } from './requestSteps.ts';
+
+export interface StoryBlock {
+  /** The step of its first action, which is also its key. */
+  readonly step: StepIndex;
+  readonly actions: readonly StoryRow[];
+  readonly rows: readonly StoryRow[];
+  /** Null if opening it would show nothing more. */
+  readonly isOpen: boolean | null;
+  /** So many episodes before it are left out. */
+  readonly skips: number;
+}
+
+export interface StorySource extends Omit<RunStory, 'story'>, Omit<Telling, 'hasLeftQueue'> {
+  readonly story: Story;
+  readonly world: World;
+  readonly notes: readonly PlacedNote[];
+}
+
+type Answer = OutcomeOf<'answered' | 'retried'>;
+type Series = readonly [Episode, ...Episode[]];
+
+const idOf = ({ clientId, requestId }: ClientOp): string => `${clientId} ${requestId}`;
+const isClientOp = (op: Op | null): op is ClientOp => op !== null && 'clientId' in op;
+
+const isRandom = ({ actions }: Pick<Episode, 'actions'>): boolean =>
+  actions.length > 0 && actions.every(({ by }) => by === 'nemesis');
+
+const earlierEpisodes = ({ episodes, story }: StorySource): Episode[] =>
+  toArray(episodes).filter(({ step }) => step < story.step);
+
+/** Joins neighbours of the same kind, unless that is null or a note stands between them. */
+function seriesOf<T extends Pick<Episode, 'step'>>(
+  episodes: readonly T[],
+  kindOf: (episode: T) => string | null,
+  notes: readonly PlacedNote[],
+): [T, ...T[]][] {
+  const all: [T, ...T[]][] = [];
+  let lastKind: string | null = null;
+  for (const episode of episodes) {
+    const [last, kind] = [all.at(-1), kindOf(episode)];
+    const hasNote = last && notes.some(({ step }) => step >= last[0].step && step < episode.step);
+    if (last && kind !== null && kind === lastKind && !hasNote) last.push(episode);
+    else all.push([episode]);
+    lastKind = kind;
+  }
+  return all;
+}
+
+function tellingOf(source: StorySource, answerTo: (action: Action) => Answer | undefined): Telling {
+  const hasLeftQueue = (action: Action): boolean => {
+    const { op } = action;
+    const clerk = isClientOp(op) ? nodeOf(source.world, op.clientId) : undefined;
+    const isPending = isClientOp(op) && clerk?.kind === 'clerk' && clerk.pending?.op.requestId === op.requestId;
+    return isPending || answerTo(action) !== undefined;
+  };
+  return { ...source, hasLeftQueue };
+}
+
+function answersIn(episodes: readonly Episode[]): (action: Action) => Answer | undefined {
+  const answers = new Map<string, Answer>();
+  for (const { outcomes } of episodes)
+    for (const one of outcomes) if (one.kind === 'answered' || one.kind === 'retried') answers.set(idOf(one.op), one);
+  return ({ op }) => (isClientOp(op) ? answers.get(idOf(op)) : undefined);
+}
+
+const noteRow = ({ step, tick, text }: PlacedNote): StoryRow => ({
+  key: `note ${step} ${tick} ${text}`,
+  kind: 'note',
+  text,
+  step,
+  tick,
+});
+
+/** Puts the notes from step `from` to before step `to` among the rows. */
+function withNotes(
+  rows: readonly StoryRow[],
+  notes: readonly PlacedNote[],
+  from: StepIndex,
+  to: StepIndex,
+): StoryRow[] {
+  const all = [...rows];
+  for (const note of notes.filter(({ step }) => step >= from && step < to)) {
+    const next = all.findIndex(({ kind, step }) => kind === 'line' && step !== null && step > note.step);
+    all.splice(next < 0 ? all.length : next, 0, noteRow(note));
+  }
+  return all;
+}
+
+function openingRows({ actions, step }: Episode, { story }: StorySource): StoryRow[] {
+  const text = story.opening ? t`The servers began with the drawn logs.` : t`The run began.`;
+  return actions.length > 0 ? [] : [{ key: 'start', kind: 'action', text, step }];
+}
+
+function randomRow(series: readonly [Pick<Episode, 'step' | 'actions'>, ...Pick<Episode, 'actions'>[]]): StoryRow {
+  const { step } = series[0];
+  const actions = series.flatMap((one) => one.actions);
+  const text = t`${actions.length} random faults and repairs happened.`;
+  return { key: `${step} random`, kind: 'action', text, step: actions.at(-1)?.ref.step ?? step };
+}
+
+/**
+ * Returns the blocks before the current one, shrunk unless their step is in `opened`. Only the last `limit` are told, and those with
+ * a note or a bug.
+ */
+export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex>, limit: number): StoryBlock[] {
+  const { story, world, notes } = source;
+  const episodes = earlierEpisodes(source);
+  const answerTo = answersIn([...episodes, story]);
+  const telling = tellingOf(source, answerTo);
+  const isPlain = (episode: Episode): boolean =>
+    hasOnlyRequests(episode) &&
+    episode.outcomes.every(({ kind }) => weightOf(kind) === 'minor') &&
+    (episode.request?.clerk === null
+      ? episode.request.done.commit !== undefined
+      : episode.actions.every((one) => answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
+  const kindOf = (one: Episode): string | null =>
+    isRandom(one) ? 'random' : isPlain(one) ? (one.actions[0]?.command.type ?? null) : null;
+
+  /** Says what has become of the requests of one sentence. */
+  function remarkOf(actions: readonly Action[]): string {
+    const [answer, ...others] = actions.map(answerTo);
+    if (actions.some(({ op }) => isClientOp(op) && isAwaited(world, op))) return t`no answer yet`;
+    if (!answer || others.includes(undefined)) return '';
+    if ([answer, ...others].some((one) => one?.kind === 'retried' && one.isEarlier)) return t`answered below`;
+    return others.length > 0 ? t`all answered` : answerText(answer.op, answer.result);
+  }
+
+  function headingOf(series: Series): StoryRow[] {
+    const [first] = series;
+    if (series.length > 1 && isRandom(first)) return [randomRow(series)];
+    const actions = series.flatMap((one) => one.actions);
+    const rows = actionRows({ step: first.step, actions }, telling).map((row, i, all) => {
+      const own = actions.filter(({ ref }) => ref.step > (all[i - 1]?.step ?? 0) && ref.step <= (row.step ?? 0));
+      const isCommitted = first.request?.clerk === null && isPlain(first);
+      return { ...row, remark: isCommitted ? t`committed [as remark]` : remarkOf(own) };
+    });
+    return [...openingRows(first, source), ...rows];
+  }
+
+  function bodyOf(series: Series, isOpen: boolean): StoryRow[] {
+    const [first] = series;
+    if (series.length > 1)
+      return isOpen ? series.flatMap((one) => [...headingOf([one]), ...bodyOf([one], !isPlain(one))]) : [];
+    if (isOpen) return outcomeRows(first, world, 'past');
+    // The remark has the answer.
+    const isAnswered = hasOnlyRequests(first) && first.actions.every(answerTo);
+    const rows = outcomeRows(first, world, 'brief');
+    const isRoutine = first.outcomes.every(({ kind }) => weightOf(kind) === 'minor');
+    return isPlain(first) || (isAnswered && isRoutine) ? [] : rows;
+  }
+
+  const hasNews = ({ actions, outcomes }: Episode, i: number): boolean =>
+    actions.length + outcomes.length > 0 || story.opening !== null || hasNote(0, (episodes[i + 1] ?? story).step);
+  const hasNote = (from: StepIndex, to: StepIndex): boolean => notes.some(({ step }) => step >= from && step < to);
+  const all = seriesOf(episodes.filter(hasNews), kindOf, notes);
+  let skips = 0;
+  return all.flatMap((series, i) => {
+    const [{ step, actions }] = series;
+    const end = (all[i + 1]?.[0] ?? story).step;
+    if (i < all.length - limit && !hasNote(step, end) && !actions.some(({ command }) => command.type === 'bug')) {
+      skips += series.reduce((sum, one) => sum + Math.max(1, one.actions.length), 0);
+      return [];
+    }
+    const isOpen = opened.has(step);
+    const rows = bodyOf(series, isOpen);
+    const hasMore = isOpen || series.length > 1 || bodyOf(series, true).length > rows.length;
+    const block = { step, actions: headingOf(series), rows: withNotes(rows, notes, step, end), skips };
+    skips = 0;
+    return { ...block, isOpen: hasMore ? isOpen : null };
+  });
+}
+
+/** Returns the block of the last action, told in full. `notes` must end at the moment shown. */
+export function currentBlock(source: StorySource): StoryBlock {
+  const { story, world, notes } = source;
+  const rows = withNotes(outcomeRows(story, world, 'full'), notes, story.step, Number.POSITIVE_INFINITY);
+  // A cluster that has only just been made needs no word about that.
+  const opening = rows.length > 0 || story.opening ? openingRows(story, source) : [];
+  const actions = [...opening, ...actionRows(story, tellingOf(source, answersIn([story])))];
+  return { step: story.step, actions, rows, isOpen: null, skips: 0 };
+}
+
+/** A laptop's stage has room for so many lines of text below an action, each of about 40 letters. */
+const STAGE_LINES = 7;
+const LETTERS_PER_LINE = 40;
+const LINES_OF_STUCK = 3;
+const MAX_STAGE_ACTIONS = 2;
+
+/** Shortens the current block for the stage. A fault stays named there while requests follow it during its election. */
+export function stageBlock(source: StorySource, isStuck: boolean): StoryBlock {
+  const { story, world } = source;
+  const block = currentBlock({ ...source, notes: [] });
+  const needsFault = hasOnlyRequests(story) && story.outcomes.some(isOfElection);
+  const fault = needsFault ? earlierEpisodes(source).findLast((one) => !hasOnlyRequests(one)) : undefined;
+  const actions = [...(fault ? actionRows(fault, source).slice(-1) : []), ...block.actions].slice(-MAX_STAGE_ACTIONS);
+  const lines = block.rows.reduce((sum, { text }) => sum + Math.ceil(text.length / LETTERS_PER_LINE), 0);
+  if (lines <= STAGE_LINES - (isStuck ? LINES_OF_STUCK : 0)) return { ...block, actions };
+  const major = new Set(outcomeRows(story, world, 'brief').map(({ key }) => key));
+  const hasLines = block.rows.some(({ kind }) => kind === 'line');
+  return { ...block, actions, rows: block.rows.filter(({ key, isNext }) => !hasLines || isNext || major.has(key)) };
+}
+
+/** Returns the first `limit` actions and notes after `step`, as far as the run has been played. `notes` must begin there. */
+export function laterRows(source: StorySource, step: StepIndex, limit: number): StoryRow[] {
+  const { episodes, lastEpisode, story, notes } = source;
+  const later = (lastEpisode ? [...toArray(episodes), lastEpisode] : [])
+    .filter((one) => one.step >= story.step)
+    .map((one) => ({ step: one.step, actions: one.actions.filter(({ ref }) => ref.step > step) }))
+    .filter(({ actions }) => actions.length > 0);
+  const kindOf = (one: Pick<Episode, 'actions'>): string | null =>
+    isRandom(one) ? 'random' : hasOnlyRequests(one) ? 'requests' : null;
+  const rows = seriesOf(later, kindOf, notes)
+    .slice(0, limit)
+    .flatMap((series) =>
+      series.length > 1 && isRandom(series[0])
+        ? randomRow(series)
+        : actionRows({ step: series[0].step, actions: series.flatMap(({ actions }) => actions) }, source),
+    );
+  return [...rows, ...notes.map(noteRow)].sort((a, b) => (a.step ?? 0) - (b.step ?? 0));
+}

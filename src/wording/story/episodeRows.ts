@@ -1,0 +1,126 @@
+// Tells one episode as rows: its actions, and below them its lines and the steps of its request.
+
+import type { EventRef, StepIndex } from '../../model/base/ids.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
+import type { Moment } from '../../model/scenario/moment.ts';
+import type { Episode, Outcome, RequestProgress } from '../../model/story.ts';
+import type { World } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
+import { opTextInQuotes } from '../text/op.ts';
+import { actionSentences, type Telling } from './commandSentences.ts';
+import { type StoryLine, storyLines } from './lines.ts';
+import { standingText } from './reasons.ts';
+import { type RequestStep, requestSteps } from './requestSteps.ts';
+
+export interface StoryRow {
+  readonly key: string;
+  readonly kind: 'action' | 'line' | 'step' | 'note';
+  readonly text: string;
+  /** The step from which on it's true. Null for a request's step that is still to come. */
+  readonly step: StepIndex | null;
+  /** A note's moment can lie between two steps. */
+  readonly tick?: Moment['tick'];
+  /** The event whose causes explain it. */
+  readonly why?: EventRef;
+  /** What has become of an action's request. */
+  readonly remark?: string;
+  /** The number of a request's step. */
+  readonly number?: number;
+  /** The step that the request has come to. */
+  readonly isNext?: boolean;
+}
+
+/** `brief` has only what matters, and at least one line. `past` has all lines, and `full` also a request's steps. */
+export type Detail = 'brief' | 'past' | 'full';
+
+export function actionRows({ actions, step }: Pick<Episode, 'actions' | 'step'>, telling: Telling): StoryRow[] {
+  return actionSentences(actions, telling).map(({ text, actions: own }) => ({
+    key: `${step} action ${own[0].ref.step}.${own[0].ref.n}`,
+    kind: 'action',
+    text,
+    step: (own.at(-1) ?? own[0]).ref.step,
+  }));
+}
+
+/** Returns the rows below an episode's actions. `world` is the one shown. */
+export function outcomeRows(episode: Episode, world: World, detail: Detail): StoryRow[] {
+  const { request, standing, actions, step } = episode;
+  const all = storyLines(episode, world);
+  const rowsOf = (lines: readonly StoryLine[]): StoryRow[] => {
+    // A request causes no election, so one that stands below it says so.
+    const aside =
+      hasOnlyRequests(episode) && world.setup.shards === 0 ? lines.find(({ last }) => isOfElection(last)) : undefined;
+    return lines.map((line) => lineRow(step, line, line === aside));
+  };
+  if (request && detail === 'full') return withSteps(request, all, world, rowsOf);
+  const major = all.filter(({ matters }) => matters);
+  const lines = detail !== 'brief' ? all : major.length > 0 ? major : all.slice(-1);
+  if (lines.length > 0 || !standing) return rowsOf(lines);
+  const text = request?.done.commit ? committedText(request) : standingText(standing);
+  const ref = request?.done.commit ?? actions.at(-1)?.ref;
+  return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }];
+}
+
+const committedText = ({ op }: RequestProgress): string => t`“${opTextInQuotes(op)}” was committed.`;
+
+/** Beside other lines, a client's finished request needs only the line of its answer. */
+function withSteps(
+  request: RequestProgress,
+  all: readonly StoryLine[],
+  world: World,
+  rowsOf: (lines: readonly StoryLine[]) => StoryRow[],
+): StoryRow[] {
+  const steps = requestSteps(request, world);
+  const isOwn = ({ last }: StoryLine): boolean => 'op' in last && isEqual(last.op, request.op);
+  if (request.done.answer)
+    return all.every((line) => isOwn(line) && line.last.kind === 'answered') ? stepRows(steps) : rowsOf(all);
+  const stuck = steps.findIndex(({ obstacle }) => obstacle !== '');
+  // The stuck step says why the request waits, and those after it say nothing.
+  const lines = rowsOf(all.filter((line) => stuck < 0 || !isOwn(line) || line.last.kind !== 'waited'));
+  const rows = stepRows(stuck < 0 ? steps : steps.slice(0, stuck + 1));
+  return request.done.commit && request.clerk === null ? [...rows, ...lines] : [...lines, ...rows];
+}
+
+function stepRows(steps: readonly RequestStep[]): StoryRow[] {
+  const next = steps.at(-1)?.ref ? undefined : steps.find(({ ref }) => ref === null);
+  return steps.map((one, i) => ({
+    key: `step ${one.kind}`,
+    kind: 'step',
+    text: one.obstacle ? t`${one.text}. ${one.obstacle}` : one.text,
+    step: one.ref?.step ?? null,
+    ...(one.ref && { why: one.ref }),
+    number: i + 1,
+    isNext: one === next,
+  }));
+}
+
+export const isOfElection = ({ kind }: Outcome): boolean =>
+  ['campaigned', 'failed', 'failedPreVote', 'elected', 'steppedDown'].includes(kind);
+
+export const hasOnlyRequests = ({ actions }: Pick<Episode, 'actions'>): boolean =>
+  actions.length > 0 && actions.every(({ op }) => op !== null);
+
+function lineRow(episode: StepIndex, { key, text, last }: StoryLine, isAside: boolean): StoryRow {
+  return {
+    key: `${episode} ${key}`,
+    kind: 'line',
+    text: isAside ? t`Meanwhile: ${text}` : text,
+    step: last.ref.step,
+    why: last.cause ?? last.ref,
+  };
+}
+
+/** Returns the newest news of an episode, in words that make sense alone. Null if nothing has followed its action. */
+export function newestText(episode: Episode, world: World): string | null {
+  const { request } = episode;
+  const lines = storyLines(episode, world);
+  const line = lines.toSorted((a, b) => a.last.ref.step - b.last.ref.step).at(-1);
+  if (!request || request.done.answer) return line?.text ?? null;
+  const steps = stepRows(requestSteps(request, world));
+  const next = steps.find(({ isNext }) => isNext);
+  const reached = Math.max(episode.step, ...steps.map(({ step }) => step ?? 0));
+  if (line && line.last.kind !== 'waited' && line.last.ref.step > reached) return line.text;
+  if (!next) return committedText(request);
+  const [number, all, step] = [next.number ?? 0, steps.length, next.text];
+  return t`“${opTextInQuotes(request.op)}”, step ${number} of ${all}: ${step}`;
+}

@@ -1,0 +1,96 @@
+// The sentences of a story that give a reason, or say what held after an action.
+
+import { majority } from '../../model/raft/quorum.ts';
+import type { OutcomeOf, Standing } from '../../model/story.ts';
+import { t } from '../../translations/translate.ts';
+import { truncatedOpText } from '../text/op.ts';
+import { andList, plural, sentences } from '../text/richText.ts';
+import { type Subject, subjectOf } from './subject.ts';
+
+/** Returns a sentence that begins in lower case, to follow a colon. */
+export function defeatText({ defeat, voters: ids }: OutcomeOf<'failed' | 'failedPreVote'>): string {
+  const { who: voters, size } = subjectOf(ids);
+  switch (defeat) {
+    case 'log-behind':
+      return plural(size, t`its log was older than that of ${voters}.`, t`its log was older than those of ${voters}.`);
+    case 'already-voted':
+      return t`${voters} had voted for another server.`;
+    case 'has-leader':
+      return t`${voters} still had a leader.`;
+    case 'old-term':
+      return t`${voters} knew of a later term.`;
+    case 'own-rule':
+      return t`${voters} refused, by a replaced rule.`;
+    case 'lost':
+      return size === 0 ? t`it reached no other server.` : t`it reached only ${voters}.`;
+    case 'split':
+      return t`the vote was split.`;
+    case 'unanswered':
+      return t`too few of its votes arrived.`;
+    case 'crashed':
+      return t`it crashed during the vote.`;
+    case 'timed-out':
+      return t`it timed out again before it had enough votes.`;
+    case 'yielded':
+      return t`it became a follower before it had enough votes.`;
+  }
+}
+
+/** "Uncommitted" is as of that moment. Another server's copy may still be committed later, as in Figure 8. */
+export function deletionText(
+  first: OutcomeOf<'deleted'>,
+  { who }: Subject,
+  all: readonly OutcomeOf<'deleted'>[],
+): string {
+  const { from, ops, committed, leader, isBySnapshot, copy } = first;
+  const range = all.every(({ to }) => to === first.to) ? rangeText(first) : t`entries from ${from} on`;
+  const entries = ops.length > 0 ? t`${range} (${andList(ops.map((op) => truncatedOpText(op)))})` : range;
+  if (committed !== null) return t`${who} deleted ${entries}, although entry ${committed} was committed.`;
+  const again = copy && t`“${truncatedOpText(copy.op)}” was sent again, and is committed as entry ${copy.index}.`;
+  if (leader === null) return sentences(t`${who} deleted the uncommitted ${entries}.`, again);
+  return sentences(
+    isBySnapshot
+      ? t`${who} deleted the uncommitted ${entries}, because ${leader}’s snapshot replaced that log.`
+      : t`${who} deleted the uncommitted ${entries}, because ${leader} had others there.`,
+    again,
+  );
+}
+
+const rangeText = ({ from, to }: OutcomeOf<'deleted'>): string =>
+  from === to ? t`entry ${from}` : to === from + 1 ? t`entries ${from} and ${to}` : t`entries ${from} to ${to}`;
+
+export function memberText({ becomes, voters }: OutcomeOf<'member'>, { who, size }: Subject): string {
+  const quorum = voters !== null && t`From then on, a majority was ${majority(voters)} of ${voters}.`;
+  switch (becomes) {
+    case 'voter':
+    case 'outgoing':
+      return sentences(plural(size, t`${who} became a voter.`, t`${who} became voters.`), quorum);
+    case 'learner':
+      return sentences(plural(size, t`${who} became a learner.`, t`${who} became learners.`), quorum);
+    case 'witness':
+      return sentences(plural(size, t`${who} became a witness.`, t`${who} became witnesses.`), quorum);
+    case 'none':
+      return sentences(
+        plural(size, t`${who} was removed from the cluster.`, t`${who} were removed from the cluster.`),
+        quorum,
+      );
+  }
+}
+
+export function standingText(standing: Standing): string {
+  if (standing.of === 'nobody') return t`No server led.`;
+  if (standing.of !== 'leader') {
+    const { working, all } = standing;
+    return standing.of === 'groups'
+      ? t`${working} of ${all} groups had a leader with a majority.`
+      : t`${working} of ${all} workers ran.`;
+  }
+  const { leader, extent } = standing;
+  const { who: reached, size } = subjectOf(standing.reached);
+  if (extent === 'paused') return t`Leader ${leader} could send nothing.`;
+  if (extent === 'all') return t`Leader ${leader} reached every voter.`;
+  if (extent === 'majority') return t`Leader ${leader} reached a majority, with ${reached}.`;
+  return size === 0
+    ? t`Leader ${leader} reached no other voter.`
+    : t`Leader ${leader} reached only ${reached}, and so no majority.`;
+}
