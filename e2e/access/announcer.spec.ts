@@ -278,7 +278,7 @@ test('the title names what is open, in the reader’s language', async ({ playgr
 
 test('a switch of the area says only what it opens', async ({ playground, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const bring = await delayRequest(page, '**/restoreVisit-*.js');
+  const bring = await delayRequest(page, '**/visits-*.js');
   await page.goto('./#v=1&p=choose-a-leader&stop=2'); // `open` would wait for the delayed file
   await expect(page.locator('#poster')).toHaveCount(0);
   await hears(page, 'Look at the arcs');

@@ -10,7 +10,8 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   engine: ['src/worker/thread.ts'],
   verdicts: ['stage/verdicts/Verdicts.tsx', 'logs/Decisions.tsx', 'announcer/RunAnnouncer.tsx'],
   answer: ['learn/AnswerPage.tsx', 'worker/clip.ts'],
-  links: ['app/permalink.ts', 'app/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts', 'ui/PhonePanels.tsx'],
+  links: ['app/permalink.ts', 'ui/PhonePanels.tsx'],
+  visits: ['app/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts'],
   lessons: ['lessons/bookmark.ts', 'lessons/openLesson.ts'],
   embed: ['app/embed.ts', 'embed/FullPageLink.tsx', 'workers/workersWithoutOrigin.ts'],
   play: [
@@ -22,7 +23,7 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
     'announcer/storyNews.ts',
     'stage/clients/RequestCell.tsx',
   ],
-  details: ['inspector/Inspector.tsx', 'events/Events.tsx', 'logs/Logs.tsx', 'logs/table/LogStrip.tsx'],
+  details: ['inspector/Inspector.tsx', 'logs/Logs.tsx', 'logs/table/LogStrip.tsx'],
   wide: ['ui/WidePanels.tsx'],
   job: ['stage/job/JobStage.tsx', 'mapreduce/WordTable.tsx', 'session/jobData.ts'],
   figures: ['runFigures/RunFigures.tsx'],
@@ -80,7 +81,9 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
   // Without the decisions in the logs, which need `learn`.
   verdicts: ['stage/verdicts/Verdicts.tsx', 'announcer/RunAnnouncer.tsx'],
   parse: ['src/scenario/parse.ts', 'src/scenario/sourceText.ts'],
-  permalink: ['app/permalink.ts', 'lessons/firstTries.ts', 'lessons/hiddenSource.ts', 'script/pageHistory.ts'],
+  permalink: ['app/permalink.ts', 'store/phoneDetails.ts'],
+  // What the page starts once a link is shown.
+  visits: ['app/visits.ts', 'lessons/firstTries.ts'],
   // These come last, so that a shared lesson doesn't load them for a module that they share with links.
   play: PARTS.play,
   details: PARTS.details,

@@ -10,6 +10,7 @@ export type PartId =
   | 'verdicts'
   | 'answer'
   | 'links'
+  | 'visits'
   | 'lessons'
   | 'embed'
   | 'play'
@@ -76,6 +77,7 @@ export function planVisit({ url, language, isRestored, isPhone, home }: Visitor,
       'engine',
       ...parts,
       ...(isRestored ? (['links'] as const) : []),
+      ...(isRestored || parts.includes('links') ? (['visits'] as const) : []),
       ...(query.has('embed') ? (['embed'] as const) : []),
     ],
     dataPath: page && dataPathOf(fields, language, page),
@@ -92,10 +94,10 @@ function partsOfLink(fields: URLSearchParams, home: Visitor['home'], isPhone: bo
 
 /** Splits the parts into rounds for a slow line, so that the browser runs one round while the next downloads. */
 export function downloadOrder(parts: readonly PartId[], showsVerdict: boolean): PartId[][] {
-  // A phone folds the logs and the events away.
+  // A phone folds the logs away.
   const views = parts.includes('wide') ? 2 : 3;
   const later: Partial<Record<PartId, number>> = parts.includes('play')
-    ? { screen: 1, wide: 1, play: 2, learn: views, verdicts: views, details: views }
+    ? { screen: 1, wide: 1, visits: 2, play: 2, learn: views, verdicts: views, details: views }
     : { verdicts: showsVerdict ? 0 : 1 };
   return [0, 1, 2, 3].map((round) => parts.filter((part) => (later[part] ?? 0) === round));
 }
