@@ -72,17 +72,20 @@ test('on a projector, the live picture starts where the poster’s is', async ({
   expect(Math.max(...live.map((value, i) => Math.abs(value - (still[i] ?? 0))))).toBeLessThan(20);
 });
 
-test('a moment is run before its picture’s code has come, and its controls wait for no other view', async ({
+test('a moment is run before its picture’s code has come, and its picture and controls wait for no other view', async ({
   playground,
 }) => {
   const { page } = playground;
   const screen = await delayRequest(page, '**/assets/screen-*.js');
+  const afterPicture = await delayRequest(page, '**/assets/{captions,visits}-*.js');
   const others = await delayRequest(page, '**/assets/{learn,details}-*.js');
   await page.setViewportSize(SCREENS.phone);
   await page.goto('./?lang=zh#v=1&p=first-election&at=9.202&tab=logs', { waitUntil: 'commit' });
   await playground.atStep(9);
   await expect(page.locator('.details-toggle')).toBeVisible();
   screen();
+  await expect(playground.node('n1')).toBeVisible();
+  afterPicture();
   await expect(page.locator('.timeline')).toHaveAccessibleName('时间轴');
   others();
 });

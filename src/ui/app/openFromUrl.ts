@@ -12,7 +12,6 @@ import { nextHistory } from '../store/texts.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
 import type { LinkError } from './permalink.ts';
-import { openAsDraft } from './replacedDraft.ts';
 
 /** Returns the area to open when the URL has no link. `?area=debug` overrides the saved area. */
 function home(): AreaId {
@@ -64,6 +63,6 @@ function showLinkError({ message, text, offersReload = false }: LinkError): void
 
 /** Opens a link's scenario text in the editor. A notice offers to restore the previous draft. */
 async function editLink(text: string): Promise<void> {
-  await openDefaultRun('play');
+  const [{ openAsDraft }] = await Promise.all([import('./replacedDraft.ts'), openDefaultRun('play')]);
   openAsDraft(text, t`The link’s text has replaced your draft`);
 }

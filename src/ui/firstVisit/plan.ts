@@ -5,6 +5,7 @@ import type { Language } from '../../translations/languages.ts';
 /** A set of files that load together. scripts/build/parts.ts says what each has. */
 export type PartId =
   | 'screen'
+  | 'captions'
   | 'learn'
   | 'engine'
   | 'verdicts'
@@ -73,6 +74,7 @@ export function planVisit({ url, language, isRestored, isPhone, home }: Visitor,
     showsPoster: page !== null && isOwn && !isRestored && !query.has('embed'),
     parts: [
       'screen',
+      'captions',
       'learn',
       'engine',
       ...parts,
@@ -97,7 +99,7 @@ export function downloadOrder(parts: readonly PartId[], showsVerdict: boolean): 
   // A phone folds the logs away.
   const views = parts.includes('wide') ? 2 : 3;
   const later: Partial<Record<PartId, number>> = parts.includes('play')
-    ? { screen: 1, wide: 1, visits: 2, play: 2, learn: views, verdicts: views, details: views }
+    ? { screen: 1, wide: 1, visits: 2, captions: 2, play: 2, learn: views, verdicts: views, details: views }
     : { verdicts: showsVerdict ? 0 : 1 };
   return [0, 1, 2, 3].map((round) => parts.filter((part) => (later[part] ?? 0) === round));
 }
