@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { step } from '../src/engine/world/step.ts';
 import type { World } from '../src/model/world.ts';
 import { againstBaseline } from './baseline.ts';
+import { ACTIONS, runByHand } from './byHand.ts';
 import { momentWith, OPEN_TIMEOUT_MS } from './frame.ts';
 import { onPage } from './onPage.ts';
 import type { Benchmark, Measured } from './row.ts';
@@ -45,7 +46,7 @@ function measure(baselineAim: number, start: Start): Promise<Measured> {
   });
 }
 
-function playFrom(text: string, moment: World): Start {
+function playFrom(text: string, moment: Pick<World, 'step' | 'now'>): Start {
   return async (page, url) => {
     await page.goto(`${url}#v=1&tab=logs&at=${moment.step}.${moment.now}&t=${encodeURIComponent(text)}`);
     await page.locator(`#root[data-step="${moment.step}"]`).waitFor({ timeout: OPEN_TIMEOUT_MS });
@@ -93,5 +94,20 @@ export const longStory: Benchmark = {
     while (world.step < LATE_STEP) world = step(world).world;
     // The aim is a ratio to release 89c65aed.
     return measure(1.1, playFrom(CUT_OFF, world));
+  },
+};
+
+export const manyActions: Benchmark = {
+  name: 'main thread per frame, after 1,000 actions by hand',
+  budget: 18.6,
+  unit: 'ms',
+  run() {
+    const { text, end } = runByHand(ACTIONS - 1);
+    // The aim is a ratio to release 1b4287cf.
+    return measure(1.1, async (page, url) => {
+      await playFrom(text, end)(page, url);
+      // The last action makes the run the user's own, so the page no longer shows it as a shared one.
+      await page.getByRole('button', { name: 'Write', exact: true }).click();
+    });
   },
 };

@@ -1,4 +1,4 @@
-// Measures seek time and memory for a run of a million steps.
+// Measures seek time and memory for long runs.
 
 import { rand } from '../src/engine/base/rand.ts';
 import { BUSY_SCENARIO } from './cluster.ts';
@@ -51,4 +51,18 @@ export const seekNear: Benchmark = {
   budget: 10,
   unit: 'ms',
   run: () => seekTimes(STEPS - 10_000, 200),
+};
+
+/** Includes the reply, which may grow with the number of actions. */
+export const seekAfterActions: Benchmark = {
+  name: 'seek after 1,000 actions by hand, with its reply, 95th percentile',
+  budget: 116,
+  unit: 'ms',
+  isAlone: true,
+  async run() {
+    const { ACTIONS, runByHand } = await import('./byHand.ts');
+    const { end, seek } = runByHand(ACTIONS);
+    const steps = Array.from({ length: 200 }, (_, i) => rand(1, 'bench', i) % end.step);
+    return percentile95(steps.map((step) => timed(() => void seek({ step }))));
+  },
 };
