@@ -8,7 +8,7 @@ import type { EventOf, StepDownReason } from './event.ts';
 import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
-import type { Obstacle } from './kv/requestObstacle.ts';
+import type { Obstacle, RequestEntry } from './kv/requestObstacle.ts';
 import type { Envelope } from './network/message.ts';
 import type { Configuration, MemberKind } from './raft/members.ts';
 import type { Command, MessageCommand } from './scenario/command.ts';
@@ -144,7 +144,7 @@ export interface RequestProgress {
   /** Null for an entry that was proposed straight to a leader. */
   readonly clerk: NodeId | null;
   /** The entry that the steps are about. A retry at another leader replaces it. */
-  readonly entry: { readonly leader: NodeId; readonly index: LogIndex; readonly term: Term } | null;
+  readonly entry: RequestEntry | null;
   readonly done: Readonly<Partial<Record<RequestStepKind, EventRef>>>;
   readonly result: OpResult | null;
 }
@@ -170,6 +170,8 @@ export interface Round {
   readonly voters: readonly NodeId[];
   readonly needed: number;
   readonly ballots: readonly Ballot[];
+  /** The candidates that have crashed. They may run again already. */
+  readonly crashed: readonly NodeId[];
 }
 
 /** What has become of a candidate's request to one voter. `refusal` is null for a vote. */

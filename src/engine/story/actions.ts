@@ -71,10 +71,15 @@ export function withHits(story: Story, { before, world, events }: Step): Story {
     if (!event || world.nextMessages?.some((one) => isEqual(one.cause, cause))) return so;
     const { envelope } = event;
     const own = so.actions.find(({ ref }) => isEqual(ref, cause));
-    if (own) return { ...so, actions: so.actions.map((one) => (one === own ? { ...one, envelope } : one)) };
+    if (own) return withEnvelope(so, own, envelope);
     return withOutcomes(so, outcomeAt(world, event, [envelope.from], { kind: 'hit', command, envelope }));
   }, story);
 }
+
+const withEnvelope = (story: Story, action: Action, envelope: Action['envelope']): Story => ({
+  ...story,
+  actions: story.actions.map((one) => (one === action ? { ...one, envelope } : one)),
+});
 
 const firstMessageEvent = (events: readonly Event[]): Extract<Event, { envelope: unknown }> | undefined =>
   events.find((event) => 'envelope' in event);

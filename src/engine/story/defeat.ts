@@ -14,7 +14,7 @@ interface Explained {
 /** If as many voters give one of these reasons as another, the earlier one is told. */
 const REFUSALS: readonly Refusal[] = ['log-behind', 'has-leader', 'already-voted', 'old-term', 'own-rule'];
 
-export function defeatOf({ ballots, needed, term, isPreVote }: Round, id: NodeId, world: World): Explained {
+export function defeatOf({ ballots, crashed, needed, term, isPreVote }: Round, id: NodeId, world: World): Explained {
   const own = ballots.filter(({ candidate }) => candidate === id);
   const having = (refusal: Refusal | null): Ballot[] => own.filter((one) => one.refusal === refusal);
   const explained = (defeat: Defeat, voters: readonly Ballot[] = [], causes = voters): Explained => ({
@@ -29,7 +29,7 @@ export function defeatOf({ ballots, needed, term, isPreVote }: Round, id: NodeId
   if (isRefused && reached.length + 1 >= needed) return explained(most, having(most));
 
   const server = nodeOf(world, id);
-  if (server?.kind !== 'server' || server.health === 'down') return explained('crashed');
+  if (server?.kind !== 'server' || crashed.includes(id)) return explained('crashed');
   const { role, currentTerm } = server.raft;
   if (role.kind !== 'candidate') return explained('yielded', [], having('old-term'));
   if (currentTerm + Number(isPreVote) !== term || Boolean(role.asksFirst) !== isPreVote) return explained('timed-out');

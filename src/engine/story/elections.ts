@@ -3,7 +3,7 @@
 import type { EventRef, NodeId, Term } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
-import type { Message } from '../../model/network/message.ts';
+import type { Envelope, Message } from '../../model/network/message.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
 import type { Ballot, Outcome, Refusal, Round, Story } from '../../model/story.ts';
 import { nodeOf, serversOf, type World } from '../../model/world.ts';
@@ -21,7 +21,8 @@ export function afterCandidacy(
   const ofTerm = story.rounds.filter((one) => one.group === group && one.term === term);
   const open = ofTerm.find((one) => one.isPreVote === isPreVote);
   const candidates = [...new Set([...(open?.candidates ?? []), node])];
-  const round: Round = { step, group, term, isPreVote, voters: [], needed, ballots: [], ...open, candidates };
+  const crashed = open?.crashed.filter((id) => id !== node) ?? [];
+  const round: Round = { step, group, term, isPreVote, voters: [], needed, ballots: [], ...open, candidates, crashed };
   // A PreVote that has led to an election hasn't failed.
   const others = story.rounds.filter((one) => (isPreVote ? one !== open : !ofTerm.includes(one)));
   const next = { ...story, rounds: [...others, round], returning: story.returning.filter((id) => id !== node) };
@@ -55,11 +56,21 @@ function refusalOf(event: Decision): Refusal | null {
   return event.type === 'CandidateIgnored' ? 'has-leader' : null;
 }
 
-export function afterLostRequest(story: Story, event: EventOf<'MessageLost'>): Story {
-  const { from, to, message } = event.envelope;
+/** Notes a request for a vote that was lost, or that etcd's rules have ignored for its old term. */
+export function afterUnanswered(
+  story: Story,
+  event: EventRef,
+  { from, to, message }: Envelope,
+  refusal: Refusal,
+): Story {
   if (message.type !== 'RequestVote' && message.type !== 'PreVote') return story;
-  const ballot = { candidate: from, voter: to, refusal: 'lost', ref: refOf(event) } as const;
+  const ballot = { candidate: from, voter: to, refusal, ref: refOf(event) };
   return withBallot(story, message.term, message.type === 'PreVote', ballot);
+}
+
+export function withCrash(story: Story, id: NodeId): Story {
+  const noted = (one: Round): Round => (one.candidates.includes(id) ? { ...one, crashed: [...one.crashed, id] } : one);
+  return story.rounds.length > 0 ? { ...story, rounds: story.rounds.map(noted) } : story;
 }
 
 /** A copy of a request changes nothing, unless the first one was lost. */

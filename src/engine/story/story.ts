@@ -10,9 +10,10 @@ import { afterCommand, afterIgnoring, episodeOf, withHits } from './actions.ts';
 import {
   afterCandidacy,
   afterDecision,
-  afterLostRequest,
+  afterUnanswered,
   afterVote,
   afterWin,
+  withCrash,
   withoutLostRounds,
 } from './elections.ts';
 import { afterJobEvent } from './jobs.ts';
@@ -85,6 +86,10 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     case 'PreVoteAnswered':
     case 'CandidateIgnored':
       return afterDecision(story, event);
+    case 'ReplyIgnored': {
+      const arrival = event.reason === 'old-sender' && step.events.find((one) => one.type === 'MessageDelivered');
+      return arrival && 'envelope' in arrival ? afterUnanswered(story, event, arrival.envelope, 'old-term') : story;
+    }
     case 'VoteCounted':
       return afterVote(story, event);
     case 'BecameLeader':
@@ -100,14 +105,14 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     case 'NodeCrashed': {
       const { node, nodeKind, isRemoved, lostEntries: entries } = event;
       if (nodeKind) return afterJobEvent(story, event, step);
-      if (isRemoved)
-        return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'stopped', reason: 'removed' }));
-      return entries ? withOutcomes(story, outcomeAt(world, event, [node], { kind: 'lostUnwritten', entries })) : story;
+      const next = withCrash(story, node);
+      if (isRemoved) return withOutcomes(next, outcomeAt(world, event, [node], { kind: 'stopped', reason: 'removed' }));
+      return entries ? withOutcomes(next, outcomeAt(world, event, [node], { kind: 'lostUnwritten', entries })) : next;
     }
     case 'NodeRestarted':
       return event.nodeKind ? story : { ...story, returning: [...new Set([...story.returning, event.node])] };
     case 'MessageLost':
-      return afterLoss(afterLostRequest(story, event), event.envelope, world);
+      return afterLoss(afterUnanswered(story, event, event.envelope, 'lost'), event.envelope, world);
     case 'MessageHeld':
       return afterLoss(story, event.envelope, world);
     case 'AppendRefused':

@@ -1,12 +1,11 @@
 // Works out why a request waits. Every text that says so phrases this value.
 
-import type { GroupId, NodeId } from '../base/ids.ts';
+import type { GroupId, LogIndex, NodeId, Term } from '../base/ids.ts';
 import { at, last } from '../base/list.ts';
 import { committedAt } from '../ghost.ts';
 import type { ClerkReply } from '../network/message.ts';
 import { actingLeaders, formQuorum, reachedVoters, reachesMajority, serversInGroup } from '../raft/group.ts';
 import { votingLists } from '../raft/members.ts';
-import type { RequestProgress } from '../story.ts';
 import {
   type ClerkNode,
   isCut,
@@ -51,7 +50,8 @@ export interface FailedAttempt {
 
 export type Obstacle = (LastingObstacle & { readonly attempt?: FailedAttempt }) | FailedAttempt;
 
-type RequestEntry = NonNullable<RequestProgress['entry']>;
+/** A request's entry, and the leader that has appended it. */
+export type RequestEntry = { readonly leader: NodeId; readonly index: LogIndex; readonly term: Term };
 
 export const isLasting = (obstacle: Obstacle): obstacle is Exclude<Obstacle, FailedAttempt> =>
   obstacle.kind !== 'attempt';

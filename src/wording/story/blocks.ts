@@ -9,7 +9,8 @@ import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/st
 import { nodeOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import type { Telling } from './commandSentences.ts';
-import { actionRows, hasOnlyRequests, isOfElection, outcomeRows, type StoryRow } from './episodeRows.ts';
+import { actionRows, hasOnlyRequests, outcomeRows, type StoryRow } from './episodeRows.ts';
+import { isOfElection } from './lines.ts';
 import { weightOf } from './outcomeTexts.ts';
 import { answerText } from './requestSteps.ts';
 
@@ -130,12 +131,18 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   const kindOf = (one: Episode): string | null =>
     isRandom(one) ? 'random' : isPlain(one) ? (one.actions[0]?.command.type ?? null) : null;
 
+  // A series of random faults shows no lines.
+  const isToldLater = (answer: Answer | undefined): boolean =>
+    answer?.kind === 'retried' &&
+    answer.isEarlier &&
+    !episodes.some((one) => isRandom(one) && one.outcomes.includes(answer));
+
   /** Says what has become of the requests of one sentence. */
   function remarkOf(actions: readonly Action[]): string {
     const [answer, ...others] = actions.map(answerTo);
     if (actions.some(({ op }) => isClientOp(op) && isAwaited(world, op))) return t`no answer yet`;
     if (!answer || others.includes(undefined)) return '';
-    if ([answer, ...others].some((one) => one?.kind === 'retried' && one.isEarlier)) return t`answered below`;
+    if ([answer, ...others].some(isToldLater)) return t`answered below`;
     return others.length > 0 ? t`all answered` : answerText(answer.op, answer.result);
   }
 

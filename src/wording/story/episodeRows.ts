@@ -3,12 +3,12 @@
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
-import type { Episode, Outcome, RequestProgress } from '../../model/story.ts';
+import type { Episode, RequestProgress } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { opTextInQuotes } from '../text/op.ts';
 import { actionSentences, type Telling } from './commandSentences.ts';
-import { type StoryLine, storyLines } from './lines.ts';
+import { isOfElection, type StoryLine, storyLines } from './lines.ts';
 import { standingText } from './reasons.ts';
 import { type RequestStep, requestSteps } from './requestSteps.ts';
 
@@ -76,9 +76,11 @@ function withSteps(
     return all.every((line) => isOwn(line) && line.last.kind === 'answered') ? stepRows(steps) : rowsOf(all);
   const stuck = steps.findIndex(({ obstacle }) => obstacle !== '');
   // The stuck step says why the request waits, and those after it say nothing.
-  const lines = rowsOf(all.filter((line) => stuck < 0 || !isOwn(line) || line.last.kind !== 'waited'));
-  const rows = stepRows(stuck < 0 ? steps : steps.slice(0, stuck + 1));
-  return request.done.commit && request.clerk === null ? [...rows, ...lines] : [...lines, ...rows];
+  const lines = all.filter((line) => stuck < 0 || !isOwn(line) || line.last.kind !== 'waited');
+  // An entry without a client has no answer to end its steps, so what happens after its commit stands below them.
+  const end = (request.clerk === null && request.done.commit?.step) || Number.POSITIVE_INFINITY;
+  const above = lines.filter(({ ref }) => ref.step <= end).length;
+  return rowsOf(lines).toSpliced(above, 0, ...stepRows(stuck < 0 ? steps : steps.slice(0, stuck + 1)));
 }
 
 function stepRows(steps: readonly RequestStep[]): StoryRow[] {
@@ -93,9 +95,6 @@ function stepRows(steps: readonly RequestStep[]): StoryRow[] {
     isNext: one === next,
   }));
 }
-
-export const isOfElection = ({ kind }: Outcome): boolean =>
-  ['campaigned', 'failed', 'failedPreVote', 'elected', 'steppedDown'].includes(kind);
 
 export const hasOnlyRequests = ({ actions }: Pick<Episode, 'actions'>): boolean =>
   actions.length > 0 && actions.every(({ op }) => op !== null);

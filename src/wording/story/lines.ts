@@ -44,7 +44,25 @@ export function storyLines(
     const key = (!isCounted && keys[i]) || one.kind;
     lines.set(key, [...(lines.get(key) ?? []), one]);
   }
-  return [...lines].map(([key, own]) => lineOf(key, own as [Outcome, ...Outcome[]], episode, setup.shards > 0));
+  return [...(lines as Map<string, [Outcome, ...Outcome[]]>)]
+    .map(([key, own]) => ({ line: lineOf(key, own, episode, setup.shards > 0), place: placeOf(own[0], episode) }))
+    .sort((a, b) => a.place - b.place)
+    .map(({ line }) => line);
+}
+
+export const isOfElection = ({ kind }: Outcome): boolean =>
+  ['campaigned', 'failed', 'failedPreVote', 'elected', 'steppedDown'].includes(kind);
+
+/**
+ * Returns the step by which a line is ordered. It stays when the line's oldest outcomes are only counted. A deposed leader may join
+ * the lines of its followers' repair, so it steps down above them: a leader never deletes its entries.
+ */
+function placeOf(first: Outcome, { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>): number {
+  const earlier = first.kind === 'steppedDown' ? outcomes.slice(0, outcomes.indexOf(first)) : [];
+  const repair = earlier
+    .slice(earlier.findLastIndex(isOfElection) + 1)
+    .find(({ kind, group }) => group === first.group && ['deleted', 'installed', 'caughtUp'].includes(kind));
+  return tallies[first.kind]?.ref.step ?? (repair ? repair.ref.step - 0.5 : first.ref.step);
 }
 
 /** A server catches up after its deletion, so it joins no line that stands above that. */
