@@ -107,7 +107,7 @@ describe('the news of a run', () => {
     const page = listenTo('raft 1\nnodes 3\ntimeout n1\nawait leader\nwait 100\ndisconnect n2', { playing: true });
     page.look();
     const said = Array.from({ length: 300 }, () => page.run(30) && page.look().join(' '));
-    expect(said.join(' ')).toMatch(/The scenario disconnected n2\..*n2 got too few votes/);
+    expect(said.join(' ')).toMatch(/The scenario disconnected n2\..*n2 lost 2 elections: it reached no other server\./);
     expect(said.slice(200).join('')).toBe('');
   });
 
@@ -124,7 +124,7 @@ describe('the news of a run', () => {
     expect(playFor(400)).toContain('c1 has no answer yet. Only n1 has the entry.');
     expect(playFor(400)).toBe('');
     page.act('restart n2');
-    expect(playFor(2000)).toContain('c1 tried again, and got its answer to “put x 1”: ok.');
+    expect(playFor(2000)).toContain('c1 sent “put x 1” again, and n1 answered: ok.');
   });
 
   it('says that the run is paused after a command, and what Undo takes back', () => {

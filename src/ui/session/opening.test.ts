@@ -6,7 +6,7 @@ import { lastTermOf } from '../../model/drawing/drawing.ts';
 import { serversOf } from '../../model/world.ts';
 import { reach } from '../../planner/reach.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
-import { actionsText } from '../../wording/story/actionText.ts';
+import { actionTexts, storyOfPage, wholeStory } from '../../wording/inRuns/toldStory.fixture.ts';
 import { JUMP_TO_START_ACTION } from '../actions/timeActions.ts';
 import { editorWith } from '../script/editor.fixture.ts';
 import { selectCommandsJson } from '../store/shared.ts';
@@ -30,12 +30,12 @@ async function checkOpenings(from: number, to: number) {
     const drawing = randomDrawing(seed, 7 - (seed % 7));
     if (reach(drawing).impossible) continue;
     const script = SCRIPTS[checked++ % SCRIPTS.length] ?? '';
-    const { state } = await opened(`raft 1\nlogs ${printDrawing(drawing)}\n${script}`);
+    const { session, state } = await opened(`raft 1\nlogs ${printDrawing(drawing)}\n${script}`);
     const { world, story, events, step } = state();
     assert(world && story);
     expectDrawnState(world, drawing, lastTermOf(drawing));
     expect(story.opening).toEqual(shownMoment(state()));
-    expect([actionsText(story), story.outcomes]).toEqual(['The servers began with the drawn logs.', []]);
+    expect(wholeStory(await storyOfPage(session))).toEqual(['The servers began with the drawn logs.']);
     const notes = script.startsWith('note') ? ['Look.'] : [];
     expect(world.director.caption).toBe(notes[0] ?? null);
     expect(eventsFromOpening(events, step).map((event) => 'text' in event && event.text)).toEqual(notes);
@@ -61,10 +61,13 @@ it('returns to the drawn logs for "Watch from the start" and the first jump to t
   await session.perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n1' }] });
   const shared = { ...shownMoment(state()), commands: selectCommandsJson(state()), selection: null };
   session.store.setState({ shared });
-  expect(await session.recap(shared)).toMatchObject([{ command: { type: 'crash' } }]);
+  expect(actionTexts(await storyOfPage(session))).toEqual([
+    'The servers began with the drawn logs.',
+    'The sender crashed n1.',
+  ]);
   vi.stubGlobal('requestAnimationFrame', () => 1);
   vi.stubGlobal('cancelAnimationFrame', () => {});
-  await watchShared(session, shared, []);
+  await watchShared(session, shared);
   expect(shownMoment(state())).toEqual(opening);
   await session.seek({ step: shared.step });
   for (const step of [opening.step, 0]) {

@@ -3,8 +3,9 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { encodeLink } from '../../links/link.ts';
+import { toArray } from '../../model/base/list.ts';
 import type { World } from '../../model/world.ts';
-import { foldRecap, recapLines } from '../../wording/scenario/recapText.ts';
+import { actionTexts, storyOfPage, wholeStory } from '../../wording/inRuns/toldStory.fixture.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { notesAtMoment, selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
@@ -18,9 +19,9 @@ async function receive(sent: PageState) {
   const page = testSession();
   await openLink(page.session, encodeLink(currentLink(sent)));
   const shared = selectShared(page.state()) as SharedMoment;
-  const items = await page.session.recap(shared);
+  const told = await storyOfPage(page.session);
   const notes = () => notesAtMoment(page.state()).map(({ action }) => action.text);
-  return { ...page, shared, items, lines: recapLines(items, String), notes };
+  return { ...page, shared, told, notes };
 }
 
 async function share(byHand: string, tick: number, script = '') {
@@ -30,7 +31,7 @@ async function share(byHand: string, tick: number, script = '') {
 }
 
 it('tells what the commands really did, up to the shared moment', async () => {
-  const { lines } = await share(
+  const { told } = await share(
     `@500 crash n4
 @510 crash n4
 @600 drop next answer servers > c1
@@ -44,42 +45,64 @@ it('tells what the commands really did, up to the shared moment', async () => {
 @9500 restart n1`,
     9000,
   );
-  expect(lines.map(({ text }) => text)).toEqual([
-    'Crashed n4.',
-    'Crash n4 (no effect).',
-    'c1 sent “put x 1”.',
-    'Dropped n1’s answer to c1.',
-    'c1 sent 2 writes.',
-    'Cut the link from n1 to n2.',
-    'Crashed n1 and n2.',
-    'Drop the next heartbeat from n1 to n2 (none sent yet).',
-  ]);
+  expect(wholeStory(told)).toMatchInlineSnapshot(`
+    [
+      "The run began.",
+      "- n1 won term 1, with the votes of n3 and n5.",
+      "The sender crashed n4.",
+      "- “Crash n4” had no effect.",
+      "The sender chose to drop the next answer from all servers to c1.",
+      "- Leader n1 reached a majority, with n2, n3 and n5.",
+      "c1 sent “put x 1”. [ok]",
+      "- n1’s answer to c1 was dropped.",
+      "- Entry 3, a copy of c1’s request, was skipped.",
+      "c1 sent 2 writes. [all answered]",
+      "The sender cut the link from n1 to n2.",
+      "The sender crashed n1 and n2.",
+      "- No server led.",
+      "The sender chose to drop the next heartbeat from n1 to n2.",
+      "- n5 lost 4 elections: it reached only n3.",
+      "- n3 lost term 6: it reached only n5.",
+    ]
+  `);
 });
 
 it('lists the script’s commands too, however far apart, and never as the sender’s', async () => {
   const script = '@500 crash n4\n@8000 restart n4\n@16000 partition n1, n2 | n3, n4, n5\n@30000 heal\n';
-  const { lines } = await share('@510 crash n5', 24_000, script);
-  expect(lines.map(({ text, isScripted }) => [text, isScripted])).toEqual([
-    ['Crashed n4.', true],
-    ['Crashed n5.', false],
-    ['Restarted n4.', true],
-    ['Split n1 and n2 from n3, n4 and n5.', true],
-  ]);
+  const { told } = await share('@510 crash n5', 24_000, script);
+  expect(actionTexts(told)).toMatchInlineSnapshot(`
+    [
+      "The run began.",
+      "The scenario crashed n4.",
+      "The sender crashed n5.",
+      "The scenario restarted n4.",
+      "The scenario cut n1 and n2 off from the other servers.",
+    ]
+  `);
 });
 
 it('tells entries without a client, by the server that took them', async () => {
   const lines = '@500 start leader a\n@510 start leader b\n@520 crash n4\n@530 start servers "c d"\n@540 start n2 e';
-  expect((await share(lines, 600)).lines.map(({ text }) => text)).toEqual([
-    'Proposed 2 entries to n1.',
-    'Crashed n4.',
-    'Proposed “c d” to n1.',
-    'Propose e to n2 (no effect).',
-  ]);
+  expect(wholeStory((await share(lines, 600)).told)).toMatchInlineSnapshot(`
+    [
+      "The run began.",
+      "- n1 won term 1, with the votes of n3 and n5.",
+      "The sender proposed 2 entries to n1.",
+      "The sender crashed n4.",
+      "The sender proposed “c d” to n1.",
+      "- n1 kept a majority: 4 of 5 voters.",
+      "- “Propose e to n2” had no effect.",
+      "✓ Append “c d” to n1’s log",
+      "✓ Copy to a majority",
+      "✓ Commit",
+      "✓ Apply “c d”",
+    ]
+  `);
 });
 
 it('keeps only a bug’s line among those that are folded away', async () => {
-  const { lines } = await share('@500 crash n4\n@510 bug on commits-alone\n@520 restart n4\n@530 pause n2', 600);
-  expect(foldRecap(lines, 1).map(({ text }) => text)).toEqual(['Added the bug “commits-alone”.', 'Paused n2.']);
+  const { told } = await share('@500 crash n4\n@600 bug on commits-alone\n@700 restart n4\n@800 pause n2', 900);
+  expect(actionTexts(told, 0)).toEqual(['The sender added the bug “commits-alone”.', 'The sender paused n2.']);
 });
 
 it('takes the note away when the reader acts at its moment, until they undo that', async () => {
@@ -93,7 +116,7 @@ it('takes the note away when the reader acts at its moment, until they undo that
 
 it('waits at each note, passes over an idle minute, and ends at the shared moment', LONG, async () => {
   const page = await share('@500 note before\n@500 crash n4\n@500 note after\n@60000 restart n4', 60_100);
-  const { session, state, shared, lines, notes } = page;
+  const { session, state, shared, notes } = page;
   const fingerprint = await session.fingerprint();
   // A clock of the test's own: each frame counts as 50 ms.
   let frames = 0;
@@ -108,7 +131,7 @@ it('waits at each note, passes over an idle minute, and ends at the shared momen
   });
   vi.stubGlobal('cancelAnimationFrame', (frame: object) => Object.assign(frame, { isCancelled: true }));
   for (const wanted of [['before'], ['after'], []]) {
-    await watchShared(session, shared, lines);
+    await watchShared(session, shared);
     await expect.poll(() => state().playing, { timeout: 30_000 }).toBe(false);
     expect(notes()).toEqual(wanted);
   }
@@ -127,14 +150,23 @@ it('finds every note and command of a random run at the moment where it was made
       await session.seek({ step: state().step + draw('wait', 3) * draw('steps', 400) });
       await session.perform(randomCommand(state().world as World, draw));
       await session.annotate({ do: 'note', text: `note ${round}` });
-      made.push({ ...shownMoment(state()), note: `note ${round}` });
+      made.push({ ...shownMoment(state()), text: `note ${round}` });
     }
     const reader = await receive(state());
-    expect(reader.items.filter((item) => 'note' in item)).toEqual(made);
-    expect(reader.items.filter((item) => 'command' in item)).toHaveLength(JSON.parse(reader.shared.commands).length);
+    const { notes, episodes, story } = reader.told;
+    expect(notes).toEqual(made);
+    expect(wholeStory(reader.told).filter((row) => row.startsWith('>'))).toEqual(made.map(({ text }) => `> ${text}`));
+    expect(wholeStory(reader.told).map((row) => row.replace(/^The sender/, 'You'))).toEqual(
+      wholeStory(await storyOfPage(session)),
+    );
+    const told = [...toArray(episodes), story].flatMap(({ actions, outcomes }) => [
+      ...actions,
+      ...outcomes.filter(({ kind }) => kind === 'ignored'),
+    ]);
+    expect(told).toHaveLength(JSON.parse(reader.shared.commands).length);
     for (const moment of made) {
       await showMoment(reader.session, moment);
-      expect(reader.notes()).toContain(moment.note);
+      expect(reader.notes()).toContain(moment.text);
     }
   }
 });
@@ -142,8 +174,7 @@ it('finds every note and command of a random run at the moment where it was made
 it('says that a client has sent a request only once it has left the queue', async () => {
   const byHand =
     '@1000 crash n1, n2, n3\n@1001 call c1 put x 1\n@1002 call c1 put x 2\n@1003 call c1 put x 3\n@2000 restart n1';
-  const textsAt = async (tick: number): Promise<string[]> =>
-    (await share(byHand, tick)).lines.slice(1).map(({ text }) => text);
-  expect(await textsAt(1500)).toEqual(['c1 sent “put x 1”.', 'c1 queued 2 more requests.']);
-  expect(await textsAt(9000)).toEqual(['c1 sent 3 writes.', 'Restarted n1.']);
+  const textsAt = async (tick: number): Promise<string[]> => actionTexts((await share(byHand, tick)).told).slice(2);
+  expect(await textsAt(1500)).toEqual(['c1 sent “put x 1”.', 'c1 queued 2 writes.']);
+  expect(await textsAt(9000)).toEqual(['c1 sent 3 writes. [answered below]', 'The sender restarted n1.']);
 });

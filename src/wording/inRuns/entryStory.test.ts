@@ -3,18 +3,19 @@ import { expect, it } from 'vitest';
 import { longUnless } from '../../../scripts/suites.ts';
 import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
-import { createTimeline, seek, stepCursor } from '../../engine/timeline/timeline.ts';
+import { createTimeline, stepCursor } from '../../engine/timeline/timeline.ts';
 import { performUserCommand } from '../../engine/timeline/userCommands.ts';
 import { NEVER } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import type { Story } from '../../model/story.ts';
 import { isCut, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { crashTool, healTool, writeTool } from '../../ui/actions/tools.ts';
 import { read } from '../../ui/session/page.fixture.ts';
-import { actionsText } from '../story/actionText.ts';
+import { currentBlock } from '../story/blocks.ts';
 import { requestSteps } from '../story/requestSteps.ts';
-import { storyProblems, type ToldStep } from './storyCheck.fixture.ts';
+import { storyProblems } from './storyCheck.fixture.ts';
+import type { ToldStep } from './storyFacts.fixture.ts';
+import { blockTexts, sourceAt, toldStep } from './toldStory.fixture.ts';
 
 const open = (text: string) => createTimeline(simulatedSource(read(`raft 1\nclerks 0  noop off  ${text}`)));
 
@@ -26,9 +27,8 @@ function play(seed: number, length: number): ToldStep[] {
   const steps: ToldStep[] = [];
   let burst = 0;
   for (let n = 0; n < length; n++) {
-    const { world, story } = timeline.place;
-    const events = timeline.window.events.slice(-40).filter(({ step }) => step === world.step);
-    steps[world.step] = { world, events, story: story as Story };
+    const { world } = timeline.place;
+    steps[world.step] = toldStep(timeline);
     const draw = seededRandomInt(`entries ${seed}`, n);
     if (burst === 0 && draw('when', 50) === 0) burst = 1 + draw('burst', 4);
     if (burst > 0) {
@@ -123,35 +123,24 @@ for (const [first, last, kinds] of [
     expect([...problems, ...kinds.filter((kind) => !seen.has(kind))].join('\n')).toBe('');
   });
 
-function told(script: string, tick: number): string[] {
-  const timeline = open(`\ntimeout n1\nby hand\n${script}`);
-  seek(timeline, { tick });
-  const { world } = timeline.place;
-  const story = timeline.place.story as Story;
-  const steps = story.request ? requestSteps(story.request, world) : [];
-  return [
-    actionsText(story),
-    ...steps.map(({ text, ref, obstacle }) => `${ref ? '✓ ' : ''}${text} ${obstacle}`.trim()),
-  ];
-}
+const told = (script: string, tick: number): string[] =>
+  blockTexts(currentBlock(sourceAt(`clerks 0  noop off\ntimeout n1\nby hand\n${script}`, tick)));
 
 it('follows the newest of several entries', () => {
   expect(told('@300 crash n3, n4, n5\n@500 start n1 a\n@500 start n1 b\n@510 start n1 c', 900)).toEqual([
     'You proposed 3 entries to n1.',
     '✓ Append “c” to n1’s log',
-    'Copy to a majority Only n1 and n2 have the entry.',
-    'Commit',
-    'Apply “c”',
+    '… Copy to a majority. Only n1 and n2 have the entry.',
   ]);
 });
 
 it('says why the next leader doesn’t commit the entry', () => {
-  expect(told('@500 start n1 a\n@500 crash n1', 2000)[3]).toMatch(
-    /^Commit Leader n\d has no entry of its own term yet/,
+  expect(told('@500 start n1 a\n@500 crash n1', 2000).at(-1)).toMatch(
+    /^… Commit\. Leader n\d has no entry of its own term yet/,
   );
 });
 
 it('says that an old leader’s entry has lost its place', () => {
   const script = '@300 disconnect n1\n@300 timeout n2\n@450 start n2 a\n@700 start n1 b';
-  expect(told(script, 800)[2]).toBe('Copy to a majority Another entry was committed at index 1.');
+  expect(told(script, 800).at(-1)).toBe('… Copy to a majority. Another entry was committed at index 1.');
 });

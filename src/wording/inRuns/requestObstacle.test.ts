@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { longUnless } from '../../../scripts/suites.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
 import { createTimeline, seek } from '../../engine/timeline/timeline.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { ClientOp } from '../../model/kv/kv.ts';
 import { isLasting, type Obstacle, requestObstacle } from '../../model/kv/requestObstacle.ts';
@@ -18,22 +19,14 @@ import {
 import { read } from '../../ui/session/page.fixture.ts';
 import { waitedText } from '../story/obstacleText.ts';
 import { randomMoments } from './randomMoments.fixture.ts';
-
-const listsOf = ({ raft: { members } }: ServerNode) => [members.voters, members.outgoing ?? members.voters];
-const isQuorum = (server: ServerNode, ids: readonly string[]) =>
-  listsOf(server).every((list) => 2 * list.filter((id) => ids.includes(id)).length > list.length);
+import { isWaitTrue, leadersAmong } from './storyReasons.fixture.ts';
 
 function isTrue(world: World, clerk: ClerkNode, op: ClientOp, obstacle: Obstacle): boolean {
   const { pending } = clerk;
   const servers = serversOf(world).filter(({ group }) => group === pending?.group);
   const health = (id: string) => nodeOf(world, id)?.health;
   const isCut = (from: string, to: string) => linkRule(world, from, to).cut;
-  const talk = (a: string, b: string) => !isCut(a, b) && !isCut(b, a);
-  const notPast = (leader: ServerNode) =>
-    servers.filter(({ raft }) => raft.currentTerm <= leader.raft.currentTerm).map(({ id }) => id);
-  const leaders = servers.filter(
-    (one) => one.health !== 'down' && one.raft.role.kind === 'leader' && isQuorum(one, notPast(one)),
-  );
+  const leaders = leadersAmong(servers);
   if (!isLasting(obstacle)) {
     const { why, server } = obstacle;
     if (server !== pending?.server) return false;
@@ -43,34 +36,10 @@ function isTrue(world: World, clerk: ClerkNode, op: ClientOp, obstacle: Obstacle
     return why === 'follower' ? !leaders.some(({ id }) => id === server) : pending.backingOff === why;
   }
   if (obstacle.attempt && !isTrue(world, clerk, op, obstacle.attempt)) return false;
-  const text = waitedText(op, obstacle).replace(/“.*”/, 'it');
-  const [first = '', ...others] = text.match(/\b[a-z]\d+\b/g) ?? [];
-  if (text.includes('couldn’t commit')) {
-    const server = nodeOf(world, first) as ServerNode;
-    const termsOf = ({ raft }: ServerNode) =>
-      toArray(raft.log.entries).flatMap(({ op: one, term }) =>
-        'clientId' in one && one.clientId === clerk.id && one.requestId === op.requestId ? term : [],
-      );
-    const ledTerms = toArray(world.ghost.groups[server.group]!.terms);
-    const terms = servers.flatMap(termsOf).filter((term) => ledTerms[term]?.leader === first);
-    const holders = 'holders' in obstacle ? (obstacle.holders ?? []) : [];
-    if (terms.length === 0 || holders.some((id) => termsOf(nodeOf(world, id) as ServerNode).length === 0)) return false;
-    if (text.endsWith('had crashed.')) return server.health === 'down';
-    if (text.endsWith('was paused.')) return server.health === 'paused';
-    const leads = server.raft.role.kind === 'leader' && server.raft.currentTerm === Math.max(...terms);
-    if (text.endsWith('no longer led.')) return !leads;
-    const reached = servers
-      .map(({ id }) => id)
-      .filter((id) => id !== first && listsOf(server).flat().includes(id) && health(id) === 'up' && talk(first, id));
-    return leads && reached.join() === others.join() && !isQuorum(server, [first, ...reached]);
-  }
-  if (text.endsWith('had crashed.')) return health(first) === 'down';
-  if (text.endsWith('was paused.'))
-    return health(first) === 'paused' && (first === clerk.id || leaders.some(({ id }) => id === first));
-  if (text.includes('an earlier request')) return pending !== null && pending.op.requestId < op.requestId;
-  if (/no server led|had no leader/.test(text)) return leaders.length === 0;
-  if (text.includes('cut off')) return leaders.some(({ id }) => id === others[0] && !talk(first, id));
-  return text.includes('only for') && pending?.via === first && leaders.some(({ id }) => id !== first);
+  const holds = (id: string) =>
+    toArray((nodeOf(world, id) as ServerNode).raft.log.entries).some((entry) => isEqual(entry.op, op));
+  const holders = 'holders' in obstacle ? (obstacle.holders ?? []) : [];
+  return holders.every(holds) && isWaitTrue(world, op, waitedText(op, obstacle));
 }
 
 const USUAL = ['no-leader', 'attempt'];

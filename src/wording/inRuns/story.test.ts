@@ -8,11 +8,11 @@ import { performUserCommand, undo } from '../../engine/timeline/userCommands.ts'
 import { NEVER } from '../../model/base/ids.ts';
 import type { Story } from '../../model/story.ts';
 import { read } from '../../ui/session/page.fixture.ts';
-import { actionsText } from '../story/actionText.ts';
-import { storyLines } from '../story/lines.ts';
-import { requestSteps } from '../story/requestSteps.ts';
+import { currentBlock } from '../story/blocks.ts';
 import { randomRun } from './randomMoments.fixture.ts';
-import { storyProblems, type ToldStep } from './storyCheck.fixture.ts';
+import { storyProblems } from './storyCheck.fixture.ts';
+import type { ToldStep } from './storyFacts.fixture.ts';
+import { blockTexts, sourceAt, sourceOf, toldStep, wholeStory } from './toldStory.fixture.ts';
 
 const open = (text: string) => createTimeline(simulatedSource(read(text)));
 
@@ -20,9 +20,8 @@ function play(text: string, seed: number, length: number, commandEvery?: number)
   const timeline = open(text);
   const steps: ToldStep[] = [];
   for (let n = 0; n < length; n++) {
-    const { world, story } = timeline.place;
-    const events = timeline.window.events.slice(-40).filter(({ step }) => step === world.step);
-    steps[world.step] = { world, events, story: story as Story };
+    const { world } = timeline.place;
+    steps[world.step] = toldStep(timeline);
     const draw = seededRandomInt(`user ${seed}`, n);
     if (commandEvery && draw('when', commandEvery) === 0)
       performUserCommand(timeline, randomCommand(world, draw), world.now);
@@ -59,13 +58,15 @@ wait 300
   return { text, ...play(text, seed, 1000, seed % 4 === 1 ? 150 : undefined) };
 }
 
-const USUAL = ['campaigned', 'elected', 'steppedDown', 'deleted', 'caughtUp', 'member', 'removed', 'commit', 'answer'];
+const USUAL = ['campaigned', 'elected', 'deposed', 'deleted', 'caughtUp', 'member', 'removed', 'commit', 'answer'];
 const RARE = ['failed', 'split', 'failedPreVote', 'installed', 'answered', 'keptMajority', 'missedNothing'];
+const REASONS = ['standing', 'waited', 'retried', 'committedCopy', 'cameBack', 'compacted', 'majority'];
+const REMARKS = ['ok', 'no answer yet', 'answered below', 'all answered'];
 const OF_WORK = ['shardAssigned', 'shardFrozen', 'shardServed', 'task', 'taskRepeated'];
 
 for (const [first, last, kinds] of [
   [1, 3, USUAL],
-  [4, 44, [...USUAL, ...RARE, ...OF_WORK]],
+  [4, 44, [...USUAL, ...RARE, ...REASONS, ...REMARKS, ...OF_WORK]],
 ] as const)
   it(`each line is true, and none is missing (seeds ${first} to ${last})`, {
     ...longUnless(first === 1),
@@ -90,6 +91,7 @@ for (const seed of [0, 2, 4, 9])
     const expectPlayed = (one: Timeline, step: number) => {
       seek(one, { step });
       expect(one.place.story, `step ${step}`).toEqual(steps[step]?.story);
+      expect(wholeStory(sourceOf(one)), `step ${step}`).toEqual(wholeStory(steps[step] as ToldStep));
     };
     const moments = [0.7, 0.2, 0.95, 0.5].map((share) => Math.floor(share * steps.length));
     for (const step of moments) for (const one of [timeline, loaded]) expectPlayed(one, step);
@@ -103,6 +105,7 @@ for (const seed of [0, 2, 4, 9])
     const undone = createTimeline(simulatedSource({ ...read(text), userCommands: timeline.branch.userCommands }));
     for (const one of [timeline, undone]) seek(one, { step: world.step + 100 });
     expect(timeline.place.story).toEqual(undone.place.story);
+    expect(wholeStory(sourceOf(timeline))).toEqual(wholeStory(sourceOf(undone)));
   });
 
 it('the check notices a missing line and a false one', () => {
@@ -116,18 +119,7 @@ it('the check notices a missing line and a false one', () => {
   expect(problemsWith((all) => all.map((one) => ({ ...one, nodes: ['n2'] })))[0]).toContain('false “n2');
 });
 
-function told(script: string, tick: number): string[] {
-  const timeline = open(`raft 1\n${script}`);
-  seek(timeline, { tick });
-  const { world } = timeline.place;
-  const story = timeline.place.story as Story;
-  const steps = story.request ? requestSteps(story.request, world) : [];
-  return [
-    actionsText(story),
-    ...steps.map(({ text, ref, obstacle }) => `${ref ? '✓ ' : ''}${text} ${obstacle}`.trim()),
-    ...storyLines(story, world).map(({ text }) => text),
-  ];
-}
+const told = (script: string, tick: number): string[] => blockTexts(currentBlock(sourceAt(script, tick)));
 
 const LED = 'timeout n1\nawait applied 1 on 5';
 
@@ -138,10 +130,10 @@ call c2 put seat bob\nawait answered c2\n@900 heal`;
   expect(told(script, 1420)).toMatchInlineSnapshot(`
     [
       "The scenario repaired the network.",
-      "n1 heard of term 2, and stepped down.",
-      "n1 and n2 deleted the uncommitted entries 2 to 4 (put seat alice).",
-      "n1 and n2 caught up with n3’s log.",
-      "c1 tried again, and got its answer to “put seat alice”: ok.",
+      "- n1 heard of term 2 from n5, and stepped down.",
+      "- n1 and n2 deleted the uncommitted entries 2 to 4 (put seat alice), because n3 had others there.",
+      "- n1 and n2 caught up with n3’s log.",
+      "- c1 sent “put seat alice” again, and n3 answered: ok.",
     ]
   `);
 });
@@ -151,10 +143,10 @@ it('tells the election after a crash', () => {
   expect(told(script, 760)).toMatchInlineSnapshot(`
     [
       "The scenario crashed the leader n1.",
-      "n2 and n4 timed out, and ran for leader in term 2.",
-      "The vote in term 2 was split between n2 and n4.",
-      "n3 and n5 timed out, and ran for leader in term 3.",
-      "n3 won term 3, with the votes of n2 and n4.",
+      "- n2 and n4 timed out, and ran for leader in term 2.",
+      "- The vote in term 2 was split between n2 and n4.",
+      "- n3 and n5 timed out, and ran for leader in term 3.",
+      "- n3 won term 3, with the votes of n2 and n4.",
     ]
   `);
 });
@@ -169,17 +161,14 @@ it('says where a write is stuck', () => {
     [
       "c1 sent “put x 1”.",
       "✓ Reach leader n1",
-      "Copy to a majority Only n1 and n2 have the entry.",
-      "Commit",
-      "Apply",
-      "Answer c1",
+      "… Copy to a majority. Only n1 and n2 have the entry.",
     ]
   `);
 });
 
 it('says what holds after a follower’s crash, and gives a workload no line', () => {
   const script = `${LED}\n@500 crash n2`;
-  expect(told(script, 1500)).toEqual(['The scenario crashed n2.', 'n1 kept a majority: 4 of 5 voters.']);
+  expect(told(script, 1500)).toEqual(['The scenario crashed n2.', '- n1 kept a majority: 4 of 5 voters.']);
   expect(told(`${LED}\nworkload keys 2\n@500 crash n2`, 1500)).toEqual(told(script, 1500));
 });
 
@@ -190,7 +179,10 @@ it('lets quick actions share a story', () => {
 
 it('stays short after a hundred failed elections', () => {
   const script = 'nodes 3\ncrash n2, n3';
-  expect(told(script, 25_000)).toEqual([expect.any(String), expect.stringMatching(/^1\d\d elections failed: n1 got/)]);
+  expect(told(script, 25_000)).toEqual([
+    expect.any(String),
+    expect.stringMatching(/^- n1 lost 1\d\d elections\. n1 lost term 1\d\d: it reached no other server\.$/),
+  ]);
   const timeline = open(`raft 1\n${script}`);
   const [early = 0, late] = [25_000, 100_000].map((tick) => {
     seek(timeline, { tick });
@@ -209,11 +201,11 @@ it('tells a shard’s move', LONG, () => {
   expect(told(script, 4000)).toMatchInlineSnapshot(`
     [
       "c1 sent “join 101”.",
-      "Configuration 2 gave shards 2 and 3 to group 101.",
-      "c1 got its answer to “join 101”: ok.",
-      "Group 100 froze shards 2 and 3.",
-      "Group 101 installed shards 2 and 3.",
-      "Group 100 deleted its copy of shards 2 and 3.",
+      "- Configuration 2 gave shards 2 and 3 to group 101.",
+      "- c1 got its answer to “join 101”: ok.",
+      "- Group 100 froze shards 2 and 3.",
+      "- Group 101 installed shards 2 and 3.",
+      "- Group 100 deleted its copy of shards 2 and 3.",
     ]
   `);
 });
@@ -223,11 +215,12 @@ it('tells a worker’s crash', () => {
   expect(told(script, 10_000)).toMatchInlineSnapshot(`
     [
       "The scenario crashed w1.",
-      "w1 left map 0 unfinished.",
-      "The coordinator stopped waiting for w1 to do map 0.",
-      "w2 got map 0, to do it again.",
-      "w2 finished map 0.",
-      "The last map task ended. The last reduce task ended the job.",
+      "- w1 left map 0 unfinished.",
+      "- The coordinator stopped waiting for w1 to do map 0.",
+      "- w2 got map 0, to do it again.",
+      "- w2 finished map 0.",
+      "- The last map task ended.",
+      "- The last reduce task ended the job.",
     ]
   `);
 });

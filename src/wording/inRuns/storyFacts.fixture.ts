@@ -1,11 +1,31 @@
 // For tests: what has happened in a step, found by comparing the worlds before and after it. A fact is a few words, such as `n2 won 3`.
 import { at, toArray } from '../../model/base/list.ts';
+import type { Event } from '../../model/event.ts';
 import { committedAt } from '../../model/ghost.ts';
 import { taskName } from '../../model/jobs/mapreduce.ts';
+import type { OpResult } from '../../model/kv/kvState.ts';
 import { memberKindOf } from '../../model/raft/members.ts';
 import { type Entry, type Log, snapshotEnd } from '../../model/raft/raft.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import type { StorySource } from '../story/blocks.ts';
 import { truncatedOpText } from '../text/op.ts';
+
+export interface ToldStep extends StorySource {
+  readonly events: readonly Event[];
+}
+
+export const idsIn = (text = ''): string[] => text.match(/\b[a-z]\d+(?:[a-z]\d+)?\b/g) ?? [];
+
+/** Whether a text names just these processes. A long list ends with "4 others". */
+export function names(text: string, ids: readonly string[]): boolean {
+  const [named, others] = [idsIn(text), Number(/(\d+) others/.exec(text)?.[1] ?? 0)];
+  return named.every((id) => ids.includes(id)) && named.length + others === new Set(ids).size;
+}
+
+export const isAnswerTrue = (text: string, result: OpResult | null | undefined): boolean =>
+  (!/\bok$/.test(text) || result?.ok === true) &&
+  (!text.includes('failed') || result?.ok === false) &&
+  (/ is (\w+)$/.exec(text)?.[1] ?? result?.value) === result?.value;
 
 export const endOf = ({ base, entries }: Log): number => base + entries.size;
 export const leads = ({ health, raft }: ServerNode): boolean => health !== 'down' && raft.role.kind === 'leader';
@@ -48,6 +68,7 @@ function logFacts(before: World, world: World, old: ServerNode, now: ServerNode,
   const { log } = now.raft;
   if (isRestart) return endOf(log) < endOf(old.raft.log) ? [`forgot ${endOf(old.raft.log) - endOf(log)}`] : [];
   if (log === old.raft.log) return [];
+  const compacted = snapshotEnd(now.raft) > snapshotEnd(old.raft) ? [`compacted ${snapshotEnd(now.raft)}`] : [];
   const waiting = [...world.bus, ...now.inbox];
   const installed = [...before.bus, ...old.inbox].flatMap((one) => {
     if (one.to !== now.id || one.message.type !== 'InstallSnapshot' || waiting.includes(one)) return [];
@@ -61,11 +82,15 @@ function logFacts(before: World, world: World, old: ServerNode, now: ServerNode,
       ? installed.length === 0 || isCommitted(entry)
       : at(log.entries, entry.index - log.base - 1)?.term === entry.term;
   const gone = toArray(old.raft.log.entries).filter((entry) => !isKept(entry));
-  const ops = [...new Set(gone.map(({ op }) => truncatedOpText(op)))].join();
+  const ops = [...new Set(gone.map(({ op }) => truncatedOpText(op)))].join(' and ');
   const deleted = `deleted ${gone[0]?.index} ${gone.at(-1)?.index} ${gone.find(isCommitted)?.index ?? 'none'} ${ops}`;
   const hasAll = endOf(log) >= (world.ghost.groups[now.group]?.committed.size ?? 0);
   const leaders = serversOf(world).filter((one) => leads(one) && one.raft.currentTerm === now.raft.currentTerm);
-  return [...installed, ...(gone.length > 0 ? [deleted] : []), ...(hasAll ? leaders.map(({ id }) => `has ${id}`) : [])];
+  return [
+    ...(installed.length > 0 ? installed : compacted),
+    ...(gone.length > 0 ? [deleted] : []),
+    ...(hasAll ? leaders.map(({ id }) => `has ${id}`) : []),
+  ];
 }
 
 function shardFacts(old: ServerNode, now: ServerNode): string[] {

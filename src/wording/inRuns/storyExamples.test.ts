@@ -1,0 +1,200 @@
+// Whole stories of small runs. Each was once told wrongly, or without its reason.
+import { expect, it } from 'vitest';
+import { currentBlock, stageBlock } from '../story/blocks.ts';
+import { blockTexts, sourceAt, sourceOf, timelineAt, wholeStory } from './toldStory.fixture.ts';
+
+const LED = 'nodes 5 clerks 2 snapshot 350 seed 1001\ntimeout n1\nawait applied 1 on 5\nby hand';
+/** Leaves out the first election. */
+const told = (script: string, tick: number): string[] => wholeStory(sourceAt(`${LED}\n${script}`, tick)).slice(2);
+
+const SPLIT = '@200 partition n1, n2, c1 | n3, n4, n5, c2';
+
+it('puts a deletion above the catching up and the retry, and says why it happened', () => {
+  expect(
+    told(`${SPLIT}\n@210 call c1 put seat alice\n@700 call c2 put seat bob\n@886 heal`, 1600),
+  ).toMatchInlineSnapshot(`
+    [
+      "You cut c1, n1 and n2 off from the other servers.",
+      "c1 sent “put seat alice”. [answered below]",
+      "- The vote in term 2 was split between n4 and n5.",
+      "- n1 couldn’t commit “put seat alice”: it reached only n2.",
+      "- n4 won term 3, with the votes of n3 and n5.",
+      "c2 sent “put seat bob”. [ok]",
+      "You repaired the network.",
+      "- n1 heard of term 3 from n4, and stepped down.",
+      "- n1 and n2 deleted the uncommitted entries 2 and 3 (put seat alice), because n4 had others there.",
+      "- n1 and n2 caught up with n4’s log.",
+      "- c1 sent “put seat alice” again, and n4 answered: ok.",
+    ]
+  `);
+});
+
+it('keeps the retry of a deleted write in a long story, also when that has shrunk', () => {
+  const script = `${SPLIT}\n@600 call c1 put x 2\n@800 call c2 put x 3\n@1000 crash leader\n@1500 heal\n@1500 restart down\n@3000 pause n2`;
+  expect(told(script, 3010)).toMatchInlineSnapshot(`
+    [
+      "You cut c1, n1 and n2 off from the other servers.",
+      "- The vote in term 2 was split between n4 and n5.",
+      "- n4 won term 3, with the votes of n3 and n5.",
+      "c1 sent “put x 2”. [answered below]",
+      "- n1 couldn’t commit “put x 2”: it reached only n2.",
+      "c2 sent “put x 3”. [ok]",
+      "You crashed the leader n4.",
+      "- n3 lost 2 elections: it reached only n5.",
+      "- n5 lost term 5: it reached only n3.",
+      "You repaired the network.",
+      "You restarted n4.",
+      "- n1 heard of term 5 from n5, and stepped down.",
+      "- n5 won term 6, with the votes of n2 and n4.",
+      "- n1 and n2 deleted the uncommitted entries 2 to 4 (put x 2), because n5 had others there.",
+      "- c1 sent “put x 2” again, and n5 answered: ok.",
+      "You paused n2.",
+      "- n5 kept a majority: 4 of 5 voters.",
+    ]
+  `);
+});
+
+it('lets nobody catch up who has missed only the old leader’s entries, and keeps the fault named', () => {
+  const script = `${SPLIT}\n@300 call c1 put x 1`;
+  expect(blockTexts(stageBlock(sourceAt(`${LED}\n${script}`, 900), false))).toMatchInlineSnapshot(`
+    [
+      "You cut c1, n1 and n2 off from the other servers.",
+      "c1 sent “put x 1”.",
+      "- The vote in term 2 was split between n4 and n5.",
+      "- n4 won term 3, with the votes of n3 and n5.",
+      "… Copy to a majority. Only n1 and n2 have the entry.",
+    ]
+  `);
+  expect(told(script, 900).join()).not.toContain('caught up');
+});
+
+it('says that a candidate’s log was too old', () => {
+  expect(
+    told('@200 crash n3\n@300 call c1 put seat alice\n@600 restart n3\n@601 timeout n3', 1400),
+  ).toMatchInlineSnapshot(`
+    [
+      "You crashed n3.",
+      "- n1 kept a majority: 4 of 5 voters.",
+      "c1 sent “put seat alice”. [ok]",
+      "You restarted n3.",
+      "You made n3 time out.",
+      "- n3 timed out, and ran for leader in term 2.",
+      "- n1 heard of term 2 from n3, and stepped down.",
+      "- n3 lost term 2: its log was older than those of n1, n2, n4 and n5.",
+      "- n5 timed out, and ran for leader in term 3.",
+      "- n5 won term 3, with the votes of n1 and n2.",
+      "- n3 caught up with n5’s log.",
+    ]
+  `);
+});
+
+it('names the server that has deposed a leader, and leads from a lost election to a refusal', () => {
+  const script = '@200 disconnect n3\n@300 call c1 put seat alice\n@1200 connect n3';
+  expect(told(script, 2000)).toMatchInlineSnapshot(`
+    [
+      "You disconnected n3.",
+      "- n1 kept a majority: 4 of 5 voters.",
+      "c1 sent “put seat alice”. [ok]",
+      "- Meanwhile: n3 lost 4 elections: it reached no other server.",
+      "You reconnected n3.",
+      "- n1 heard of term 5 from n3, and stepped down.",
+      "- n4 lost term 2: it became a follower before it had enough votes.",
+      "- n1 and n2 timed out, and ran for leader in term 7.",
+      "- n3 lost term 6: its log was older than those of n1, n2, n4 and n5.",
+      "- n2 won term 7, with the votes of n4 and n5.",
+      "- n3 caught up with n2’s log.",
+    ]
+  `);
+  const timeline = timelineAt(`${LED}\n${script}`, 2000);
+  const { why } = currentBlock(sourceOf(timeline)).rows.find(({ text }) => text.includes('older')) ?? {};
+  expect(timeline.window.events.find(({ step, n }) => step === why?.step && n === why.n)?.type).toBe('VoteRefused');
+});
+
+it('says what holds after an action that has no consequence', () => {
+  expect(told('@300 cut n2 > n4', 900)).toEqual([
+    'You cut the link from n2 to n4.',
+    '- Leader n1 reached every voter.',
+  ]);
+  expect(wholeStory(sourceAt('clerks 0  noop off\ntimeout n1\n@200 crash n1\n@900 restart n1', 1200)).at(-1)).toMatch(
+    /^- n1 came back, and followed n\d in term 2\.$/,
+  );
+});
+
+it('gives the new majority after a server was added', () => {
+  expect(wholeStory(sourceAt('nodes 5  spares 1\ntimeout n1\n@200 add n6', 900))).toContain(
+    '- n6 became a voter. From then on, a majority was 4 of 6.',
+  );
+});
+
+it('counts eleven quick writes as one series, and tells their snapshot', () => {
+  const writes = Array.from({ length: 11 }, (_, i) => `@${200 + 15 * i} call c${1 + (i % 2)} put x ${i}`);
+  expect(told(writes.join('\n'), 1200)).toMatchInlineSnapshot(`
+    [
+      "c1 and c2 sent 11 writes.",
+      "- c1 and c2 got 11 answers.",
+      "- n1 and n3 replaced the entries up to 9 with a snapshot.",
+      "- n2, n4 and n5 replaced the entries up to 10 with a snapshot.",
+    ]
+  `);
+});
+
+it('keeps an election above the actions that came after it, as in Figure 8', () => {
+  const script =
+    'clerks 0  noop off  latency 5\ntimeout n1\nawait leader\npartition n1, n2 | rest\nstart n1 a\nwait 10\ncrash n1\ntimeout n5\nawait leader n5\ndisconnect n5\nstart n5 b';
+  expect(wholeStory(sourceAt(script, 60))).toMatchInlineSnapshot(`
+    [
+      "The scenario made n1 time out.",
+      "- n1 won term 1, with the votes of n2 and n3.",
+      "The scenario cut n1 and n2 off from the other servers.",
+      "The scenario proposed “a” to n1.",
+      "The scenario crashed the leader n1.",
+      "The scenario made n5 time out.",
+      "- n5 won term 2, with the votes of n3 and n4.",
+      "- n1 couldn’t commit “a”: it had crashed.",
+      "The scenario disconnected the leader n5.",
+      "The scenario proposed “b” to n5.",
+      "✓ Append “b” to n5’s log",
+      "… Copy to a majority. Only n5 has the entry.",
+    ]
+  `);
+});
+
+it('keeps a line in its place when its oldest outcomes are only counted', () => {
+  const rows = (tick: number) => wholeStory(sourceAt('nodes 3\ncrash n2, n3\n@1000 crash n2', tick)).slice(1);
+  const wanted = [expect.stringMatching(/^- n1 lost \d+ elections/), '- “Crash n2” had no effect.'];
+  expect([rows(1500), rows(15_000)]).toEqual([wanted, wanted]);
+});
+
+it('lets a single voter run before it wins', () => {
+  expect(
+    wholeStory(sourceAt('nodes 1\nawait leader\nwait 300; crash n1\nwait 100; restart n1', 1700)).slice(-2),
+  ).toEqual(['- n1 timed out, and ran for leader in term 2.', '- n1 won term 2 with its own vote.']);
+});
+
+it.each(['crash', 'restart'])('doesn’t blame the voters after a candidate’s %s', (fault) => {
+  expect(wholeStory(sourceAt(`nodes 3\ntimeout n1\n@200 timeout n2\n@205 ${fault} n2`, 230))).toContain(
+    '- n2 lost term 2: it crashed during the vote.',
+  );
+});
+
+it('calls a vote split if the candidates together had just enough votes', () => {
+  const script = 'nodes 4  latency 5\ncrash n4\ncut n1 > n3\ncut n2 > n3\ntimeout n1, n2, n3';
+  expect(wholeStory(sourceAt(script, 100)).at(-1)).toBe('- The vote in term 1 was split between n1, n2 and n3.');
+});
+
+it('doesn’t say that a request was sent again if it was only redirected', () => {
+  expect(told('@200 call c1 put x 1 to n2\n@200 crash n5', 600)).toMatchInlineSnapshot(`
+    [
+      "c1 sent “put x 1” to n2.",
+      "You crashed n5.",
+      "- n1 kept a majority: 4 of 5 voters.",
+      "- c1 got its answer to “put x 1”: ok.",
+    ]
+  `);
+});
+
+it('says that servers had missed no entry only if none of them had', () => {
+  const after = (first: string) => told(`${first}\n@400 crash n4\n@450 restart n4, n5`, 451).at(-1);
+  expect(after('@390 crash n5')).toBe('- n4 and n5 had missed no entry.');
+  expect(after('@200 crash n5\n@260 call c1 put x 1')).not.toContain('missed');
+});
