@@ -18,11 +18,11 @@ const DIALOGS = {
 test('every view', { tag: '@phone' }, async ({ playground }) => {
   await playground.open(`${BROKEN.link}&sel=n1`);
   await test.step('the whole page', async () => expect(await axeViolations(playground)).toEqual([]));
-  for (const name of await playground.views()) {
+  for (const name of new Set(['Events', 'Story', ...(await playground.views())])) {
     await test.step(name, async () => {
       await playground.show(name);
       await expect(playground.view(name)).not.toBeEmpty();
-      expect(await axeViolations(playground, '[data-view]')).toEqual([]);
+      expect(await axeViolations(playground, `[data-view="${name}"], [data-side-view="${name}"]`)).toEqual([]);
     });
   }
 });
@@ -116,7 +116,7 @@ test('the page can be walked by the Tab key, and nothing holds it fast', async (
     visited.add(at);
   }
   const all = [...visited].join('\n');
-  for (const place of ['Share this moment', 'n1', 'Split', 'Logs', 'Events, newest first', 'Time in the run', 'Play']) {
+  for (const place of ['Share this moment', 'n1', 'Split', 'Logs', 'The story', 'Time in the run', 'Play']) {
     expect(all).toContain(place);
   }
 });
@@ -124,6 +124,7 @@ test('the page can be walked by the Tab key, and nothing holds it fast', async (
 test('the list of events can be read to its end, by keyboard and by wheel', async ({ playground }) => {
   const { page } = playground;
   await playground.open(BROKEN.link);
+  await playground.show('Events');
   const list = page.getByRole('listbox', { name: 'Events, newest first' });
   await page.getByRole('button', { name: 'Filter events' }).click();
   await page.getByRole('checkbox', { name: 'Each vote and copy' }).check();

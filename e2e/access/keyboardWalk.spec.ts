@@ -18,6 +18,7 @@ const STARTS = {
   'an answer': '#v=1&q=split-brain',
   'the stores': STORES,
   'the script': `${STORES}&tab=scenario`,
+  'the events': `${STORES}&tab=events`,
   'the messages': `${STORES}&tab=messages`,
   Build: '?area=build',
   Debug: '?area=debug',

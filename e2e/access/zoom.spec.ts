@@ -227,5 +227,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     expect(await showsState(page.getByRole('slider'), 'style')).toBe(true);
     await playground.area('Play');
     expect(await showsState(page.getByRole('tab', { selected: true }), 'aria-selected')).toBe(true);
+    await playground.tool('Write').click();
+    expect(await showsState(playground.story.locator('[aria-current=step]'), 'aria-current')).toBe(true);
   });
 }

@@ -63,7 +63,7 @@ test('what is presented can be read from the last row', async ({ playground }) =
 
 test('what can be read or pressed stays where it is while the run goes on', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=leader-in-minority');
+  await playground.open('#v=1&p=leader-in-minority&tab=events');
   const places = () =>
     page.evaluate(() =>
       ['.caption h2', '.tool', '.transport button', '.rules-state', '.events-head', '.view-row'].map((name) => {

@@ -112,7 +112,7 @@ const missed = (page: Page) =>
       'button, input:not([type="range"]), select, textarea, summary, [role="tab"], [role="menuitem"], [role="option"]';
     return [...document.querySelectorAll<HTMLInputElement>(all)].flatMap((one) => {
       // The edge of a list can cut a line, so each is measured where it's whole.
-      if (one.closest('.step-panel, .caption, .call-op')) one.scrollIntoView({ block: 'center' });
+      if (one.closest('.step-panel, .caption, .story-list, .call-op')) one.scrollIntoView({ block: 'center' });
       const { left, top, width, height } = one.getBoundingClientRect();
       const answers = (y: number) => {
         const touched = document.elementFromPoint(left + width / 2, y);
@@ -129,8 +129,9 @@ const missed = (page: Page) =>
         return [];
       let reach = 1;
       for (const way of [-1, 1]) for (let y = middle + way; answers(y); y += way) reach++;
-      // A store's cells are as high as the log's entries beside them, so that five servers fit. 24 px is WCAG 2.5.8.
-      const least = one.matches('.log-store [role=gridcell]') ? 24 : LEAST;
+      // A store's cells are as high as the log's entries beside them, so that five servers fit, and the story's rows as its lines.
+      // 24 px is WCAG 2.5.8.
+      const least = one.matches('.log-store [role=gridcell], .story-list button') ? 24 : LEAST;
       return reach >= least ? [] : [`${one.ariaLabel ?? one.textContent} (${one.className}): ${reach} px`];
     });
   }, WITHIN_A_TEXT);
@@ -440,7 +441,7 @@ test('a swipe to the side never leaves the page @phone-only', async ({ playgroun
   };
   // Left of the first entry, there is nothing to scroll to.
   await playground.open(link);
-  for (const name of ['Logs', 'Inspector', 'Events']) {
+  for (const name of ['Logs', 'Inspector', 'Story', 'Events']) {
     await playground.show(name);
     for (let i = 0; i < 3; i++) await swipe(playground.view());
   }

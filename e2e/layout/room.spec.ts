@@ -224,6 +224,7 @@ test('no line of a sentence begins with a comma, however wide it is', async ({ p
   const { page } = playground;
   await playground.open('raft 1\nseed 7\nawait leader\n');
   await playground.command('Jump to the next commit');
+  await playground.show('Events');
   await expect(page.locator('.event-rows')).toContainText('commits entry 1');
   const wrong = await page.locator('.event-rows').evaluate((rows) => {
     const begun = new Set<string>();

@@ -20,9 +20,9 @@ const heightOf = async (part: Locator): Promise<number> => Math.round((await par
 test('a shared link shows its whole story, and the check notices a text out of reach', async ({ playground, page }) => {
   await playground.open(linkTo(CRASH));
   await test.step('the story is whole, and the headline is the largest text', async () => {
-    await expect(button(page, 'Crashed n2.')).toBeInViewport();
-    await expect(page.locator('.caption-text')).toContainText('The request went to n2, which has crashed.');
-    await expect(page.locator('.story')).toBeInViewport({ ratio: 0.99 });
+    await expect(button(page, 'The sender crashed the leader n2.')).toBeInViewport();
+    await expect(playground.story).toContainText('The request went to n2, which has crashed.');
+    await expect(page.locator('.story-current')).toBeInViewport({ ratio: 0.99 });
     const largest = (parts: Element[]): number =>
       Math.max(...parts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
     const others = await page.locator('.page :not(.caption h2, .unseen, .unseen *)').evaluateAll(largest);
@@ -36,9 +36,11 @@ test('a shared link shows its whole story, and the check notices a text out of r
       grid.appendChild(document.createElement('div')).id = 'box';
     });
     for (const [rule, fault] of [
-      ['.caption p { display: none }', /^hidden: .*The request went to n2/],
-      ['.caption p { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
-      ['.caption { height: 3rem; overflow: hidden !important }', /^out of sight: .*The request went to n2/],
+      ['.caption h2 { display: none }', /^hidden: /],
+      ['.caption { height: 0.5rem; overflow: hidden !important }', /^out of sight: /],
+      ['.story-list li { display: none !important }', /^hidden: .*The request went to n2/],
+      ['.story-list li { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
+      ['.story-list { max-height: 3rem; overflow: clip !important }', /^out of sight: .*The request went to n2/],
       ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
     ] as const) {
       await addStyle(page, rule);

@@ -71,6 +71,7 @@ test('lost messages are one row of the events, which unfolds', async ({ playgrou
   const { page } = playground;
   await playground.open('raft 1\ntimeout n1\ndisconnect n1\n');
   await playground.command('until now >= 50');
+  await playground.show('Events');
   const rows = page.getByRole('listbox', { name: /^Events/ }).getByRole('option');
   const lost = rows.filter({ hasText: 'lost' });
   await expect(lost).toHaveText([/4 messages are lost/]);
@@ -117,6 +118,7 @@ test('“why?” covers the panels, each panel can be large, and the keyboard fi
 }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
+  await playground.show('Events');
   const events = page.getByRole('listbox', { name: /^Events/ });
   await page.keyboard.press('Tab');
   await events.focus();

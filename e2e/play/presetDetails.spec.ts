@@ -29,12 +29,13 @@ test('Figure 7 opens finished, and its history is there for those who rewind', a
   const events = page.locator('.events');
   await playground.open('#v=1&p=figure-7');
   await expect(caption).toContainText('After seven terms');
-  await expect(caption).toContainText('The servers began with the drawn logs.');
+  await expect(playground.story).toContainText('The servers began with the drawn logs.');
+  await playground.show('Events');
   await expect(events).toContainText('Nothing has happened yet.');
   await page.keyboard.press('Home');
   await expect(page).toHaveURL(/at=0\.0/);
   await page.reload();
-  await expect(events).toBeVisible();
+  await expect(caption.getByRole('heading')).toBeVisible();
   await expect(caption).not.toContainText('After seven terms');
 });
 

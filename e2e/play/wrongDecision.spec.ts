@@ -13,6 +13,7 @@ timeout n1, n3
 test('is marked in the events and on the timeline, and Guarantees leads to it', async ({ playground }) => {
   const { page } = playground;
   await playground.open(FORGETS_VOTE);
+  await playground.show('Events');
   await playground.command('Jump to the next wrong decision');
   await expect.poll(() => playground.tick()).toBe(25);
   const correct = 'With the correct rules: n2 remembers that it has voted for n1.';

@@ -68,7 +68,7 @@ test('the address bar is a link to what is shown, and adds nothing to the histor
 
 test('the list of events reaches back to the start', async ({ playground }) => {
   const { page } = playground;
-  await playground.open(`#v=1&t=${encodeURIComponent('raft 1\nnodes 3\ntimeout n1\n')}&at=9000.1`);
+  await playground.open(`#v=1&t=${encodeURIComponent('raft 1\nnodes 3\ntimeout n1\n')}&at=9000.1&tab=events`);
   await expect(page.getByRole('listbox', { name: /^Events/ })).toContainText('leader of term 1');
 });
 

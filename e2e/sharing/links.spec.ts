@@ -36,6 +36,7 @@ test('a link opens the same moment for somebody else', async ({ playground, brow
 test('a link carries the explanation that is open', async ({ playground, browser }) => {
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=23.202');
+  await playground.show('Events');
   await page
     .getByRole('listbox', { name: /^Events/ })
     .getByRole('option')

@@ -5,7 +5,6 @@ import { expect, offeredLink, test } from '../support/fixtures.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const field = (page: Page) => page.getByRole('textbox', { name: 'What should they notice?' });
-const recap = (page: Page) => page.getByLabel('What was done', { exact: true }).or(button(page, 'What was done'));
 const START = '#v=1&t=raft+1%0Aseed+7&at=0.0';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -28,17 +27,18 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
   const asked = await copyWithNote(page, question);
   await page.reload();
   await expect(headline).toHaveText(question);
-  await expect(recap(page)).toBeHidden(); // the sender knows what was done
+  await expect(button(page, 'Watch from the start')).toBeHidden(); // the sender knows what was done
 
   await page.goto('about:blank');
   await playground.open(asked);
-  if (isMobile) await button(page, 'What was done').tap();
-  await expect(button(page, 'Crashed n4.')).toBeInViewport();
-  if (isMobile) await button(page, 'Close').tap();
+  if (isMobile) await page.locator('.story-newest').tap();
+  await expect(button(page, 'The sender crashed n4.')).toBeInViewport();
+  await expect(playground.story.locator('q')).toHaveText(question);
+  if (isMobile) await button(page, 'Close the story').tap();
   await expect(headline).toHaveText(question);
   await expect(headline.locator('a, b')).toHaveCount(0);
   await page.reload();
-  await expect(recap(page)).toBeVisible();
+  await expect(button(page, 'Watch from the start')).toBeVisible();
   await playground.command('restart n4');
   await expect(headline).toBeHidden();
   const answered = await copyWithNote(page, 'It is back.');
@@ -49,9 +49,9 @@ test('a question and its answer become a tour', { tag: '@phone' }, async ({ play
   await expect(headline).toHaveText(question);
   await button(page, 'Keep watching').click();
   await expect(headline).toHaveText('It is back.');
-  if (isMobile) await button(page, 'What was done').tap();
-  await button(page, 'Hide what was done').click();
-  await expect(recap(page)).toBeHidden();
+  if (isMobile) await page.locator('.story-newest').tap();
+  await playground.story.getByRole('button', { name: question }).click();
+  await expect(headline).toHaveText(question);
   await expect(page.locator('body')).not.toBeFocused();
 });
 
@@ -75,12 +75,12 @@ test('the reader sees the note and the selected server’s fields', { tag: '@pho
   await playground.open(`#v=1&at=${step}.400&sel=n1&open=script&t=${encodeURIComponent(LATE_REPLY)}`);
   await expect(page.getByRole('blockquote')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.inspector .fact', { hasText: 'matchIndex' })).toBeInViewport({ ratio: 0.99 });
-  await button(page, 'What was done').click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Made n1 time out.' })).toBeInViewport({
-    ratio: 0.99,
-  });
-  await page.getByRole('dialog').getByRole('button', { name: 'Made n1 time out.' }).click();
-  await expect(button(page, 'What was done')).toBeFocused();
+  const opener = isMobile ? page.locator('.story-newest') : button(page, 'The whole story');
+  await opener.press('Enter');
+  await expect(button(page, 'Close the story')).toBeFocused();
+  await button(page, 'The scenario made n1 time out.').press('Enter');
+  await expect(page.locator('.story.short button:focus')).toBeVisible();
+  await expect(button(page, 'Back to 0.400 s')).toBeVisible();
 });
 
 test('a long note is refused, and stays only with its scenario', async ({ playground, page }) => {

@@ -42,6 +42,8 @@ export interface Playground {
   show(view: string): Promise<void>;
   /** The view below the cluster; with a name, only if it's that one. */
   view(name?: string): Locator;
+  /** The whole story, in the side column or opened on the stage. */
+  readonly story: Locator;
   /** The names of all views of this run. */
   views(): Promise<readonly string[]>;
   /** The button of the menu of scenarios. It names the one that is open. */
@@ -195,6 +197,7 @@ export function playgroundOn(page: Page): Playground {
       await expect(view(name)).toBeVisible();
     },
     view,
+    story: page.getByRole('region', { name: 'The story', exact: true }),
     async views() {
       await showDetails();
       await viewButton.click();

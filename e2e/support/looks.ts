@@ -125,8 +125,9 @@ export function findCrossedTexts(page: Page): Promise<string[]> {
         const text = new DOMRect(x, y + height * 0.2, width, height * 0.6);
         const meets = (line: DOMRect): boolean =>
           line.left < text.right - 1 && line.right > text.left + 1 && line.top < text.bottom && line.bottom > text.top;
-        // A verdict has a background, which hides the line. The lines that a caption has scrolled away lie on the picture.
-        if (!element.closest('.ring-verdict, .caption') && lines.some(meets)) crossed.push(`on a line: ${textContent}`);
+        // A verdict has a background, which hides the line. The lines that a caption or the story has scrolled away lie on the picture.
+        if (!element.closest('.ring-verdict, .caption, .story-list') && lines.some(meets))
+          crossed.push(`on a line: ${textContent}`);
         if (isClipped(element, text, 'X') || isClipped(element, text, 'Y')) crossed.push(`cut: ${textContent}`);
       }
     }

@@ -1,4 +1,4 @@
-// Finds what must be seen in Play, and isn't: the caption's texts, a shared run's buttons, the processes, and the cells of the logs.
+// Finds what must be seen in Play, and isn't: the texts of the caption and the story, a shared run's buttons, the processes, and the cells of the logs.
 import type { Page } from '@playwright/test';
 
 /** A text counts as seen if a user can scroll to it. Only menus, dialogs and the like may cover anything. */
@@ -38,7 +38,9 @@ export function findUnseen(page: Page): Promise<string[]> {
     solid.replaceSync('* { pointer-events: visible !important }');
     document.adoptedStyleSheets.push(solid);
     const faults = new Set<string>();
-    for (const caption of document.querySelectorAll('.stage-frame .caption')) {
+    for (const caption of document.querySelectorAll('.stage-frame .caption, .panel .story-list')) {
+      // The side column gives way to a large stage.
+      if (caption.closest('[data-large=stage] .panel')) continue;
       const texts = document.createTreeWalker(caption, NodeFilter.SHOW_TEXT);
       while (texts.nextNode()) {
         const { parentElement: element, textContent: text } = texts.currentNode;

@@ -3,7 +3,7 @@ import { expect, test } from '../support/fixtures.ts';
 
 test('in Plain Raft, the next leader overwrites the entry of one that was cut off', async ({ playground, page }) => {
   await playground.open('#v=1&p=plain-raft&speed=0.5');
-  const story = page.locator('.story');
+  const story = playground.story;
   const line = page.getByRole('textbox', { name: 'Request' });
   const leader = playground.inRole('leader');
   async function playUntilElected(): Promise<void> {
@@ -38,5 +38,5 @@ test('in Plain Raft, the next leader overwrites the entry of one that was cut of
   await expect(story).toContainText(/Append “two words” to n\d’s log/);
   await playground.tool('Heal').click();
   await playground.play();
-  await expect(story).toContainText('deleted the uncommitted entry 1 (a).');
+  await expect(story).toContainText('deleted the uncommitted entry 1 (a), because');
 });

@@ -125,7 +125,7 @@ const PARTS_OF_PLAY: readonly NumberPlace[] = [
   ['.log-index >> nth=-1', 0.2, 0.3],
   ['.log-head .log-gauge', 0.5, -0.5],
   ['.store-title', 0.8, 0.3],
-  ['.side-column .tab-row', 0.75, 0.5],
+  ['.side-column .tab-row', 0.88, 0.5],
   ['.timeline-track', 0.5, 0.5],
 ];
 

@@ -18,7 +18,7 @@ import { ScenarioButton } from './views/topbar/TopBar.tsx';
 import { Button } from './widgets/Button.tsx';
 import { LazyMenu } from './widgets/LazyMenu.tsx';
 import { lazyView } from './widgets/lazyView.ts';
-import { TourButtons } from './widgets/story/Notes.tsx';
+import { TourButtons, useIsTourOnStage } from './widgets/story/Notes.tsx';
 import './theme/panes.css';
 
 const Tools = lazyView(() => import('./views/tools/ClusterToolbar.tsx'));
@@ -61,6 +61,7 @@ export function ToolRow({
   const question = usePage(selectAnsweredQuestion);
   const scenario = usePage(selectScenario);
   const shared = usePage(selectShared);
+  const isTourOnStage = useIsTourOnStage();
   const isMeasurement = useMemo(() => hasChart(scenario), [scenario]);
   return (
     <div className="tool-row">
@@ -95,7 +96,7 @@ export function ToolRow({
         </Button>
       )}
       {hasScenario && area === 'play' && <ScenarioButton />}
-      {hasScenario && shared && <TourButtons shared={shared} />}
+      {hasScenario && shared && !isTourOnStage && <TourButtons shared={shared} />}
       <ViewSlot name={t`The tools`} view={Tools} />
       {children}
     </div>

@@ -30,7 +30,8 @@ export const Caption = memo(function Caption(props: Props): ReactNode {
 function CaptionOf({ world, verdictListRef }: Props & { readonly world: World }): ReactNode {
   const { title, detail, violation, stuck } = useHeadline(world);
   const notes = useNotes();
-  const isInColumn = usePage(({ isStoryInSight }) => isStoryInSight);
+  // A large stage hides the column, which keeps its place.
+  const isInColumn = usePage(({ isStoryInSight, large }) => isStoryInSight && large !== 'stage');
   const [wantsOpen, setOpen] = useState(false);
   const isOpen = wantsOpen && !isInColumn;
   const cell = useRef<HTMLElement>(null);

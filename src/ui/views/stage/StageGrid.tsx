@@ -8,8 +8,7 @@ import { isNote, selectShared } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
 import { StageNotesContext } from '../../widgets/StageNotes.tsx';
-import { TourButtons, useNotes } from '../../widgets/story/Notes.tsx';
-import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
+import { TourButtons, useIsTourOnStage, useNotes } from '../../widgets/story/Notes.tsx';
 import './stageGrid.css';
 
 // Lessons have none of these.
@@ -28,8 +27,7 @@ const SHORT_NOTE_EM = 40;
 /** `children` is the drawing. No cell's size depends on the moment shown, so the drawing stays still while the run plays. */
 export function StageGrid({ children }: { readonly children: ReactNode }): ReactNode {
   const shared = usePage(selectShared);
-  // A wide page has these buttons among its tools.
-  const hasOnePanel = useMedia(ONE_PANEL_QUERY);
+  const isTourOnStage = useIsTourOnStage();
   const hasNotes = usePage(selectHasNotes);
   const isNoteLong = textWidth(useNotes().join(' '), 1) > SHORT_NOTE_EM;
   const hasBugs = usePage(({ scenario }) => scenario.setup.bugs.length > 0);
@@ -44,7 +42,7 @@ export function StageGrid({ children }: { readonly children: ReactNode }): React
         data-long-note={isNoteLong ? '' : undefined}
       >
         <Caption verdictListRef={setVerdictList} />
-        {shared && hasOnePanel && (
+        {shared && isTourOnStage && (
           <div className="tour-cell">
             <TourButtons shared={shared} />
           </div>

@@ -3,10 +3,15 @@ import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { notesAtMoment } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
+import { upToWidth } from '../../theme/sizes.ts';
 import { lazyView } from '../lazyView.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../useMedia.ts';
 import './notes.css';
 
 export const TourButtons = lazyView(() => import('./TourButtons.tsx'));
+
+/** The buttons of a shared run stand among the tools if their labels fit there, and else on the stage. */
+export const useIsTourOnStage = (): boolean => useMedia(`${upToWidth('wide')}, ${ONE_PANEL_QUERY}`);
 
 const selectTexts = (state: PageState): string[] => notesAtMoment(state).map(({ action }) => action.text);
 

@@ -60,13 +60,10 @@ function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStor
   );
   const origin = visit?.origin.shownAt ?? headTick;
   return (
-    <div className="story whole">
-      <StoryList {...{ source, remarks, stuck, later, onSight, onVisit }} visited={visit?.row} />
-      <div className="story-buttons">
-        {story.actions.length > 0 && !visit && <ReplayButton from={story.step} onClick={onLeave} />}
-        {origin !== null && <BackButton to={origin} />}
-      </div>
-    </div>
+    <StoryList {...{ source, remarks, stuck, later, onSight, onVisit }} visited={visit?.row}>
+      {story.actions.length > 0 && !visit && <ReplayButton from={story.step} onClick={onLeave} />}
+      {origin !== null && <BackButton to={origin} />}
+    </StoryList>
   );
 }
 

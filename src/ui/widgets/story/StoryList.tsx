@@ -21,9 +21,11 @@ interface Props extends RowControls {
   readonly later: readonly StoryRow[];
   /** Told whether all of the current action is in sight. */
   readonly onSight?: ((isWhole: boolean) => void) | undefined;
+  /** The buttons below the list. */
+  readonly children: ReactNode;
 }
 
-export function StoryList({ source, remarks, stuck, later, onSight, ...controls }: Props): ReactNode {
+export function StoryList({ source, remarks, stuck, later, onSight, children, ...controls }: Props): ReactNode {
   const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set());
   const [limit, setLimit] = useState(LISTED_BLOCKS);
   const { story, episodes, notes, isSenders, bugTitle } = source;
@@ -35,7 +37,7 @@ export function StoryList({ source, remarks, stuck, later, onSight, ...controls 
   );
   const current = useMemo(() => currentBlock(source), [source]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];
-  const { list, end, onScroll, stopFollowing } = useFollowedEnd(words.join(), onSight);
+  const { list, end, foot, onScroll, stopFollowing } = useFollowedEnd(words.join(), onSight);
   const folds = useMemo(
     (): Folds => ({
       onToggle(step) {
@@ -51,25 +53,30 @@ export function StoryList({ source, remarks, stuck, later, onSight, ...controls 
   );
   const isEmpty = earlier.length + current.actions.length + current.rows.length + later.length === 0;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section className="story-list more-below" aria-label={t`The story`} tabIndex={0} ref={list} onScroll={onScroll}>
-      {remarks.map((remark) => (
-        <p key={remark} className="story-remark">
-          {remark}
-        </p>
-      ))}
-      <Earlier blocks={earlier} {...folds} {...controls} />
-      <div className="story-current" ref={end}>
-        {isEmpty && <p className="story-remark">{t`Each action, and what follows it, is told here.`}</p>}
-        <BlockView block={current} {...controls} />
-        {stuck && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
+    <div className="story whole">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      <section className="story-list more-below" aria-label={t`The story`} tabIndex={0} ref={list} onScroll={onScroll}>
+        {remarks.map((remark) => (
+          <p key={remark} className="story-remark">
+            {remark}
+          </p>
+        ))}
+        <Earlier blocks={earlier} {...folds} {...controls} />
+        <div className="story-current" ref={end}>
+          {isEmpty && <p className="story-remark">{t`Each action, and what follows it, is told here.`}</p>}
+          <BlockView block={current} {...controls} />
+          {stuck && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
+        </div>
+        {later.length > 0 && (
+          <section className="story-later" aria-label={t`Later actions`}>
+            <BlockView block={{ actions: later, rows: [] }} {...controls} />
+          </section>
+        )}
+      </section>
+      <div className="story-buttons" ref={foot}>
+        {children}
       </div>
-      {later.length > 0 && (
-        <section className="story-later" aria-label={t`Later actions`}>
-          <BlockView block={{ actions: later, rows: [] }} {...controls} />
-        </section>
-      )}
-    </section>
+    </div>
   );
 }
 

@@ -5,6 +5,8 @@ interface FollowedEnd {
   readonly list: RefObject<HTMLElement | null>;
   /** The current action. The list must be its offset parent. */
   readonly end: RefObject<HTMLDivElement | null>;
+  /** The buttons below the list. A low panel hides them, and then it doesn't have all of the current action. */
+  readonly foot: RefObject<HTMLDivElement | null>;
   readonly onScroll: () => void;
   /** For a change that the reader has made further up. */
   readonly stopFollowing: () => void;
@@ -24,6 +26,7 @@ function scrollToEnd(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement
 export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => void): FollowedEnd {
   const list = useRef<HTMLElement>(null);
   const end = useRef<HTMLDivElement>(null);
+  const foot = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);
   const follow = useCallback((): void => {
     if (isFollowing.current && list.current && end.current) scrollToEnd(list.current, end.current);
@@ -31,15 +34,18 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `content`
   useLayoutEffect(follow, [content]);
   useLayoutEffect(() => {
-    if (!list.current || !end.current) return;
+    if (!list.current || !end.current || !foot.current) return;
+    const cut = new Set<Element>();
     const onChange = (entries: IntersectionObserverEntry[]): void => {
-      const { isIntersecting = false, intersectionRatio = 0 } = entries.at(-1) ?? {};
-      const isWhole = isIntersecting && intersectionRatio >= 0.98;
-      isFollowing.current ||= isWhole;
-      onSight?.(isWhole);
+      for (const { target, isIntersecting, intersectionRatio } of entries)
+        if (isIntersecting && intersectionRatio >= 0.98) cut.delete(target);
+        else cut.add(target);
+      isFollowing.current ||= cut.size === 0;
+      onSight?.(cut.size === 0);
     };
     const [sight, size] = [new IntersectionObserver(onChange, { threshold: [0, 0.98] }), new ResizeObserver(follow)];
     sight.observe(end.current);
+    sight.observe(foot.current);
     size.observe(list.current);
     // It mostly is, and the observer answers only after the first paint.
     onSight?.(true);
@@ -57,5 +63,5 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
   const stopFollowing = useCallback((): void => {
     isFollowing.current = false;
   }, []);
-  return { list, end, onScroll, stopFollowing };
+  return { list, end, foot, onScroll, stopFollowing };
 }
