@@ -38,8 +38,8 @@ test('a shared link shows its whole story, and the check notices a text out of r
     for (const [rule, fault] of [
       ['.caption h2 { display: none }', /^hidden: /],
       ['.caption { height: 0.5rem; overflow: hidden !important }', /^out of sight: /],
-      ['.story-list li { display: none !important }', /^hidden: .*The request went to n2/],
-      ['.story-list li { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
+      ['.story-list p { display: none }', /^hidden: .*The request went to n2/],
+      ['.story-list p { height: 1lh; overflow: hidden }', /^out of sight: .*The request went to n2/],
       ['.story-list { max-height: 3rem; overflow: clip !important }', /^out of sight: .*The request went to n2/],
       ['#box { grid-area: drawing; z-index: 1; background: white; pointer-events: none }', /^covered: n1$/],
     ] as const) {
@@ -67,7 +67,11 @@ test('neither the drawing nor the tour’s button moves when the text changes @p
   await playground.open(linkTo(`${CRASH}@700 note ${'Why is that? '.repeat(20)}\n`));
   await expect(button(page, 'Watch from the start')).toBeVisible();
   await page.waitForLoadState('networkidle');
-  const places = () => Promise.all(['.stage', '.tour-buttons'].map((part) => page.locator(part).boundingBox()));
+  const places = async () => [
+    await page.locator('.stage').boundingBox(),
+    // The button is as wide as its label.
+    { ...(await page.locator('.tour-buttons > button').first().boundingBox()), width: null },
+  ];
   const before = await places();
   await button(page, 'Watch from the start').click();
   await button(page, 'Wait here').click();

@@ -38,6 +38,12 @@ test('Write, Split, Write, Write and Heal are all in sight on a laptop', async (
     await playground.command(`until now >= ${settled}`);
     await playground.pastTick(settled);
   }
+  // The breakpoints have opened the step's panel. The list has followed its end while it shrank.
+  await expect(story.getByRole('listitem').last()).toBeInViewport();
+  await page
+    .locator('.side-details')
+    .getByRole('button', { name: /^(Close|Hide)/ })
+    .click();
   const actions = story.locator('.story-action').filter({ hasText: /^(c\d sent|You)/ });
   await expect(actions).toHaveText([/^c1 sent/, /^You cut/, /^c\d sent/, /^c\d sent/, /^You repaired/]);
   await expect(story).toContainText(/deleted the uncommitted entr.*, because n\d/);
@@ -96,13 +102,14 @@ test('the story follows its end, unless the reader has scrolled away', async ({ 
   await expect(current).toBeInViewport(WHOLE);
   await expect(onStage).toHaveCount(0);
 
-  await story.press('Home');
+  await story.hover();
+  await page.mouse.wheel(0, -5000);
   await expect.poll(() => scrollOf(story)).toBe(0);
   await playground.command('pause n5');
   await expect(onStage).toContainText('You paused n5.');
   expect(await scrollOf(story)).toBe(0);
 
-  await story.press('End');
+  await page.mouse.wheel(0, 5000);
   await expect(onStage).toHaveCount(0);
   await playground.tool('Heal').click();
   await expect(current).toContainText('You restarted n4.');
@@ -120,9 +127,10 @@ test('the stage tells the action whenever the column can’t', async ({ playgrou
     await playground.show('Script');
     await expect(caption.getByText('The scenario repaired the network.')).toBeInViewport(WHOLE);
     await expect(caption.getByRole('listitem').last()).toBeInViewport(WHOLE);
+    await expectCleanLayout(page, 'the story on the stage');
     await deletion.click();
     await expect(caption.getByRole('button', { name: 'Why?' })).toBeVisible();
-    await expectCleanLayout(page, 'the story on the stage');
+    await expectCleanLayout(page, 'a visit on the stage');
     await caption.getByRole('button', { name: /^Back to/ }).click();
     await playground.atStep(HEALED.step);
     await playground.show('Story');

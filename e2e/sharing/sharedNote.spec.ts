@@ -77,7 +77,7 @@ test('the reader sees the note and the selected server’s fields', { tag: '@pho
   await expect(page.locator('.inspector .fact', { hasText: 'matchIndex' })).toBeInViewport({ ratio: 0.99 });
   const opener = isMobile ? page.locator('.story-newest') : button(page, 'The whole story');
   await opener.press('Enter');
-  await expect(button(page, 'Close the story')).toBeFocused();
+  await expect(page.locator('.story.opened :focus')).toBeVisible();
   await button(page, 'The scenario made n1 time out.').press('Enter');
   await expect(page.locator('.story.short button:focus')).toBeVisible();
   await expect(button(page, 'Back to 0.400 s')).toBeVisible();

@@ -17,6 +17,8 @@ export const WIDTHS_REM = {
 } as const;
 
 export const HEIGHTS_REM = {
+  /** A panel that is left with a few lines, as below the inspector. */
+  strip: 7,
   /** A narrow stage that has no room for the request line below its ring. */
   lowStage: 27,
   /** A phone on its side, or a laptop zoomed to 200 %. */

@@ -14,6 +14,8 @@ export interface RowControls {
   /** The row whose moment is shown. Those that come after it are dimmed. */
   readonly visited: StoryRow | undefined;
   readonly onVisit: (row: StoryRow) => void;
+  /** The rows need the whole width, so the caller places "Why?". */
+  readonly isWhyApart?: boolean;
 }
 
 interface Props extends RowControls {
@@ -43,7 +45,7 @@ export function BlockView({ block: { actions, rows }, children, ...controls }: P
 }
 
 function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: StoryRow }): ReactNode {
-  const { as: Tag, row, visited, onVisit } = props;
+  const { as: Tag, row, visited, onVisit, isWhyApart } = props;
   const { key, kind, text, step, remark, number, isNext } = row;
   const isLater = visited !== undefined && (step ?? Number.POSITIVE_INFINITY) > (visited.step ?? 0);
   const words = (
@@ -67,7 +69,7 @@ function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: Story
           {words}
         </button>
       )}
-      {visited?.key === key && <WhyButton row={row} />}
+      {visited?.key === key && !isWhyApart && <WhyButton row={row} />}
     </Tag>
   );
 }
@@ -94,7 +96,9 @@ export function BackButton({ to: origin }: { readonly to: number }): ReactNode {
 export function ReplayButton({
   from,
   onClick,
+  isIcon = false,
 }: {
+  readonly isIcon?: boolean;
   readonly from: StepIndex;
   readonly onClick: (() => void) | undefined;
 }): ReactNode {
@@ -106,7 +110,7 @@ export function ReplayButton({
   return (
     <button type="button" className="story-replay" aria-label={label} title={label} onClick={replay}>
       <RotateCcw aria-hidden />
-      <span>{label}</span>
+      {!isIcon && label}
     </button>
   );
 }

@@ -28,8 +28,12 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
   const end = useRef<HTMLDivElement>(null);
   const foot = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);
+  // The event of our own scrolling comes a frame later, when the list may have another size.
+  const ownTop = useRef<number | null>(null);
   const follow = useCallback((): void => {
-    if (isFollowing.current && list.current && end.current) scrollToEnd(list.current, end.current);
+    if (!isFollowing.current || !list.current || !end.current) return;
+    scrollToEnd(list.current, end.current);
+    ownTop.current = list.current.scrollTop;
   }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `content`
   useLayoutEffect(follow, [content]);
@@ -56,7 +60,8 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
     };
   }, [follow, onSight]);
   function onScroll(): void {
-    if (!list.current || !end.current) return;
+    if (!list.current || !end.current || list.current.scrollTop === ownTop.current) return;
+    ownTop.current = null;
     const below = end.current.offsetTop + end.current.offsetHeight - list.current.scrollTop;
     isFollowing.current = below > 0 && below <= list.current.clientHeight + SLACK_PX;
   }

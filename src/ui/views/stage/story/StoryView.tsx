@@ -48,9 +48,9 @@ export function StoryView({ isStuck, isOpen, onOpen }: Props): ReactNode {
         <span>{newestText(shown.story, shown.world) ?? block.actions.at(-1)?.text ?? t`The story`}</span>
         <ChevronDown aria-hidden />
       </button>
-      <BlockView block={block} visited={visit?.row} onVisit={onVisit}>
+      <BlockView block={block} visited={visit?.row} onVisit={onVisit} isWhyApart>
         {visit && <WhyButton row={visit.row} />}
-        {visit ? <BackButton to={visit.origin.shownAt} /> : <ReplayButton from={block.step} onClick={close} />}
+        {visit ? <BackButton to={visit.origin.shownAt} /> : <ReplayButton from={block.step} onClick={close} isIcon />}
         <button
           type="button"
           className="story-open"
