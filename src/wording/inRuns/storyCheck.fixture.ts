@@ -199,7 +199,7 @@ const RULES = {
   stopped: each(/stopped(?: after|\.)/, () => 'stopped'),
   lostUnwritten: each(/lost (\d*) ?entr/, ([count]) => `forgot ${count}`),
   deleted: [
-    /deleted (?:the uncommitted )?entr\w+ (?:from )?(\d+)(?: (?:and |to )?(\d+|on))?(?: \((.*)\))?(?:, although entry (\d+))?(?:, because (\w+)(’s snapshot)?)?/,
+    /deleted (?:the uncommitted )?entr\w+ (?:from )?(\d+)(?: (?:and |to )?(\d+|on))?(?: \((?:copies of )?(.*)\))?(?:, although entry (\d+))?(?:, because (\w+)(’s snapshot)?)?/,
     isDeletionTrue,
   ],
   deletedOften: each(/deleted entries\./, () => 'deleted'),

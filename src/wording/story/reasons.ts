@@ -44,7 +44,10 @@ export function deletionText(
 ): string {
   const { from, ops, committed, leader, isBySnapshot, copy } = first;
   const range = all.every(({ to }) => to === first.to) ? rangeText(first) : t`entries from ${from} on`;
-  const entries = ops.length > 0 ? t`${range} (${andList(ops.map((op) => truncatedOpText(op)))})` : range;
+  const names = andList(ops.map((op) => truncatedOpText(op)));
+  // A client's retries fill a leader's log that can't commit.
+  const areCopies = ops.length === 1 && first.to > from && ops.every((op) => 'clientId' in op);
+  const entries = areCopies ? t`${range} (copies of ${names})` : names ? t`${range} (${names})` : range;
   if (committed !== null) return t`${who} deleted ${entries}, although entry ${committed} was committed.`;
   const again = copy && t`“${truncatedOpText(copy.op)}” was sent again, and is committed as entry ${copy.index}.`;
   if (leader === null) return sentences(t`${who} deleted the uncommitted ${entries}.`, again);
