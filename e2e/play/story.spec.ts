@@ -178,3 +178,18 @@ test('a phone shows the newest step of a write, and all at a tap', { tag: '@phon
   await expect(caption.getByRole('button', { name: /^Back to/ })).toBeInViewport(WHOLE);
   await expectCleanLayout(page, 'a visit on a phone');
 });
+
+test('no button lies on the side column’s tabs', async ({ playground, page }) => {
+  await playground.open(`${HEALED.link}&tab=events`);
+  const last = page.getByRole('tab', { name: 'Script' });
+  const isFree = (tab: Element): boolean => {
+    const { right, y, height } = tab.getBoundingClientRect();
+    return tab.contains(document.elementFromPoint(right - 5, y + height / 2));
+  };
+  await expect(page.getByRole('button', { name: 'Filter events' })).toBeVisible();
+  for (const width of [1366, 1310, 1280, 1121, 1024]) {
+    await page.setViewportSize({ width, height: 720 });
+    await playground.frames(5);
+    expect(await last.evaluate(isFree), `${width} px`).toBe(true);
+  }
+});
