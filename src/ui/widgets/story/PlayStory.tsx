@@ -48,6 +48,7 @@ function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStor
   // biome-ignore lint/correctness/useExhaustiveDependencies: only passing an action changes what comes later
   const later = useMemo(
     () => laterRows({ ...source, notes: laterNotes }, world.step, LISTED_BLOCKS),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
     [episodes, lastEpisode, story.actions, laterNotes, bugTitle, isSenders],
   );
   const remarks = useMemo(() => setupRemarks(setup, bugTitle), [setup, bugTitle]);

@@ -33,6 +33,7 @@ export function StoryList({ source, remarks, stuck, later, onSight, children, ..
   // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only an action or an answer changes an earlier block
   const earlier = useMemo(
     () => earlierBlocks(source, opened, limit),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
     [episodes, story.step, story.actions, answers, notes, isSenders, bugTitle, opened, limit],
   );
   const current = useMemo(() => currentBlock(source), [source]);

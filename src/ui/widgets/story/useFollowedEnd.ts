@@ -36,7 +36,7 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
     ownTop.current = list.current.scrollTop;
   }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `content`
-  useLayoutEffect(follow, [content]);
+  useLayoutEffect(follow, [follow, content]);
   useLayoutEffect(() => {
     if (!list.current || !end.current || !foot.current) return;
     const cut = new Set<Element>();
