@@ -34,7 +34,7 @@ test('Write, Split, Write, Write and Heal are all in sight on a laptop', async (
   await playground.pastTick(600);
   for (const tool of ['Write', 'Split', 'Write', 'Write', 'Heal']) {
     await playground.tool(tool).click();
-    const settled = (await playground.tick()) + 800;
+    const settled = (await playground.tick()) + 1000;
     await playground.command(`until now >= ${settled}`);
     await playground.pastTick(settled);
   }

@@ -416,8 +416,11 @@ function wholeProblems(steps: readonly ToldStep[], ended: ReadonlyMap<number, st
   const problems = blocks.slice(0, -1).flatMap(({ step, actions, rows }) => {
     if (/^\d+ random faults/.test(actions[0]?.text ?? '')) return [];
     const shown = rows.flatMap(({ kind, text }) => (kind === 'line' ? withoutAside(text) : []));
+    const hasWinner = shown.some((line) => line.includes(' won '));
+    const isRoutine = (line: string) =>
+      hasWinner && /was split|voted for another|before it had enough votes/.test(line);
     const wanted = (ended.get(step) ?? []).filter(
-      (line) => shown.includes(line) || /won |lost |stepped down|deleted (the|entr)/.test(line),
+      (line) => shown.includes(line) || (/won |lost |stepped down|deleted (the|entr)/.test(line) && !isRoutine(line)),
     );
     return isEqual(shown, wanted) ? [] : `the earlier step ${step} has “${shown.join(' | ')}”`;
   });

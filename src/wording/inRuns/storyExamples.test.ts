@@ -16,7 +16,6 @@ it('puts a deletion above the catching up and the retry, and says why it happene
     [
       "You cut c1, n1 and n2 off from the other servers.",
       "c1 sent “put seat alice”. [answered below]",
-      "- The vote in term 2 was split between n4 and n5.",
       "- n1 couldn’t commit “put seat alice”: it reached only n2.",
       "- n4 won term 3, with the votes of n3 and n5.",
       "c2 sent “put seat bob”. [ok]",
@@ -34,7 +33,6 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
   expect(told(script, 3010)).toMatchInlineSnapshot(`
     [
       "You cut c1, n1 and n2 off from the other servers.",
-      "- The vote in term 2 was split between n4 and n5.",
       "- n4 won term 3, with the votes of n3 and n5.",
       "c1 sent “put x 2”. [answered below]",
       "- n1 couldn’t commit “put x 2”: it reached only n2.",
@@ -60,7 +58,6 @@ it('lets nobody catch up who has missed only the old leader’s entries, and kee
     [
       "You cut c1, n1 and n2 off from the other servers.",
       "c1 sent “put x 1”.",
-      "- The vote in term 2 was split between n4 and n5.",
       "- n4 won term 3, with the votes of n3 and n5.",
       "… Copy to a majority. Only n1 and n2 have the entry.",
     ]

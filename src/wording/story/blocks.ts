@@ -2,7 +2,7 @@
 
 import type { StepIndex } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
-import type { ClientOp, Op } from '../../model/kv/kv.ts';
+import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
 import { isAwaited } from '../../model/kv/requestTrail.ts';
 import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/story.ts';
@@ -36,6 +36,9 @@ type Series = readonly [Episode, ...Episode[]];
 
 const idOf = ({ clientId, requestId }: ClientOp): string => `${clientId} ${requestId}`;
 const isClientOp = (op: Op | null): op is ClientOp => op !== null && 'clientId' in op;
+
+/** A request to the shard controller moves shards, so it joins no series. */
+const isSmall = ({ op }: Action): boolean => op !== null && isKvOp(op);
 
 const isRandom = ({ actions }: Pick<Episode, 'actions'>): boolean =>
   actions.length > 0 && actions.every(({ by }) => by === 'nemesis');
@@ -127,7 +130,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     episode.outcomes.every(({ kind }) => weightOf(kind) === 'minor') &&
     (episode.request?.clerk === null
       ? episode.request.done.commit !== undefined
-      : episode.actions.every((one) => answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
+      : episode.actions.every((one) => isSmall(one) && answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
   const kindOf = (one: Episode): string | null =>
     isRandom(one) ? 'random' : isPlain(one) ? (one.actions[0]?.command.type ?? null) : null;
 

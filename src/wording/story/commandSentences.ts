@@ -59,8 +59,11 @@ export function actionSentences(actions: readonly Action[], telling: Telling = {
     return action.by === 'script' ? t`The scenario [as actor]` : t`A random fault [as actor]`;
   };
   const isQueued = (action: Action): boolean => action.isQueued && !hasLeftQueue?.(action);
+  // Each request to the shard controller has its own sentence.
   const likenessOf = (one: Action): string =>
-    one.command.type === 'call' ? `${isQueued(one)}` : `${one.command.type} ${actorOf(one)}`;
+    one.command.type === 'call'
+      ? `${isQueued(one)} ${'key' in one.command.call || one.ref.step}`
+      : `${one.command.type} ${actorOf(one)}`;
   const all: [Action, ...Action[]][] = [];
   for (const action of actions) {
     const last = all.at(-1);

@@ -98,6 +98,15 @@ function lineOf(
     text: namesGroup ? t`${capitalGroupName(group)}: ${text}` : text,
     last: own.at(-1) ?? first,
     ref: tally?.ref ?? first.ref,
-    matters: weightOf(kind) === 'major' && !isRoutineRetry,
+    matters: weightOf(kind) === 'major' && !isRoutineRetry && !isRoutineDefeat(own, outcomes),
   };
+}
+
+/** Candidates that only got in each other's way are no news once their group has a leader. */
+function isRoutineDefeat(own: readonly Outcome[], all: readonly Outcome[]): boolean {
+  const isRoutine = (one: Outcome): boolean =>
+    one.kind === 'failed' &&
+    ['split', 'already-voted', 'yielded', 'timed-out'].includes(one.defeat) &&
+    all.some((won) => won.kind === 'elected' && won.group === one.group && won.term >= one.term);
+  return own.every(isRoutine);
 }
