@@ -19,6 +19,7 @@ export const SHOWN_PARTS = [
   'requests',
   ...SHOWN_FIGURES,
   ...SHOWN_VARIABLES,
+  'story',
 ] as const;
 export type ShownPart = (typeof SHOWN_PARTS)[number];
 

@@ -23,6 +23,8 @@ export interface LessonSceneSpec {
   readonly columns?: readonly ShownColumn[];
   /** The logs show each request's number. */
   readonly showsRequests?: true;
+  /** The run's story stands beside the text. */
+  readonly showsStory?: true;
   /** The servers, terms and entries that the stop's text and choices mention. */
   readonly named: readonly MentionTarget[];
   /** The text has no `show` line. */
@@ -45,6 +47,7 @@ export function sceneOfParts(parts: readonly ShownPart[], named: readonly Mentio
     ...(figures.length > 0 && { figures }),
     ...(columns.length > 0 && { columns }),
     ...(columns.includes('requests') && { showsRequests: true }),
+    ...(has('story') && { showsStory: true }),
   };
 }
 

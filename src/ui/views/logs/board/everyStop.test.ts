@@ -140,6 +140,7 @@ it('every part of `show` is drawn, or else warned about', () => {
       const at = (scene.columns ?? []).map(String).indexOf(part);
       return hasLogs(scene) && `${column(scene, at)}` === `${column(sceneOf([[part]]).scene, 0)}`;
     }
+    if (part === 'story') return scene.showsStory === true;
     if (part === 'logs') return hasLogs(scene);
     if (part === 'servers' || part === 'clients' || part === 'timers') return isShown && hasServers(scene);
     if (part === 'messages') return isShown && hasView;
