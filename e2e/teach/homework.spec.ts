@@ -60,6 +60,9 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert').filter({ hasText: 'Mark the right choice' })).toBeVisible();
   await page.keyboard.press('Space');
+  await page.getByLabel('Why is it right?').fill('word '.repeat(51));
+  await expect(page.getByRole('alert').filter({ hasText: 'Shorten it to 50' })).toBeVisible();
+  await page.getByLabel('Why is it right?').clear();
   expect(await axeViolations(playground, 'dialog')).toEqual([]);
   await button(page, 'Copy link').click();
   await expect(button(page, 'Copied')).toBeVisible();
@@ -68,8 +71,6 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
   const phone = await browser.newPage({ reducedMotion: 'reduce', viewport: SCREENS.phone, hasTouch: true });
   const student = playgroundOn(phone);
   await phone.goto(link);
-  await expect(phone.locator('.lesson-text')).toContainText('Made n1 time out. Split n1 from the rest.');
-  await button(phone, 'Continue').tap();
   await expect(button(phone, 'Yes')).toBeVisible();
   await expect(phone.getByText(/no majority|n1 is lost/)).toHaveCount(0);
   await button(phone, 'Yes').tap();
@@ -82,10 +83,32 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
   expect(student.complaints).toEqual([]);
   await phone.context().close();
 
-  await page.getByText('open it as a lesson').click();
-  await expect(page.getByText('It runs to its end')).toBeVisible();
-  await drop(page, [file]);
-  await expect(rows(page)).toHaveText(['Ada1/1']);
+  await test.step('after a reload, the form is back, and gives the same link', async () => {
+    await page.reload();
+    await button(page, 'Share this moment').click();
+    await expect(page.getByLabel('Your question')).toHaveValue('Can the other two elect a leader?');
+    await expect(button(page, 'Copy link')).toHaveAttribute('value', link);
+    await page.getByText('open it as a lesson').click();
+    await expect(page.getByText('It runs to its end')).toBeVisible();
+    await playground.area('Play');
+    await button(page, 'Share this moment').click();
+    await expect(button(page, 'Copy link')).toHaveAttribute('value', link);
+    await page.getByText('open it as a lesson').click();
+  });
+
+  await test.step('the editor refuses the link, and the question is among the drafts', async () => {
+    await rewrite(page.getByRole('textbox', { name: 'Lesson text' }), link);
+    await expect(page.locator('.script-verdict')).toContainText('The editor doesn’t open links');
+    await drop(page, [file]);
+    await expect(rows(page)).toHaveText(['Ada1/1']);
+    await page.keyboard.press('Escape');
+    await playground.menu('Save or load your work');
+    await page.getByText('A question whose link you copied').click();
+    await button(page, 'Open as a lesson').click();
+    await button(page, 'Copy link for students').click();
+    await expect(button(page, 'Link copied')).toBeVisible();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+  });
 });
 
 /** Goes through the editor's template: a stop, a question, a goal and a stop. */

@@ -22,6 +22,7 @@ test('in Plain Raft, the next leader overwrites the entry of one that was cut of
   });
 
   await playUntilElected();
+  await expect(page.getByText('first choose Disconnect').first()).toBeVisible();
   await playground.choose(leader, 'Disconnect');
   await playground.tool('Write').click();
   await expect(story).toContainText(/Append “a” to n\d’s log/);

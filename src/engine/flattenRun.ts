@@ -1,5 +1,6 @@
 // Replays a scenario, and lists the commands of its script, its user and its random faults at their exact places.
 import type { Tick } from '../model/base/ids.ts';
+import { at as itemAt, toArray } from '../model/base/list.ts';
 import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
 import { compareTimes } from '../model/scenario/byHand.ts';
@@ -22,11 +23,15 @@ const QUIET_END_MS = 300;
 /** The answer may be that nothing happens, which takes a few election timeouts to see. */
 const LEAST_WATCHED_MS = 1000;
 
+/** A request that waits at the moment shown gets this long past the run's end. It's enough for an election and a retry. */
+const LATE_ANSWER_MS = 2000;
+
 /**
- * Returns the run up to the time `until`, without a quiet end. Returns null if its commands alone give another run, as the moves
- * of a puzzle do, which need a frozen cluster.
+ * Returns the run up to the time `played`, without a quiet end, or up to an answer that comes soon after. Returns null if its
+ * commands alone give another run, as the moves of a puzzle do, which need a frozen cluster.
  */
-export function flattenRun(scenario: Scenario, shown: Moment, until: Tick, data?: JobData): FlatRun | null {
+export function flattenRun(scenario: Scenario, shown: Moment, played: Tick, data?: JobData): FlatRun | null {
+  const until = Math.max(played, lastAnswerAt(scenario, shown, played + LATE_ANSWER_MS, data));
   const attempts = beginsWithLogs(scenario.script) ? [true, false] : [false];
   for (const keepsLogsLine of attempts) {
     const found = listLines(scenario, { shown, until, keepsLogsLine }, data);
@@ -34,6 +39,22 @@ export function flattenRun(scenario: Scenario, shown: Moment, until: Tick, data?
     if (bare && isSameCluster(found.world, worldAt(bare, until, data))) return found.run;
   }
   return null;
+}
+
+/** The time of the last answer, up to `limit`, to the requests that wait at the moment shown. It's 0 if none comes. */
+function lastAnswerAt(scenario: Scenario, shown: Moment, limit: Tick, data: JobData | undefined): Tick {
+  const userCommands = sortUserCommands(scenario.userCommands);
+  let place: RunPosition = { world: simulatedSource(scenario, CHECKED_STEPPER, data).start, done: 0 };
+  function advanceWhile(goesOn: (world: World) => boolean): void {
+    while (goesOn(place.world) && nextStepTick(place, userCommands, CHECKED_STEPPER) <= limit)
+      place = advanceRun(place, userCommands, CHECKED_STEPPER);
+  }
+  advanceWhile(({ step }) => step < shown.step);
+  const waiting = toArray(place.world.operations).flatMap(({ returnedAt }, i) => (returnedAt === null ? i : []));
+  const answerTimes = ({ operations }: World): Tick[] =>
+    waiting.flatMap((i) => itemAt(operations, i)?.returnedAt ?? []);
+  advanceWhile((world) => answerTimes(world).length < waiting.length);
+  return Math.max(0, ...answerTimes(place.world));
 }
 
 interface Listing {

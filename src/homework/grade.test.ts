@@ -8,6 +8,7 @@ import { LESSONS, QUIZ_CHAPTERS, quizId } from '../content/lessons/lessons.ts';
 import { buildQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS, type QuizEdition } from '../content/lessons/quizParts.ts';
 import { runTrial } from '../engine/trial.ts';
+import { decodeLink } from '../links/link.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { lessonRevision } from '../links/studentLink.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
@@ -20,6 +21,7 @@ import { flaggedRows, gradesCsv, gradesJson, hardestTasks } from './gradeTable.t
 import { EXERCISES_LESSON, readHandIn } from './handIn.ts';
 import { LESSON, LESSON_TEXT, RIGHT_ANSWERS, studentFile, VERSION_1_FILE } from './homework.fixture.ts';
 import { solutionMoves } from './marks.ts';
+import { RELEASED_FILE, RELEASED_QUESTIONS } from './releasedQuestions.fixture.ts';
 
 const OWN: Assignment = { kind: 'lesson', scenario: LESSON };
 
@@ -40,6 +42,35 @@ const student = async (text: string | Uint8Array, assignment: Assignment | null 
 };
 
 const goal = (...moves: string[]) => studentFile('Ada', { answers: [{ stop: 3, moves }] });
+
+describe('a released question from a run', () => {
+  function lessonAt(link: string): Scenario {
+    const decoded = decodeLink(link);
+    const read = parse(decoded.ok ? decoded.link.text : '');
+    if (!read.ok) throw new Error(`The link doesn’t open: ${link}`);
+    return read.scenario;
+  }
+
+  it.each(RELEASED_QUESTIONS)(
+    'keeps its stops and its answer: $name',
+    ({ link, stops, question, choices, right, time }) => {
+      const trial = runTrial(lessonAt(link), { until: null });
+      expect([trial.ok, trial.stops.length]).toEqual([true, stops]);
+      expect(trial.world.director.stop).toMatchObject({
+        at: time,
+        right: right - 1,
+        action: { text: question, choices: choices.map((text) => ({ text })) },
+      });
+    },
+  );
+
+  it('keeps its version, and the mark of a file that was handed in', async () => {
+    const scenario = lessonAt(RELEASED_QUESTIONS[0]?.link ?? '');
+    expect(lessonRevision(scenario)).toBe(RELEASED_FILE.lesson.revision);
+    const graded = await student(JSON.stringify(RELEASED_FILE), { kind: 'lesson', scenario });
+    expect(graded).toMatchObject({ score: 1, outOf: 1, results: ['right'], remarks: [] });
+  });
+});
 
 it('names another version only if moves from it have failed', async () => {
   const remarksOn = async (text: string) => (await student(text))?.remarks.join();

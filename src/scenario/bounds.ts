@@ -25,6 +25,8 @@ export const SYNTAX_LIMITS = {
   gid: [0, 1_000_000],
   /** Maximum number of words in a lesson's text. `choices` is per question. `solve` is the longest delay in a solution, in ms. */
   words: 25,
+  /** A choice's `because` may have two sentences. */
+  reasonWords: 50,
   choices: [2, 6],
   solve: 10_000,
   /** The number of keys in a workload. `share` is the weight of one operation type. */

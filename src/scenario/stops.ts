@@ -140,7 +140,7 @@ export function readQuestion(reader: Reader, about: LessonFocus | null, readLine
       latest('if').condition = readCondition(reader);
     },
     because: () => {
-      latest('because').because = readText(reader, 'because-text');
+      latest('because').because = readText(reader, 'because-text', '', SYNTAX_LIMITS.reasonWords);
     },
     hide: () => {
       expectWord(reader, 'verdicts');
@@ -150,9 +150,10 @@ export function readQuestion(reader: Reader, about: LessonFocus | null, readLine
   const [least, most] = SYNTAX_LIMITS.choices;
   if (choices.length < least || choices.length > most)
     throw errorAt(reader, start, { code: 'choice-count', least, most, count: choices.length });
-  const unexplained = choices.find(({ because }) => because === '');
-  if (unexplained) throw errorAt(reader, start, { code: 'no-because', found: unexplained.text });
   const marked = choices.filter(({ isCorrect }) => isCorrect).length;
+  // If the run decides, any choice may turn out to be the right one.
+  const unexplained = marked === 0 && choices.find(({ because }) => because === '');
+  if (unexplained) throw errorAt(reader, start, { code: 'no-because', found: unexplained.text });
   const hasConditions = choices.some(({ condition }) => condition !== null);
   if (marked === 0 && !hasConditions) throw errorAt(reader, start, { code: 'no-right-choice' });
   if (marked > 1) throw errorAt(reader, start, { code: 'correct-twice' });
@@ -238,14 +239,12 @@ function readDelay(reader: Reader): number {
 }
 
 /** Reads a lesson's text. It ends at the end of the line or at one of the characters in `stops`. */
-function readText(reader: Reader, what: LessonTextKind, stops = ''): string {
+function readText(reader: Reader, what: LessonTextKind, stops = '', most: number = SYNTAX_LIMITS.words): string {
   const token = peek(reader);
   const text = takeCaption(reader, what, stops);
   const words = text.trim() === '' ? 0 : text.trim().split(/\s+/).length;
   if (words === 0) throw errorAt(reader, token, { code: 'empty-text', text: what });
-  if (words > SYNTAX_LIMITS.words) {
-    throw errorAt(reader, token, { code: 'many-words', most: SYNTAX_LIMITS.words, count: words });
-  }
+  if (words > most) throw errorAt(reader, token, { code: 'many-words', most, count: words });
   return text;
 }
 
@@ -306,6 +305,6 @@ function printChoice({ text, condition, isCorrect, because }: QuestionChoice): s
     `  choice ${quoteLine(text)}`,
     ...(isCorrect ? ['    correct'] : []),
     ...(condition ? [`    if ${printCondition(condition)}`] : []),
-    `    because ${quoteLine(because)}`,
+    ...(because ? [`    because ${quoteLine(because)}`] : []),
   ];
 }

@@ -190,7 +190,7 @@ export interface QuestionChoice {
   readonly condition: Condition | null;
   /** Marks the right answer. If it is set, no choice of the question has a condition. */
   readonly isCorrect?: true;
-  /** The explanation of why this answer is right or wrong. */
+  /** The explanation of why this answer is right or wrong. It may be empty if a choice is marked as correct. */
   readonly because: string;
 }
 

@@ -8,7 +8,7 @@ import { loadPreset } from '../app/loadPreset.ts';
 import { notify } from '../session/notices.ts';
 import { PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { questionDraft } from '../store/questionDraft.ts';
+import { questionForm } from '../store/questionForm.ts';
 import {
   selectArea,
   selectHasImpliedLogs,
@@ -129,7 +129,7 @@ export const ASK_NEXT_ACTION: Action = {
   areas: ['play'],
   unavailable: (state) => (selectMayAsk(state) ? whyNotLoaded(state) : t`only a run in Play can become a question`),
   run: () => {
-    questionDraft.setState({ isShown: true });
+    questionForm.setState({ isShown: true });
     openDialog('share');
   },
 };

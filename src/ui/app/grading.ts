@@ -22,7 +22,7 @@ import { parse } from '../../scenario/parse.ts';
 import { t } from '../../translations/translate.ts';
 import { linkProblemText } from '../../wording/problems/linkProblem.ts';
 import { backgroundEngine } from '../session/pageSession.ts';
-import { LESSON_DRAFT_KEY, readLessonDraft } from '../store/lessonDraft.ts';
+import { LESSON_DRAFT_KEY, QUESTION_KEY, readLessonDraft } from '../store/lessonDraft.ts';
 import { readBackups } from '../store/saved.ts';
 import { pageStore } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
@@ -136,7 +136,9 @@ async function lessonOfLink(address: string): Promise<Assignment | string> {
 function likeliestAssignment(files: readonly HandInFile[], dropped: readonly Assignment[]): Assignment | undefined {
   const named = files.flatMap(({ read }) => (read.ok ? [read.handIn.lesson] : []));
   const { scenario, isPreview } = pageStore.getState();
-  const versions = readBackups().flatMap(({ of, text }) => (of === LESSON_DRAFT_KEY ? [text] : []));
+  const versions = readBackups().flatMap(({ of, text }) =>
+    of === LESSON_DRAFT_KEY || of === QUESTION_KEY ? [text] : [],
+  );
   const own = lessonOf(readLessonDraft() ?? (isPreview ? lessonTemplate() : ''));
   const others = [
     ...[...new Set(named.flatMap(possibleIds))].map(builtInAssignment),

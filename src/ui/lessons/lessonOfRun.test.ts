@@ -9,15 +9,19 @@ import { flattenRun } from '../../engine/flattenRun.ts';
 import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { byHandLines, scriptText } from '../../engine/tests/randomScript.fixture.ts';
 import { runTrial, trialReply } from '../../engine/trial.ts';
+import { toArray } from '../../model/base/list.ts';
 import { stopsOf } from '../../model/scenario/director.ts';
 import type { FlatRun } from '../../model/scenario/flatRun.ts';
 import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { parse } from '../../scenario/parse.ts';
 import { areVerdictsHidden, isHiddenByTest, markedViolations } from '../figures/hiddenVerdicts.ts';
+import { selectLessonGroup } from '../store/groupInFocus.ts';
+import { pageStore, type Selection } from '../store/store.ts';
 import { lessonRunProblems } from '../views/write/problems.ts';
 import { lessonOfNotes, questionLesson } from './lessonOfRun.ts';
 import { splitIntoStops, wordsIn } from './lessonWords.ts';
+import { runFocus } from './runFocus.ts';
 
 function parsed(text: string): Scenario {
   const result = parse(text);
@@ -36,7 +40,7 @@ const cluster = ({ nodes, bus, links }: World): unknown =>
   );
 
 const QUESTION = { text: 'Who leads {next}? # one', choices: ['n1', '"none"', 'n3'], right: 1, reason: '' };
-const DONE = 'Crashed n1. '.repeat(14);
+const NO_FOCUS = { about: null, showsLogs: true };
 
 /** `share` places the question among the run's steps, and `later` between that step and the next. Both are from 0 to 1. */
 function checkQuestion(scenario: Scenario, until: number, share: number, later = 0): string {
@@ -45,10 +49,11 @@ function checkQuestion(scenario: Scenario, until: number, share: number, later =
   const tick = world.now + Math.floor(later * (Math.min(nextAt, until) - world.now));
   const run = flattenRun(scenario, { step, tick }, until);
   expect(run, scenario.source).not.toBeNull();
-  const text = questionLesson(run as FlatRun, DONE, QUESTION);
+  const text = questionLesson(run as FlatRun, NO_FOCUS, QUESTION);
   const lesson = parsed(text);
   const trial = runTrial(lesson, { until: null });
   expect([trial.ok, lessonRunProblems(text, lesson.script, trialReply(trial))], text).toEqual([true, []]);
+  expect(stopsOf(lesson.script)).toMatchObject([{ do: 'question', show: expect.arrayContaining(['story']) }]);
   const asked = worldAt(lesson, { step: trial.stops.at(-1)?.step ?? 0 });
   expect([asked.director.stop?.action.text, asked.now], text).toEqual([QUESTION.text, tick]);
   expect(cluster(asked), text).toEqual(cluster(world));
@@ -157,7 +162,7 @@ describe('a question about a run', () => {
           marked.push(world.ghost.violations.length === 0 || markedViolations(world, events).length > 0);
       },
     });
-    expect(marked).toEqual([false, false, false, true]);
+    expect(marked).toEqual([false, true]);
   });
 
   it('has neither the run’s title nor its notes, and doesn’t play a quiet end', () => {
@@ -167,7 +172,7 @@ describe('a question about a run', () => {
     expect(Number(/^@(\d+) reveal/m.exec(text)?.[1])).toBeLessThan(3000);
   });
 
-  it('hides verdicts and the old leader at every stop before its answer, and no longer', () => {
+  it('hides verdicts and the old leader before its answer, and no longer', () => {
     const scenario = parsed('raft 1\nby hand\n@900 partition leader | rest');
     const hidden: string[] = [];
     runTrial(parsed(checkQuestion(scenario, 2000, 0.9)), {
@@ -180,7 +185,57 @@ describe('a question about a run', () => {
           );
       },
     });
-    expect(hidden).toEqual([...Array(3).fill('StopReached true true'), 'AnswerShown false false']);
+    expect(hidden).toEqual(['StopReached true true', 'AnswerShown false false']);
+  });
+
+  it('goes on to the answer of a request that waits at the question, if that comes soon', () => {
+    const endOf = (heal: number, seed: number) => {
+      const lines = `@0 timeout n1\n@100 partition c1 | rest\n@101 call c1 put x 1\n@${heal} heal`;
+      const text = checkQuestion(parsed(`raft 1\nnodes 3  seed ${seed}\nby hand\n${lines}`), 200, 1);
+      const { now, operations } = runTrial(parsed(text), { until: null }).world;
+      return { now, answeredAt: toArray(operations)[0]?.returnedAt };
+    };
+    for (const seed of [1, 2, 3]) {
+      const { now, answeredAt } = endOf(500, seed);
+      expect(now).toBeGreaterThan(500);
+      expect(answeredAt).toBe(now - 1);
+      expect(endOf(5000, seed)).toEqual({ now: 201, answeredAt: null });
+    }
+  });
+
+  it('has its reason once, also one of two sentences', () => {
+    const run = flattenRun(parsed('raft 1'), { step: 0, tick: 0 }, 10) as FlatRun;
+    const reason = `${'one '.repeat(24)}ends. ${'two '.repeat(24)}ends.`;
+    const text = questionLesson(run, NO_FOCUS, { ...QUESTION, reason });
+    expect(stopsOf(parsed(text).script)).toMatchObject([{ choices: ['', reason, ''].map((because) => ({ because })) }]);
+    expect(lessonRunProblems(text, parsed(text).script, trialReply(runTrial(parsed(text), { until: null })))).toEqual(
+      [],
+    );
+    expect(parse(text.replace('two', 'two more')).ok).toBe(false);
+  });
+
+  it('shows the selected group up to the answer, and no logs of another group', () => {
+    const script = 'call c1 join 100; await answered; await settled; call c1 join 101; await answered; await settled';
+    const scenario = parsed(`raft 1\nnodes 3  shards 2  groups 2\n${script}\nend`);
+    const { world } = runTrial(scenario, { until: null });
+    const run = flattenRun(scenario, { step: world.step - 1, tick: world.now }, world.now + 100) as FlatRun;
+    function picture(selection: Selection | null) {
+      const lesson = parsed(questionLesson(run, runFocus(world, selection), QUESTION));
+      const end = runTrial(lesson, { until: null }).world;
+      const about = end.director.stop?.about;
+      const named = serversOf(end).filter(({ id }) => about?.kind === 'nodes' && about.sets.flat().includes(id));
+      const hasLogs = stopsOf(lesson.script)[0]?.show?.includes('logs');
+      const logs = hasLogs ? selectLessonGroup({ ...pageStore.getState(), world: end }) : null;
+      return { logs, groups: [...new Set(named.map(({ group }) => group))] };
+    }
+    expect(picture(null)).toEqual({ logs: null, groups: [] });
+    // One of the two shards moves to the new group, and the other stays.
+    const shards = [0, 1].map((shard) => picture({ kind: 'shard', shard }));
+    for (const groups of [[100], [100, 101]]) expect(shards).toContainEqual({ logs: null, groups });
+    for (const { id, group } of serversOf(world).filter((_, i) => i % 3 === 0)) {
+      expect(picture({ kind: 'group', group })).toEqual({ logs: group, groups: [group] });
+      expect(runFocus(world, { kind: 'node', id })).toEqual(runFocus(world, { kind: 'group', group }));
+    }
   });
 
   it('is refused for a puzzle’s run, whose cluster stood still', () => {

@@ -22,8 +22,9 @@ function pieces(text: string, most: number, level: number): readonly string[] {
   return wordsIn(text) <= most || !split ? [text] : split(text).flatMap((piece) => pieces(piece, most, level + 1));
 }
 
-/** Returns texts of at most `most` words each, which together are the whole text. */
-export function splitIntoStops(text: string, most: number = SYNTAX_LIMITS.words): string[] {
+/** Returns texts of at most a stop's words each, which together are the whole text. */
+export function splitIntoStops(text: string): string[] {
+  const most = SYNTAX_LIMITS.words;
   const stops: string[] = [];
   for (const piece of pieces(text, most, 0)) {
     const last = stops.at(-1);

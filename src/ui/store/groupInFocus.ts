@@ -6,7 +6,11 @@ import type { PageState } from './store.ts';
 
 export const selectGroupInFocus = (state: PageState): GroupId | null => groupInFocus(state, null);
 
-export const selectLessonGroup = (state: PageState): GroupId | null => groupInFocus(state, selectLessonFocus(state));
+/** A question's group stays in the picture while its answer plays. */
+export function selectLessonGroup(state: PageState): GroupId | null {
+  const stop = state.world?.director.stop;
+  return groupInFocus(state, selectLessonFocus(state) ?? (stop?.action.do === 'question' ? stop.about : null));
+}
 
 /** Prefers the group of the selected server, then of a server that the lesson mentions, then of a stopped server. */
 function groupInFocus({ world, selection }: PageState, about: ReturnType<typeof selectLessonFocus>): GroupId | null {

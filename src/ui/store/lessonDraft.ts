@@ -5,6 +5,9 @@ import { readStorage, STORAGE_KEYS } from './storage.ts';
 /** The `of` value of a lesson draft's backup. */
 export const LESSON_DRAFT_KEY = 'lesson-draft';
 
+/** The `of` value of a question whose link was copied. Its text is the whole lesson. */
+export const QUESTION_KEY = 'question';
+
 /** Returns null if the user has never written a lesson. */
 export const readLessonDraft = (): string | null => readStorage(STORAGE_KEYS.lessonDraft);
 

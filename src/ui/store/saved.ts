@@ -20,7 +20,7 @@ import {
 
 /** A saved text that was replaced by another text. */
 export interface Backup {
-  /** What the text was: `draft`, `lesson-draft`, `code.<rule id>`, or the storage key of an unreadable value. */
+  /** What the text was: `draft`, `lesson-draft`, `question`, `code.<rule id>`, or the storage key of an unreadable value. */
   readonly of: string;
   readonly text: string;
 }

@@ -19,6 +19,7 @@ export const STORAGE_KEYS = {
   exercises: localKey('exercises'),
   draft: localKey('draft'),
   lessonDraft: localKey('lesson-draft'),
+  questions: localKey('questions'),
   copies: localKey('copies'),
   home: localKey('home'),
   /** react-resizable-panels chooses the key and the format. */
@@ -41,6 +42,7 @@ export const TYPED_WORK_KEYS: readonly StorageKey[] = [
   STORAGE_KEYS.exercises,
   STORAGE_KEYS.draft,
   STORAGE_KEYS.lessonDraft,
+  STORAGE_KEYS.questions,
   STORAGE_KEYS.copies,
 ];
 

@@ -61,7 +61,7 @@ export function QuestionChoices({ stop, question, choices }: ChoicesProps) {
               {verdict === 'wrong' && <X aria-label={t`Not quite`} />}
               <span>{choiceText(text, question)}</span>
             </button>
-            {(verdict === 'right' || (verdict === 'wrong' && because !== choices[right ?? i]?.because)) && (
+            {because && (verdict === 'right' || (verdict === 'wrong' && because !== choices[right ?? i]?.because)) && (
               <p className="lesson-because">
                 <ExplainedText text={scenarioText(because)} />
               </p>

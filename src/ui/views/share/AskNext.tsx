@@ -1,6 +1,5 @@
 // The form that turns the moment shown into a question about what happens next. Its link is a lesson for students.
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { encodeLink } from '../../../links/link.ts';
 import { studentLink } from '../../../links/studentLink.ts';
 import type { FlatRun } from '../../../model/scenario/flatRun.ts';
@@ -11,28 +10,25 @@ import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { questionLesson } from '../../lessons/lessonOfRun.ts';
 import { flatRunOf, type OwnRun } from '../../lessons/ownRun.ts';
-import { whatWasDone } from '../../lessons/whatWasDone.ts';
-import { questionDraft } from '../../store/questionDraft.ts';
+import type { RunFocus } from '../../lessons/runFocus.ts';
+import { QUESTION_KEY } from '../../store/lessonDraft.ts';
+import { addBackups } from '../../store/saved.ts';
 import { openDialog } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
 import { richWith } from '../../widgets/Rich.tsx';
 import { CopyLink } from './CopyLink.tsx';
-import { checkQuestion, type QuestionProblem } from './checkQuestion.ts';
+import { checkQuestion, lengthProblem, type QuestionProblem } from './checkQuestion.ts';
+import { placeOf, type QuestionDraft, readQuestionDraft, saveQuestionDraft } from './questionDraft.ts';
 import './ask.css';
 
 /** A string is an error message. */
-type Prepared = { readonly run: FlatRun; readonly done: string } | string;
-
-async function prepare(own: OwnRun): Promise<Prepared> {
-  const [run, done] = await Promise.all([flatRunOf(own), whatWasDone()]);
-  return typeof run === 'string' ? run : { run, done };
-}
+type Prepared = FlatRun | string;
 
 function usePrepared(own: OwnRun): Prepared | null {
   const [prepared, setPrepared] = useState<{ readonly of: OwnRun; readonly value: Prepared } | null>(null);
   useEffect(() => {
     let isCurrent = true;
-    void prepare(own).then((value) => isCurrent && setPrepared({ of: own, value }));
+    void flatRunOf(own).then((value) => isCurrent && setPrepared({ of: own, value }));
     return () => {
       isCurrent = false;
     };
@@ -40,8 +36,8 @@ function usePrepared(own: OwnRun): Prepared | null {
   return prepared?.of === own ? prepared.value : null;
 }
 
-export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
-  const draft = useStore(questionDraft);
+export function AskNext({ own, focus }: { readonly own: OwnRun; readonly focus: RunFocus }): ReactNode {
+  const [draft, setDraft] = useState(() => readQuestionDraft(own));
   const prepared = usePrepared(own);
   const [hasTried, setHasTried] = useState(false);
   const fields = useRef<HTMLDivElement>(null);
@@ -50,22 +46,36 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
   if (typeof prepared === 'string') return <p role="alert">{prepared}</p>;
 
   const checked = checkQuestion(draft);
-  const text = 'field' in checked ? null : questionLesson(prepared.run, prepared.done, checked);
+  const key = JSON.stringify([placeOf(own), focus.about, checked]);
+  // Files are handed in for one text, so an unchanged question keeps it, however far the run has been played since.
+  const given = draft.given?.key === key ? draft.given : null;
+  const end = given?.end ?? prepared.lines.at(-1)?.tick ?? 0;
+  const text = 'field' in checked ? null : (given?.lesson ?? questionLesson(prepared, focus, checked));
   const parsed = text === null ? null : parse(text);
   const url = parsed?.ok ? urlWithFragment(`#${encodeLink(studentLink(parsed.scenario))}`) : null;
-  const problem = hasTried && 'field' in checked ? checked : null;
+  const problem = hasTried && 'field' in checked ? checked : lengthProblem(draft);
+  const change = (part: Partial<QuestionDraft>): void => setDraft(saveQuestionDraft(own, { ...draft, ...part }));
 
-  /** Shows the first problem, if there is one, and moves the focus to its field. */
-  function isReady(): boolean {
+  /** Returns the lesson's text. If the form has a problem, shows the first one, moves the focus to its field, and returns null. */
+  function finish(): string | null {
     setHasTried(true);
     if ('field' in checked) fields.current?.querySelector<HTMLElement>(`[name="${checked.field}"]`)?.focus();
-    return url !== null;
+    if (url === null || text === null) return null;
+    change({ given: { key, lesson: text, end } });
+    return text;
+  }
+
+  function keepAndLink(): Promise<string | null> {
+    const lesson = finish();
+    if (lesson !== null) addBackups([{ of: QUESTION_KEY, text: lesson }]);
+    return Promise.resolve(lesson === null ? null : url);
   }
 
   function edit(): void {
-    if (!isReady() || text === null) return;
+    const lesson = finish();
+    if (lesson === null) return;
     openDialog(null);
-    void openLessonEditor(text);
+    void openLessonEditor(lesson);
   }
 
   const field = (name: QuestionProblem['field']) => ({
@@ -79,24 +89,20 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
     dir: 'auto',
     autoComplete: 'off',
   });
-  const [from, to] = [secondsText(own.shown.tick), secondsText(prepared.run.lines.at(-1)?.tick ?? 0)];
-  const { lines } = prepared.run;
-  const actsLater =
-    lines.findLastIndex(({ kind }) => kind === 'command') > lines.findIndex(({ kind }) => kind === 'shown');
+  const [from, to] = [secondsText(own.shown.tick), secondsText(end)];
   // One empty field follows the last that is used.
   const choiceFields = Math.max(2, draft.choices.findLastIndex((choice) => choice !== '') + 2);
   return (
     <>
       <p className="share-intro">
         {sentences(
-          t`They see what you did up to ${from} s, choose, and watch until ${to} s.`,
+          t`They see what you did up to ${from} s, and choose. Then they watch and read what happens until ${to} s.`,
           !own.isRewound &&
             t`That part hasn’t been played here. To check your answer, close this, play on, and rewind.`,
-          actsLater && t`They aren’t told of later actions, so name those that matter.`,
           t`The link contains its answer.`,
         )}
       </p>
-      <CopyLink url={url ?? ''} finalUrl={() => Promise.resolve(isReady() ? url : null)}>
+      <CopyLink url={url ?? ''} finalUrl={keepAndLink}>
         <div className="ask-fields" ref={fields}>
           <label htmlFor={`${id}-text`}>{t`Your question`}</label>
           <input
@@ -104,7 +110,7 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
             id={`${id}-text`}
             value={draft.text}
             placeholder={t`For example: Who will lead next?`}
-            onChange={({ target }) => questionDraft.setState({ text: target.value })}
+            onChange={({ target }) => change({ text: target.value })}
           />
           <fieldset>
             <legend>{t`Two to four choices. Mark the right one.`}</legend>
@@ -117,7 +123,7 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
                     aria-label={t`Choice ${i + 1} is right`}
                     aria-describedby={field('right')['aria-describedby']}
                     checked={draft.right === i}
-                    onChange={() => questionDraft.setState({ right: i })}
+                    onChange={() => change({ right: i })}
                   />
                 </label>
                 <input
@@ -125,18 +131,19 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
                   aria-label={t`Choice ${i + 1}`}
                   value={choice}
                   placeholder={i < 2 ? t`Choice ${i + 1}` : t`Optional`}
-                  onChange={({ target }) => questionDraft.setState({ choices: draft.choices.with(i, target.value) })}
+                  onChange={({ target }) => change({ choices: draft.choices.with(i, target.value) })}
                 />
               </div>
             ))}
           </fieldset>
           <label htmlFor={`${id}-reason`}>{t`Why is it right?`}</label>
-          <input
+          <textarea
             {...typed('reason')}
+            rows={2}
             id={`${id}-reason`}
             value={draft.reason}
             placeholder={t`Optional. They read it with the answer.`}
-            onChange={({ target }) => questionDraft.setState({ reason: target.value })}
+            onChange={({ target }) => change({ reason: target.value })}
           />
         </div>
         {(problem || parsed?.ok === false) && (
@@ -148,7 +155,7 @@ export function AskNext({ own }: { readonly own: OwnRun }): ReactNode {
       <p className="share-note">
         {richWith({
           editor: (label: ReactNode) => <TextButton onClick={edit}>{label}</TextButton>,
-        })`To try, present, print or grade your question, <editor>open it as a lesson</editor>.`}
+        })`To try, present, print or grade your question, <editor>open it as a lesson</editor>. Once you copy its link, it is kept under “Save or load your work”.`}
       </p>
     </>
   );

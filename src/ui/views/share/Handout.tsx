@@ -73,7 +73,7 @@ function Stop({ stop: { number, action, right }, url, alt }: StopPicture): React
                 <div key={text} className="paper-choice">
                   <b>{letterOf(i)}</b>
                   <p>{choiceText(text, action.text)}</p>
-                  {right === i && <p>{scenarioText(because)}</p>}
+                  {right === i && because && <p>{scenarioText(because)}</p>}
                 </div>
               ),
           )}

@@ -20,9 +20,10 @@ import { ASK_NEXT_ACTION, selectMayAsk } from '../../actions/pageActions.ts';
 import { currentLink, urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { ownRunOf } from '../../lessons/ownRun.ts';
+import { runFocus } from '../../lessons/runFocus.ts';
 import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { session } from '../../session/pageSession.ts';
-import { questionDraft } from '../../store/questionDraft.ts';
+import { questionForm } from '../../store/questionForm.ts';
 import { selectArea, selectOpenSheet, withUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
@@ -39,6 +40,7 @@ import { ImageExport } from './ImageExport.tsx';
 import { TextLeftOut } from './LinkContents.tsx';
 import { LinkWithNote } from './LinkWithNote.tsx';
 import { PrintExport } from './PrintExport.tsx';
+import { readQuestionDraft, withPlayedEnd } from './questionDraft.ts';
 import { sharedUrl } from './sharedUrl.ts';
 import './share.css';
 
@@ -134,11 +136,11 @@ function EmbedCode({ address, children }: { readonly address: string; readonly c
 function ShareMoment() {
   const [moment, update] = useMoment();
   const mayAsk = usePage(selectMayAsk);
-  const isAsking = useStore(questionDraft, ({ isShown }) => isShown) && mayAsk;
-  const own = useMemo(() => moment && ownRunOf(moment), [moment]);
+  const own = useMemo(() => moment && withPlayedEnd(ownRunOf(moment)), [moment]);
+  const hasQuestion = useMemo(() => own !== null && readQuestionDraft(own).text !== '', [own]);
+  const isAsking = (useStore(questionForm).isShown ?? hasQuestion) && mayAsk;
   function close(): void {
-    // An unfinished question is what the user comes back for.
-    questionDraft.setState(({ isShown, text }) => ({ isShown: isShown && text !== '' }));
+    if (isAsking) questionForm.setState({ isShown: null });
     openDialog(null);
   }
   return (
@@ -151,7 +153,7 @@ function ShareMoment() {
                 type="radio"
                 name="kind"
                 checked={isShown === isAsking}
-                onChange={() => questionDraft.setState({ isShown })}
+                onChange={() => questionForm.setState({ isShown })}
               />
               {isShown ? t(ASK_NEXT_ACTION.label) : t(LINK_KINDS.moment.label)}
             </label>
@@ -160,8 +162,8 @@ function ShareMoment() {
       )}
       {!moment || !own ? (
         <p className="muted">{t`One moment…`}</p>
-      ) : isAsking ? (
-        <AskNext own={own} />
+      ) : isAsking && moment.world ? (
+        <AskNext own={own} focus={runFocus(moment.world, moment.selection)} />
       ) : (
         <Shared state={moment} onNote={update} />
       )}

@@ -90,7 +90,7 @@ export function LessonContent({ last }: Pick<Props, 'last'>): ReactNode {
         {question?.choices.map(({ text, because }, i) => (
           <div key={text} className={i === stop?.right ? 'slide-choice right' : 'slide-choice'}>
             {choiceText(text, question.text)}
-            {i === stop?.right && <p>{scenarioText(because)}</p>}
+            {i === stop?.right && because && <p>{scenarioText(because)}</p>}
           </div>
         ))}
       </div>

@@ -11,6 +11,7 @@ it.each([
   [{ text: ' ' }, 'text', 'Type your question'],
   [{ text: 'word '.repeat(26) }, 'text', 'has 26 words'],
   [{ text: '领'.repeat(51) }, 'text', 'has 26 words'],
+  [{ reason: 'word '.repeat(51) }, 'reason', 'Shorten it to 50'],
   [{ reason: 'a'.repeat(1001) }, 'reason', 'too long'],
   [{ choices: ['n1', '', '', ''], right: 0 }, 'choice-1', 'at least two'],
   [{ choices: ['n1', 'n2', ' n1', ''], right: 0 }, 'choice-2', 'the same'],

@@ -4,7 +4,7 @@ import { SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
 import { t } from '../../../translations/translate.ts';
 import type { OwnQuestion } from '../../lessons/lessonOfRun.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
-import type { QuestionDraft } from '../../store/questionDraft.ts';
+import type { TypedQuestion } from './questionDraft.ts';
 
 export interface QuestionProblem {
   /** The name of the field to correct. */
@@ -15,7 +15,7 @@ export interface QuestionProblem {
 const asOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ');
 
 /** Returns the question, or the first problem from the top of the form. */
-export function checkQuestion(draft: Omit<QuestionDraft, 'isShown'>): OwnQuestion | QuestionProblem {
+export function checkQuestion(draft: TypedQuestion): OwnQuestion | QuestionProblem {
   const [text, reason, fields] = [asOneLine(draft.text), asOneLine(draft.reason), draft.choices.map(asOneLine)];
   const choices = fields.filter((choice) => choice !== '');
   const right = choices.indexOf(fields[draft.right ?? -1] ?? '');
@@ -34,8 +34,18 @@ export function checkQuestion(draft: Omit<QuestionDraft, 'isShown'>): OwnQuestio
   return problems.find((problem) => problem !== false) ?? { text, choices, right, reason };
 }
 
+/** The first field that is over its limit. The form tells this while the user types. */
+export function lengthProblem({ text, choices, reason }: TypedQuestion): QuestionProblem | null {
+  const problems = [
+    tooLong('text', asOneLine(text)),
+    ...choices.map((choice, i) => tooLong(`choice-${i}`, asOneLine(choice))),
+    tooLong('reason', asOneLine(reason)),
+  ];
+  return problems.find((problem) => problem !== false) ?? null;
+}
+
 function tooLong(field: QuestionProblem['field'], text: string): QuestionProblem | false {
-  const [words, most] = [wordsIn(text), SYNTAX_LIMITS.words];
+  const [words, most] = [wordsIn(text), field === 'reason' ? SYNTAX_LIMITS.reasonWords : SYNTAX_LIMITS.words];
   if (words > most) return { field, message: t`This has ${words} words. Shorten it to ${most}.` };
   const longest = SCENARIO_LIMITS.word;
   return text.length > longest && { field, message: t`This is too long. Shorten it to ${longest} characters.` };

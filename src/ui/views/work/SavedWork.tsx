@@ -9,7 +9,7 @@ import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
 import { storageFailedText } from '../../app/unsavedWork.ts';
-import { LESSON_DRAFT_KEY } from '../../store/lessonDraft.ts';
+import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/lessonDraft.ts';
 import { type Backup, makeRoom } from '../../store/saved.ts';
 import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/storage.ts';
 import { openDialog } from '../../store/view.ts';
@@ -25,6 +25,7 @@ const WORK_SLOTS = [STORAGE_KEYS.lessons, ...TYPED_WORK_KEYS];
 const DRAFTS = new Map([
   ['draft', later`A draft of a scenario`],
   [LESSON_DRAFT_KEY, later`A draft of a lesson`],
+  [QUESTION_KEY, later`A question whose link you copied`],
 ]);
 
 function useSavedWork() {
@@ -40,6 +41,13 @@ function useSavedWork() {
 function close(): void {
   workImportStore.setState(null);
   openDialog(null);
+}
+
+/** The question stays in the list, so that files for its link can still be graded after an edit. */
+async function openQuestion({ text }: Backup): Promise<void> {
+  const { openLessonEditor } = await import('../../app/openLessonEditor.ts');
+  close();
+  await openLessonEditor(text);
 }
 
 export default function SavedWork() {
@@ -124,14 +132,18 @@ function OtherVersion({ copy }: { readonly copy: Backup }) {
           kind
         ) : (
           <>
-            <bdi>{name}</bdi> <small>{copy.of === LESSON_DRAFT_KEY ? `${kind} · ${size}` : size}</small>
+            <bdi>{name}</bdi> <small>{copy.of === 'draft' ? size : `${kind} · ${size}`}</small>
           </>
         )}
       </summary>
       <pre className="code">{copy.text}</pre>
       <div className="saved-work-choice">
-        {title !== null && (
-          <Button className="small" onClick={() => restoreBackup(copy)}>{t`Swap with the one in use`}</Button>
+        {copy.of === QUESTION_KEY ? (
+          <Button className="small" onClick={() => void openQuestion(copy)}>{t`Open as a lesson`}</Button>
+        ) : (
+          title !== null && (
+            <Button className="small" onClick={() => restoreBackup(copy)}>{t`Swap with the one in use`}</Button>
+          )
         )}
         <Button className="small" onClick={() => makeRoom([copy])}>{t`Delete`}</Button>
       </div>

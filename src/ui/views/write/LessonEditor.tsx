@@ -18,7 +18,7 @@ import { KeepSolution } from './KeepSolution.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { LessonToolbar } from './LessonToolbar.tsx';
 import { useLessonCheck, useLessonPreview } from './preview.ts';
-import { reviewLesson } from './problems.ts';
+import { reviewLesson, withLinkRefused } from './problems.ts';
 import './write.css';
 
 const watchDraft = (listener: () => void) => watchStorageKey(STORAGE_KEYS.lessonDraft, listener);
@@ -36,7 +36,7 @@ export default function LessonEditor() {
   const [line, setLine] = useState(1);
   const [side, setSide] = useState<(typeof SIDES)[number]['id']>('text');
   const [latest, runNow] = useLessonCheck(text);
-  const check = latest?.text === text ? latest : null;
+  const check = useMemo(() => (latest?.text === text ? withLinkRefused(latest) : null), [latest, text]);
   const review = useMemo(() => (check?.kind === 'ran' ? reviewLesson(check) : null), [check]);
   useLessonPreview(check, line);
   const field = useRef<CodeEditorHandle>(null);

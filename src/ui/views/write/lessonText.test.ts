@@ -89,9 +89,9 @@ describe('a lesson that is being written', () => {
 
   it('is told of a Chinese text that is too long, although it has no spaces', () => {
     const withReason = (reason: string) => LESSON_TEMPLATE.replace('Four servers still have it.', reason);
-    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(24)}`))).toEqual([]);
-    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(25)}`))).toMatchObject([
-      { line: lineOf(LESSON_TEMPLATE, 'because Four'), message: expect.stringContaining('has 26 words') },
+    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(49)}`))).toEqual([]);
+    expect(problemsOf(withReason(`n1 ${'节点，'.repeat(50)}`))).toMatchObject([
+      { line: lineOf(LESSON_TEMPLATE, 'because Four'), message: expect.stringContaining('has 51 words') },
     ]);
   });
 

@@ -10,7 +10,7 @@ import { scriptProblemText } from '../../../wording/problems/scriptProblem.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
-import type { FinishedCheck } from '../../script/checker.ts';
+import type { FinishedCheck, ScriptCheck } from '../../script/checker.ts';
 import { type LineNote, lineNotes, type Verdict } from '../../script/marks.ts';
 import { lessonStopsIn } from './lessonText.ts';
 import { pictureWarnings } from './pictureWarnings.ts';
@@ -38,6 +38,17 @@ export function reviewLesson(check: FinishedCheck): { readonly notes: readonly L
     notes,
     verdict: { tone: 'passed', text: t`It runs to its end, in ${count(countStops(scenario.script), 'step')}.` },
   };
+}
+
+/** Replaces the syntax errors of a pasted link with one message. A link for students has the answers, so it is never opened here. */
+export function withLinkRefused(check: ScriptCheck): ScriptCheck {
+  if (check.kind !== 'errors') return check;
+  const { text, errors } = check;
+  const lines = text.split('\n');
+  const hasLink = /^\s*#v=\S+\s*$/.test(text) || errors.some(({ line }) => /:\/\/\S*#v=/.test(lines[line - 1] ?? ''));
+  if (!hasLink) return check;
+  const reason = t`The editor doesn’t open links, so undo this paste. Your own questions and drafts are in the menu, under “Save or load your work”.`;
+  return { text, kind: 'refused', reason };
 }
 
 /** Advice for each kind of script statement that can fail. */
@@ -78,11 +89,14 @@ export function lessonRunProblems(text: string, script: readonly Statement[], ru
  * open.
  */
 function longTexts(stop: Statement, lines: readonly string[]): LessonProblem[] {
-  return textsOfAction(stop.action).flatMap((text) => {
+  const { action } = stop;
+  const reasons = action.do === 'question' ? action.choices.map(({ because }) => because) : [];
+  return textsOfAction(action).flatMap((text) => {
     const words = wordsIn(text);
-    if (words <= SYNTAX_LIMITS.words) return [];
+    const most = reasons.includes(text) ? SYNTAX_LIMITS.reasonWords : SYNTAX_LIMITS.words;
+    if (words <= most) return [];
     const line = Math.max(stop.line, lines.findIndex((one, i) => i + 1 >= stop.line && one.includes(text)) + 1);
-    const message = syntaxErrorText({ code: 'many-words', most: SYNTAX_LIMITS.words, count: words });
+    const message = syntaxErrorText({ code: 'many-words', most, count: words });
     const advice = t`Two Chinese characters count as one word.`;
     return [{ line, message, advice }];
   });
