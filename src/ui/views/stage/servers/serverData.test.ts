@@ -109,6 +109,8 @@ describe('the data of a server', () => {
     ['name', '7', 20, 15, ['7']],
     ['x', '日本語日本語', 45, 40, ['x =', '日本…']],
     ['x', '1', 5, 4, undefined],
+    [null, 'hello world', 40, 20, ['hell…']],
+    [null, 'command 101', 40, 20, ['…d 101']],
   ])('%s = %j in %i x %i is %j', (key, value, width, height, lines) => {
     const fitted = fitServerData({ key, value }, { width, height, min: 12, max: 20 });
     expect(fitted?.lines).toEqual(lines);

@@ -112,8 +112,8 @@ export function fitServerData(
     };
   };
   const held = value === null ? '–' : keyOrValueText(value);
-  // The labs' commands are numbered, so they differ at their end.
-  if (key === null) return sized([tail(held, room)], SPACE_EM);
+  // The labs' commands are numbered, so they differ at their end. Words are read from their beginning.
+  if (key === null) return sized([shortValue(held, room, /\d$/.test(value ?? ''))], SPACE_EM);
   const [name, whole] = [keyOrValueText(key), serverDataText({ key, value })];
   if (widthOf(whole, SPACE_EM) <= room) return sized([whole], SPACE_EM);
   if (value !== null && !`${name}${held}`.includes(' ') && widthOf(whole, 0) <= room) return sized([whole], 0);
