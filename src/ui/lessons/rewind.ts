@@ -1,6 +1,6 @@
-// Lets the reader drag back through the motion that led to a lesson's stop. Only the picture moves: the text, the answer and the
-// progress stay those of the stop.
-import type { Tick } from '../../model/base/ids.ts';
+// Lets the reader drag back through the motion that led to a lesson's stop, or look at a moment of its story. Only the picture
+// moves: the text, the answer and the progress stay those of the stop.
+import type { StepIndex, Tick } from '../../model/base/ids.ts';
 import type { Milestone } from '../../model/timeline.ts';
 import type { Session } from '../session/session.ts';
 import { selectIsLesson } from '../store/selectors.ts';
@@ -27,7 +27,8 @@ export function spanEndingAt(milestones: readonly Milestone[], step: number): St
 /** Returns the stop that the reader has dragged back from; null if there is none, or the run has gone elsewhere since. */
 export function selectRewoundFrom(state: PageState): PageState['rewoundFrom'] {
   const { rewoundFrom: left, world, playing, branch, milestones, step } = state;
-  if (left === null || playing || left.branch !== branch || left.world.script !== world?.script) return null;
+  if (left === null || playing || left.page.branch !== branch || left.world.script !== world?.script) return null;
+  if (left.isByStory) return step <= left.world.step ? left : null;
   const span = spanEndingAt(milestones, left.world.step);
   return span !== null && step >= span.from.step && step <= span.to.step ? left : null;
 }
@@ -47,12 +48,27 @@ export function draggableSpan(state: PageState): StopSpan | null {
   return state.playing || !selectIsLesson(state) ? null : spanEndingAt(state.milestones, stateAtStop(state).step);
 }
 
+/** Returns a new object each time, so that a move can tell whether it's still the last one. */
+function stopToLeave(state: PageState): PageState['rewoundFrom'] {
+  const [left, { world }] = [selectRewoundFrom(state), state];
+  return left ? { ...left } : world && { world, page: { ...state, rewoundFrom: null }, isByStory: false };
+}
+
+/** Shows the moment of a line of the story. */
+export async function rewindToStep({ store, seek, pause, settled }: Session, step: StepIndex): Promise<void> {
+  pause();
+  await settled();
+  const left = stopToLeave(store.getState());
+  if (left === null || step > left.world.step) return;
+  store.setState({ rewoundFrom: { ...left, isByStory: true } });
+  await seek({ step });
+}
+
 /** Shows a time of the current stop's span. */
 export async function rewindTo({ store, seek }: Session, tick: Tick): Promise<void> {
   const span = draggableSpan(store.getState());
-  const { world, branch } = stateAtStop(store.getState());
-  if (span === null || world === null) return;
-  const rewoundFrom = { world, branch };
+  const rewoundFrom = stopToLeave(store.getState());
+  if (span === null || rewoundFrom === null) return;
   store.setState({ rewoundFrom });
   // Other steps can share the millisecond of either end.
   const end = tick >= span.to.at ? span.to : tick <= span.from.at ? span.from : null;

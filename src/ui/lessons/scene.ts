@@ -32,7 +32,9 @@ export function lessonSceneAt(scenes: readonly LessonSceneSpec[], world: World, 
   const planned = (isPast ? scenes[number] : undefined) ?? scenes[number - 1] ?? EVERYTHING;
   // After the reader has changed the run, hide nothing, because the captions may mention anything.
   const scene: LessonSceneSpec =
-    phase === 'left' ? { ...EVERYTHING, shown: hasLogs(planned) ? 'both' : 'servers' } : planned;
+    phase === 'left'
+      ? { ...EVERYTHING, shown: hasLogs(planned) ? 'both' : 'servers', ...(planned.showsStory && { showsStory: true }) }
+      : planned;
   const hasEntries = serversOf(world).some(({ raft: { log } }) => log.base + log.entries.size > 0);
   // Empty logs alone would hide the election on the way to a stop.
   const isRingBetter = !hasEntries && (scene.isGuess || (isPast && scene.shown === 'logs'));

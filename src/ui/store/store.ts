@@ -204,7 +204,13 @@ export interface PageState extends RunStory {
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
-  readonly rewoundFrom: { readonly world: World; readonly branch: number } | null;
+  readonly rewoundFrom: {
+    readonly world: World;
+    /** The whole page at that stop. */
+    readonly page: PageState;
+    /** The reader has clicked a line of the story, which can lie anywhere before the stop. */
+    readonly isByStory: boolean;
+  } | null;
   /** The script that the user has edited last. */
   readonly draft: string | null;
   readonly texts: TextHistory;

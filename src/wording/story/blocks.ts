@@ -231,14 +231,36 @@ export function laterRows(source: StorySource, step: StepIndex, limit: number): 
     .filter((one) => one.step >= story.step)
     .map((one) => ({ step: one.step, actions: one.actions.filter(({ ref }) => ref.step > step) }))
     .filter(({ actions }) => actions.length > 0);
-  const kindOf = (one: Pick<Episode, 'actions'>): string | null =>
-    isRandom(one) ? 'random' : hasOnlyRequests(one) ? 'requests' : null;
-  const rows = seriesOf(later, kindOf, notes)
+  const rows = seriesOf(later, kindOfActions, notes)
     .slice(0, limit)
-    .flatMap((series) =>
-      series.length > 1 && isRandom(series[0])
-        ? randomRow(series)
-        : actionRows({ step: series[0].step, actions: series.flatMap(({ actions }) => actions) }, source),
-    );
+    .flatMap((series) => seriesRows(series, source));
   return [...rows, ...notes.map(noteRow)].sort((a, b) => (a.step ?? 0) - (b.step ?? 0));
 }
+
+/** A question is often about one of a few requests, so up to so many in a row are each named. */
+const NAMED_REQUESTS = 3;
+
+/** Returns all actions so far as one block, without anything that has followed them. */
+export function actionsBlock(source: StorySource): Pick<StoryBlock, 'actions' | 'rows'> {
+  const episodes = [...earlierEpisodes(source), source.story];
+  const telling = tellingOf(source, answersIn(episodes));
+  const acted = episodes.filter(({ actions }) => actions.length > 0);
+  const rows = seriesOf(acted, kindOfActions, []).flatMap((series) => {
+    const actions = series.flatMap((one) => one.actions);
+    return hasOnlyRequests({ actions }) && actions.length <= NAMED_REQUESTS
+      ? actions.flatMap((one) => actionRows({ step: series[0].step, actions: [one] }, telling))
+      : seriesRows(series, telling);
+  });
+  const opening = source.story.opening || rows.length === 0 ? openingRows(episodes[0] ?? source.story, source) : [];
+  return { actions: [...opening, ...rows], rows: [] };
+}
+
+type Acted = Pick<Episode, 'step' | 'actions'>;
+
+const kindOfActions = (one: Acted): string | null =>
+  isRandom(one) ? 'random' : hasOnlyRequests(one) ? 'requests' : null;
+
+const seriesRows = (series: readonly [Acted, ...Acted[]], telling: Telling): StoryRow[] =>
+  series.length > 1 && isRandom(series[0])
+    ? [randomRow(series)]
+    : actionRows({ step: series[0].step, actions: series.flatMap(({ actions }) => actions) }, telling);

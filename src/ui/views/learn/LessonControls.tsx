@@ -19,8 +19,15 @@ import { PuzzleLabel, PuzzlePause, PuzzleRestart } from './lazyPuzzle.ts';
 import { StopDots } from './StopDots.tsx';
 import { StopSlider } from './StopSlider.tsx';
 
+interface Props {
+  readonly state: LessonState;
+  readonly world: World;
+  /** Small buttons beside the dots. */
+  readonly children?: ReactNode;
+}
+
 /** The buttons stay in the same place for every length of the lesson's text. */
-export function LessonControls({ state, world }: { readonly state: LessonState; readonly world: World }) {
+export function LessonControls({ state, world, children }: Props) {
   const hints = usePageAtStop(selectHintsPassed);
   const playing = usePageAtStop(selectPlaying);
   const isHeldBack = usePageAtStop(selectIsHeldBack);
@@ -45,6 +52,7 @@ export function LessonControls({ state, world }: { readonly state: LessonState; 
       <div className="lesson-repairs">
         {phase === 'free' && <BackToScenario world={world} />}
         <Repair world={world} />
+        {children}
       </div>
       <div className="lesson-buttons">
         <Button

@@ -1,5 +1,5 @@
 // Shows the lesson's current text, question or goal, and its navigation buttons.
-import { useEffect, useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { countStops } from '../../../model/scenario/director.ts';
 import type { SolutionStep } from '../../../model/scenario/scenario.ts';
 import { serversOf, type World } from '../../../model/world.ts';
@@ -26,6 +26,7 @@ import { selectIsGraded } from '../../lessons/lessonControl.ts';
 import { selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/replay.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
+import { useLessonScene } from '../../lessons/useLessonScene.ts';
 import { session } from '../../session/pageSession.ts';
 import {
   selectIsInPuzzle,
@@ -55,6 +56,8 @@ const Ending = lazyView(() => import('./LessonEnding.tsx'));
 const MeasurementOffer = lazyView(() => import('./MeasurementOffer.tsx'));
 const GiveUp = lazyView(() => import('./GiveUp.tsx'));
 const Reward = lazyView(() => import('./RewardCard.tsx'));
+const Story = lazyView(() => import('./story/LessonStory.tsx'));
+const StoryButton = lazyView(() => import('./story/StoryButton.tsx'));
 
 /** In virtual ms. A correct action usually reaches the goal within this time, so a restart isn't suggested earlier. */
 const GOAL_GRACE_MS = 600;
@@ -67,6 +70,12 @@ export function LessonPanel({ world }: { readonly world: World }) {
   useLessonEffects(world, state);
   useLessonFocus(state);
   const { ending } = useLessonAttempt(script);
+  const { showsStory } = useLessonScene(world);
+  // Where the story covers the text, the next text closes it.
+  const [storyOpenAt, setStoryOpenAt] = useState<string | null>(null);
+  const textKey = `${title} ${stop?.number} ${phase}`;
+  const isStoryOpen = storyOpenAt === textKey;
+  if (storyOpenAt !== null && !isStoryOpen) setStoryOpenAt(null);
   const forDevice = useTouchWording();
   // Otherwise a key press would give the last clicked server a focus ring, which looks like part of the lesson.
   useEffect(() => {
@@ -178,7 +187,12 @@ export function LessonPanel({ world }: { readonly world: World }) {
           <p className="lesson-note lesson-left">{t`This is your own run now. The lesson waits where you left it.`}</p>
         )}
       </div>
-      <LessonControls state={state} world={world} />
+      {showsStory && <Story isOpen={isStoryOpen} />}
+      <LessonControls state={state} world={world}>
+        {showsStory && (
+          <StoryButton isOpen={isStoryOpen} onToggle={() => setStoryOpenAt(isStoryOpen ? null : textKey)} />
+        )}
+      </LessonControls>
     </>
   );
 }

@@ -17,7 +17,7 @@ export function StopSlider() {
   const shown = usePage(selectShownTick) - start;
   // The knob follows the hand at once, and the picture follows when the engine has answered.
   const [wanted, setWanted] = useState<number | null>(null);
-  const value = Math.min(wanted ?? shown, length);
+  const value = Math.min(wanted ?? Math.max(0, shown), length);
   async function drag(to: number): Promise<void> {
     setWanted(to);
     await rewindTo(session, start + to);

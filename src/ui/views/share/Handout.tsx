@@ -16,6 +16,8 @@ export interface StopPicture {
   readonly stop: LessonStop;
   readonly url: string;
   readonly alt: string;
+  /** The story of a stop that shows it, or else null. */
+  readonly story: ReactNode;
 }
 
 /** Nobody types a longer link. It can still be clicked in a PDF. */
@@ -56,7 +58,7 @@ export function Handout({
   );
 }
 
-function Stop({ stop: { number, action, right }, url, alt }: StopPicture): ReactNode {
+function Stop({ stop: { number, action, right }, url, alt, story }: StopPicture): ReactNode {
   // An answer is below the heading of all answers.
   const Heading = right === null ? 'h2' : 'h3';
   return (
@@ -65,6 +67,7 @@ function Stop({ stop: { number, action, right }, url, alt }: StopPicture): React
         <Heading>
           {number} {action.do === 'goal' && t`Your turn`}
         </Heading>
+        {right === null && story}
         <p>{scenarioText(action.text)}</p>
         {action.do === 'question' &&
           action.choices.map(
@@ -77,6 +80,7 @@ function Stop({ stop: { number, action, right }, url, alt }: StopPicture): React
                 </div>
               ),
           )}
+        {right !== null && story}
       </div>
       <img src={url} alt={alt} />
     </section>

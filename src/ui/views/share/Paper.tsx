@@ -1,9 +1,10 @@
 // The printed pages of the open lesson. Each stop becomes the SVG that Share would save, so paper can't change its layout.
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { t } from '../../../translations/translate.ts';
 import { printedStops } from '../../lessons/printedStops.ts';
+import { lessonScenes } from '../../lessons/scene.ts';
 import { fetchJobData } from '../../session/pageSession.ts';
 import { createSession } from '../../session/session.ts';
 import { createPageStore, type PageState, pageStore, StoreContext } from '../../store/store.ts';
@@ -32,9 +33,15 @@ export function Paper({ format }: { readonly format: PrintFormat }): ReactNode {
         const part = element.querySelector<HTMLElement>(format === 'slides' ? '.slide' : '.slide-picture');
         const stop = state.world?.director.stop;
         if (!stop || !part?.isConnected) return;
-        pictures.push({ stop, url: await pictureUrl(part), alt: altText(slideText(part)) });
+        const story = await storyOf(state);
+        pictures.push({ stop, story, url: await pictureUrl(part), alt: altText(slideText(part)) });
       }
-      const slides = pictures.map(({ url, alt }) => <img key={url} src={url} alt={alt} />);
+      const slides = pictures.map(({ url, alt, story }) => (
+        <Fragment key={url}>
+          {story}
+          <img src={url} alt={alt} />
+        </Fragment>
+      ));
       flushSync(() => setContent(format === 'slides' ? slides : <Handout page={page} pictures={pictures} />));
       await Promise.all([...element.querySelectorAll('img')].map((image) => image.decode()));
       flushSync(() => setStatus(''));
@@ -68,6 +75,11 @@ async function runLesson(page: PageState): Promise<readonly PageState[]> {
   if (states === null)
     throw new Error(t`Nothing was printed, because the run doesn’t reach every stop. The lesson editor shows why.`);
   return states;
+}
+
+async function storyOf(state: PageState): Promise<ReactNode> {
+  const scene = lessonScenes(state.scenario.script)[(state.world?.director.stop?.number ?? 0) - 1];
+  return scene?.showsStory ? (await import('./PrintedStory.tsx')).printedStory(state) : null;
 }
 
 function slideOf(state: PageState): ReactNode {

@@ -3,7 +3,13 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo, type ReactNode, useMemo, useState } from 'react';
 import type { StepIndex } from '../../../model/base/ids.ts';
 import { t } from '../../../translations/translate.ts';
-import { currentBlock, earlierBlocks, type StoryBlock, type StorySource } from '../../../wording/story/blocks.ts';
+import {
+  actionsBlock,
+  currentBlock,
+  earlierBlocks,
+  type StoryBlock,
+  type StorySource,
+} from '../../../wording/story/blocks.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { BlockView, type RowControls } from './BlockView.tsx';
@@ -19,24 +25,29 @@ interface Props extends RowControls {
   /** What a pause adds. */
   readonly stuck: string;
   readonly later: readonly StoryRow[];
+  /** Nothing that has followed an action is told. */
+  readonly hasOnlyActions?: boolean;
+  /** The steps of the earlier blocks that are open at first. */
+  readonly openAtFirst?: readonly StepIndex[];
   /** Told whether all of the current action is in sight. */
   readonly onSight?: ((isWhole: boolean) => void) | undefined;
   /** The buttons below the list. */
   readonly children: ReactNode;
 }
 
-export function StoryList({ source, remarks, stuck, later, onSight, children, ...controls }: Props): ReactNode {
-  const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set());
+export function StoryList(props: Props): ReactNode {
+  const { source, remarks, stuck, later, hasOnlyActions, openAtFirst, onSight, children, ...controls } = props;
+  const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set(openAtFirst));
   const [limit, setLimit] = useState(LISTED_BLOCKS);
   const { story, episodes, notes, isSenders, bugTitle } = source;
   const answers = story.outcomes.filter(({ kind }) => kind === 'answered' || kind === 'retried').length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only an action or an answer changes an earlier block
   const earlier = useMemo(
-    () => earlierBlocks(source, opened, limit),
+    () => (hasOnlyActions ? [] : earlierBlocks(source, opened, limit)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, story.step, story.actions, answers, notes, isSenders, bugTitle, opened, limit],
+    [episodes, story.step, story.actions, answers, notes, isSenders, bugTitle, opened, limit, hasOnlyActions],
   );
-  const current = useMemo(() => currentBlock(source), [source]);
+  const current = useMemo(() => (hasOnlyActions ? actionsBlock : currentBlock)(source), [source, hasOnlyActions]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];
   const { list, end, foot, onScroll, stopFollowing } = useFollowedEnd(words.join(), onSight);
   const folds = useMemo(

@@ -33,7 +33,7 @@ export function usePlacedNotes(): readonly PlacedNote[] {
 
 type BugTitle = (bug: BugId) => string;
 
-async function loadBugTitles(): Promise<BugTitle> {
+export async function loadBugTitles(): Promise<BugTitle> {
   const texts = await import('../../../wording/bugs/bugTexts.ts').catch(() => null);
   return texts ? (bug) => t(texts.BUG_TEXTS[bug].title) : String;
 }

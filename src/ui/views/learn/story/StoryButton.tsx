@@ -1,0 +1,34 @@
+// Opens a lesson's story in place of its text, on a screen that has no room for both.
+import { ListOrdered, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { endRewind } from '../../../lessons/rewind.ts';
+import { session } from '../../../session/pageSession.ts';
+import { usePage } from '../../../store/store.ts';
+import { Button } from '../../../widgets/Button.tsx';
+import { selectHasOnlyActions, storyTitle } from '../../../widgets/story/storyAtStop.ts';
+import './lessonStory.css';
+
+interface Props {
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
+}
+
+export default function StoryButton({ isOpen, onToggle }: Props): ReactNode {
+  const hasOnlyActions = usePage(selectHasOnlyActions);
+  function toggle(): void {
+    // The text must not come back beside the picture of another moment.
+    if (isOpen) void endRewind(session);
+    onToggle();
+  }
+  return (
+    <Button
+      className="small lesson-repair lesson-story-button"
+      aria-expanded={isOpen}
+      aria-controls="lesson-story"
+      onClick={toggle}
+    >
+      {isOpen ? <X aria-hidden /> : <ListOrdered aria-hidden />}
+      {storyTitle(hasOnlyActions)}
+    </Button>
+  );
+}
