@@ -58,7 +58,7 @@ export function createAdviser(): Adviser {
         attempt = yield* (isByHand ? tryLater : tryAwait)(failed, condition, steps);
         stepsLeft -= attempt ? attempt.world.step - before.world.step : steps;
       }
-      const advice = attempt && (attempt.passes ? WAIT : failedCheckObstacle(condition, attempt.world));
+      const advice = attempt && (attempt.passes ? WAIT : failedCheckObstacle(condition, before.world, attempt.world));
       if (advice) byLine.set(line, advice);
     }
   }

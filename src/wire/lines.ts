@@ -31,11 +31,14 @@ export type LineOutcome =
 export interface ServerLag {
   readonly applied: LogIndex;
   readonly committed: LogIndex;
+  /** The server can't catch up, because its leader lacks this committed entry. */
+  readonly lost?: { readonly leader: NodeId; readonly index: LogIndex };
 }
 
 /** `wait`: the line passes as an `await` or, below `by hand`, at a later time. The others say why waiting doesn't help. */
 export type LineAdvice =
   | { readonly code: 'wait' | 'paused' | 'cut' | 'no-leader' }
+  | { readonly code: 'no-majority'; readonly leader: NodeId }
   | { readonly code: 'fixed-timeout'; readonly timeout: Tick };
 
 /** One execution of a statement, or of a line after `by hand`. An `always` has a further visit at the moment when it fails. */

@@ -1,33 +1,44 @@
 // Reads from a world what keeps a check from passing.
 import type { GroupId } from '../../model/base/ids.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
+import { toArray } from '../../model/base/list.ts';
 import { machineData } from '../../model/kv/kv.ts';
 import { groupStores, valueOfKey } from '../../model/kv/stores.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
-import { actingLeaders } from '../../model/raft/group.ts';
+import { actingLeaders, reachesMajority } from '../../model/raft/group.ts';
 import type { ScriptFailure } from '../../model/scenario/director.ts';
 import type { Condition, ScriptAction } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { isCut, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import type { LineAdvice, ServerLag } from '../../wire/lines.ts';
+import { entryAt } from '../raft/log.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 
 /** These conditions become true through a leader's work. */
 const NEED_LEADER: readonly Condition['kind'][] = ['committed', 'applied', 'answered', 'answer', 'value'];
 
-/** `world` is where a wait for the condition has ended in vain. */
-export function failedCheckObstacle(condition: Condition, world: World): LineAdvice | null {
-  const verdict = evaluateCondition(world, condition);
+/** Names what is still in the way at the `end` of a wait in vain, but only if that is so at the moment `shown`, too. */
+export function failedCheckObstacle(condition: Condition, shown: World, end: World): LineAdvice | null {
+  const verdict = evaluateCondition(end, condition);
   if (verdict.holds) return null;
   const { mismatch } = verdict;
-  if (mismatch.code === 'no-leader') return fixedTimeout(world, mismatch.group ?? MAIN_GROUP);
-  const behind = serverBehind(condition, mismatch, world);
-  if (behind?.health === 'paused') return { code: 'paused' };
-  if (behind && actingLeaders(world, behind.group).some(({ id }) => id !== behind.id && isCut(world, id, behind.id)))
-    return { code: 'cut' };
-  const group = behind?.group ?? (world.setup.shards === 0 ? MAIN_GROUP : null);
-  if (group === null || !NEED_LEADER.includes(condition.kind) || runningLeader(world, group)) return null;
-  return fixedTimeout(world, group) ?? { code: 'no-leader' };
+  if (mismatch.code === 'no-leader') {
+    const group = mismatch.group ?? MAIN_GROUP;
+    return runningLeader(shown, group) ? null : fixedTimeout(end, group);
+  }
+  const behind = serverBehind(condition, mismatch, end);
+  if (behind?.health === 'paused') return nodeOf(shown, behind.id)?.health === 'paused' ? { code: 'paused' } : null;
+  if (behind && isCutFromLeader(end, behind)) return isCutFromLeader(shown, behind) ? { code: 'cut' } : null;
+  const group = behind?.group ?? (end.setup.shards === 0 ? MAIN_GROUP : null);
+  if (group === null || !NEED_LEADER.includes(condition.kind)) return null;
+  const [leader, lastLeader] = [runningLeader(shown, group), runningLeader(end, group)];
+  if (lastLeader && reachesMajority(end, lastLeader)) return null;
+  if (leader) return reachesMajority(shown, leader) ? null : { code: 'no-majority', leader: leader.id };
+  return lastLeader ? null : (fixedTimeout(end, group) ?? { code: 'no-leader' });
 }
+
+const isCutFromLeader = (world: World, server: ServerNode): boolean =>
+  actingLeaders(world, server.group).some(({ id }) => id !== server.id && isCut(world, id, server.id));
 
 /** The timeout is only blamed if a majority of servers are candidates in one term, and can reach each other. */
 function fixedTimeout(world: World, group: GroupId): LineAdvice | null {
@@ -58,7 +69,18 @@ export function lagOf(action: ScriptAction | undefined, { problem }: ScriptFailu
   const mismatch = problem.code === 'expect' || problem.code === 'await' ? problem.mismatch : null;
   const server = mismatch && action && 'condition' in action && serverBehind(action.condition, mismatch, world);
   if (!server) return {};
-  return {
-    lag: { applied: server.raft.lastApplied, committed: world.ghost.groups[server.group]?.committed.size ?? 0 },
-  };
+  const committed = world.ghost.groups[server.group]?.committed.size ?? 0;
+  return { lag: { applied: server.raft.lastApplied, committed, ...lostEntry(world, server) } };
+}
+
+/** Finds the first committed entry that the server needs and its leader lacks. That takes a lost disk, or a bug. */
+function lostEntry(world: World, { group, raft }: ServerNode): Pick<ServerLag, 'lost'> {
+  const [leader] = actingLeaders(world, group);
+  const history = world.ghost.groups[group];
+  if (!leader || !history) return {};
+  const { log } = leader.raft;
+  const lost = toArray(history.committed)
+    .slice(Math.max(raft.lastApplied, log.base))
+    .find(({ entry }) => !isEqual(entryAt(log, entry.index), entry));
+  return lost ? { lost: { leader: leader.id, index: lost.entry.index } } : {};
 }

@@ -156,7 +156,8 @@ function ignoredText(refusal: CommandRefusal | null): string {
   return withFullStop(commandRefusalText(refusal));
 }
 
-function lagText({ applied, committed }: ServerLag): string {
+function lagText({ applied, committed, lost }: ServerLag): string {
+  if (lost) return t`The leader ${lost.leader} lacks entry ${lost.index}, although that was committed.`;
   const entries = count(committed, 'entry', 'entries');
   return t`It’s behind: it has applied ${applied} of ${entries}.`;
 }
@@ -171,6 +172,8 @@ function adviceText(advice: LineAdvice, isByHand: boolean): string {
       return t`Its link to the leader is cut.`;
     case 'no-leader':
       return t`Waiting doesn’t help, because there is no leader.`;
+    case 'no-majority':
+      return t`Waiting doesn’t help, because the leader ${advice.leader} can’t reach a majority.`;
     case 'fixed-timeout': {
       const { timeout } = advice;
       return t`The election timeout is fixed at ${timeout} ms, so the servers time out together and split the vote.`;
