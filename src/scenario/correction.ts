@@ -75,6 +75,8 @@ function begunCheck(text: string, error: ScenarioError): Correction | null {
   const word = typed.trim().toLowerCase();
   const needsTime = error.wanted === 'user-command-time';
   if (typed === '' || !(needsTime ? [word, ...synonymsOf(word)] : error.meant).includes('expect')) return null;
+  // An earlier statement of the line has to be corrected first.
+  if (errorsOf(text).some(({ line, column }) => line === error.line && column < error.column)) return null;
   const insert = needsTime ? `${timeForLine(text, from, true)} expect ` : 'expect ';
   return { text: replaced(text, { from, to: from + typed.length }, insert), line: error.line, label: `${insert}…` };
 }

@@ -52,6 +52,9 @@ partition A B | C D E ⇒ partition n1 n2 | n3 n4 n5
 partition {n1, n2} {n3} ⇒ partition n1, n2 | n3
 partition n1 from the rest ⇒ partition n1 | rest
 drop AppendEntries from n1 to n2 ⇒ drop next AppendEntries n1 > n2
+deliver RequestVote n1 > n3 ⇒ deliver next RequestVote n1 > n3
+duplicate RequestVote from n1 to n3 ⇒ duplicate next RequestVote n1 > n3
+await n3.snapshot > 0 ⇒ await n3.snapshotIndex > 0
 transfer leadership to n2 ⇒ transfer n2
 write x 1 ⇒ call c1 put x 1
 call c1 get x from n2 ⇒ call c1 get x via n2
@@ -135,6 +138,17 @@ it.each([
   ['log n1 1 / log n3 1', 'one line of the setup'],
 ])('explains %s, which no line can say', (lines, hint) => {
   expect(adviceFor(textOf(lines))[0]).toMatchObject({ correction: null, message: expect.stringContaining(hint) });
+});
+
+it.each([
+  ['await RequestVoteReply from n3 to n1', ['mend n3 > n1', 'deliver next RequestVoteReply n3 > n1']],
+  ['heal; await next heartbeat leader > n2', ['mend leader > n2', 'deliver next heartbeat leader > n2']],
+  ['await appendentries', ['mend n2 > n1', 'deliver next AppendEntries n2 > n1']],
+  ['drop all AppendEntries n3 > n1', ['drop next AppendEntries n3 > n1', 'cut n3 > n1', 'link n3 > n1 loss 50%']],
+])('names the lines that come nearest to %s', (line, forms) => {
+  const message = adviceFor(textOf(line))[0]?.message ?? '';
+  expect(message.match(/(?<=“)[^”]+/g), message).toEqual(forms);
+  expect(adviceFor(textOf(forms.join(' / ')))).toEqual([]);
 });
 
 it('takes a majority of the servers that the run has, however the setup gives them', () => {

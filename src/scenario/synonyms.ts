@@ -12,6 +12,7 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   shutdown: ['crash'],
   terminate: ['crash'],
   stop: ['pause', 'crash'],
+  stops: ['crashes'],
   freeze: ['pause'],
   suspend: ['pause'],
   halt: ['pause', 'crash'],

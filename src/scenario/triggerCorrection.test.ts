@@ -19,6 +19,7 @@ it.each([
   ['n2 down', 'n2.role = down'],
   ['n2 down and (n3 follower or n1 crashes)', 'n2.role = down and (n3.role = follower or n1 crashes)'],
   ['committed color=red on majority', 'committed color=red on 4'],
+  ['n2 stops', 'n2 crashes'],
   ['n2 crahses', 'n2 crashes'],
 ])('corrects the breakpoint %s', (typed, correction) => expect(adviceFor(typed)).toMatchObject({ correction }));
 

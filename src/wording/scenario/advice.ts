@@ -4,7 +4,7 @@ import type { ScenarioError } from '../../scenario/errors.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../text/richText.ts';
 import { syntaxErrorHint, syntaxErrorText } from './errors.ts';
-import { missingPhraseHint } from './missingPhrases.ts';
+import { missingMessagePhrase, missingPhraseHint } from './missingPhrases.ts';
 
 export interface Advice {
   readonly error: ScenarioError;
@@ -29,7 +29,11 @@ function messageOf(error: ScenarioError, correction: Correction | null, line: st
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
-  return sentences(syntaxErrorText(error), correction ? null : (missingPhraseHint(line) ?? syntaxErrorHint(error)));
+  if (correction) return syntaxErrorText(error);
+  return (
+    missingMessagePhrase(line.slice(0, error.column - 1), line.slice(error.column - 1)) ??
+    sentences(syntaxErrorText(error), missingPhraseHint(line) ?? syntaxErrorHint(error))
+  );
 }
 
 export function correctionText({ label, movedTo }: Correction): string {

@@ -1,5 +1,35 @@
 // What people try to say and the language can't. The nearest line means something else, so it's a hint, not a correction.
+import { SCRIPT_MESSAGE_KINDS } from '../../model/scenario/command.ts';
 import { t, verbatim } from '../../translations/translate.ts';
+
+const SERVER = String.raw`(n\d+|c\d+|leader|\$\w+)`;
+const MESSAGES = new RegExp(
+  String.raw`^(all +|every +|next +)?(\w+)(?: +(?:from +)?${SERVER} *(?:to|-?>) *${SERVER})?`,
+  'i',
+);
+
+/**
+ * Returns the whole refusal of a line that waits for a message, or drops all of a kind, and else null. The parser has stopped
+ * between `read` and `rest`. Its own words would be about servers or conditions.
+ */
+export function missingMessagePhrase(read: string, rest: string): string | null {
+  const [, amount = '', word = '', from = 'n2', to = 'n1'] = MESSAGES.exec(rest) ?? [];
+  // `answer` also begins a condition.
+  const kind = SCRIPT_MESSAGE_KINDS.find((one) => one !== 'answer' && one.toLowerCase() === word.toLowerCase());
+  if (!kind) return null;
+  const link = `${from} > ${to}`;
+  if (/\bawait +$/i.test(read)) {
+    const [mend, deliver] = [verbatim`mend ${link}`, verbatim`deliver next ${kind} ${link}`];
+    return t`Only a breakpoint can wait for a message, but a script can make it arrive. Write “${mend}” if its link is cut, and then “${deliver}”.`;
+  }
+  if (!/\bdrop +$/i.test(read) || !/^(all|every)/i.test(amount)) return null;
+  const [drop, cut, loss] = [
+    verbatim`drop next ${kind} ${link}`,
+    verbatim`cut ${link}`,
+    verbatim`link ${link} loss 50%`,
+  ];
+  return t`A script can’t drop all messages of one kind. “${drop}” drops one. “${cut}” drops the messages of every kind, and “${loss}” a share of them.`;
+}
 
 /** Returns what to write in place of a refused line, or null. */
 export function missingPhraseHint(line: string): string | null {
