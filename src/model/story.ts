@@ -2,9 +2,9 @@
 // outcomes. The engine extends the current one in every step, so a moment has the same story however the user got there. An
 // episode's size is bounded, however long ago its action was.
 
-import type { EventRef, GroupId, LogIndex, NodeId, ShardId, StepIndex, Term, Tick } from './base/ids.ts';
+import type { EventRef, GroupId, LogIndex, MessageId, NodeId, ShardId, StepIndex, Term, Tick } from './base/ids.ts';
 import type { List } from './base/list.ts';
-import type { EventOf, StepDownReason } from './event.ts';
+import type { EventOf, Reaction, StepDownReason } from './event.ts';
 import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
@@ -97,6 +97,8 @@ export type OutcomeBody =
   | { readonly kind: 'ignored'; readonly command: Command }
   /** A command of an earlier episode has got the message that it waited for. */
   | { readonly kind: 'hit'; readonly command: MessageCommand; readonly envelope: Envelope }
+  /** A message that a command has delayed or duplicated has reached its receiver. */
+  | { readonly kind: 'arrived'; readonly envelope: Envelope; readonly reaction: Reaction }
   | { readonly kind: 'skipped'; readonly op: ClientOp; readonly index: LogIndex }
   /** The controller has given the shard to `group`. The other three are what `group` has done with its copy. */
   | { readonly kind: 'shardAssigned'; readonly group: GroupId; readonly shard: ShardId; readonly num: number }
@@ -218,6 +220,8 @@ export interface Story extends Episode {
   readonly returning: readonly NodeId[];
   /** The requests of actions, as opposed to those of a workload. */
   readonly requests: readonly OpenRequest[];
+  /** The copies of messages that commands have made, until they arrive or are lost. */
+  readonly copies: readonly MessageId[];
   /** Each group's last committed configuration that isn't a joint one. */
   readonly members: Readonly<Record<GroupId, Configuration>>;
   /**

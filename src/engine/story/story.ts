@@ -7,6 +7,7 @@ import { groupIds } from '../../model/scenario/processes.ts';
 import type { Episode, Story } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { afterCommand, afterIgnoring, episodeOf, withHits } from './actions.ts';
+import { afterArrival, afterCopying, withoutCopy } from './arrivals.ts';
 import {
   afterCandidacy,
   afterDecision,
@@ -37,6 +38,7 @@ export function firstStory(world: World): Story {
     behind: [],
     returning: [],
     requests: [],
+    copies: [],
     members: Object.fromEntries(groupIds(world.processes).map((group) => [group, shownMembers(world, group)])),
     opening: null,
   };
@@ -111,8 +113,14 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     }
     case 'NodeRestarted':
       return event.nodeKind ? story : { ...story, returning: [...new Set([...story.returning, event.node])] };
-    case 'MessageLost':
-      return afterLoss(afterUnanswered(story, event, event.envelope, 'lost'), event.envelope, world);
+    case 'MessageDuplicated':
+      return afterCopying(story, event, step);
+    case 'MessageDelivered':
+      return afterArrival(story, event, world);
+    case 'MessageLost': {
+      const { envelope } = event;
+      return afterLoss(afterUnanswered(withoutCopy(story, envelope), event, envelope, 'lost'), envelope, world);
+    }
     case 'MessageHeld':
       return afterLoss(story, event.envelope, world);
     case 'AppendRefused':

@@ -15,8 +15,16 @@ export function arrivalSentence(
     copy > 0
       ? write`Delivered **a copy** of ${messageMention(envelope)}.`
       : write`Delivered ${messageMention(envelope)}, **${delayedBy} ms late**.`;
-  const made = reaction.kind === 'decision' ? describe(reaction.event) : factSentence(reactionText(envelope, reaction));
+  const made = reactionSentence(envelope, reaction, describe);
   return { ...made, text: paragraph(arrival, made.text) };
+}
+
+export function reactionSentence(
+  envelope: Envelope,
+  reaction: Reaction,
+  describe: (event: Event) => EventSentence,
+): EventSentence {
+  return reaction.kind === 'decision' ? describe(reaction.event) : factSentence(reactionText(envelope, reaction));
 }
 
 function reactionText({ from, to }: Envelope, reaction: Exclude<Reaction, { kind: 'decision' }>): readonly TextSpan[] {

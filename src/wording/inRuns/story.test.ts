@@ -83,6 +83,27 @@ for (const [first, last, kinds] of [
     expect([...problems, ...kinds.filter((kind) => !seen.has(kind))].join('\n')).toBe('');
   });
 
+for (const seed of [1, 2, 3, 4, 5, 6])
+  it(`tells late and copied messages, but not the network's own copies (seed ${seed})`, longUnless(seed === 1), () => {
+    const text = `raft 1\nnodes 3  seed ${seed}  duplicate 30%
+await leader
+delay next AppendEntries leader > followers 100ms
+call c1 put x 1
+wait 300
+duplicate next message followers > leader
+wait 200
+let idle = any follower
+pause $idle
+wait 200
+resume $idle
+wait 100
+repeat 5 { duplicate next message leader > followers }
+wait 300`;
+    const seen = new Set<string>();
+    expect(storyProblems(play(text, seed, 300).steps, seen)).toEqual([]);
+    expect([...seen]).toEqual(expect.arrayContaining(['arrived', 'arrivedOften']));
+  });
+
 for (const seed of [0, 2, 4, 9])
   it(`a moment has one story, however it's reached (seed ${seed})`, longUnless(seed === 4), () => {
     const { text, timeline, steps } = runOf(seed);

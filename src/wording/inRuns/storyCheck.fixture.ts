@@ -12,6 +12,7 @@ import { outcomeRows, type StoryRow } from '../story/episodeRows.ts';
 import { requestSteps } from '../story/requestSteps.ts';
 import { opTextInQuotes, truncatedOpText } from '../text/op.ts';
 import { actionProblems, opOf } from './storyActions.fixture.ts';
+import { ARRIVAL_LINE, areArrivalsTold, dueArrivals } from './storyArrivals.fixture.ts';
 import { endOf, factsOf, idsIn, isAnswerTrue, leads, type ToldStep } from './storyFacts.fixture.ts';
 import { arrivals, countDefeats, hasLagged, isStandingTrue, isWaitTrue, wasSentAgain } from './storyReasons.fixture.ts';
 
@@ -306,6 +307,7 @@ export function storyProblems(steps: readonly ToldStep[], seen: Set<string>): st
   const losers = new Set<string>();
   const events = steps.flatMap((one) => one.events);
   const ops = events.flatMap((one) => (one.type === 'CommandPerformed' ? (opOf(one, steps) ?? []) : []));
+  const due = dueArrivals(events);
   /** The lines that each episode had when it ended. */
   const ended = new Map<number, string[]>();
   let last: readonly StoryRow[] = [];
@@ -344,7 +346,11 @@ export function storyProblems(steps: readonly ToldStep[], seen: Set<string>): st
         return lost.length > 0;
       },
     };
-    for (const row of rows) {
+    const arrived = lines.filter((line) => ARRIVAL_LINE.test(line));
+    const dueHere = due.filter(({ event }) => event.step >= story.step && event.step <= step);
+    if (!areArrivalsTold(arrived, dueHere)) report('wrong arrivals');
+    for (const line of arrived) seen.add(/^\d/.test(line) ? 'arrivedOften' : 'arrived');
+    for (const row of rows.filter(({ text }) => !arrived.includes(text))) {
       const at = {
         world: steps[row.step ?? step]?.world as World,
         events: events.filter((one) => one.step <= (row.step ?? step)),

@@ -2,11 +2,14 @@
 
 import { taskName } from '../../model/jobs/mapreduce.ts';
 import type { Outcome, OutcomeKind, OutcomeOf, Tally } from '../../model/story.ts';
+import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
+import { reactionSentence } from '../events/arrival.ts';
+import { describeEvent } from '../events/sentence.ts';
 import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
-import { plural, sentences } from '../text/richText.ts';
+import { plural, sentences, toPlainText } from '../text/richText.ts';
 import { sentMessageText } from './commandSentences.ts';
 import { waitedText } from './obstacleText.ts';
 import { defeatText, deletionText, memberText } from './reasons.ts';
@@ -204,6 +207,13 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
     alike: hitText,
     mixed: (_, times) => t`Earlier commands hit ${times} messages.`,
   },
+  arrived: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ ref }) => ref,
+    alike: arrivedText,
+    mixed: (_, times) => t`${times} delayed or duplicated messages arrived.`,
+  },
   skipped: {
     topic: 'commands',
     weight: 'major',
@@ -331,6 +341,17 @@ function failureText(outcome: OutcomeOf<'failed'>): string {
 function preVoteText(outcome: OutcomeOf<'failedPreVote'>): string {
   const { who } = subjectOf(outcome.nodes);
   return t`${who} got too few pre-votes: ${defeatText(outcome)}`;
+}
+
+/** Events has the message's fields and the receiver's reasons too, for which a phone's story has no room. */
+function arrivedText({ envelope, reaction }: OutcomeOf<'arrived'>): string {
+  const { copy, delayedBy = 0 } = envelope;
+  const message = sentMessageText(envelope);
+  const [made = ''] = splitSentences(toPlainText(reactionSentence(envelope, reaction, describeEvent)));
+  return sentences(
+    copy > 0 ? t`A copy of ${message} arrived.` : t`${message} arrived ${delayedBy} ms late.`,
+    made.trimEnd(),
+  );
 }
 
 function hitText({ command, envelope }: OutcomeOf<'hit'>): string {
