@@ -83,6 +83,48 @@ test('the reader sees the note and the selected server’s fields', { tag: '@pho
   await expect(button(page, 'Back to 0.400 s')).toBeVisible();
 });
 
+const DELAYED = `raft 1
+nodes 3
+timeout n1
+await applied 1 on 3
+delay next AppendEntries n1 > n2 100ms
+call c1 put x 1
+@400 expect leader
+`;
+
+test('the reader sees the note above the causes, and then the late message in the story', { tag: '@phone' }, async ({
+  playground,
+  page,
+  isMobile,
+}) => {
+  await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 640 });
+  const note = 'This AppendEntries comes 100 ms late. Why does n2 still accept it?';
+  const arrival = 'n1’s AppendEntries to n2 arrived 100 ms late. n2 already has the entry from n1.';
+  await playground.open(`#v=1&at=${momentUntil(DELAYED, 'line 7').step}.400&t=${encodeURIComponent(DELAYED)}`);
+  if (isMobile) await page.locator('.story-newest').tap();
+  await playground.story.getByRole('button', { name: arrival }).click();
+  await page
+    .locator('.story')
+    .getByRole('button', { name: /^Why\?/ })
+    .click();
+  const link = await copyWithNote(page, note);
+
+  await page.goto('about:blank');
+  await playground.open(link);
+  const why = page.getByRole('region', { name: 'Why?' });
+  await expect(why.getByRole('blockquote')).toHaveText(note);
+  await expect(why.getByRole('blockquote')).toBeInViewport({ ratio: 0.99 });
+  await expect(why.locator('.why-row.asked')).toBeInViewport();
+  await button(page, 'Show the cluster here').click();
+  await expect(
+    page
+      .locator('.story, .story-newest')
+      .getByText(/100 ms late/)
+      .filter({ visible: true })
+      .first(),
+  ).toBeInViewport();
+});
+
 test('a long note is refused, and stays only with its scenario', async ({ playground, page }) => {
   await playground.open(START);
   await test.step('a long note is refused and kept, and the URL appears if copying fails', async () => {

@@ -15,6 +15,7 @@ import { selectArea, selectIsRecording, selectSelection, selectStep } from '../.
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { setSelection } from '../../store/view.ts';
 import { upToWidth } from '../../theme/sizes.ts';
+import { Notes, useNotes } from '../../widgets/story/Notes.tsx';
 import { useMedia } from '../../widgets/useMedia.ts';
 import { answerStore, fetchAnswer, NO_ANSWER, type Question } from './answer.ts';
 import { BothClusters } from './BothClusters.tsx';
@@ -45,6 +46,7 @@ export default function Why({ stepPanel, foot }: Props) {
   const isStacked = useMedia(STACKED_QUERY);
   const step = usePage(selectStep);
   const canLose = !usePage(selectIsRecording);
+  const notes = useNotes();
   const heading = useRef<HTMLHeadingElement>(null);
   useOpenQuestion(asked);
   useLayoutEffect(() => {
@@ -66,6 +68,7 @@ export default function Why({ stepPanel, foot }: Props) {
             </button>
           )}
           <div>
+            {notes.length > 0 && <Notes texts={notes} />}
             <h2 ref={heading} tabIndex={-1}>
               {explanation ? headingText(explanation, future) : t`Why?`}
             </h2>
