@@ -20,7 +20,7 @@ export function withoutCopy(story: Story, envelope: Envelope): Story {
   return { ...story, copies: story.copies.filter((id) => id !== messageId(envelope)) };
 }
 
-export function afterArrival(story: Story, event: EventOf<'MessageDelivered'>, world: World): Story {
+export function afterArrival(story: Story, event: EventOf<'MessageSent' | 'MessageDelivered'>, world: World): Story {
   const { envelope, reaction } = event;
   if (!reaction || (envelope.delayedBy === undefined && !story.copies.includes(messageId(envelope)))) return story;
   const outcome = outcomeAt(world, event, [envelope.to], { kind: 'arrived', envelope, reaction });
