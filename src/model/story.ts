@@ -5,6 +5,7 @@
 import type { EventRef, GroupId, LogIndex, MessageId, NodeId, ShardId, StepIndex, Term, Tick } from './base/ids.ts';
 import type { List } from './base/list.ts';
 import type { EventOf, Reaction, StepDownReason } from './event.ts';
+import type { Violation } from './ghost.ts';
 import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
@@ -93,7 +94,10 @@ export type OutcomeBody =
       readonly server: NodeId;
       /** An earlier episode has sent it. */
       readonly isEarlier: boolean;
+      /** It's a read that no leader has appended. */
+      readonly skipsLog: boolean;
     }
+  | { readonly kind: 'broken'; readonly invariant: Violation['invariant'] }
   | { readonly kind: 'ignored'; readonly command: Command }
   /** A command of an earlier episode has got the message that it waited for. */
   | { readonly kind: 'hit'; readonly command: MessageCommand; readonly envelope: Envelope }

@@ -5,6 +5,7 @@ import { isEqual } from '../../model/base/isEqual.ts';
 import { slice } from '../../model/base/list.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
+import { isKvRead } from '../../model/kv/opTraits.ts';
 import { isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { holdersOf, isAwaited, isSameRequest } from '../../model/kv/requestTrail.ts';
 import { formQuorum } from '../../model/raft/group.ts';
@@ -79,7 +80,9 @@ export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, {
     one.type === 'MessageDelivered' ? one.envelope.from : [],
   );
   const isEarlier = !story.actions.some((one) => one.op !== null && isSameRequest(one.op, op));
-  return withOutcomes(story, outcomeAt(world, event, [clerk], { kind, op, result, server, isEarlier }));
+  const skipsLog = isKvRead(op) && request.stage === 'sent';
+  const outcome = outcomeAt(world, event, [clerk], { kind, op, result, server, isEarlier, skipsLog });
+  return withOutcomes(story, { ...outcome, group: isKvOp(op) ? groupOfProcess(world.processes, server) : null });
 }
 
 /** Every server skips the same entries, and the first one stands for all. */

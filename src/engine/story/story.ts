@@ -141,6 +141,8 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       return afterCommit(story, event, step);
     case 'EntryApplied':
       return event.repeated ? afterSkipping(story, event, world) : story;
+    case 'InvariantViolated':
+      return withOutcomes(story, outcomeAt(world, event, [], { kind: 'broken', invariant: event.violation.invariant }));
     case 'EntryProposed':
       return afterProposal(story, event);
     case 'OperationRetried':

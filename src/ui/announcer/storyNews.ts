@@ -47,8 +47,9 @@ export function nothingUntold(state: PageState): Untold {
 export function withNewEvents(untold: Untold, { story, step }: StoryState, nowMs: number): Untold {
   if (step <= untold.step) return untold;
   const isNew = ({ ref }: Action | Outcome): boolean => ref.step > untold.step;
-  // What holds up the followed request is said as soon as it does.
-  const isSaid = (one: Outcome): boolean => one.kind === 'waited' && isEqual(one.op, story.request?.op);
+  // A broken guarantee has its own alert. What holds up the followed request is said as soon as it does.
+  const isSaid = (one: Outcome): boolean =>
+    one.kind === 'broken' || (one.kind === 'waited' && isEqual(one.op, story.request?.op));
   const added = story.outcomes.filter((one) => isNew(one) && !isRepeat(story, one) && !isSaid(one));
   const isFirst = untold.outcomes.length === 0 && added.length > 0;
   return {

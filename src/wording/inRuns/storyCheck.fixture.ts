@@ -7,6 +7,7 @@ import type { Op } from '../../model/kv/kv.ts';
 import { targetShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import { allVoters, memberKindOf } from '../../model/raft/members.ts';
 import { isCut, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { invariantName } from '../rules/invariants.ts';
 import { currentBlock, earlierBlocks } from '../story/blocks.ts';
 import { outcomeRows, type StoryRow } from '../story/episodeRows.ts';
 import { requestSteps } from '../story/requestSteps.ts';
@@ -228,6 +229,18 @@ const RULES = {
   answered: [
     /got its answer to “(.*)”: (.*)\./,
     ([op, answer = ''], evidence) => wasAnswered(op, answer, false, evidence),
+  ],
+  answeredWithoutEntry: [
+    /got its answer to “(.*)” from (\w+), without an entry: (.*)\./,
+    ([op, server, answer = ''], evidence) =>
+      wasAnswered(op, answer, false, evidence, server) &&
+      evidence
+        .opsOf(op)
+        .some((read) => !evidence.events.some((one) => one.type === 'EntryProposed' && isEqual(one.entry.op, read))),
+  ],
+  broken: [
+    /^(?:The guarantee|Guarantees were broken:) “([^”]*)”/,
+    ([name], { world }) => world.ghost.violations.some(({ invariant }) => invariantName(invariant) === name),
   ],
   retried: [
     /sent “(.*)” again, and (\w+) answered: (.*)\./,

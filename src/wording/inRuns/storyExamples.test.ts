@@ -195,3 +195,15 @@ it('says that servers had missed no entry only if none of them had', () => {
   expect(after('@390 crash n5')).toBe('- n4 and n5 had missed no entry.');
   expect(after('@200 crash n5\n@260 call c1 put x 1')).not.toContain('missed');
 });
+
+it('says who has answered a stale read, and that it broke a guarantee', () => {
+  const script = `bug local-read\n${LED}\n${SPLIT}\n@900 call c2 put x 2\n@1500 call c1 get x via n1\n@1501 note Now`;
+  expect(blockTexts(currentBlock(sourceAt(script, 1600)))).toMatchInlineSnapshot(`
+    [
+      "c1 sent “get x” to n1.",
+      "> Now",
+      "- The guarantee “No Stale Reads” was broken.",
+      "- c1 got its answer to “get x” from n1, without an entry: x doesn’t exist.",
+    ]
+  `);
+});

@@ -98,7 +98,7 @@ function withNotes(
 ): StoryRow[] {
   const all = [...rows];
   for (const note of notes.filter(({ step }) => step >= from && step < to)) {
-    const next = all.findIndex(({ kind, step }) => kind === 'line' && step !== null && step > note.step);
+    const next = all.findIndex(({ kind, step }) => kind !== 'action' && step !== null && step > note.step);
     all.splice(next < 0 ? all.length : next, 0, noteRow(note));
   }
   return all;

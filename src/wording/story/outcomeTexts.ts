@@ -6,10 +6,11 @@ import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { reactionSentence } from '../events/arrival.ts';
 import { describeEvent } from '../events/sentence.ts';
+import { invariantName } from '../rules/invariants.ts';
 import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
-import { plural, sentences, toPlainText } from '../text/richText.ts';
+import { andList, plural, sentences, toPlainText } from '../text/richText.ts';
 import { sentMessageText } from './commandSentences.ts';
 import { waitedText } from './obstacleText.ts';
 import { defeatText, deletionText, memberText } from './reasons.ts';
@@ -173,11 +174,13 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
       ),
   },
   answered: {
-    topic: 'commands',
+    topic: 'raft',
     weight: 'minor',
     likeness: ({ op }) => op,
-    alike: ({ op, result }, { who }) =>
-      t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
+    alike: ({ op, result, server, skipsLog }, { who }) =>
+      skipsLog
+        ? t`${who} got its answer to “${truncatedOpText(op)}” from ${server}, without an entry: ${answerText(op, result)}.`
+        : t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
     mixed: ({ who }, times, all) => {
       const earlier = all.filter(({ isEarlier }) => isEarlier).length;
       return earlier > 0
@@ -192,6 +195,16 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
     alike: ({ op, result, server }, { who }) =>
       t`${who} sent “${truncatedOpText(op)}” again, and ${server} answered: ${answerText(op, result)}.`,
     mixed: ({ who }, times) => t`${who} sent ${times} requests again, and got their answers.`,
+  },
+  broken: {
+    topic: 'commands',
+    weight: 'major',
+    likeness: ({ invariant }) => invariant,
+    alike: ({ invariant }) => t`The guarantee “${invariantName(invariant)}” was broken.`,
+    mixed: (_, __, all) => {
+      const names = [...new Set(all.map(({ invariant }) => `“${invariantName(invariant)}”`))];
+      return t`Guarantees were broken: ${andList(names)}.`;
+    },
   },
   ignored: {
     topic: 'commands',

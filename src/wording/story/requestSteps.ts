@@ -24,7 +24,7 @@ export interface RequestStep {
 
 export function requestSteps(request: RequestProgress, world: World): RequestStep[] {
   const { op, clerk, entry, done, result } = request;
-  const skipsLog = isKvRead(op) && hasFastReads(world.setup) && entry === null;
+  const skipsLog = isKvRead(op) && entry === null && (hasFastReads(world.setup) || done.answer !== undefined);
   const texts: Partial<Record<RequestStepKind, string>> = {
     ...(!skipsLog && {
       append: appendStepText(request),
