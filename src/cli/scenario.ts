@@ -20,6 +20,7 @@ import { didYouMean } from '../wording/scenario/quoting.ts';
 import { showWarnings } from '../wording/scenario/showWarnings.ts';
 import { count, sentences } from '../wording/text/richText.ts';
 import { writePartialReport } from './batch/partialReports.ts';
+import { seedSummaryLines } from './batch/seedSummaries.ts';
 import { loadJobData, readJobInputTexts } from './scenarios/jobTexts.ts';
 import { readRunLink } from './scenarios/openLink.ts';
 import { printLines, runRows, type Totals, taskRunner } from './scenarios/runRows.ts';
@@ -111,10 +112,10 @@ async function main(words: readonly string[]): Promise<number> {
       process.stderr.write(`${printable(`${name}:${line}: warning: ${text}`)}\n`);
   }
   const texts = readJobInputTexts(args.texts);
-  const totals: Totals = { passed: 0, failed: 0, unchecked: 0, faults: [], measured: [], summary: [] };
+  const totals: Totals = { passed: 0, failed: 0, unchecked: 0, faults: [], measured: [], notable: [] };
   for (const source of sources) await runRows(source, await plansOf(source, args, texts), args, totals);
-  const { passed, failed, unchecked, faults, measured } = totals;
-  if (!args.json) printLines(totals.summary);
+  const { passed, failed, unchecked, faults, measured, notable } = totals;
+  if (!args.json) printLines(notable.flatMap(seedSummaryLines));
   if (!args.json && passed + failed + unchecked > 1) printLines([passedFailedLine(passed, failed, unchecked)]);
   if (args.report !== null) {
     const { seeds, row, until } = args;
@@ -133,6 +134,7 @@ async function main(words: readonly string[]): Promise<number> {
       faults,
       work,
       measured,
+      notable,
     });
   }
   if (failed > 0) return 1;

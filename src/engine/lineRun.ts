@@ -3,6 +3,7 @@
 import type { StepIndex, Tick } from '../model/base/ids.ts';
 import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
+import { messageId } from '../model/network/message.ts';
 import {
   type Director,
   isInHistory,
@@ -23,7 +24,9 @@ import { breachIn, runningLine } from './lines/breaches.ts';
 import { isNextCommand, type NextCommand } from './lines/commandEffects.ts';
 import { watchLateMessages } from './lines/lateMessages.ts';
 import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
+import { missedFaults } from './lines/missedFaults.ts';
 import { lagOf } from './lines/obstacles.ts';
+import { isRepair } from './lines/repairs.ts';
 import { createVisitLog } from './lines/visitLog.ts';
 import type { RunPosition } from './timeline/advance.ts';
 import { startTrial, trialReply } from './trial.ts';
@@ -45,8 +48,8 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   ]);
   const lateMessages = watchLateMessages();
   const breaches = new Map<number, LineBreach>();
-  /** The visits of `next` commands, by their steps. Only the end of the run tells what they did. */
-  const nextVisits = new Map<StepIndex, { readonly visit: LineVisit; readonly statement: Statement | undefined }>();
+  /** The visits of `next` commands and repairs, by their steps. Only the end of the run tells what they did. */
+  const openVisits = new Map<StepIndex, { readonly visit: LineVisit; readonly statement: Statement | undefined }>();
   let lastLine = 0;
   const adviser = createAdviser();
   const trial = startTrial(scenario, {
@@ -106,13 +109,20 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
 
   /** Marks the `next` commands that met no message, and returns what the others met, by line. */
   function settleNextCommands(commands: readonly NextCommand[]): Map<number, LineHits> {
+    const byLine = new Map<number, NextCommand[]>();
+    for (const command of commands) {
+      const given = openVisits.get(command.step);
+      if (!given) continue;
+      if (!command.hit) log.revise(given.visit, { kind: 'ignored', refusal: null }, given.statement);
+      const tries = byLine.get(given.visit.line) ?? [];
+      tries.push(command);
+      byLine.set(given.visit.line, tries);
+    }
     const hits = new Map<number, LineHits>();
-    for (const { step, hit } of commands) {
-      const given = nextVisits.get(step);
-      if (given && hit) {
-        const { total = 0, first = hit } = hits.get(given.visit.line) ?? {};
-        hits.set(given.visit.line, { total: total + 1, first });
-      } else if (given) log.revise(given.visit, { kind: 'ignored', refusal: null }, given.statement);
+    for (const [line, tries] of byLine) {
+      const met = tries.flatMap(({ hit }) => hit ?? []);
+      const total = new Set(met.map(({ envelope }) => messageId({ ...envelope, copy: 0 }))).size;
+      if (met[0]) hits.set(line, { total, tries: tries.length, inVain: tries.length - met.length, first: met[0] });
     }
     return hits;
   }
@@ -127,8 +137,12 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     const one = { line, step: world.step, at: world.now, outcome };
     log.add(one, statement);
     lastLine = line;
-    if (events?.some((event) => event.type === 'CommandPerformed' && isNextCommand(event.command)))
-      nextVisits.set(world.step, { visit: one, statement });
+    if (
+      events?.some(
+        (event) => event.type === 'CommandPerformed' && (isNextCommand(event.command) || isRepair(event.command)),
+      )
+    )
+      openVisits.set(world.step, { visit: one, statement });
     if (outcome.kind === 'done') lateMessages.onLine(line, before.world, world);
   }
 
@@ -169,13 +183,19 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     const missed = result.failures.find(({ problem }) => problem.code === 'goal');
     if (missed) visit(missed.line, result.world, { kind: 'failed', problem: missed.problem });
     const hitsByLine = settleNextCommands(result.nextCommands);
+    for (const { step, needed } of result.idleRepairs) {
+      const given = openVisits.get(step);
+      if (given) log.revise(given.visit, { kind: 'ignored', refusal: null, needed }, given.statement);
+    }
+    const misses = new Map(missedFaults(scenario, result).map(({ line, miss }) => [line, miss]));
     const withoutEffect = new Set(linesWithoutEffect(scenario, result.commandsWithoutEffect));
     const results = log.results();
     const lines = results.lines.map((one) => {
       const late = lateMessages.byLine.get(one.line);
-      const [hits, breach] = [hitsByLine.get(one.line), breaches.get(one.line)];
+      const [hits, miss, breach] = [hitsByLine.get(one.line), misses.get(one.line), breaches.get(one.line)];
       const effects = {
         ...(hits && { hits }),
+        ...(miss && { miss }),
         ...(breach && { breach }),
         ...(withoutEffect.has(one.line) && { hadNoEffect: true as const }),
       };

@@ -15,6 +15,7 @@ import type { Director, ScriptFailure } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { serversOf, type World } from '../model/world.ts';
 import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
+import { missedFaults } from './lines/missedFaults.ts';
 import { runFaults } from './lines/runFaults.ts';
 import { runTrial, type TrialOptions, type TrialResult } from './trial.ts';
 import { createDirector } from './world/director.ts';
@@ -63,6 +64,7 @@ export function runMeasured(
   const unfinished = director.failures.some(isTimeout) ? 'timeout' : isStopped ? 'stopped' : null;
   if (unfinished) measured.clear();
   const faults = runFaults(trial, waitStarts);
+  const missed = missedFaults(scenario, trial);
   const dot: Dot = {
     seed: setup.seed,
     values: Object.fromEntries(measuresOf(scenario).map(({ name }) => [name, measured.get(name)?.value ?? null])),
@@ -73,6 +75,7 @@ export function runMeasured(
     ...(faults.length > 0 && { faults }),
     steps: trial.world.step,
     linesWithoutEffect: linesWithoutEffect(scenario, trial.commandsWithoutEffect),
+    ...(missed.length > 0 && { missedFaults: missed }),
   };
   return { dot, trial };
 }

@@ -1,6 +1,6 @@
 // Runs a scenario from start to end (a trial). This doesn't affect the shown run.
 
-import { NEVER, type Tick } from '../model/base/ids.ts';
+import { NEVER, type StepIndex, type Tick } from '../model/base/ids.ts';
 import { toArray } from '../model/base/list.ts';
 import type { Event } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
@@ -15,7 +15,7 @@ import { DEFAULT_AWAIT_MS, TRIAL_TAIL_MS } from '../scenario/bounds.ts';
 import { printCondition } from '../scenario/printCondition.ts';
 import type { TrialReply } from '../wire/protocol.ts';
 import { decideLinearizability } from './history/linearizability.ts';
-import { type CommandOrigin, type NextCommand, watchCommandEffects } from './lines/commandEffects.ts';
+import { type CommandOrigin, type IdleRepair, type NextCommand, watchCommandEffects } from './lines/commandEffects.ts';
 import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from './timeline/advance.ts';
 import { CHECKED_STEPPER, type Stepper, simulatedSource } from './timeline/source.ts';
 import { evaluateCondition } from './world/conditions.ts';
@@ -40,6 +40,9 @@ export interface TrialResult {
   /** The commands that ran, but were ignored or met no message in every round. They don't fail the run. */
   readonly commandsWithoutEffect: readonly CommandOrigin[];
   readonly nextCommands: readonly NextCommand[];
+  readonly idleRepairs: readonly IdleRepair[];
+  /** The step of the latest check that a line has made. An `always` doesn't count. */
+  readonly lastCheck: StepIndex | null;
 }
 
 export interface TrialOptions {
@@ -87,6 +90,7 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
   let fault: Event | null = null;
   let place: RunPosition = { world: simulatedSource(scenario, CHECKED_STEPPER, data).start, done: 0 };
   let annotationsDone = 0;
+  let lastCheck: StepIndex | null = null;
   /** Up to when the script needs the run. Null until its last line has begun. */
   let scriptEnd: Tick | null = place.world.director.frames.length === 0 ? TRIAL_TAIL_MS : null;
 
@@ -101,6 +105,7 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
       if (!isAnnotationDue(annotation, place, userCommands, CHECKED_STEPPER)) return;
       const failure = annotationFailure(annotation, annotationsDone, place.world);
       if (failure) fail(failure);
+      if (annotation.action.do === 'expect') lastCheck = place.world.step;
       onAnnotation?.(annotation, place.world, failure);
     }
   }
@@ -117,8 +122,9 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
     const { world, events, done } = next;
     if (world === place.world) return false;
     onEvents?.(events, world, done);
-    effects.onStep(events, place.world, place.done);
+    effects.onStep(events, place.world, place.done, world);
     for (const event of events) {
+      if (isCheck(event)) lastCheck = event.step;
       if (isFault(event, expected)) fault = moreSerious(fault, event);
       if (event.type === 'RuleFailed') otherFailures.push(failureOfRule(event));
       if (event.type === 'StopReached') stops.push({ step: event.step, at: event.at, ...stopContents(world) });
@@ -162,8 +168,8 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
       annotations: reached,
       stops,
       fault,
-      commandsWithoutEffect: effects.commandsWithoutEffect(),
-      nextCommands: effects.nextCommands(),
+      lastCheck,
+      ...effects.results(world),
     };
   }
 
@@ -225,6 +231,17 @@ function failedEvent({ line, problem, step, at }: ScriptFailure): Event {
 /** Converts an error in a user's rule into a failure. The failure has no script line. */
 function failureOfRule({ ownRule, fault, step, at }: Extract<Event, { type: 'RuleFailed' }>): ScriptFailure {
   return { place: '', line: 0, problem: { code: 'own-rule', ownRule, fault }, step, at };
+}
+
+function isCheck({ type }: Event): boolean {
+  return (
+    type === 'AwaitEnded' ||
+    type === 'ExpectationHeld' ||
+    type === 'ExpectationFailed' ||
+    type === 'ExpectationOutdated' ||
+    type === 'GoalReached' ||
+    type === 'AnswerShown'
+  );
 }
 
 function isGoal(event: Event): boolean {

@@ -1,11 +1,14 @@
 // The request that runs a scenario and reports what each of its lines did.
 
 import type { LogIndex, NodeId, StepIndex, Tick } from '../model/base/ids.ts';
+import type { Reaction } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { Envelope, Message } from '../model/network/message.ts';
+import type { Miss, RunMoment } from '../model/measure/measurement.ts';
+import type { Envelope, LossReason, Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
+import type { MessageCommand } from '../model/scenario/command.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 
 /** Each request works for about `budgetMs`. Send `moreLines` to the same worker until the run is over, or just stop asking. */
@@ -20,8 +23,9 @@ export type LineOutcome =
   | { readonly kind: 'skipped' }
   /** A `note` of the script that the page doesn't show, because a command by hand came before it. */
   | { readonly kind: 'silenced' }
-  /** A command that did nothing. This doesn't fail the run. `refusal` is null for a `next` that met no message. */
-  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null }
+  /** A command that did nothing. This doesn't fail the run. `refusal` is null for a `next` that met no message, and for a repair.
+   * `needed` is the command that would have repaired something. */
+  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: string }
   /** `nodes`: who led when a check of `leader` passed. */
   | { readonly kind: 'passed'; readonly nodes?: readonly NodeId[] }
   /** `spoiled`: a check of the script failed after a command by hand. Both kinds fail the run. `problem` has the actual value. */
@@ -67,21 +71,36 @@ export interface LineResult {
   readonly rounds?: Rounds;
   readonly late?: LateMessages;
   readonly hits?: LineHits;
+  readonly miss?: Miss;
   readonly breach?: LineBreach;
   /** The line has one of the trial's `commandsWithoutEffect`. */
   readonly hadNoEffect?: true;
 }
 
-/** The moment when a `next` command met its message. */
-export interface MessageHit {
+/** What became of a message. With neither `arrived` nor `lost`, the run has ended first. */
+export interface MessageFate {
+  readonly arrived?: RunMoment & { readonly reaction?: Reaction };
+  readonly lost?: RunMoment & { readonly reason: LossReason };
+  /** It reached a paused process. */
+  readonly held?: RunMoment;
+  /** A later message with the same content arrived while this one was on its way. */
+  readonly resend?: RunMoment;
+}
+
+/** The moment when a `next` command met its message. For `duplicate`, `envelope` and `fate` are the copy's. */
+export interface MessageHit extends RunMoment {
+  readonly verb: MessageCommand['type'];
   readonly envelope: Envelope;
-  readonly step: StepIndex;
-  readonly at: Tick;
+  readonly fate: MessageFate;
 }
 
 /** The messages that a line's `next` commands met. */
 export interface LineHits {
+  /** The number of different messages. */
   readonly total: number;
+  /** How many commands the line gave, and how many of them met no message. */
+  readonly tries: number;
+  readonly inVain: number;
   readonly first: MessageHit;
 }
 

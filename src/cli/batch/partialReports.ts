@@ -8,6 +8,7 @@ import { optional, withDefault } from '../shell/options.ts';
 import { readText, wholeNumber } from '../shell/optionValues.ts';
 import { UsageError } from '../shell/program.ts';
 import { MEASURED_ROWS, type MeasuredRows, measuredRowsLines, mergeMeasuredRows } from './measuredRows.ts';
+import { mergeNotableSeeds, NOTABLE_SEEDS, type NotableSeeds, seedSummaryLines } from './seedSummaries.ts';
 
 /** A failure with its printed text. Of several failures with the same name, `merge` keeps the one with the fewest steps. */
 export interface ReportedFailure {
@@ -27,6 +28,7 @@ export interface PartialReport {
   /** A hash of the scenarios, seeds and engine. Only parts of the same work can be merged. */
   readonly work?: string;
   readonly measured?: readonly MeasuredRows[];
+  readonly notable?: readonly NotableSeeds[];
 }
 
 /** Parses `--shard 2/8`, the second of eight parts. The returned index counts from 0. Throws a UsageError. */
@@ -87,14 +89,20 @@ export function parseReportJson(file: string, text: string): unknown {
 /** Parses and validates the text of a report file. Throws a UsageError. */
 export function parsePartialReport(file: string, text: string): PartialReport {
   const report = parseReportJson(file, text) as Partial<PartialReport> | null;
-  const { tool, part, passed, failed, faults, measured = [] } = report ?? {};
+  const { tool, part, passed, failed, faults, measured = [], notable = [] } = report ?? {};
   const [, index = 0, count = 0] = (typeof part === 'string' && /^(\d+)\/(\d+)$/.exec(part)?.map(Number)) || [];
   const isCount = (value: unknown) => Number.isInteger(value) && (value as number) >= 0;
   const isFault = (fault: ReportedFailure | null) =>
     typeof fault?.name === 'string' && typeof fault.text === 'string' && isCount(fault.steps ?? 0);
   const isReport =
     typeof tool === 'string' && [passed, failed].every(isCount) && Array.isArray(faults) && faults.every(isFault);
-  if (!isReport || !v.is(v.array(MEASURED_ROWS), measured) || index < 1 || index > count)
+  if (
+    !isReport ||
+    !v.is(v.array(MEASURED_ROWS), measured) ||
+    !v.is(v.array(NOTABLE_SEEDS), notable) ||
+    index < 1 ||
+    index > count
+  )
     throw new UsageError(printable(`${file} isn’t a report.`));
   if (count > MAX_PARTS) throw new UsageError(printable(`${file}: at most ${MAX_PARTS} parts can be merged.`));
   return report as PartialReport;
@@ -126,7 +134,8 @@ export function mergeReports(reports: readonly PartialReport[]): { readonly text
   }
   const total = (what: 'passed' | 'failed') => reports.reduce((sum, report) => sum + report[what], 0);
   const tables = mergeMeasuredRows(reports.map(({ measured = [] }) => measured)).flatMap(measuredRowsLines);
-  const lines = [...[...best.values()].map(({ text }) => text), ...tables];
+  const summary = mergeNotableSeeds(reports.map(({ notable = [] }) => notable)).flatMap(seedSummaryLines);
+  const lines = [...[...best.values()].map(({ text }) => text), ...tables, ...summary];
   if (missing.length > 0) lines.push(`Missing: part ${missing.join(', ')} of ${count}`);
   lines.push(`${total('passed')} passed, ${total('failed')} failed`);
   return { text: lines.join('\n'), isGood: missing.length === 0 && total('failed') === 0 };

@@ -2,9 +2,11 @@
 
 import { decideLinearizability, type LinearizabilityVerdict } from '../../engine/history/linearizability.ts';
 import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
+import { missedFaults } from '../../engine/lines/missedFaults.ts';
 import { runTrial, type TrialOptions, type TrialResult } from '../../engine/trial.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { MissedFault } from '../../model/measure/measurement.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 
 /** The result of running a scenario without the page. */
@@ -15,6 +17,7 @@ export interface HeadlessResult extends TrialResult {
   /** Whether the clients' history is linearizable. This affects `ok` only if the scenario has an expectation about it. */
   readonly history: LinearizabilityVerdict;
   readonly linesWithoutEffect: readonly number[];
+  readonly missedFaults: readonly MissedFault[];
 }
 
 /** Runs a scenario with its user commands and all checks, and checks the clients' history for linearizability. */
@@ -30,6 +33,7 @@ export function withLinearizability(scenario: Scenario, data: JobData | undefine
     data,
     ...trial,
     linesWithoutEffect: linesWithoutEffect(scenario, trial.commandsWithoutEffect),
+    missedFaults: missedFaults(scenario, trial),
     history: decideLinearizability(toArray(trial.world.operations)),
   };
 }

@@ -5,9 +5,10 @@ import type { Event } from '../../model/event.ts';
 import { measuresOf } from '../../model/measure/measurement.ts';
 import { eventLine } from '../../wording/line.ts';
 import { simulationNotes } from '../../wording/measure/measureText.ts';
-import { type SeedRun, seedFindings } from '../../wording/measure/seedFindings.ts';
+import type { SeedRun } from '../../wording/measure/seedFindings.ts';
 import { type MeasuredRows, measuredRowsLines } from '../batch/measuredRows.ts';
 import { itemsForShard, type ReportedFailure } from '../batch/partialReports.ts';
+import type { NotableSeeds } from '../batch/seedSummaries.ts';
 import { showProgress } from '../shell/progress.ts';
 import { createThreadPool } from '../shell/threadPool.ts';
 import { type RunOutput, type RunPlan, runSeed } from './runSeeds.ts';
@@ -37,13 +38,7 @@ function printEvents(events: readonly Event[]): void {
 export interface Totals extends Record<RunOutput['verdict'], number> {
   readonly faults: ReportedFailure[];
   readonly measured: MeasuredRows[];
-  /** The lines that sum up the seeds of each scenario and row. */
-  readonly summary: string[];
-}
-
-function summaryLines({ name, row }: RunPlan, runs: readonly SeedRun[]): string[] {
-  const lines = seedFindings(runs).map(({ text, seed }) => `  ${text} See seed ${seed}.`);
-  return lines.length === 0 ? [] : [row ? `${name}  ${row}` : name, ...lines];
+  readonly notable: NotableSeeds[];
 }
 
 /** Runs and prints the rows of one scenario, and adds them to the totals. */
@@ -66,9 +61,9 @@ export async function runRows(
   const notable: SeedRun[][] = plans.map(() => []);
   let done = 0;
   const onRun = (row: number, output: RunOutput): void => {
-    const { seed, verdict, lines, dot, faults: found = [], linesWithoutEffect } = output;
-    if (verdict !== 'unchecked' && found.length + linesWithoutEffect.length > 0)
-      notable[row]?.push({ seed, faults: found, linesWithoutEffect });
+    const { seed, verdict, lines, dot, faults: found = [], linesWithoutEffect, missedFaults = [] } = output;
+    if (verdict !== 'unchecked' && found.length + linesWithoutEffect.length + missedFaults.length > 0)
+      notable[row]?.push({ seed, faults: found, linesWithoutEffect, missedFaults });
     printLines(lines);
     totals[verdict]++;
     if (dot) rows[row]?.dots.push({ seed, values: dot.values });
@@ -88,7 +83,10 @@ export async function runRows(
   if (showsProgress) showProgress('');
   const failures = [...plans.keys()].flatMap((row) => faults.get(row) ?? []);
   totals.faults.push(...failures);
-  if (args.isRange) totals.summary.push(...plans.flatMap((plan, row) => summaryLines(plan, notable[row] ?? [])));
+  if (args.isRange)
+    totals.notable.push(
+      ...plans.map(({ name, row }, i) => ({ name: row ? `${name}  ${row}` : name, runs: notable[i] ?? [] })),
+    );
   if (measures.length === 0) return;
   const measured = { name: source.name, measures, rows, notes: simulationNotes(source.scenario) };
   totals.measured.push(measured);

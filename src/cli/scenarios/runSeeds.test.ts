@@ -96,3 +96,14 @@ it('threads give the same runs', { ...LONG, timeout: 60_000 }, async () => {
   const sorted = (text: string) => text.split('\n').sort();
   expect(sorted(String(inThreads))).toEqual(sorted((await call('scenario', `${words} 1`)).stdout));
 });
+
+it('warns of a message that never arrived, and merge sums up the seeds as one machine does', async () => {
+  enterFolder({ 'd.raft': 'raft 1\ndelay next RequestVote n1 > n2 50\ntimeout n1\ncut n1 > n2\nawait leader\n' });
+  const { stdout, status } = await call('scenario', 'd.raft --seeds 1..4');
+  expect(status).toBe(0);
+  expect(stdout).toContain('add “mend n1 > n2” and then “deliver next RequestVote n1 > n2”');
+  const summary = 'd.raft\n  In 4 seeds, the message of line 2 never arrived. See seed 1.\n4 passed, 0 failed\n';
+  expect(stdout).toContain(summary);
+  for (const part of [1, 2]) await call('scenario', `d.raft --seeds 1..4 --shard ${part}/2 --report ${part}.json`);
+  expect((await call('merge', '2.json 1.json')).stdout).toBe(summary);
+});

@@ -20,6 +20,7 @@ import {
   scenarioResultJson,
   scenarioSummaryLine,
   uncheckedReport,
+  warningLines,
   withoutEffectLines,
 } from './scenarioReport.ts';
 
@@ -53,11 +54,12 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
   const { name, row, codeNotRun, output } = plan;
   if (output === 'table' && seed !== null && plan.until === null) {
     const dot = runDot(plan.scenario, seed, plan.data);
-    const { faults = [], linesWithoutEffect } = dot;
+    const { faults = [], linesWithoutEffect, missedFaults = [] } = dot;
     return {
       seed,
       faults,
       linesWithoutEffect,
+      missedFaults,
       verdict: dot.ok ? 'passed' : 'failed',
       lines: [],
       steps: dot.steps,
@@ -77,6 +79,7 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
     verdict,
     faults: runFaults(outcome),
     linesWithoutEffect: outcome.linesWithoutEffect,
+    missedFaults: outcome.missedFaults,
     lines: output === 'table' ? [] : lines,
     steps: outcome.world.step,
     dot,
@@ -105,6 +108,7 @@ function resultLines({ name, preset, row, scenario }: RunPlan, outcome: Headless
     ...(dot ? measuredLines(dot, measuresOf(scenario)) : []),
     ...(missing ? [`  The job can’t run, because ${missingInputLine(missing)}.`] : []),
     ...withoutEffectLines(outcome),
+    ...warningLines(outcome),
     ...noteLines(outcome),
     ...firstFailureLines(outcome, preset),
     ...nonLinearizableLines(outcome),

@@ -1,6 +1,8 @@
 // Formats the result of a scenario: as text for people, and as JSON for programs.
 
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
+import type { CommandOrigin } from '../../engine/lines/commandEffects.ts';
+import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
 import type { Counterexample } from '../../engine/search/findBugs.ts';
 import { counterexampleToScenario, failureTitle } from '../../export/foundScenario.ts';
 import { printable, printableLines } from '../../files/printable.ts';
@@ -14,8 +16,10 @@ import { print } from '../../scenario/print.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { eventLine } from '../../wording/line.ts';
 import { missingInputLine, scriptProblemLine } from '../../wording/problemLine.ts';
+import { fateText, neededRepairText, wayOutText } from '../../wording/scenario/fateText.ts';
 import { opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
+import { secondsText, sentences } from '../../wording/text/richText.ts';
 import { type HeadlessResult, runHeadless } from './headless.ts';
 import { codeNotRunText } from './userCode.ts';
 
@@ -47,6 +51,7 @@ export function scenarioResultJson(name: string, outcome: HeadlessResult): objec
       detail: violationText(one),
     })),
     linesWithoutEffect: outcome.linesWithoutEffect,
+    ...(outcome.missedFaults.length > 0 && { missedFaults: outcome.missedFaults }),
     ...(notes.length > 0 && { notes }),
     servers: Object.fromEntries(serversOf(world).map((server) => [server.id, jsonServer(server)])),
     operations: toArray(world.operations),
@@ -78,6 +83,26 @@ export function withoutEffectLines({ linesWithoutEffect: lines }: HeadlessResult
   if (lines.length === 0) return [];
   const start = lines.length === 1 ? '1 line had no effect: line' : `${lines.length} lines had no effect: lines`;
   return [`  ${start} ${lines.join(', ')}`];
+}
+
+/** Explains the repairs without effect and the faults that missed, each with its way out. */
+export function warningLines(outcome: HeadlessResult): string[] {
+  const { scenario, idleRepairs, nextCommands, missedFaults } = outcome;
+  const isOn =
+    (line: number) =>
+    ({ origin }: { readonly origin: CommandOrigin }) =>
+      linesWithoutEffect(scenario, [origin])[0] === line;
+  const repairs = outcome.linesWithoutEffect.flatMap((line) => {
+    const repair = idleRepairs.find(isOn(line));
+    return repair ? `  warning: line ${line}: ${neededRepairText(repair.needed)}` : [];
+  });
+  const faults = missedFaults.flatMap(({ line, miss }) => {
+    const hit = nextCommands.filter((command) => command.hit).find(isOn(line))?.hit;
+    if (!hit) return [];
+    const what = fateText(hit) || `The message is dropped at ${secondsText(hit.at)} s.`;
+    return `  warning: line ${line}: ${sentences(what, wayOutText(miss, hit))}`;
+  });
+  return [...repairs, ...faults];
 }
 
 function counted(world: World): object {

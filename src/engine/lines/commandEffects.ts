@@ -1,12 +1,14 @@
 // Finds out which commands of a scenario had an effect. A `next` command may wait for its message, so only the end of a run tells.
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
-import type { Event } from '../../model/event.ts';
-import type { Command } from '../../model/scenario/command.ts';
+import type { Event, EventOf } from '../../model/event.ts';
+import type { Command, MessageCommand } from '../../model/scenario/command.ts';
 import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
 import type { Scenario, Statement } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { World } from '../../model/world.ts';
 import type { MessageHit } from '../../wire/lines.ts';
+import { watchMessageFates } from './messageFates.ts';
+import { neededRepair, repairsNothing } from './repairs.ts';
 
 /** A statement of the script, or the index of a command by hand. */
 export type CommandOrigin = Statement | number;
@@ -14,24 +16,43 @@ export type CommandOrigin = Statement | number;
 /** A `next` command that was given in this step. `hit` is null if it has met no message. */
 export interface NextCommand {
   readonly step: StepIndex;
+  readonly origin: CommandOrigin;
   readonly hit: MessageHit | null;
+}
+
+/** A repair that changed nothing, although a fault remained. `needed` is the command that would end that fault. */
+export interface IdleRepair {
+  readonly step: StepIndex;
+  readonly origin: CommandOrigin;
+  readonly needed: string;
 }
 
 interface CommandEffects {
   /** `before` is the world before the step, and `done` the number of user commands up to that world. */
-  onStep(events: readonly Event[], before: World, done: number): void;
-  /** The commands that have run, and have had no effect in any round. */
-  commandsWithoutEffect(): CommandOrigin[];
-  nextCommands(): NextCommand[];
+  onStep(events: readonly Event[], before: World, done: number, after: World): void;
+  /** `world` is the latest one. */
+  results(world: World): {
+    /** The commands that have run, and have had no effect in any round. */
+    readonly commandsWithoutEffect: CommandOrigin[];
+    readonly nextCommands: NextCommand[];
+    readonly idleRepairs: IdleRepair[];
+  };
 }
 
-export const isNextCommand = (command: Command): boolean => 'message' in command && typeof command.message !== 'string';
+export const isNextCommand = (command: Command): command is MessageCommand =>
+  'message' in command && typeof command.message !== 'string';
 
 export function watchCommandEffects(scenario: Scenario): CommandEffects {
   const hadEffect = new Map<CommandOrigin, boolean>();
   /** The `next` commands that haven't met a message yet, by their events. */
-  const waiting = new Map<string, CommandOrigin>();
-  const hits = new Map<StepIndex, MessageHit | null>();
+  const waiting = new Map<string, { readonly origin: CommandOrigin; readonly verb: MessageHit['verb'] }>();
+  const hits = new Map<StepIndex, { readonly origin: CommandOrigin; readonly hit: Omit<MessageHit, 'fate'> | null }>();
+  const fates = watchMessageFates();
+  /** Repairs that changed nothing. They are judged when time moves on, because the next line may end the other fault. */
+  let repairs: { readonly origin: CommandOrigin; readonly event: EventOf<'CommandPerformed'> }[] = [];
+  const judged: (Omit<IdleRepair, 'needed'> & { readonly needed: string | null })[] = [];
+  const judge = (world: World): typeof judged =>
+    repairs.map(({ origin, event }) => ({ origin, step: event.step, needed: neededRepair(event, world) }));
   const keyOf = ({ step, n }: EventRef): string => `${step}.${n}`;
 
   function originOf(line: number, { director }: World, done: number): CommandOrigin | undefined {
@@ -40,29 +61,59 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
     return line > 0 && !isInHistory(director, scenario.script) ? nextStatement(director, scenario.script) : undefined;
   }
 
+  function onCommand(
+    event: EventOf<'CommandPerformed' | 'CommandIgnored'>,
+    origin: CommandOrigin,
+    before: World,
+    after: World,
+  ): void {
+    if (!hadEffect.has(origin)) hadEffect.set(origin, false);
+    if (event.type !== 'CommandPerformed') return;
+    if (isNextCommand(event.command)) {
+      waiting.set(keyOf(event), { origin, verb: event.command.type });
+      hits.set(event.step, { origin, hit: null });
+    } else if (repairsNothing(event, before, after)) repairs.push({ origin, event });
+    else hadEffect.set(origin, true);
+  }
+
+  function onMessage({ cause, envelope, step, at }: Event & Pick<MessageHit, 'envelope'>): void {
+    const command = cause && waiting.get(keyOf(cause));
+    if (!cause || !command) return;
+    hadEffect.set(command.origin, true);
+    hits.set(cause.step, { origin: command.origin, hit: { verb: command.verb, envelope, step, at } });
+    waiting.delete(keyOf(cause));
+    fates.follow(envelope);
+  }
+
   return {
-    onStep(events, before, done) {
+    onStep(events, before, done, after) {
+      if (repairs.length > 0 && after.now > before.now) {
+        for (const one of judge(before)) judged.push(one);
+        repairs = [];
+      }
       for (const event of events) {
         if (event.type === 'CommandPerformed' || event.type === 'CommandIgnored') {
           const origin = originOf(event.line, before, done);
-          if (origin === undefined) continue;
-          const isPerformed = event.type === 'CommandPerformed';
-          const waits = isPerformed && isNextCommand(event.command);
-          if (waits) {
-            waiting.set(keyOf(event), origin);
-            hits.set(event.step, null);
-          }
-          hadEffect.set(origin, hadEffect.get(origin) || (isPerformed && !waits));
-        } else if (waiting.size > 0 && event.cause && 'envelope' in event) {
-          const origin = waiting.get(keyOf(event.cause));
-          if (origin === undefined) continue;
-          hadEffect.set(origin, true);
-          hits.set(event.cause.step, { envelope: event.envelope, step: event.step, at: event.at });
-          waiting.delete(keyOf(event.cause));
+          if (origin !== undefined) onCommand(event, origin, before, after);
+        } else if (hits.size > 0 && 'envelope' in event) {
+          if (waiting.size > 0) onMessage(event);
+          fates.onEvent(event);
         }
       }
     },
-    nextCommands: () => [...hits].map(([step, hit]) => ({ step, hit })),
-    commandsWithoutEffect: () => [...hadEffect].flatMap(([origin, had]) => (had ? [] : origin)),
+    results(world) {
+      const all = [...judged, ...judge(world)];
+      // Scripts repair as a precaution, so a repair with nothing to repair isn't reported.
+      const harmless = new Set(all.flatMap(({ origin, needed }) => (needed === null ? [origin] : [])));
+      return {
+        commandsWithoutEffect: [...hadEffect].flatMap(([origin, had]) => (had || harmless.has(origin) ? [] : origin)),
+        nextCommands: [...hits].map(([step, { origin, hit }]) => ({
+          step,
+          origin,
+          hit: hit && { ...hit, fate: fates.fateOf(hit.envelope) },
+        })),
+        idleRepairs: all.flatMap(({ needed, ...repair }) => (needed === null ? [] : { ...repair, needed })),
+      };
+    },
   };
 }

@@ -25,6 +25,15 @@ export type RunFault =
   | { readonly invariant: string; readonly moment: RunMoment }
   | { readonly line: number; readonly moment?: RunMoment };
 
+/** Why a fault that hit its message may have tested nothing. */
+export const MISSES = ['never-arrived', 'overtaken', 'after-checks'] as const;
+export type Miss = (typeof MISSES)[number];
+
+export interface MissedFault {
+  readonly line: number;
+  readonly miss: Miss;
+}
+
 /** What is kept of one run. */
 export interface Dot {
   readonly seed: number;
@@ -43,6 +52,8 @@ export interface Dot {
   readonly steps: StepIndex;
   /** The lines with a command that ran, but was ignored or met no message in every round. */
   readonly linesWithoutEffect: readonly number[];
+  /** Absent if there is none. */
+  readonly missedFaults?: readonly MissedFault[];
 }
 
 /** One term of a dot's run. `at` is when its first candidate appeared. */

@@ -5,7 +5,8 @@ import { LONG } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { scenarioResultJson, withoutEffectLines } from '../../cli/scenarios/scenarioReport.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
-import { findPresetOrLesson } from '../../content/presets/presets.ts';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { startLineRun } from '../../engine/lineRun.ts';
 import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
@@ -84,6 +85,75 @@ it('the line during which a guarantee broke says so', () => {
   expect(noteOf(check, line)).toContain(`Broken during this line, at ${(violation!.at / 1000).toFixed(3)} s`);
 });
 
+const STALE_VOTE =
+  'raft 1 / nodes 3 / bug stale-votes / cut n1 > n3 / delay next RequestVoteReply n2 > n1 100ms / timeout n1 / await n2.votedFor = n1 / cut n2 > n1 / timeout n2 / await leader = n2 / timeout n1 / wait 200ms / expect no violation';
+
+it('the advice about a swallowed vote leads to two leaders with the bug, and to a pass without it', () => {
+  const check = checked(STALE_VOTE);
+  expect(verdictOf(check)).toEqual({
+    tone: 'warning',
+    line: 5,
+    text: '3 checks pass · the message of line 5 never arrived',
+  });
+  expect(visitOfLine(check, 5).at).toBe(140);
+  const [, first, second, above] = /add “(.*)” and then “(.*)” above line (\d+)/.exec(noteOf(check, 5)!)!;
+  const advised = check.text
+    .split('\n')
+    .toSpliced(Number(above) - 1, 0, first!, second!)
+    .join('\n');
+  expect(verdictOf(checked(advised)).text).toBe('Broken: Election Safety');
+  expect(verdictOf(checked(advised.replace('bug stale-votes', '')))).toEqual({ tone: 'passed', text: '3 checks pass' });
+});
+
+it.each([
+  [
+    'delay next TimeoutNow n1 > n2 500ms / transfer n2 / await leader = n2',
+    'overtaken',
+    'Another TimeoutNow arrives first',
+  ],
+  ['repeat 3 { delay next heartbeat n1 > n2 100ms } / wait 1s', 'overtaken', 'this same message 3 times'],
+  [
+    'repeat 5 { drop next RequestVote n2 > n3 } / timeout n2 / await leader = n2',
+    undefined,
+    /^It hits .* In 4 of 5 tries/,
+  ],
+  ['drop next RequestVote n2 > n3 / timeout n2', 'after-checks', 'after the last check'],
+  ['duplicate next RequestVote n2 > n3 / pause n3 / timeout n2', 'never-arrived', 'add “resume n3”'],
+  ['delay next RequestVote n2 > n3 5s / timeout n2', 'never-arrived', 'before the run ends'],
+])('the fate in %s', (lines, miss, note) => {
+  const check = checked(`${LED} / ${lines}`);
+  expect(noteOf(check, 5)).toMatch(note);
+  expect(runHeadless(check.scenario, { until: null }).missedFaults).toEqual(miss ? [{ line: 5, miss }] : []);
+});
+
+it.each([
+  ['partition n3 | rest', 'connect n3'],
+  ['disconnect n3', 'mend n1 <> n3'],
+  ['cut n1 > n3', 'mend n3 > n1'],
+  ['link n1 > n3 loss 100%', 'heal'],
+  ['link n1 <> n3 loss 100%', 'heal'],
+  ['crash n3', 'connect n3'],
+])('after %s, %s names the command that repairs it', (fault, repair) => {
+  const script = (line: string) =>
+    checked(`${LED} / ${fault} / ${line} / call c1 put x 1 / await value x=1 on n3 within 140`);
+  const check = script(repair);
+  expect(markOf(check, 6)).toMatch(/^no effect/);
+  expect(verdictOf(check).text).toBe('Line 8 fails · 1 line had no effect');
+  const needed = /“(.*)”/.exec(noteOf(check, 6)!)![1]!;
+  expect(
+    verdictOf(checked(`${LED} / ${fault} / ${repair} / ${needed} / call c1 put x 1 / await value x=1 on n3`)).tone,
+  ).toBe('passed');
+});
+
+it('no preset or lesson has a fault that missed, or a repair of the wrong kind', LONG, () => {
+  const warned = [...PRESETS, ...LESSONS].flatMap(({ id, text }) => {
+    if (!/\b(next|heal|mend|connect)\b/.test(text)) return [];
+    const { missedFaults, idleRepairs } = runHeadless(builtInScenario(text), { until: null });
+    return [...missedFaults, ...idleRepairs].map((warning) => ({ id, warning }));
+  });
+  expect(warned).toEqual([]);
+});
+
 const nextLine = fc
   .tuple(
     fc.constantFrom('drop', 'delay', 'duplicate'),
@@ -91,7 +161,15 @@ const nextLine = fc
     fc.constantFrom('n1 > n2', 'n2 > n1', 'n3 > n2'),
   )
   .map(([verb, kind, link]) => `${verb} next ${kind} ${link}${verb === 'delay' ? ' 80' : ''}`);
-const otherLine = fc.constantFrom('call c1 put x 1', 'crash n2', 'resume n2', 'restart down', 'timeout n3', 'wait 70');
+const otherLine = fc.constantFrom(
+  'call c1 put x 1',
+  'crash n2',
+  'resume n2',
+  'restart down',
+  'timeout n3',
+  'wait 70',
+  'cut n1 > n2',
+);
 const EVENT_OF = { drop: 'MessageLost', delay: 'MessageDelayed', duplicate: 'MessageDuplicated' };
 
 it('on random scripts, a line without effect can be removed, and a named message was really hit', () => {
@@ -118,7 +196,18 @@ it('on random scripts, a line without effect can be removed, and a named message
       expect(marked.includes(line)).toBe(!hits);
       seen[hits ? 'hits' : 'misses']++;
       if (!hits) return [];
-      const { envelope, step } = hits.first;
+      const { envelope, step, fate } = hits.first;
+      const stepOf = (type: string) =>
+        events.find(
+          (event) => event.type === type && 'envelope' in event && messageId(event.envelope) === messageId(envelope),
+        )?.step;
+      expect([fate.arrived?.step, fate.lost?.step]).toEqual([stepOf('MessageDelivered'), stepOf('MessageLost')]);
+      if (fate.resend) {
+        const { from, to, message } = envelope;
+        const resent = { type: 'MessageDelivered', envelope: { from, to, message: { type: message.type } } };
+        expect(events.find((event) => event.step === fate.resend?.step)).toMatchObject(resent);
+        expect(fate.resend.step).toBeLessThan((fate.arrived ?? fate.lost)?.step ?? Infinity);
+      }
       expect([scriptMessageKind(envelope.message), envelope.from, envelope.to]).toEqual([kind, from, to]);
       return `${EVENT_OF[verb as keyof typeof EVENT_OF]} ${messageId(envelope)} ${step}`;
     });

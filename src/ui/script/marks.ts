@@ -1,5 +1,4 @@
 // Turns the check of a script into what the editor shows: a mark beside each line, notes below some, and the verdict.
-import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
@@ -21,10 +20,11 @@ import { conditionMismatchText } from '../../wording/problems/mismatch.ts';
 import { scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
+import { missText, neededRepairText } from '../../wording/scenario/fateText.ts';
 import { count, plural, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
 import type { FinishedCheck, ScriptCheck } from './checker.ts';
 import { breachText, hitsText } from './effectText.ts';
-import { hasFailed } from './visits.ts';
+import { fateMoment, hasFailed } from './visits.ts';
 
 export type Tone = 'plain' | 'passed' | 'warning' | 'failed';
 
@@ -70,15 +70,15 @@ const MAX_NAMES = 4;
 export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: number | null = null): LineMark[] {
   const { lines, visits } = check.run;
   const written = check.text.split('\n');
-  const mark = ({ line, visit: telling, rounds: counted, hits }: LineResult): LineMark => {
+  const mark = ({ line, visit: telling, rounds: counted, hits, miss }: LineResult): LineMark => {
     if (!telling) return { line, tone: 'plain', text: t`not reached`, isPending: true };
     if (line === waiting) return { line, tone: 'plain', text: t`waiting here`, isPending: true };
     const isShown = shown?.line === line && visits.includes(shown);
     const { outcome, round, at: doneAt } = isShown ? shown : telling;
-    const at = hits && !isShown && outcome.kind === 'done' ? hits.first.at : doneAt;
+    const at = hits && !isShown && outcome.kind === 'done' ? fateMoment(hits).at : doneAt;
     const isAlways = 'problem' in telling.outcome && telling.outcome.problem.code === 'always';
     const rounds = isAlways ? '' : isShown ? (round ? `${round.nth}/${round.all}` : '') : roundsText(counted);
-    const tone = TONES[outcome.kind];
+    const tone = miss && outcome.kind === 'done' ? 'warning' : TONES[outcome.kind];
     const what = !isShown && counted?.isVaried ? '' : outcomeText(outcome, written[line - 1] ?? '');
     const parts = [TONE_SIGNS[tone], what, rounds, secondsText(at)];
     return { line, tone, text: parts.filter((part) => part !== '').join(' ') };
@@ -115,12 +115,20 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   }
   if (check.kind !== 'ran') return [];
   const firstSilenced = check.run.lines.find(({ visit }) => visit?.outcome.kind === 'silenced')?.line;
-  return check.run.lines.flatMap(({ line, visit, late, hits, breach }): LineNote[] => {
+  return check.run.lines.flatMap((result): LineNote[] => {
+    const { line, visit, late, hits, miss, breach } = result;
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
-    const reason = visit && reasonText(check, visit);
-    const text = sentences(reason, hits && hitsText(hits), late && lateText(late), breach && breachText(breach));
-    const tone = visit && reason ? TONES[visit.outcome.kind] : 'plain';
+    // The text of the hits counts the tries that found no message.
+    const isCounted = hits && visit?.outcome.kind === 'ignored' && !visit.outcome.refusal && !visit.outcome.needed;
+    const reason = visit && !isCounted && reasonText(check, visit);
+    const text = sentences(
+      reason,
+      hitsText(result, check.run.visits),
+      late && lateText(late),
+      breach && breachText(breach),
+    );
+    const tone = visit && reason ? TONES[visit.outcome.kind] : miss || isCounted ? 'warning' : 'plain';
     // A guarantee that the script expects to break is no failure.
     const isFault = breach !== undefined && breach.at === check.run.trial.fault?.at;
     return text === '' ? [] : [{ line, tone: isFault ? 'failed' : tone, text }];
@@ -139,7 +147,7 @@ export function lateText({ total, first: { type, from, to, at } }: LateMessages)
 /** Says why a line failed or had no effect. */
 export function reasonText({ scenario, run }: FinishedCheck, { line, step, outcome }: LineVisit): string | null {
   const isByHand = scenario.annotations?.some((one) => one.line === line) ?? false;
-  if (outcome.kind === 'ignored') return ignoredText(outcome.refusal);
+  if (outcome.kind === 'ignored') return ignoredText(outcome);
   if (!('problem' in outcome)) return null;
   const advice = run.lines.find((one) => one.line === line && one.visit?.step === step)?.advice;
   return sentences(
@@ -150,7 +158,8 @@ export function reasonText({ scenario, run }: FinishedCheck, { line, step, outco
   );
 }
 
-function ignoredText(refusal: CommandRefusal | null): string {
+function ignoredText({ refusal, needed }: Extract<LineOutcome, { kind: 'ignored' }>): string {
+  if (needed) return neededRepairText(needed);
   if (refusal === null) return t`No such message is in flight, and none is sent until the run ends.`;
   if (refusal.code === 'nobody') return t`Nothing matches its selector at this moment.`;
   return withFullStop(commandRefusalText(refusal));
@@ -212,10 +221,13 @@ export function verdictOf(check: ScriptCheck | null): Verdict {
 
 /** Checks that pass prove little if a fault has missed, so the verdict then warns, and leads to the first such line. */
 function withIdleLines(verdict: Verdict, { lines }: LinesReply): Verdict {
-  const [first, ...others] = lines.filter(({ hadNoEffect }) => hadNoEffect);
+  const first = lines.find(({ hadNoEffect, miss }) => hadNoEffect || miss);
   if (!first) return verdict;
-  const total = others.length + 1;
-  const text = `${verdict.text} · ${plural(total, t`1 line had no effect`, t`${total} lines had no effect`)}`;
+  const total = lines.filter(({ hadNoEffect }) => hadNoEffect).length;
+  const idle = total > 0 ? [plural(total, t`1 line had no effect`, t`${total} lines had no effect`)] : [];
+  // The verdict has room for one such remark. The other lines have their notes.
+  const missed = lines.flatMap(({ line, miss }) => (miss ? missText(miss, line) : [])).slice(0, 1);
+  const text = [verdict.text, ...idle, ...missed].join(' · ');
   return verdict.tone === 'failed' ? { ...verdict, text } : { tone: 'warning', line: first.line, text };
 }
 

@@ -8,7 +8,8 @@ import { lateText, reasonText } from './marks.ts';
 
 export function visitText(check: FinishedCheck, visit: LineVisit): string {
   const { line, round } = visit;
-  const { late, hits, breach } = check.run.lines.find((one) => one.line === line) ?? {};
+  const result = check.run.lines.find((one) => one.line === line);
+  const { late, breach } = result ?? {};
   const written = check.text.split('\n')[line - 1]?.trim() ?? '';
   return sentences(
     withFullStop(joinWithCommas(t`Line ${line}`, written)),
@@ -16,7 +17,7 @@ export function visitText(check: FinishedCheck, visit: LineVisit): string {
     resultText(visit),
     valueText(visit, written),
     reasonText(check, visit),
-    hits && (round?.nth ?? 1) === 1 && hitsText(hits),
+    result && (round?.nth ?? 1) === 1 && hitsText(result, check.run.visits),
     late && lateText(late),
     breach && breachText(breach),
   );

@@ -1,7 +1,9 @@
 // Relates the lines of a script to the moments of its run. A visit is one execution of a line.
+
 import type { StepIndex } from '../../model/base/ids.ts';
+import type { RunMoment } from '../../model/measure/measurement.ts';
 import { beginsWithLogs } from '../../model/scenario/director.ts';
-import type { LineVisit } from '../../wire/lines.ts';
+import type { LineHits, LineVisit } from '../../wire/lines.ts';
 import type { FinishedCheck } from './checker.ts';
 
 export interface ShownMoment {
@@ -61,16 +63,22 @@ export function visitsToShow(check: FinishedCheck): readonly LineVisit[] {
   return [START, ...(goal ? visits.slice(0, visits.indexOf(goal)) : visits)];
 }
 
+/** Returns the moment that decides what became of a line's first message. */
+export function fateMoment({ first }: LineHits): RunMoment {
+  const { resend, arrived, lost, held } = first.fate;
+  return lost ?? (first.verb === 'delay' ? resend : undefined) ?? arrived ?? held ?? first;
+}
+
 /**
- * Returns the visit that the line's mark describes. For a `next` line, it's at the moment when the line hit its message. A line that
+ * Returns the visit that the line's mark describes. For a `next` line, it's at the moment of its message's fate. A line that
  * didn't run gets the last visit of the nearest line above.
  */
 export function visitOfLine(check: FinishedCheck, line: number): LineVisit {
   const visits = visitsToShow(check);
   const { visit: marked, hits } = check.run.lines.findLast((result) => result.line <= line && result.visit) ?? {};
   if (!marked) return (beginsWithLogs(check.scenario.script) && visits[1]) || START;
-  if (hits && marked.line === line && marked.outcome.kind === 'done' && hits.first.step > marked.step) {
-    const { step, at } = hits.first;
+  if (hits && marked.line === line && marked.outcome.kind === 'done' && fateMoment(hits).step > marked.step) {
+    const { step, at } = fateMoment(hits);
     if (step < (unsolvedGoal(check)?.step ?? Infinity)) return { line, step, at, outcome: marked.outcome };
   }
   const own = visits.filter((visit) => visit.line === marked.line);

@@ -1,10 +1,11 @@
 // Sums up what went wrong in the runs of a script with many seeds, for the page and the CLI alike.
-import type { Dot, RunFault } from '../../model/measure/measurement.ts';
+import type { Dot, Miss, RunFault } from '../../model/measure/measurement.ts';
 import { t } from '../../translations/translate.ts';
 import { invariantName } from '../rules/invariants.ts';
+import { missText } from '../scenario/fateText.ts';
 import { plural } from '../text/richText.ts';
 
-export type SeedRun = Pick<Dot, 'seed' | 'faults' | 'linesWithoutEffect'>;
+export type SeedRun = Pick<Dot, 'seed' | 'faults' | 'linesWithoutEffect' | 'missedFaults'>;
 
 /** What several runs have in common. */
 export interface SeedFinding {
@@ -16,26 +17,46 @@ export interface SeedFinding {
 }
 
 /**
- * Lists the broken guarantees, then the failed lines, then the lines without effect. A seed counts for each that it has. `lineNow`
- * gives a line's number in a text that has changed since the runs.
+ * Lists the guarantee that broke first and the failed lines, then the other guarantees, which often follow from the first, and then
+ * the warnings. A seed counts for each that it has. `lineNow` gives a line's number in a text that has changed since the runs.
  */
 export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number): number => line): SeedFinding[] {
   const broken = new Map<string, Tally>();
   const failed = new Map<number, Tally>();
   const idle = new Map<number, Tally>();
-  for (const { seed, faults = [], linesWithoutEffect } of runs.toSorted((a, b) => a.seed - b.seed)) {
+  const missed = new Map<`${number} ${Miss}`, Tally>();
+  for (const { seed, faults = [], linesWithoutEffect, missedFaults = [] } of runs.toSorted((a, b) => a.seed - b.seed)) {
     for (const fault of faults) {
       if ('invariant' in fault) add(broken, fault.invariant, seed, fault.moment);
       else add(failed, lineNow(fault.line), seed, fault.moment ?? lineNow(fault.line));
     }
     for (const line of linesWithoutEffect.map((one) => lineNow(one))) add(idle, line, seed, line);
+    for (const { line, miss } of missedFaults) add(missed, `${lineNow(line)} ${miss}`, seed, lineNow(line));
   }
   const byLine = (tallies: Map<number, Tally>): [number, Tally][] => [...tallies].sort(([a], [b]) => a - b);
+  const first = firstBroken(runs);
+  const guarantees = (isFirst: boolean): SeedFinding[] =>
+    [...broken].flatMap(([id, tally]) =>
+      (id === first) === isFirst ? finding(tally, brokenText(tally.seeds.size, invariantName(id))) : [],
+    );
   return [
-    ...[...broken].map(([id, tally]) => finding(tally, brokenText(tally.seeds.size, invariantName(id)))),
+    ...guarantees(true),
     ...byLine(failed).map(([line, tally]) => finding(tally, failedText(tally.seeds.size, line))),
+    ...guarantees(false),
     ...byLine(idle).map(([line, tally]) => finding(tally, idleText(tally.seeds.size, line))),
+    ...[...missed].map(([key, tally]) => {
+      const [line, miss] = key.split(' ');
+      return finding(tally, missedText(tally.seeds.size, missText(miss as Miss, Number(line))));
+    }),
   ];
+}
+
+/** Returns the guarantee that breaks first in the lowest seed that breaks any. */
+function firstBroken(runs: readonly SeedRun[]): string | undefined {
+  const breaches = runs.flatMap(({ seed, faults = [] }) =>
+    faults.flatMap((fault) => ('invariant' in fault ? { seed, ...fault } : [])),
+  );
+  return breaches.sort((a, b) => a.seed - b.seed || a.moment.step - b.moment.step)[0]?.invariant;
 }
 
 interface Tally extends Omit<SeedFinding, 'text'> {
@@ -58,6 +79,9 @@ const failedText = (seeds: number, line: number): string =>
   line === 0
     ? plural(seeds, t`1 seed fails in your rule.`, t`${seeds} seeds fail in your rule.`)
     : plural(seeds, t`1 seed fails at line ${line}.`, t`${seeds} seeds fail at line ${line}.`);
+
+const missedText = (seeds: number, what: string): string =>
+  plural(seeds, t`In 1 seed, ${what}.`, t`In ${seeds} seeds, ${what}.`);
 
 const idleText = (seeds: number, line: number): string =>
   plural(seeds, t`In 1 seed, line ${line} had no effect.`, t`In ${seeds} seeds, line ${line} had no effect.`);

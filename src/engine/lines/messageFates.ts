@@ -1,0 +1,45 @@
+// Follows the messages that `next` commands have hit, until they arrive or are lost.
+import type { Event } from '../../model/event.ts';
+import { type Envelope, messageId } from '../../model/network/message.ts';
+import type { MessageFate } from '../../wire/lines.ts';
+
+interface FateWatch {
+  /** Call it before `onEvent` gets the event of the hit, which may be the message's end too. */
+  follow(envelope: Envelope): void;
+  onEvent(event: Event & { readonly envelope: Envelope }): void;
+  fateOf(envelope: Envelope): MessageFate;
+}
+
+/** A leader updates `leaderCommit` and `round` whenever it sends the same entries again. */
+const contentOf = ({ message }: Envelope): string => JSON.stringify({ ...message, leaderCommit: 0, round: 0 });
+
+/** A copy that the network has made is no resend. */
+function isResend(later: Envelope, first: Envelope): boolean {
+  const isAlike = later.from === first.from && later.to === first.to && later.message.type === first.message.type;
+  return isAlike && later.sentAt > first.sentAt && contentOf(later) === contentOf(first);
+}
+
+export function watchMessageFates(): FateWatch {
+  const fates = new Map<string, MessageFate>();
+  const open = new Map<string, Envelope>();
+  const note = (id: string, news: MessageFate): void => void fates.set(id, { ...fates.get(id), ...news });
+
+  return {
+    follow: (envelope) => void open.set(messageId(envelope), envelope),
+    fateOf: (envelope) => fates.get(messageId(envelope)) ?? {},
+    onEvent(event) {
+      if (open.size === 0 || event.type === 'MessageSent') return;
+      const { envelope, step, at } = event;
+      const id = messageId(envelope);
+      if (event.type === 'MessageDelivered')
+        for (const [other, first] of open)
+          if (!fates.get(other)?.resend && isResend(envelope, first)) note(other, { resend: { step, at } });
+      if (!open.has(id)) return;
+      if (event.type === 'MessageHeld') note(id, { held: { step, at } });
+      if (event.type === 'MessageLost') note(id, { lost: { step, at, reason: event.reason } });
+      if (event.type === 'MessageDelivered')
+        note(id, { arrived: { step, at, ...(event.reaction && { reaction: event.reaction }) } });
+      if (event.type === 'MessageLost' || event.type === 'MessageDelivered') open.delete(id);
+    },
+  };
+}

@@ -1,0 +1,72 @@
+// Says what became of the message that a line hit, and how to get a situation that was missed. For the page and the CLI alike.
+import type { Miss } from '../../model/measure/measurement.ts';
+import type { Envelope, LossReason } from '../../model/network/message.ts';
+import { scriptMessageKind } from '../../model/network/messageTraits.ts';
+import { t } from '../../translations/translate.ts';
+import type { MessageHit } from '../../wire/lines.ts';
+import { reactionSentence } from '../events/arrival.ts';
+import { describeEvent } from '../events/sentence.ts';
+import { secondsText, sentences, toPlainText } from '../text/richText.ts';
+
+/** Empty for a `drop`, whose hit says it all. */
+export function fateText(hit: MessageHit): string {
+  const { verb, fate, envelope } = hit;
+  if (verb === 'drop') return '';
+  const resend = verb === 'delay' && fate.resend && resendText(envelope, secondsText(fate.resend.at));
+  return sentences(resend, endText(hit));
+}
+
+function resendText({ message }: Envelope, time: string): string {
+  const kind = scriptMessageKind(message);
+  return kind === 'message'
+    ? t`A resend arrives first, at ${time} s.`
+    : t`Another ${kind} arrives first, at ${time} s.`;
+}
+
+function endText({ verb, envelope, fate: { arrived, lost, held } }: MessageHit): string {
+  const { to } = envelope;
+  const subject = verb === 'duplicate' ? t`The copy` : t`The message`;
+  if (lost) return lossText(subject, lost.reason, to, secondsText(lost.at));
+  if (!arrived)
+    return held
+      ? t`${subject} is never read, because ${to} is paused.`
+      : t`${subject} doesn’t arrive before the run ends.`;
+  const time = secondsText(arrived.at);
+  const reaction = arrived.reaction && toPlainText(reactionSentence(envelope, arrived.reaction, describeEvent));
+  return sentences(t`${subject} arrives at ${time} s.`, reaction);
+}
+
+function lossText(subject: string, reason: LossReason, to: string, time: string): string {
+  if (reason === 'cut') return t`${subject} never arrives: at ${time} s, the link is cut.`;
+  if (reason === 'down') return t`${subject} never arrives: at ${time} s, ${to} isn’t running.`;
+  if (reason === 'dropped') return t`${subject} never arrives: at ${time} s, another command drops it.`;
+  return t`${subject} never arrives: at ${time} s, the network loses it.`;
+}
+
+/** `above` is the line during which the message was lost, if it was in flight when that line began. */
+export function wayOutText(miss: Miss, { envelope, fate: { lost, held } }: MessageHit, above?: number): string {
+  const { from, to, message } = envelope;
+  const link = `${from} > ${to}`;
+  if (miss === 'after-checks') return t`That is after the last check. Add a “wait” and a check below.`;
+  if (miss === 'overtaken')
+    return t`If ${to} should have to wait, add “cut ${link}”, and “mend ${link}” before the message is due.`;
+  if (lost?.reason === 'dropped') return '';
+  const deliver = `deliver next ${scriptMessageKind(message)} ${link}`;
+  const repair = lost?.reason === 'cut' ? `mend ${link}` : lost?.reason === 'down' ? `restart ${to}` : null;
+  const single = !lost && held ? `resume ${to}` : deliver;
+  const commands = repair ? t`“${repair}” and then “${deliver}”` : t`“${single}”`;
+  if (!lost) return t`To let it arrive, add ${commands}.`;
+  return above === undefined
+    ? t`To let it arrive, add ${commands} before that time.`
+    : t`To let it arrive, add ${commands} above line ${above}.`;
+}
+
+/** A part of a verdict. */
+export function missText(miss: Miss, line: number): string {
+  if (miss === 'never-arrived') return t`the message of line ${line} never arrived`;
+  if (miss === 'overtaken') return t`a resend overtook the message of line ${line}`;
+  return t`the fault of line ${line} came after the last check`;
+}
+
+export const neededRepairText = (command: string): string =>
+  t`This repairs nothing. The fault that remains needs “${command}”.`;
