@@ -3,7 +3,6 @@
 import type { StepIndex, Tick } from '../model/base/ids.ts';
 import type { Event } from '../model/event.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
-import { messageId } from '../model/network/message.ts';
 import {
   type Director,
   isInHistory,
@@ -24,6 +23,7 @@ import { breachIn, runningLine } from './lines/breaches.ts';
 import { isNextCommand, type NextCommand } from './lines/commandEffects.ts';
 import { watchLateMessages } from './lines/lateMessages.ts';
 import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
+import { sendingKey } from './lines/messageFates.ts';
 import { missedFaults } from './lines/missedFaults.ts';
 import { lagOf } from './lines/obstacles.ts';
 import { isRepair } from './lines/repairs.ts';
@@ -121,7 +121,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     const hits = new Map<number, LineHits>();
     for (const [line, tries] of byLine) {
       const met = tries.flatMap(({ hit }) => hit ?? []);
-      const total = new Set(met.map(({ envelope }) => messageId({ ...envelope, copy: 0 }))).size;
+      const total = new Set(met.map(({ envelope }) => sendingKey({ ...envelope, copy: 0 }))).size;
       if (met[0]) hits.set(line, { total, tries: tries.length, inVain: tries.length - met.length, first: met[0] });
     }
     return hits;

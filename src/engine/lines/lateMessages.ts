@@ -8,7 +8,7 @@ import { linkRule, nodeOf, type World } from '../../model/world.ts';
 import type { LateMessages } from '../../wire/lines.ts';
 
 /** A link's loss is in thousandths. */
-const TOTAL_LOSS = 1000;
+export const TOTAL_LOSS = 1000;
 
 function isLinkDead(world: World, { from, to }: Envelope): boolean {
   const { cut, loss } = linkRule(world, from, to);

@@ -1,6 +1,6 @@
 // Follows the messages that `next` commands have hit, until they arrive or are lost.
 import type { Event } from '../../model/event.ts';
-import { type Envelope, messageId } from '../../model/network/message.ts';
+import type { Envelope } from '../../model/network/message.ts';
 import type { MessageFate } from '../../wire/lines.ts';
 
 interface FateWatch {
@@ -10,13 +10,16 @@ interface FateWatch {
   fateOf(envelope: Envelope): MessageFate;
 }
 
+/** Unlike `messageId`, this tells apart the messages of two steps in one ms. */
+export const sendingKey = ({ cause, copy }: Envelope): string => `${cause.step}.${cause.n}*${copy}`;
+
 /** A leader updates `leaderCommit` and `round` whenever it sends the same entries again. */
 const contentOf = ({ message }: Envelope): string => JSON.stringify({ ...message, leaderCommit: 0, round: 0 });
 
 /** A copy that the network has made is no resend. */
 function isResend(later: Envelope, first: Envelope): boolean {
   const isAlike = later.from === first.from && later.to === first.to && later.message.type === first.message.type;
-  return isAlike && later.sentAt > first.sentAt && contentOf(later) === contentOf(first);
+  return isAlike && later.cause.step > first.cause.step && contentOf(later) === contentOf(first);
 }
 
 export function watchMessageFates(): FateWatch {
@@ -25,12 +28,12 @@ export function watchMessageFates(): FateWatch {
   const note = (id: string, news: MessageFate): void => void fates.set(id, { ...fates.get(id), ...news });
 
   return {
-    follow: (envelope) => void open.set(messageId(envelope), envelope),
-    fateOf: (envelope) => fates.get(messageId(envelope)) ?? {},
+    follow: (envelope) => void open.set(sendingKey(envelope), envelope),
+    fateOf: (envelope) => fates.get(sendingKey(envelope)) ?? {},
     onEvent(event) {
       if (open.size === 0 || event.type === 'MessageSent') return;
       const { envelope, step, at } = event;
-      const id = messageId(envelope);
+      const id = sendingKey(envelope);
       if (event.type === 'MessageDelivered')
         for (const [other, first] of open)
           if (!fates.get(other)?.resend && isResend(envelope, first)) note(other, { resend: { step, at } });

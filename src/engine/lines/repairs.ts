@@ -2,6 +2,7 @@
 import type { NodeId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
 import { cutLinkIds, nodeOf, type World } from '../../model/world.ts';
+import { TOTAL_LOSS } from './lateMessages.ts';
 
 type Repair = Pick<EventOf<'CommandPerformed'>, 'command' | 'nodes'>;
 
@@ -23,7 +24,8 @@ export function neededRepair({ command: { type }, nodes }: Repair, world: World)
   if (cuts.length > 0) return type === 'mend' && cuts.length === 1 ? `mend ${cuts[0]?.replace('>', ' > ')}` : 'heal';
   const unplugged = world.unplugged.filter(isNamed);
   if (unplugged.length > 0) return `connect ${unplugged.join(' ')}`;
-  // A loss that all links share is the network's nature, and no fault.
+  if (world.link.loss === TOTAL_LOSS) return 'link all <> all loss 0%';
+  // A partial loss that all links share is the network's nature, and no fault.
   const [lossy, ...others] = Object.keys(world.links).filter(
     (link) => isMeant(link) && (world.links[link]?.loss ?? 0) > world.link.loss,
   );

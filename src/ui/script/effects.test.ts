@@ -132,6 +132,7 @@ it.each([
   ['cut n1 > n3', 'mend n3 > n1'],
   ['link n1 > n3 loss 100%', 'heal'],
   ['link n1 <> n3 loss 100%', 'heal'],
+  ['link all <> all loss 100%', 'heal'],
   ['crash n3', 'connect n3'],
 ])('after %s, %s names the command that repairs it', (fault, repair) => {
   const script = (line: string) =>
@@ -199,7 +200,11 @@ it('on random scripts, a line without effect can be removed, and a named message
       const { envelope, step, fate } = hits.first;
       const stepOf = (type: string) =>
         events.find(
-          (event) => event.type === type && 'envelope' in event && messageId(event.envelope) === messageId(envelope),
+          (event) =>
+            event.type === type &&
+            'envelope' in event &&
+            messageId(event.envelope) === messageId(envelope) &&
+            event.envelope.seq === envelope.seq,
         )?.step;
       expect([fate.arrived?.step, fate.lost?.step]).toEqual([stepOf('MessageDelivered'), stepOf('MessageLost')]);
       if (fate.resend) {
