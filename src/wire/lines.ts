@@ -1,14 +1,13 @@
 // The request that runs a scenario and reports what each of its lines did.
 
 import type { LogIndex, NodeId, StepIndex, Tick } from '../model/base/ids.ts';
-import type { Reaction } from '../model/event.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { Miss, RunMoment } from '../model/measure/measurement.ts';
-import type { Envelope, LossReason, Message } from '../model/network/message.ts';
+import type { Miss } from '../model/measure/measurement.ts';
+import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
-import type { MessageCommand } from '../model/scenario/command.ts';
+import type { MessageHit } from '../model/scenario/messageHit.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 
 /** Each request works for about `budgetMs`. Send `moreLines` to the same worker until the run is over, or just stop asking. */
@@ -75,23 +74,6 @@ export interface LineResult {
   readonly breach?: LineBreach;
   /** The line has one of the trial's `commandsWithoutEffect`. */
   readonly hadNoEffect?: true;
-}
-
-/** What became of a message. With neither `arrived` nor `lost`, the run has ended first. */
-export interface MessageFate {
-  readonly arrived?: RunMoment & { readonly reaction?: Reaction };
-  readonly lost?: RunMoment & { readonly reason: LossReason };
-  /** It reached a paused process. */
-  readonly held?: RunMoment;
-  /** A later message with the same content arrived while this one was on its way. */
-  readonly resend?: RunMoment;
-}
-
-/** The moment when a `next` command met its message. For `duplicate`, `envelope` and `fate` are the copy's. */
-export interface MessageHit extends RunMoment {
-  readonly verb: MessageCommand['type'];
-  readonly envelope: Envelope;
-  readonly fate: MessageFate;
 }
 
 /** The messages that a line's `next` commands met. */

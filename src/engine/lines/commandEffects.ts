@@ -3,10 +3,10 @@ import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import type { Command, MessageCommand } from '../../model/scenario/command.ts';
 import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
+import type { MessageHit } from '../../model/scenario/messageHit.ts';
 import type { Scenario, Statement } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { World } from '../../model/world.ts';
-import type { MessageHit } from '../../wire/lines.ts';
 import { watchMessageFates } from './messageFates.ts';
 import { neededRepair, repairsNothing } from './repairs.ts';
 

@@ -1,7 +1,7 @@
 // Follows the messages that `next` commands have hit, until they arrive or are lost.
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
-import type { MessageFate } from '../../wire/lines.ts';
+import type { MessageFate } from '../../model/scenario/messageHit.ts';
 
 interface FateWatch {
   /** Call it before `onEvent` gets the event of the hit, which may be the message's end too. */

@@ -1,18 +1,27 @@
 // Finds the `next` lines that hit a message, and still may not have made the situation that their author wanted.
 import type { StepIndex } from '../../model/base/ids.ts';
 import { type Miss, type MissedFault, measuresOf } from '../../model/measure/measurement.ts';
-import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { MessageHit } from '../../model/scenario/messageHit.ts';
+import type { Annotation, Scenario } from '../../model/scenario/scenario.ts';
 import { allActions } from '../../model/scenario/walkScript.ts';
-import type { MessageHit } from '../../wire/lines.ts';
-import type { TrialResult } from '../trial.ts';
+import type { World } from '../../model/world.ts';
+import type { NextCommand } from './commandEffects.ts';
 import { linesWithoutEffect } from './linesWithoutEffect.ts';
 
+interface Played {
+  readonly world: World;
+  readonly nextCommands: readonly NextCommand[];
+  readonly lastCheck: StepIndex | null;
+  /** The annotations that the run has reached. */
+  readonly annotations: readonly Annotation[];
+}
+
 /** A line counts only if it missed with every message that it hit. It gets the reason of the first. */
-export function missedFaults(scenario: Scenario, trial: TrialResult): MissedFault[] {
+export function missedFaults(scenario: Scenario, trial: Played): MissedFault[] {
   const byLine = new Map<number, Miss | null>();
   const lineOf = new Map<unknown, number | undefined>();
   const lastCheck = lastCheckOf(scenario, trial);
-  const lastBreach = trial.violations.at(-1)?.step ?? -1;
+  const lastBreach = trial.world.ghost.violations.at(-1)?.step ?? -1;
   for (const { origin, hit } of trial.nextCommands) {
     if (!hit) continue;
     if (!lineOf.has(origin)) lineOf.set(origin, linesWithoutEffect(scenario, [origin])[0]);
@@ -25,7 +34,7 @@ export function missedFaults(scenario: Scenario, trial: TrialResult): MissedFaul
 }
 
 /** Infinity if no fault can be too late: the script checks nothing, watches the run to its end, or was stopped early. */
-function lastCheckOf(scenario: Scenario, trial: TrialResult): StepIndex {
+function lastCheckOf(scenario: Scenario, trial: Played): StepIndex {
   const { script, annotations = [] } = scenario;
   const { frames, ended } = trial.world.director;
   const isComplete = (ended || frames.length === 0) && trial.annotations.length === annotations.length;

@@ -1,6 +1,7 @@
 // Says what came of a line in the run: the message that it hit with its fate, and the guarantee that broke meanwhile.
+import type { MessageHit } from '../../model/scenario/messageHit.ts';
 import { t } from '../../translations/translate.ts';
-import type { LineBreach, LineResult, LineVisit, MessageHit } from '../../wire/lines.ts';
+import type { LineBreach, LineResult, LineVisit } from '../../wire/lines.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { fateText, wayOutText } from '../../wording/scenario/fateText.ts';
 import { messageText } from '../../wording/text/message.ts';

@@ -2,8 +2,8 @@
 import type { Miss } from '../../model/measure/measurement.ts';
 import type { Envelope, LossReason } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';
+import type { MessageHit } from '../../model/scenario/messageHit.ts';
 import { t } from '../../translations/translate.ts';
-import type { MessageHit } from '../../wire/lines.ts';
 import { reactionSentence } from '../events/arrival.ts';
 import { describeEvent } from '../events/sentence.ts';
 import { secondsText, sentences, toPlainText } from '../text/richText.ts';
@@ -47,7 +47,7 @@ function lossText(subject: string, reason: LossReason, to: string, time: string)
 export function wayOutText(miss: Miss, { envelope, fate: { lost, held } }: MessageHit, above?: number): string {
   const { from, to, message } = envelope;
   const link = `${from} > ${to}`;
-  if (miss === 'after-checks') return t`That is after the last check. Add a “wait” and a check below.`;
+  if (miss === 'after-checks') return t`The fault comes after the last check. Add a “wait” and a check below.`;
   if (miss === 'overtaken')
     return t`If ${to} should have to wait, add “cut ${link}”, and “mend ${link}” before the message is due.`;
   if (lost?.reason === 'dropped') return '';
