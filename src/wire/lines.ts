@@ -7,6 +7,7 @@ import type { Miss } from '../model/measure/measurement.ts';
 import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
+import type { Command } from '../model/scenario/command.ts';
 import type { MessageHit } from '../model/scenario/messageHit.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 
@@ -24,7 +25,7 @@ export type LineOutcome =
   | { readonly kind: 'silenced' }
   /** A command that did nothing. This doesn't fail the run. `refusal` is null for a `next` that met no message, and for a repair.
    * `needed` is the command that would have repaired something. */
-  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: string }
+  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: Command }
   /** `nodes`: who led when a check of `leader` passed. */
   | { readonly kind: 'passed'; readonly nodes?: readonly NodeId[] }
   /** `spoiled`: a check of the script failed after a command by hand. Both kinds fail the run. `problem` has the actual value. */

@@ -24,7 +24,7 @@ export interface NextCommand {
 export interface IdleRepair {
   readonly step: StepIndex;
   readonly origin: CommandOrigin;
-  readonly needed: string;
+  readonly needed: Command;
 }
 
 interface CommandEffects {
@@ -50,7 +50,7 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
   const fates = watchMessageFates();
   /** Repairs that changed nothing. They are judged when time moves on, because the next line may end the other fault. */
   let repairs: { readonly origin: CommandOrigin; readonly event: EventOf<'CommandPerformed'> }[] = [];
-  const judged: (Omit<IdleRepair, 'needed'> & { readonly needed: string | null })[] = [];
+  const judged: (Omit<IdleRepair, 'needed'> & { readonly needed: Command | null })[] = [];
   const judge = (world: World): typeof judged =>
     repairs.map(({ origin, event }) => ({ origin, step: event.step, needed: neededRepair(event, world) }));
   const keyOf = ({ step, n }: EventRef): string => `${step}.${n}`;

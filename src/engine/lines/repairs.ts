@@ -1,6 +1,7 @@
 // Finds the command that was meant, when `heal`, `mend` or `connect` has changed nothing and another kind of fault remains.
 import type { NodeId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
+import type { Command, SelectorList } from '../../model/scenario/command.ts';
 import { cutLinkIds, nodeOf, type World } from '../../model/world.ts';
 import { TOTAL_LOSS } from './lateMessages.ts';
 
@@ -15,29 +16,41 @@ export const isRepair = ({ type }: Repair['command']): boolean =>
 export const repairsNothing = ({ command }: Repair, before: World, after: World): boolean =>
   isRepair(command) && faultCount(before) === faultCount(after);
 
-/** A null `link` means all links. `loss` is in thousandths. */
-function lossLine(link: string | null, loss: number): string {
-  const ends = link?.split('>').join(' > ') ?? ['all', 'all'].join(' <> ');
-  return `link ${ends} loss ${loss / 10}%`;
+const named = (ids: readonly NodeId[]): SelectorList => ids.map((id) => ({ kind: 'id', id }));
+
+/** Selects the only link of a list or, if it has more or none, all links. */
+function endsOf(links: readonly string[]): { from: SelectorList; to: SelectorList; both: boolean } {
+  const [from, to] = (links.length === 1 && links[0]?.split('>')) || [];
+  return from && to
+    ? { from: named([from]), to: named([to]), both: false }
+    : { from: [{ kind: 'all' }], to: [{ kind: 'all' }], both: true };
 }
 
-/** Returns a line of a script, or null if nothing is wrong with what the repair names. */
-export function neededRepair({ command: { type }, nodes }: Repair, world: World): string | null {
+const setLoss = (links: readonly string[], loss: number): Command => ({
+  type: 'link',
+  ...endsOf(links),
+  loss,
+  duplicate: null,
+  latency: null,
+});
+
+/** Returns null if nothing is wrong with what the repair names. */
+export function neededRepair({ command: { type }, nodes }: Repair, world: World): Command | null {
   const isNamed = (id: NodeId): boolean => type === 'heal' || nodes.includes(id);
   const isMeant = (link: string): boolean =>
     type === 'mend' ? link.split('>').every(isNamed) : link.split('>').some(isNamed);
   const cuts = cutLinkIds(world).filter(isMeant);
-  if (cuts.length > 0) return type === 'mend' && cuts.length === 1 ? `mend ${cuts[0]?.replace('>', ' > ')}` : 'heal';
+  if (cuts.length > 0) return type === 'mend' && cuts.length === 1 ? { type, ...endsOf(cuts) } : { type: 'heal' };
   const unplugged = world.unplugged.filter(isNamed);
-  if (unplugged.length > 0) return `connect ${unplugged.join(' ')}`;
-  if (world.link.loss === TOTAL_LOSS) return lossLine(null, 0);
+  if (unplugged.length > 0) return { type: 'connect', nodes: named(unplugged) };
+  if (world.link.loss === TOTAL_LOSS) return setLoss([], 0);
   // A partial loss that all links share is the network's nature, and no fault.
-  const [lossy, ...others] = Object.keys(world.links).filter(
+  const lossy = Object.keys(world.links).filter(
     (link) => isMeant(link) && (world.links[link]?.loss ?? 0) > world.link.loss,
   );
-  if (lossy) return lossLine(others.length > 0 ? null : lossy, world.link.loss);
+  if (lossy.length > 0) return setLoss(lossy, world.link.loss);
   const down = nodes.filter((id) => nodeOf(world, id)?.health === 'down');
-  if (down.length > 0) return `restart ${down.join(' ')}`;
+  if (down.length > 0) return { type: 'restart', nodes: named(down) };
   const paused = nodes.filter((id) => nodeOf(world, id)?.health === 'paused');
-  return paused.length > 0 ? `resume ${paused.join(' ')}` : null;
+  return paused.length > 0 ? { type: 'resume', nodes: named(paused) } : null;
 }

@@ -2,7 +2,9 @@
 import type { Miss } from '../../model/measure/measurement.ts';
 import type { Envelope, LossReason } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';
+import type { Command } from '../../model/scenario/command.ts';
 import type { MessageHit } from '../../model/scenario/messageHit.ts';
+import { printCommand } from '../../scenario/printCommand.ts';
 import { t } from '../../translations/translate.ts';
 import { reactionSentence } from '../events/arrival.ts';
 import { describeEvent } from '../events/sentence.ts';
@@ -68,5 +70,7 @@ export function missText(miss: Miss, line: number): string {
   return t`the fault of line ${line} came after the last check`;
 }
 
-export const neededRepairText = (command: string): string =>
-  t`This repairs nothing. The fault that remains needs “${command}”.`;
+export function neededRepairText(needed: Command): string {
+  const command = printCommand(needed);
+  return t`This repairs nothing. The fault that remains needs “${command}”.`;
+}
