@@ -207,3 +207,7 @@ it('says who has answered a stale read, and that it broke a guarantee', () => {
     ]
   `);
 });
+
+it('doesn’t call a follower’s reply a heartbeat', () => {
+  expect(told('@300 drop next AppendEntriesReply n2 > n1', 400)[0]).toBe('You dropped n2’s AppendEntriesReply to n1.');
+});

@@ -2,7 +2,7 @@
 
 import { isKvRead, isKvWrite } from '../../model/kv/opTraits.ts';
 import type { Envelope } from '../../model/network/message.ts';
-import { isHeartbeat } from '../../model/network/messageTraits.ts';
+import { isHeartbeat, isRequest } from '../../model/network/messageTraits.ts';
 import type { Command, CommandType, MessageCommand } from '../../model/scenario/command.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import type { Action } from '../../model/story.ts';
@@ -233,7 +233,7 @@ function cutSentence(command: Command & { readonly type: 'cut' | 'mend' }, actor
 /** Returns `n1’s heartbeat to n2`. */
 export function sentMessageText({ from, to, message }: Envelope): string {
   if (message.type === 'ClerkReply' && message.result !== null) return t`${from}’s answer to ${to}`;
-  const kind = isHeartbeat(message) ? t`heartbeat` : messageTypeName(message);
+  const kind = isHeartbeat(message) && isRequest(message) ? t`heartbeat` : messageTypeName(message);
   return t`${from}’s ${kind} to ${to}`;
 }
 
