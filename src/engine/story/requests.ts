@@ -81,8 +81,9 @@ export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, {
   );
   const isEarlier = !story.actions.some((one) => one.op !== null && isSameRequest(one.op, op));
   const skipsLog = isKvRead(op) && request.stage === 'sent';
-  const outcome = outcomeAt(world, event, [clerk], { kind, op, result, server, isEarlier, skipsLog });
-  return withOutcomes(story, { ...outcome, group: isKvOp(op) ? groupOfProcess(world.processes, server) : null });
+  const group = isKvOp(op) ? groupOfProcess(world.processes, server) : null;
+  const body = { kind, op, result, server, isEarlier, skipsLog } as const;
+  return withOutcomes(story, { ...body, group, ref: refOf(event), nodes: [clerk] });
 }
 
 /** Every server skips the same entries, and the first one stands for all. */
