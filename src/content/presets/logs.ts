@@ -14,7 +14,7 @@ export const LOGS: readonly PresetSource[] = [
 title Plain Raft
 clerks 0  seed 106  noop off
 
-note Five servers, and no clients. Once one of them leads, Write puts an entry straight into its log. To keep the entry from the others, first choose Disconnect in the leader’s menu.
+note Without clients, Write puts an entry straight into the leader’s log. To keep it from the others, first choose Disconnect in the leader’s menu.
 wait 3000
 expect no violation
 end
