@@ -70,3 +70,10 @@ test('a rule of the running cluster is changed, tested and shared; a reader of t
   await asked.getByRole('button', { name: 'Run this code' }).click();
   await expect(page.getByText('Own code: grantVote')).toBeVisible();
 });
+
+test('Build leads to the labs’ tests', async ({ playground }) => {
+  const { page } = playground;
+  await playground.openArea('build');
+  await page.getByRole('button', { name: 'Show MIT’s lab tests' }).click();
+  await expect(page.getByRole('tab', { name: 'MIT’s lab tests' })).toHaveAttribute('aria-selected', 'true');
+});

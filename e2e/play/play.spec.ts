@@ -101,11 +101,11 @@ test('a bug is found by a word, added and removed', async ({ playground }) => {
   await playground.hasByHand('bug on vote-twice', 'bug off vote-twice');
 });
 
-test('the menu has nine scenarios, and the search finds the others', async ({ playground }) => {
+test('the menu has ten scenarios, and the search finds the others', async ({ playground }) => {
   const { page } = playground;
   await playground.open();
   await playground.scenarioButton.click();
-  await expect(page.getByRole('menuitemradio')).toHaveCount(9);
+  await expect(page.getByRole('menuitemradio')).toHaveCount(10);
   await page.getByRole('menuitem', { name: /^Search all/ }).click();
   await expect(page.getByRole('searchbox', { name: 'Search scenarios' })).toBeFocused();
   await page.keyboard.type('joint');

@@ -8,7 +8,7 @@ test('servers show their own data, and the sides of a partition stand apart @pho
   const { page } = playground;
   const text = `${WRITTEN}partition n4, n5 | rest\ncall c1 put x 2\nwait 100\n`;
   await playground.open(momentUntil(text, 'value x=2 on n1, n2, n3').link);
-  await expect(page.locator('.stage [data-value]')).toHaveText(['2', '2', '2', '1', '1']);
+  await expect(page.locator('.stage [data-value]')).toHaveText(['x = 2', 'x = 2', 'x = 2', 'x = 1', 'x = 1']);
   await expect(page.locator('.key-note')).toHaveText(/ x$/);
   await expect(playground.node('n4')).toHaveAccessibleName(/x = 1$/);
   await expect(page.locator('.side-heading')).toHaveText(['2 of 5: no majority', '3 of 5: a majority']);

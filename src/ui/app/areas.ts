@@ -1,6 +1,6 @@
 // Switches between the page's areas (Learn, Play, ...). Each area's run is saved and restored on return.
 import { session } from '../session/pageSession.ts';
-import { type AreaId, areaHasRun } from '../store/areas.ts';
+import { type AreaId, areaHasRun, type TestTabId } from '../store/areas.ts';
 import { screenInArea, screenWithoutSheet } from '../store/screen.ts';
 import { selectArea, selectIsSheetOpen } from '../store/selectors.ts';
 import { STORAGE_KEYS, saveStartArea } from '../store/storage.ts';
@@ -35,4 +35,9 @@ async function switchTo(area: AreaId): Promise<void> {
   await saveRunForArea(state);
   if (area === 'debug') return returnToRecording();
   if (!(await restoreSavedVisit(STORAGE_KEYS.left(area)))) await openDefaultRun(area);
+}
+
+export function openTests(testTab: TestTabId): Promise<void> {
+  pageStore.setState({ testTab });
+  return openArea('test');
 }

@@ -17,11 +17,10 @@ import { openLesson } from '../lessons/openLesson.ts';
 import { notify } from '../session/notices.ts';
 import { session } from '../session/pageSession.ts';
 import { findMoment, type MomentName } from '../sideRuns/moments.ts';
-import type { TestTabId } from '../store/areas.ts';
 import { selectIsRunVisible } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { openDialog, setPresenting, showArea, writeScript } from '../store/view.ts';
-import { openArea } from './areas.ts';
+import { openArea, openTests } from './areas.ts';
 import { showDebugStart } from './debugArea.ts';
 import { loadPreset } from './loadPreset.ts';
 import { sheetOfQuestion } from './openAnswer.ts';
@@ -96,11 +95,6 @@ async function runWithRun(action: Action): Promise<void> {
   const state = pageStore.getState();
   if (!selectIsRunVisible(state) || state.recording) await openArea('play');
   run(action);
-}
-
-function openTests(testTab: TestTabId): Promise<void> {
-  pageStore.setState({ testTab });
-  return openArea('test');
 }
 
 async function openDebugStart(): Promise<void> {

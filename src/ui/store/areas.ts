@@ -9,7 +9,7 @@ interface Area {
   readonly about: Untranslated;
   /** False if the area shows no run. The previous area's run then stays loaded. */
   readonly hasRun?: false;
-  /** The top bar names the area only while it's open. The search leads to it. */
+  /** The top bar names the area only while it's open. The search and Build lead to it. */
   readonly isUnlisted?: true;
 }
 

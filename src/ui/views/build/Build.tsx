@@ -7,6 +7,7 @@ import { ownRaftDemo } from '../../../content/exercises/ownRules.ts';
 import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
+import { openTests } from '../../app/areas.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
@@ -56,6 +57,9 @@ function Exercises() {
         {finished === 0
           ? t`Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.`
           : t`${finished} of ${EXERCISES.length} finished`}
+      </p>
+      <p>
+        <TextButton onClick={() => void openTests('labs')}>{t`Show MIT’s lab tests`}</TextButton>
       </p>
       <ol>
         {EXERCISES.map(({ rule }) => (

@@ -56,6 +56,7 @@ import './stage.css';
 
 // Loaded later, because the first picture needs no verdict.
 const Verdicts = lazyView(() => import('./verdicts/Verdicts.tsx'));
+const Handle = lazyView(() => import('./gestures/Handle.tsx'));
 const GroupPanels = lazyView(() => import('./shards/GroupPanels.tsx'));
 const DraggedShard = lazyView(() => import('./shards/DraggedShard.tsx'));
 
@@ -96,6 +97,7 @@ export function ClusterDrawing({
   const checkedKey = usePage(selectCheckedKey);
   const problemNodes = usePage(selectProblemNodes);
   const isLesson = usePage(selectIsLesson);
+  const hasHandle = usePage(({ screen }) => mode === 'play' && screen.kind === 'play');
   const about = usePage((state) => (mode === 'lesson' ? selectLessonFocus(state) : null));
   const isBusy = usePage(selectIsWorkloadPlaying);
   const missing = usePage(selectMissingData);
@@ -147,6 +149,7 @@ export function ClusterDrawing({
   const alarmed = new Set(problemNodes ?? violations.flatMap((violation) => violation.nodes));
   const picked = selection?.kind === 'node' ? selection.id : null;
   const marked = markedBy(gesture);
+  const texts = notes.length > 0 ? [...verdictBoxes, ...notes] : verdictBoxes;
   const focused = focus.node ?? ids.coordinator ?? ids.servers[0];
   const onFocus = (event: FocusEvent) => {
     const target = selectionFromElement(event.target);
@@ -274,13 +277,14 @@ export function ClusterDrawing({
             onPlaced={setVerdictBoxes}
           />
         )}
+        {hasHandle && <Handle world={world} layout={layout} unit={unit} texts={texts} />}
         <MessagesInFlight
           about={about}
           bus={bus}
           wiring={wiring}
           layout={layout}
           focused={focus.message}
-          taken={notes.length > 0 ? [...verdictBoxes, ...notes] : verdictBoxes}
+          taken={texts}
         />
         <GestureLines gesture={gesture} layout={layout} wiring={wiring} />
       </svg>

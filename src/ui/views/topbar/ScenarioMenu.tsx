@@ -24,6 +24,7 @@ const FEATURED = [
   'leader-in-minority',
   'replication',
   'figure-8',
+  'snapshot-catch-up',
   'stale-read',
   'join-and-leave',
   'word-count',

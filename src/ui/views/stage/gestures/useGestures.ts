@@ -33,7 +33,7 @@ import { ignoreStrayClick } from './strayClick.ts';
 const IDLE: Gesture = { kind: 'none' };
 /** A press that moves this far is a drag, not a click. */
 const MAX_CLICK_MOVE_PX = 6;
-const LONG_PRESS_MS = 500;
+export const LONG_PRESS_MS = 500;
 
 interface Press {
   readonly pointerId: number;
@@ -41,6 +41,7 @@ interface Press {
   readonly start: Point;
   readonly process: NodeId | null;
   readonly target: Selection | null;
+  readonly isOnHandle: boolean;
   readonly timer: ReturnType<typeof setTimeout> | null;
 }
 
@@ -60,6 +61,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
     return { x: (event.clientX - box.left) / unit, y: (event.clientY - box.top) / unit };
   };
   const targetUnder = (event: MouseEvent<SVGSVGElement>): Selection | null => {
+    if (isOnHandle(event.target)) return null;
     const target = selectionFromElement(event.target);
     if (target?.kind === 'message' || !layout || selectWantedShare(pageStore.getState()) === 'nothing') return target;
     // A heartbeat that passes over a server doesn't take the click.
@@ -119,6 +121,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
         start: place(event),
         process: target?.kind === 'node' ? target.id : null,
         target,
+        isOnHandle: isOnHandle(event.target),
         timer,
       };
     },
@@ -156,6 +159,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
       endPress();
       if (!held || held.pointerId !== event.pointerId || !layout || !network) return;
       ignoreStrayClick(event.nativeEvent);
+      if (gesture.kind === 'none' && held.isOnHandle) return;
       if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
       if (gesture.kind === 'shard') {
         setGesture(IDLE);
@@ -230,6 +234,10 @@ const isInLesson = () => selectArea(pageStore.getState()) === 'learn';
 function isSelected(element: Element): boolean {
   return element.getAttribute('aria-pressed') === 'true';
 }
+
+/** The handle (Handle.tsx) takes its own clicks. */
+export const isOnHandle = (element: EventTarget | null): boolean =>
+  element instanceof Element && element.closest('.stage-handle') !== null;
 
 /** Returns the selectable item that a DOM element belongs to, or null for the background. */
 export function selectionFromElement(element: EventTarget | null): Selection | null {

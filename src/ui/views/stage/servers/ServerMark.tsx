@@ -22,7 +22,7 @@ import { CODE_LETTER_EM, textWidth } from '../../../figures/textWidth.ts';
 import { termColors } from '../../../theme/termColor.ts';
 import { badgeHeight, badgePosition, outlineRadius } from '../layout/footprint.ts';
 import type { ServerPlace } from '../layout/layoutTypes.ts';
-import { fitServerData, fitValue, type ServerData, serverDataOf } from './serverData.ts';
+import { fitServerData, fitValue, looksLikeTerm, type ServerData, serverDataOf } from './serverData.ts';
 import { serverAriaLabel, slowText } from './serverTexts.ts';
 import { DiskWriteRing, LeaseArc, TimerArc } from './TimerArc.tsx';
 import { isArcPaintedOnCanvas, timerArcOf } from './timers.ts';
@@ -163,9 +163,10 @@ interface DataProps extends Pick<Props, 'namesKey'> {
 
 function Data({ data, isAppended, namesKey, radius, min }: DataProps): ReactElement | null {
   const limits = { height: radius * 1.15, min, max: radius * (data.value === null ? 0.34 : 0.52) };
-  const fitted = namesKey
-    ? fitServerData(data, { ...limits, width: radius * 1.6 }, isAppended)
-    : fitValue(data.value, { ...limits, width: radius * 1.7, min: MIN_FONT_SIZE, max: radius * 0.66 }, isAppended);
+  const fitted =
+    namesKey || looksLikeTerm(data.value)
+      ? fitServerData(data, { ...limits, width: radius * 1.6, min: namesKey ? min : MIN_FONT_SIZE }, isAppended)
+      : fitValue(data.value, { ...limits, width: radius * 1.7, min: MIN_FONT_SIZE, max: radius * 0.66 }, isAppended);
   if (!fitted) return null;
   const { lines, fontSize, space, length } = fitted;
   return (

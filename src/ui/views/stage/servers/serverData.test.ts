@@ -106,7 +106,8 @@ describe('the data of a server', () => {
     ['username', '7', 40, 40, ['user…', '7']],
     ['city', 'rome', 26, 20, ['ro…']],
     ['year', '2024', 26, 20, ['20…']],
-    ['name', '7', 20, 15, ['7']],
+    ['name', '7', 20, 15, ['=7']],
+    [null, '2', 40, 20, ['"2"']],
     ['x', '日本語日本語', 45, 40, ['x =', '日本…']],
     ['x', '1', 5, 4, undefined],
     [null, 'hello world', 40, 20, ['hell…']],
@@ -125,6 +126,17 @@ it.each([
   ['a;b;c;d;e;f;', 33, 20, ['a;b;c…']],
 ])('the value %j alone, in %i x %i, is %j', (value, width, height, lines) => {
   expect(fitValue(value, { width, height, min: 12, max: 20 }).lines).toEqual(lines);
+});
+
+it('a server never shows only a digit', () => {
+  const key = fc.option(fc.stringMatching(/^[a-z]{1,12}$/));
+  fc.assert(
+    fc.property(key, fc.nat(9), fc.integer({ min: 5, max: 70 }), fc.nat(40), (key, digit, width, height) => {
+      const fitted = fitServerData({ key, value: `${digit}` }, { width, height, min: 12, max: 20 });
+      expect(fitted?.lines.join('') ?? '').not.toMatch(/^\d$/);
+    }),
+    { seed: 1 },
+  );
 });
 
 it('a value in a server keeps its beginning, or its end after an append', () => {

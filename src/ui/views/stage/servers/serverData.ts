@@ -94,6 +94,14 @@ function head(text: string, width: number): string {
 const shortValue = (text: string, width: number, keepsEnd: boolean): string =>
   cutValue(text, false, (part) => (keepsEnd ? tail : head)(part, width));
 
+/** Alone above the term's badge, a small number would be taken for the term. */
+export const looksLikeTerm = (value: string | null): boolean => /^\d\d?$/.test(value ?? '');
+
+function condensed(text: string, width: number, fontSize: number): FittedDataText {
+  const isTooWide = widthOf(text, SPACE_EM) * fontSize > width;
+  return { lines: [text], space: SPACE_EM, fontSize, ...(isTooWide && { length: width }) };
+}
+
 /** Tries one line, then two lines, then a shortened text, then only the value. Returns null if nothing fits. */
 export function fitServerData(
   data: ServerData,
@@ -113,6 +121,7 @@ export function fitServerData(
   };
   const held = value === null ? '–' : keyOrValueText(value);
   // The labs' commands are numbered, so they differ at their end. Words are read from their beginning.
+  if (key === null && looksLikeTerm(value)) return condensed(`"${held}"`, width, min);
   if (key === null) return sized([shortValue(held, room, /\d$/.test(value ?? ''))], SPACE_EM);
   const [name, whole] = [keyOrValueText(key), serverDataText({ key, value })];
   if (widthOf(whole, SPACE_EM) <= room) return sized([whole], SPACE_EM);
@@ -126,7 +135,7 @@ export function fitServerData(
   }
   const left = room - widthOf(`${name}=`, SPACE_EM);
   if (left >= 2 * CODE_LETTER_EM) return sized([`${name}=${shortValue(held, left, keepsEnd)}`], SPACE_EM);
-  return sized([shortValue(held, room, keepsEnd)], SPACE_EM);
+  return looksLikeTerm(value) ? condensed(`=${held}`, width, min) : sized([shortValue(held, room, keepsEnd)], SPACE_EM);
 }
 
 /** The code font stays legible at this share of its width. */

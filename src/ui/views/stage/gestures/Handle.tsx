@@ -1,0 +1,82 @@
+// The button beside the server or link that the user points at. It's a part of the drawing, below the messages, so a stroke
+// can begin on it. The keyboard and screen readers have the same actions in the menus.
+import { Link2, RotateCw, Scissors, Zap } from 'lucide-react';
+import { type ReactNode, useMemo, useRef } from 'react';
+import type { World } from '../../../../model/world.ts';
+import { later, t } from '../../../../translations/translate.ts';
+import { type Point, round } from '../../../figures/geometry.ts';
+import { textWidth } from '../../../figures/textWidth.ts';
+import { session } from '../../../session/pageSession.ts';
+import { usePage } from '../../../store/store.ts';
+import { messageSpace } from '../messages/messageSpace.ts';
+import { handleAction, isOnWay, placeHandle } from './handleLayout.ts';
+import { anchorOf, type Pointed, type PointedStage, usePointed } from './usePointed.ts';
+import './handle.css';
+
+/** The two looks of a handle have the same size, so that it stays under the pointer after a click. */
+const LOOKS = {
+  node: [
+    { id: 'crash', label: later`Crash`, Icon: Zap },
+    { id: 'restart', label: later`Restart`, Icon: RotateCw },
+  ],
+  link: [
+    { id: 'cut-both', label: later`Cut [as a link]`, Icon: Scissors },
+    { id: 'mend', label: later`Restore [as a link]`, Icon: Link2 },
+  ],
+} as const;
+
+/** In stage units. */
+const FONT_SIZE = 13;
+const ICON = 14;
+const GAP = 5;
+const PADDING = 9;
+const HEIGHT = { mouse: 26, touch: 30 };
+
+const contentWidth = (label: string): number => ICON + GAP + textWidth(label, FONT_SIZE, { weight: 600 });
+
+export default function Handle({ world, ...stage }: PointedStage & { readonly world: World }): ReactNode {
+  const { layout } = stage;
+  const layer = useRef<SVGGElement>(null);
+  const pointed: Pointed | null = usePointed(
+    layer,
+    stage,
+    (at: Point): boolean => placed !== null && isOnWay(at, placed.anchor, placed.box),
+  );
+  // While the run plays, the handle stays still, and messages pass above it.
+  const pausedAt = usePage(({ playing, shownAt }) => (playing || !pointed ? null : shownAt));
+  const pausedWorld = pausedAt === null ? null : world;
+  const placed = useMemo(() => {
+    const anchor = pointed && anchorOf(layout, pointed);
+    if (!anchor) return null;
+    const width = 2 * PADDING + Math.max(...LOOKS[pointed.target.kind].map(({ label }) => contentWidth(t(label))));
+    const size = { width, height: HEIGHT[pointed.isTouch ? 'touch' : 'mouse'] };
+    const messages = pausedWorld && pausedAt !== null ? messageSpace(pausedWorld, layout, pausedAt) : [];
+    const box = placeHandle(layout, anchor, size, messages, pointed.texts);
+    return box && { anchor, box };
+  }, [pointed, layout, pausedWorld, pausedAt]);
+
+  const action = pointed && handleAction(world, pointed.target);
+  const look = pointed && LOOKS[pointed.target.kind].find(({ id }) => id === action?.id);
+  if (!placed || !action || !look) return <g ref={layer} />;
+  const { x, y, width, height } = placed.box;
+  const left = round((width - contentWidth(t(look.label))) / 2);
+  return (
+    <g ref={layer}>
+      <g
+        className="stage-handle"
+        aria-hidden
+        transform={`translate(${round(x)} ${round(y)})`}
+        // The second half of a double click would undo the first.
+        onClick={({ detail }) => detail <= 1 && void session.perform(action.command)}
+      >
+        <rect width={round(width)} height={height} rx={height / 2}>
+          <title>{action.fullLabel}</title>
+        </rect>
+        <look.Icon x={left} y={(height - ICON) / 2} size={ICON} />
+        <text x={left + ICON + GAP} y={height / 2} fontSize={FONT_SIZE}>
+          {t(look.label)}
+        </text>
+      </g>
+    </g>
+  );
+}
