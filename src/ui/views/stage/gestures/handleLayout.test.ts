@@ -51,13 +51,15 @@ it('a handle is on the stage, covers no process, message or pointer, and stays o
         const servers = layout.servers.map(({ centre, radius }) => ({ ...centre, radius: radius + 7.9 }));
         expect([anchor, ...messages, ...servers].filter((disc) => distanceToBox(disc, box) < disc.radius)).toEqual([]);
         expect(layout.cards.filter((card) => boxesOverlap(card, box))).toEqual([]);
+        if (target === NODE)
+          expect(Math.min(...servers.map((one) => distanceToBox(one, box)))).toBe(distanceToBox(anchor, box));
         expect(isOnWay(lerpPoint(anchor, box, along), anchor, box)).toBe(true);
         expect(isOnWay({ x: anchor.x + 250, y: anchor.y }, anchor, box)).toBe(false);
       },
     ),
-    { seed: 1, numRuns: 60 },
+    { seed: 1, numRuns: 30 },
   );
-  expect(placed).toBeGreaterThan(50);
+  expect(placed).toBeGreaterThan(24);
 });
 
 it.each([

@@ -3,10 +3,13 @@ import { nodeOf, type World } from '../../../../model/world.ts';
 import { contextMenuFor, findAction, type OfferedAction } from '../../../actions/targets.ts';
 import {
   type Box,
+  bottomEdge,
   boxesOverlap,
+  distance,
   distanceToBox,
   expandBox,
   type Point,
+  rightEdge,
   type Size,
   translateBox,
 } from '../../../figures/geometry.ts';
@@ -32,12 +35,13 @@ const MAX_GAP = 70;
 const STEP = 4;
 /** A server takes clicks a little outside of its outline. */
 const SERVER_MARGIN = 5;
-/** How much farther a handle would go to keep a server's name, another text, or the routes of messages, free. */
-const DETOUR = { name: 100, text: 30, route: 20 };
+/** How much farther a handle would go to keep a stage unit of a server's name, another text, or the routes of messages, free. */
+const DETOUR = { name: 10, text: 30, route: 20 };
 
 /**
  * Returns the best place for a handle around `anchor`, or null if there is no room. It's never on the anchor, where the second
- * half of a double click lands, nor on a process or one of `messages`. If it can, it also avoids routes, labels and `texts`.
+ * half of a double click lands, nor on a process or one of `messages`. A server's handle is nearer to it than to any
+ * other. If it can, it also avoids routes, labels and `texts`.
  */
 export function placeHandle(
   layout: StageLayout,
@@ -50,14 +54,17 @@ export function placeHandle(
     ...layout.servers.map((server) => expandBox(translateBox(serverFigureBox(server), server.centre), SERVER_MARGIN)),
     ...layout.cards,
   ];
+  const isOfServer = layout.servers.some(({ centre }) => distance(centre, anchor) === 0);
+  const isNearerToOther = (box: Box): boolean =>
+    isOfServer && layout.servers.some(({ centre }) => distanceToBox(centre, box) < distanceToBox(anchor, box));
   const isFree = (box: Box): boolean =>
-    isWithin(box, layout.size) && !touches(box, messages) && !overlaps(box, processes);
+    isWithin(box, layout.size) && !touches(box, messages) && !overlaps(box, processes) && !isNearerToOther(box);
   const names = serverLabelBoxes(layout);
   const labels = [...cardObstacles(layout, {}), ...texts];
   // A dense stage has thousands of routes, and they leave no gaps.
   const routes = layout.dense || layout.rings.length > 1 ? [] : serverRouteSpace(layout);
   const detour = (box: Box): number =>
-    (overlaps(box, names) ? DETOUR.name : 0) +
+    names.reduce((sum, name) => sum + overlapDepth(box, name) * DETOUR.name, 0) +
     (overlaps(box, labels) ? DETOUR.text : 0) +
     (touches(box, routes) ? DETOUR.route : 0);
   let best: { readonly box: Box; readonly cost: number } | null = null;
@@ -86,6 +93,9 @@ function placesAround(anchor: Disc, { width, height }: Size): { readonly box: Bo
 }
 
 const overlaps = (box: Box, others: readonly Box[]): boolean => others.some((other) => boxesOverlap(box, other));
+
+const overlapDepth = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(rightEdge(a) - b.x, rightEdge(b) - a.x, bottomEdge(a) - b.y, bottomEdge(b) - a.y));
 
 const touches = (box: Box, discs: readonly Disc[]): boolean =>
   discs.some((disc) => distanceToBox(disc, box) < disc.radius);
