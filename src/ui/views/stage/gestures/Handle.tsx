@@ -1,16 +1,16 @@
 // The button beside the server or link that the user points at. It's a part of the drawing, below the messages, so a stroke
 // can begin on it. The keyboard and screen readers have the same actions in the menus.
 import { Link2, RotateCw, Scissors, Zap } from 'lucide-react';
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
 import type { World } from '../../../../model/world.ts';
 import { later, t } from '../../../../translations/translate.ts';
-import { type Point, round } from '../../../figures/geometry.ts';
+import { round } from '../../../figures/geometry.ts';
 import { textWidth } from '../../../figures/textWidth.ts';
 import { session } from '../../../session/pageSession.ts';
 import { usePage } from '../../../store/store.ts';
 import { messageSpace } from '../messages/messageSpace.ts';
-import { handleAction, isOnWay, placeHandle } from './handleLayout.ts';
-import { anchorOf, type Pointed, type PointedStage, usePointed } from './usePointed.ts';
+import { handleAction, placeHandle } from './handleLayout.ts';
+import { anchorOf, type Pointed, type PointedStage, usePointing } from './usePointing.ts';
 import './handle.css';
 
 /** The two looks of a handle have the same size, so that it stays under the pointer after a click. */
@@ -37,11 +37,7 @@ const contentWidth = (label: string): number => ICON + GAP + textWidth(label, FO
 export default function Handle({ world, ...stage }: PointedStage & { readonly world: World }): ReactNode {
   const { layout } = stage;
   const layer = useRef<SVGGElement>(null);
-  const pointed: Pointed | null = usePointed(
-    layer,
-    stage,
-    (at: Point): boolean => placed !== null && isOnWay(at, placed.anchor, placed.box),
-  );
+  const [pointed, setPointed] = useState<Pointed | null>(null);
   // While the run plays, the handle stays still, and messages pass above it.
   const pausedAt = usePage(({ playing, shownAt }) => (playing || !pointed ? null : shownAt));
   const pausedWorld = pausedAt === null ? null : world;
@@ -52,8 +48,9 @@ export default function Handle({ world, ...stage }: PointedStage & { readonly wo
     const size = { width, height: HEIGHT[pointed.isTouch ? 'touch' : 'mouse'] };
     const messages = pausedWorld && pausedAt !== null ? messageSpace(pausedWorld, layout, pausedAt) : [];
     const box = placeHandle(layout, anchor, size, messages, pointed.texts);
-    return box && { anchor, box };
+    return box && { target: pointed.target, anchor, box };
   }, [pointed, layout, pausedWorld, pausedAt]);
+  usePointing(layer, stage, placed, setPointed);
 
   const action = pointed && handleAction(world, pointed.target);
   const look = pointed && LOOKS[pointed.target.kind].find(({ id }) => id === action?.id);

@@ -4,7 +4,7 @@ import { boxesOverlap, distanceToBox, lerpPoint } from '../../../figures/geometr
 import { clerk, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
 import { handleAction, isOnWay, placeHandle } from './handleLayout.ts';
-import { anchorOf } from './usePointed.ts';
+import { anchorOf } from './usePointing.ts';
 
 const ring = (count: number, width: number, height: number) =>
   layoutStage([{ group: 1, ids: Array.from({ length: count }, (_, i) => `n${i + 1}`) }], ['c1'], { width, height });

@@ -1,11 +1,11 @@
 // Follows the server or link on which the mouse rests, or which a finger has tapped.
-import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 import { type Box, direction, distance, offsetPoint, type Point } from '../../../figures/geometry.ts';
 import { outlineRadius } from '../layout/footprint.ts';
 import { processCentre, serverPlace } from '../layout/layoutStage.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import type { Disc } from '../messages/messageSpace.ts';
-import type { HandleTarget } from './handleLayout.ts';
+import { type HandleTarget, isOnWay } from './handleLayout.ts';
 import { isOnHandle, LONG_PRESS_MS, selectionFromElement } from './useGestures.ts';
 
 export interface Pointed {
@@ -52,13 +52,13 @@ export interface PointedStage {
   readonly texts: readonly Box[];
 }
 
-/** `layer` is in the stage's SVG element. `isOnWay` tells whether a point is on the way to the handle that shows. */
-export function usePointed(
+/** `layer` is in the stage's SVG element. `shown` is the current handle. */
+export function usePointing(
   layer: RefObject<SVGGElement | null>,
   { layout, unit, texts }: PointedStage,
-  isOnWay: (at: Point) => boolean,
-): Pointed | null {
-  const [pointed, setPointed] = useState<Pointed | null>(null);
+  shown: { readonly target: HandleTarget; readonly anchor: Disc; readonly box: Box } | null,
+  setPointed: (pointed: Pointed | null) => void,
+): void {
   const rest = useRef<ReturnType<typeof setTimeout>>(undefined);
   const pressedAt = useRef(0);
 
@@ -89,9 +89,9 @@ export function usePointed(
       if (event.type === 'pointerup' && event.timeStamp - pressedAt.current < LONG_PRESS_MS) show();
       return;
     }
-    const mayTravel = isOnWay(at);
+    const mayTravel = shown !== null && isOnWay(at, shown.anchor, shown.box);
     if (!mayTravel) setPointed(null);
-    else if (JSON.stringify(target) === JSON.stringify(pointed?.target)) return;
+    else if (JSON.stringify(target) === JSON.stringify(shown.target)) return;
     if (event.buttons === 0 && event.button <= 0)
       rest.current = setTimeout(show, mayTravel && target?.kind === 'link' ? REST_MS.onWay : REST_MS.usual);
   });
@@ -111,6 +111,4 @@ export function usePointed(
       clearTimeout(rest.current);
     };
   }, [layer]);
-
-  return pointed;
 }
