@@ -25,11 +25,12 @@ interface Hand {
 /** What to do for the goals of the first three lessons: to which server, and the name of the menu item if it takes one. */
 const DEEDS: readonly (readonly [said: RegExp, role: string, item?: string])[] = [
   [/the (leader|server) to crash it/, 'leader'],
+  [/a follower to crash it/, 'follower'],
   [/to restart it|Bring the server back/, 'crashed'],
   [/let a follower’s time run out/, 'follower', 'Time out'],
 ];
 
-const FIRST_LESSONS = ['Crash the leader', 'One server isn’t enough', 'How a leader is elected'];
+const FIRST_LESSONS = ['Raft in ten minutes', 'One server isn’t enough', 'How a leader is elected'];
 
 /** Reads the first three lessons, answers all questions and reaches all goals. */
 async function finishLessons(view: View, { forward, press, choose }: Hand): Promise<void> {
@@ -46,6 +47,9 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
       if (label === 'Show the answer') {
         await press(view.getByRole('list', { name: 'Answers' }).getByRole('button').first());
         await expect(view.getByLabel('Right', { exact: true })).toHaveCount(1);
+      } else if (label === 'Show me') {
+        await press(view.locator('.lesson-action'));
+        await expect(view.getByText('Done!', { exact: true })).toBeInViewport();
       } else if (label === 'Hint') {
         const [, role, deed] = DEEDS.find(([words]) => words.test(said)) ?? [];
         if (!role) throw new Error(`What is to be done here? ${said}`);
@@ -63,6 +67,8 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
       await expect(text).not.toHaveText(said, inWords);
     }
     await forward();
+    if (title !== FIRST_LESSONS[0] || !('goto' in view)) continue; // a frame has no Play to offer
+    await press(view.getByRole('button', { name: 'Take the course' }));
   }
   await press(view.locator('.lesson-list'));
   await expect(view.getByRole('menu', { name: 'Lessons' }).getByLabel('Finished')).toHaveCount(FIRST_LESSONS.length);
@@ -157,6 +163,27 @@ test('at the first visit time runs and one click crashes the leader; Play is a c
   await expect(textOf(page)).toHaveCount(0);
 });
 
+test('the first lesson has one row of dots, and ends with the reader’s own cluster in Play', { tag: '@phone' }, async ({
+  playground,
+}) => {
+  const { page } = playground;
+  await playground.open('#v=1&p=crash-the-leader&stop=19');
+  await expect(textOf(page)).toContainText('a follower to crash it', inWords);
+  const rows = (dots: Element[]) => new Set(dots.map((dot) => dot.getBoundingClientRect().top)).size;
+  expect(await page.locator('.lesson-dots li').evaluateAll(rows)).toBe(1);
+  await playground.inRole('follower').last().click();
+  await expect(page.locator('.lesson-kind')).toHaveText('Done!');
+  await page.getByRole('button', { name: 'Step 23 of 23' }).click();
+  await expect(textOf(page)).toContainText('consensus', inWords);
+  const [tick, leader] = [await playground.tick(), await playground.inRole('leader').getAttribute('data-node')];
+  await forwardOf(page).click();
+  await page.getByRole('button', { name: 'Go on in Play' }).click();
+  await expect(textOf(page)).toHaveCount(0);
+  await expect.poll(playground.tick).toBe(tick);
+  await expect(playground.inRole('leader')).toHaveAttribute('data-node', String(leader));
+  await expect(playground.inRole('follower')).toHaveCount(4);
+});
+
 test('a link names a lesson and a stop, each stop is spoken, and the next visit begins there', async ({
   playground,
 }) => {
@@ -228,8 +255,8 @@ test('a stop can be dragged back and forth, and keeps its text and answer', { ta
 
 test('a click for a goal counts while the picture still plays to it', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=crash-the-leader&stop=2&speed=0.001');
-  await expect(textOf(page)).toContainText('The data is still there', inWords);
+  await playground.open('#v=1&p=crash-the-leader&stop=8&speed=0.001');
+  await expect(textOf(page)).toContainText('apply the entry', inWords);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await forwardOf(page).click();
   await expect(textOf(page)).toContainText('to restart it', inWords);

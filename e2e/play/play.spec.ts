@@ -62,7 +62,7 @@ test('Space plays at once after entering Play, by mouse and by keyboard', async 
     await expect(playground.scenarioButton).toHaveText('Your cluster');
     await playground.pause();
     await playground.area('Learn');
-    await expect(page.locator('.lesson-title')).toHaveText('Crash the leader');
+    await expect(page.locator('.lesson-title')).toHaveText('Raft in ten minutes');
     await page.keyboard.press('Tab');
   }
 });

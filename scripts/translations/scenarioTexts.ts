@@ -38,6 +38,8 @@ export function scenarioTexts(): MarkedText[] {
     ...PRESETS.map(({ id, text }) => [`preset ${id}`, readerTextsOf(text)] as const),
     ...LABS.map(({ id, text }) => [`lab ${id}`, readerTextsOf(text)] as const),
     ...BUG_IDS.map((id) => [`bug ${id}`, textsOfScenario(bugDemoScenario(id))] as const),
+    // Grades keep the title that the students have seen.
+    ['former titles', ['Crash the leader']] as const,
     ['exercises', [...USER_RULE_IDS.map(demoScenarioFor), ownRaftDemo({})].flatMap(textsOfScenario)] as const,
   ];
   return texts.flatMap(([source, all]) => all.map((text) => ({ part: SCENARIOS, source, words: [text], values: [] })));

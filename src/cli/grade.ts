@@ -1,8 +1,8 @@
 // `npm run -s grade`: grades the homework files that students have handed in.
 import { existsSync } from 'node:fs';
 import { printable, printableJson } from '../files/printable.ts';
-import { ASSIGNMENT_IDS, type Assignment, assignmentTitle, builtInAssignment } from '../homework/assignment.ts';
-import { gradeFiles } from '../homework/grade.ts';
+import { ASSIGNMENT_IDS, type Assignment, builtInAssignment } from '../homework/assignment.ts';
+import { gradeFiles, gradesTitle } from '../homework/grade.ts';
 import { gradesCsv, gradesJson } from '../homework/gradeTable.ts';
 import { GradingError } from '../homework/marks.ts';
 import { textOfLink } from '../links/link.ts';
@@ -13,7 +13,7 @@ import { sentences } from '../wording/text/richText.ts';
 import { gradesReportLines } from './grade/gradesReport.ts';
 import { readHandInFiles } from './grade/handInFiles.ts';
 import { startGradingEngine } from './grade/localEngine.ts';
-import { openSheet } from './grade/sheetFile.ts';
+import { openSheet, sheetPaths } from './grade/sheetFile.ts';
 import { readLinkArgument } from './scenarios/openLink.ts';
 import { errorWithHelp, flag, helpText, optional, readCommandLine } from './shell/options.ts';
 import { runProgram, UsageError } from './shell/program.ts';
@@ -58,8 +58,11 @@ await runProgram(helpText(COMMAND), async (words) => {
   if (values.sheet === null && (values.column ?? values.out) !== null)
     throw errorWithHelp(COMMAND, '--column and --out need --sheet.');
   const assignment = readAssignment(lesson);
-  const sheet = values.sheet === null ? null : openSheet(values.sheet, values, assignmentTitle(assignment));
-  const files = readHandInFiles(paths, [lesson, ...(sheet?.files ?? [])]);
+  const files = readHandInFiles(paths, [
+    lesson,
+    ...(values.sheet === null ? [] : sheetPaths(values.sheet, values.out)),
+  ]);
+  const sheet = values.sheet === null ? null : openSheet(values.sheet, values, gradesTitle(assignment, files));
   if (files.length === 0) throw new UsageError(printable(`There are no files in ${paths.join(', ')}.`));
   const grades = await gradeFiles(assignment, files, await startGradingEngine(lesson)).catch((error: unknown) => {
     throw error instanceof GradingError ? new UsageError(error.message) : error;

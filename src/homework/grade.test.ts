@@ -369,6 +369,22 @@ describe('built-in homework', () => {
     expect((await student(files.c, assignment))?.results).toEqual(['right']);
   });
 
+  it('keeps the marks and the title of a lesson that has been renamed, and counts a goal’s button', async () => {
+    const id = 'crash-the-leader';
+    const texts = LINKED_TEXTS[id]?.map(({ text }) => builtInScenario(text)) ?? [];
+    const versions = [texts.findLast(({ title }) => title === 'Crash the leader'), texts.at(-1)] as Scenario[];
+    const results = [];
+    for (const scenario of versions) {
+      const moves = runTrial(scenario, { until: null }).userCommands.map(printUserCommand);
+      const goals = lessonTasks(scenario.script).filter(({ kind }) => kind === 'goal');
+      const answers = goals.map(({ stop }, i) => ({ stop, moves: moves.slice(0, i + 1) }));
+      const lesson = { id, title: scenario.title, revision: lessonRevision(scenario), seed: 1 };
+      const { title, students } = await grade({ a: studentFile('Ada', { lesson, answers }) }, builtInAssignment(id));
+      results.push(`${title}: ${students[0]?.score} of ${students[0]?.outOf}`);
+    }
+    expect(results).toEqual(['Crash the leader: 2 of 2', 'Raft in ten minutes: 8 of 10']);
+  });
+
   it('keeps the marks of a file for the first edition of a test, alone and beside newer files', async () => {
     const lesson = { id: 'quiz-elections', title: 'Test: Choosing a leader', revision: 'sMaH', seed: 715808 };
     const old = studentFile('Ada', { lesson, answers: [1, 2, 3].map((stop) => ({ stop, choice: 1, moves: [] })) });

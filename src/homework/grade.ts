@@ -8,7 +8,7 @@ import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
 import { type Assignment, assignmentMismatch, assignmentTitle, scenarioFor, versionsIn } from './assignment.ts';
 import { type HandInFile, type Submitter, submittersOf } from './classFiles.ts';
-import type { HandIn } from './handIn.ts';
+import type { HandIn, HandInLesson } from './handIn.ts';
 import { type GradingEngine, GradingError, type Mark, markAnswer, markExercise, solutionMoves } from './marks.ts';
 
 /** A question, goal or exercise. Each is one column of the table, and worth one point. */
@@ -59,6 +59,16 @@ const taskKinds = ({ script }: Scenario): string =>
     .map(({ kind }) => kind)
     .join();
 
+const lessonsOf = (files: readonly HandInFile[]): HandInLesson[] =>
+  files.flatMap(({ read }) => (read.ok ? [read.handIn.lesson] : []));
+
+/** The title that most of the students have seen, and that their sheet's column has. A built-in lesson may have another today. */
+export function gradesTitle(assignment: Assignment, files: readonly HandInFile[]): string {
+  if (assignment.kind !== 'lesson') return assignmentTitle(assignment);
+  const [scenario = assignment.scenario] = versionsIn(assignment, lessonsOf(files));
+  return assignmentTitle({ kind: 'lesson', scenario });
+}
+
 interface Marking {
   readonly tasks: readonly Task[];
   /** Gives one mark for each task, or null if the student's version lacks it, and a remark if that version has other tasks. */
@@ -77,8 +87,7 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       }),
     };
   }
-  const named = files.flatMap(({ read }) => (read.ok ? [read.handIn.lesson] : []));
-  const versions = versionsIn(assignment, named);
+  const versions = versionsIn(assignment, lessonsOf(files));
   const example = versions[0] as Scenario;
   // The other versions add a column for each further question or goal.
   const tasks = versions
@@ -180,5 +189,5 @@ export async function gradeFiles(
   const sorted = students
     .map((student, i) => ({ ...student, submitter: submitters[i] ?? null }))
     .sort((a, b) => alphabetically(a.name, b.name));
-  return { title: assignmentTitle(assignment), tasks, students: sorted, notGraded };
+  return { title: gradesTitle(assignment, files), tasks, students: sorted, notGraded };
 }

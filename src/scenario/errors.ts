@@ -115,7 +115,14 @@ type LessonError =
   | { code: 'lone-show' | 'timed-show' }
   | { code: 'no-question' | 'no-reveal' | 'lone-about' | 'about-twice' | 'no-right-choice' | 'no-reach' | 'no-solve' }
   | {
-      code: 'no-allow' | 'no-remark-above' | 'no-hint-above' | 'puzzle-selector' | 'puzzle-step' | 'puzzle-not-allowed';
+      code:
+        | 'no-allow'
+        | 'no-remark-above'
+        | 'no-hint-above'
+        | 'puzzle-button'
+        | 'puzzle-selector'
+        | 'puzzle-step'
+        | 'puzzle-not-allowed';
     }
   | { code: 'correct-twice' | 'correct-and-if' }
   | { code: 'open-question' | 'no-choice-above'; word: string }

@@ -1,7 +1,14 @@
 // The kinds of input that the parser can expect, for its errors. The messages are in src/wording/scenario.
 
 /** The kinds of text in a lesson. */
-export type LessonTextKind = 'stop-text' | 'question-text' | 'choice-text' | 'because-text' | 'goal-text' | 'hint-text';
+export type LessonTextKind =
+  | 'stop-text'
+  | 'question-text'
+  | 'choice-text'
+  | 'because-text'
+  | 'goal-text'
+  | 'hint-text'
+  | 'button-text';
 
 /** The places where the user can write any word or quoted string. */
 export type FreeTextKind =

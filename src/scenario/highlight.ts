@@ -10,7 +10,19 @@ export interface HighlightSpan {
 }
 
 /** The keywords that are followed by free text. */
-const CAPTION_KEYWORDS = ['note', 'stop', 'question', 'choice', 'because', 'goal', 'hint', 'lost', 'remark', 'title'];
+const CAPTION_KEYWORDS = [
+  'note',
+  'stop',
+  'question',
+  'choice',
+  'because',
+  'goal',
+  'hint',
+  'button',
+  'lost',
+  'remark',
+  'title',
+];
 const NUMBER = /^[@+-]?\d[\d.]*(%|m?s)?(\.\.?\d[\d.]*(%|m?s)?)?$/;
 const NAME = /^(\$\w+|[ncswmf]\d+)(?![\w-])/;
 

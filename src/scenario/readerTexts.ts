@@ -6,7 +6,7 @@ export function textsOfAction(action: ScriptAction): readonly string[] {
   if (action.do === 'question') return [action.text, ...action.choices.flatMap(({ text, because }) => [text, because])];
   if (action.do === 'goal') {
     const { remarks = [], because } = action.puzzle ?? {};
-    return [action.text, ...action.hints, ...remarks.map(({ text }) => text), because ?? ''];
+    return [action.text, ...action.hints, action.button ?? '', ...remarks.map(({ text }) => text), because ?? ''];
   }
   return action.do === 'stop' || action.do === 'note' ? [action.text] : [];
 }

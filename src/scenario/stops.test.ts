@@ -126,6 +126,12 @@ describe('a goal', () => {
     ]);
   });
 
+  it('can have a button, unless it’s a puzzle', () => {
+    const goal = (line = '') => `goal Crash it. {\nreach no leader\nbutton Crash n1, now\n${line}solve crash n1\n}`;
+    expect(script(goal())).toMatchObject([{ button: 'Crash n1, now' }]);
+    expect(errors(goal('allow crash\n'))).toEqual([expect.stringContaining('A puzzle can’t have a button.')]);
+  });
+
   it('tells its writer what is missing', () => {
     expect(errors('goal Crash it. {\nsolve crash leader\n}')).toEqual([
       '2 Say what has to be true when the goal is reached.',

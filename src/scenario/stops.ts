@@ -169,6 +169,7 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
   const text = readText(reader, 'goal-text', '{');
   const reach: Condition[] = [];
   const hints: string[] = [];
+  const options: { button?: string } = {};
   const steps = new Map<Token, SolutionStep>();
   const puzzle: { allowed: AllowedMove[]; because: string | null } = { allowed: [], because: null };
   const remarks: RemarkDraft[] = [];
@@ -191,6 +192,9 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
     solve: (keyword) => {
       steps.set(peek(reader), { after: readDelay(reader), command: readCommand(reader) });
       recordPart(reader, 'solve', keyword);
+    },
+    button: () => {
+      options.button = readText(reader, 'button-text');
     },
     allow: () => {
       puzzle.allowed.push(readAllowedMove(reader));
@@ -217,11 +221,12 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
   if (reach.length === 0) throw errorAt(reader, start, { code: 'no-reach' });
   // A puzzle runs without a solution, so that its author can play it first.
   if (solution.length === 0 && puzzle.allowed.length === 0) throw errorAt(reader, start, { code: 'no-solve' });
-  const goal = { do: 'goal', about, text, reach, hints, solution } as const;
+  const goal = { do: 'goal', about, text, reach, hints, solution, ...options } as const;
   const hasPuzzleLines = puzzle.because !== null || remarks.length > 0 || hintEnds.length > 0;
   // After an error, an `allow` line may exist but have failed to parse.
   if (reader.errors.length > 0 || (puzzle.allowed.length === 0 && !hasPuzzleLines)) return goal;
   if (puzzle.allowed.length === 0) throw errorAt(reader, start, { code: 'no-allow' });
+  if (options.button !== undefined) throw errorAt(reader, start, { code: 'puzzle-button' });
   for (const [token, step] of steps) checkPuzzleStep(reader, token, step, puzzle.allowed);
   const bare = remarks.find(({ conditions }) => conditions.length === 0);
   if (bare) throw errorAt(reader, start, { code: 'no-if', found: bare.text });
@@ -279,6 +284,7 @@ export function printStop(action: StopAction): string[] {
           ),
         ),
         ...(action.puzzle?.remarks ?? []).flatMap(printRemark),
+        ...(action.button ? [`  button ${quoteLine(action.button)}`] : []),
         ...action.solution.flatMap(({ after, command }) =>
           `solve ${after === 0 ? '' : `+${after} `}${printCommand(command)}`.split('\n').map((line) => `  ${line}`),
         ),

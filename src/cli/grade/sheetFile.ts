@@ -14,11 +14,12 @@ import { UsageError } from '../shell/program.ts';
 import { readFileBytes } from '../shell/readFile.ts';
 
 interface SheetFile {
-  /** The sheet and its copy. */
-  readonly files: readonly string[];
   /** Writes the copy, and reports on standard error. Returns whether it has every grade. */
   readonly fill: (grades: Grades) => boolean;
 }
+
+/** The sheet and its copy. */
+export const sheetPaths = (name: string, out: string | null): [string, string] => [name, out ?? filledSheetName(name)];
 
 /** Throws a UsageError, before anything is graded, if the sheet can't be used. */
 export function openSheet(
@@ -36,9 +37,8 @@ export function openSheet(
   if (!column) throw new UsageError(printableLines(`${name}: Name one of these columns with --column:${titles}`));
   const problem = maximumProblem(column);
   if (problem) throw new UsageError(printable(`${name}: ${problem}`));
-  const out = options.out ?? filledSheetName(name);
+  const [, out] = sheetPaths(name, options.out);
   return {
-    files: [name, out],
     fill(grades) {
       const { bytes, summary, notes, isComplete } = fillSheet(sheet, column, grades);
       try {

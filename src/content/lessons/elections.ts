@@ -2,77 +2,14 @@
 
 import { later } from '../../translations/translate.ts';
 import { TWO_LEADERS_LESSON } from './bugs.ts';
+import { TEN_MINUTES_LESSON } from './firstLesson.ts';
 import type { Chapter } from './lesson.ts';
 
 export const ELECTIONS_CHAPTER: Chapter = {
   id: 'elections',
   title: later`Choosing a leader`,
   lessons: [
-    {
-      id: 'crash-the-leader',
-      title: 'Crash the leader',
-      summary: later`Five servers keep one value. Crash the one that leads, and see what happens.`,
-      text: `raft 1
-title Crash the leader
-latency 10  election 60..190  heartbeat 30  noop off
-
-timeout n1
-await leader n1
-call c1 put x 1 via n1
-@85 expect value x=1 on servers
-
-show servers, messages
-about leader
-goal Five servers keep the same data: x = 1. Click the leader to crash it. {
-  reach no leader
-  reach count of down >= 1
-  hint The leader is the square one. The round ones follow it.
-  solve crash leader
-}
-await leader
-wait 15
-
-show servers
-about leader
-stop The other four notice the silence and elect a new leader. The data is still there: x = 1.
-call c1 put x 2 via leader
-await value x=2 on up
-
-show servers, messages
-about down
-goal They keep working, too: now they have x = 2. Click the crashed server to restart it. {
-  reach count of up = 5
-  reach value x=2 on servers
-  hint It’s n1, the one with the cross.
-  solve restart n1
-}
-
-show servers
-about servers
-stop n1 has caught up by itself. All five have x = 2, and nobody had to repair anything.
-let before = leader.lastIndex
-call c1 put x 3 via leader
-await leader.lastIndex > $before
-wait 4
-
-show servers, clients, logs
-about c1, leader
-stop How do they stay equal? The client c1 sends x = 3 to the leader, which adds it to a list of changes: its log.
-await answered
-await value x=3 on servers
-
-about c1, leader
-stop The leader copies this entry into the other logs. Once most have stored it, it’s committed: all apply it, and the client gets its answer.
-
-show servers
-about servers
-stop Agreeing on every change, although servers fail, is called consensus. Raft is an algorithm for it, published by Diego Ongaro and John Ousterhout in 2014.
-
-about servers
-stop Kubernetes keeps its data in etcd, which uses Raft. So do Consul, CockroachDB and TiKV. Let’s see how their consensus works.
-end
-`,
-    },
+    TEN_MINUTES_LESSON,
     {
       id: 'one-server',
       title: 'One server isn’t enough',
@@ -127,10 +64,7 @@ stop Now the client has its answer: x = 1. The value was on the server’s disk,
 
 show servers, clients
 about n1
-stop But while the server was down, nobody could use it. And if its disk had failed, x would be lost.
-
-about n1
-stop So Raft keeps the same data on several servers. They must agree on every change, so they choose one that decides: the leader.
+stop But while the server was down, nobody could use it. And if its disk had failed, x would be lost. So Raft uses several.
 end
 `,
     },

@@ -17,7 +17,7 @@ export function lessonSeconds(text: string): number {
   const reasons = (questions * words('because')) / (lines('because').length || 1);
   const puzzleMoves = lines('allow').length > 0 ? lines('solve').length : 0;
   return (
-    (60 * (words('stop|question|goal|note|choice') + reasons)) / WORDS_PER_MINUTE +
+    (60 * (words('stop|question|goal|note|choice|button') + reasons)) / WORDS_PER_MINUTE +
     SECONDS.picture * lines('stop|question|goal').length +
     SECONDS.question * questions +
     SECONDS.goal * lines('goal').length +

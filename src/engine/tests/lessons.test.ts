@@ -1,5 +1,6 @@
 // Every lesson does what it says, whatever the seed: the run shows the answers, solutions reach their goals, and it ends.
 
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { CHAPTERS, LESSONS, QUIZ_CHAPTERS } from '../../content/lessons/lessons.ts';
@@ -70,10 +71,35 @@ describe('the path', () => {
       const halts = lessonPausesOf({ ...scenario, userCommands: [{ tick, after: 0, command: crash }] });
       const data = halts.slice(0, 2).map(({ world }) => serversOf(world).map(({ machine }) => machineData(machine).x));
       expect(data.map((values) => values.filter((x) => x === '1').length)).toEqual([5, 4]);
-      expect(halts).toHaveLength(countStops(scenario.script));
+      expect(halts.at(-1)?.world.director.stop?.number).toBe(countStops(scenario.script));
       expect(halts.at(-1)?.world.director.failures).toEqual([]);
     }
   });
+
+  for (const [seeds, suite] of bySuite(
+    Array.from({ length: 300 }, (_, i) => i + 1),
+    (_, i) => i < 5,
+  ))
+    it(`begins with a lesson that is true whenever the reader acts, in ${seeds.length} tries`, suite, () => {
+      const { scenario } = FIRST_LESSON;
+      const delay = fc.oneof(fc.nat(200), fc.nat(2000));
+      const tries = fc.sample(fc.array(delay, { minLength: 24, maxLength: 24 }), {
+        seed: seeds[0],
+        numRuns: seeds.length,
+      });
+      for (const delays of tries) {
+        let goals = 0;
+        const script = scenario.script.map((statement) => {
+          const { action } = statement;
+          if (action.do !== 'goal') return statement;
+          const solution = action.solution.map((step) => ({ ...step, after: delays[goals++] ?? 0 }));
+          return { ...statement, action: { ...action, solution } };
+        });
+        const { faults, lessonEvents } = run({ ...scenario, script });
+        const answers = lessonEvents.flatMap((event) => (event.type === 'AnswerShown' ? event.text : []));
+        expect({ delays, faults, answers }).toEqual({ delays, faults: [], answers: ['Yes', 'No'] });
+      }
+    });
 
   it('has no hint that needs a keyboard or a mouse', () => {
     const lines = [...LESSONS, ...PRESETS].flatMap(({ text }) => text.split('\n'));

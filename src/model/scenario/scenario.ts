@@ -251,6 +251,8 @@ type StopBody =
       readonly reach: readonly Condition[];
       readonly hints: readonly string[];
       readonly solution: readonly SolutionStep[];
+      /** The label of a button that performs the solution. A puzzle has none. */
+      readonly button?: string;
       /** Absent unless the goal has `allow` lines. */
       readonly puzzle?: Puzzle;
     };

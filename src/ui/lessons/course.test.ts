@@ -1,8 +1,13 @@
 // What the course as a whole promises: its length, the paper's names, and pictures that have what the sentences speak of.
 import { expect, it } from 'vitest';
 import { LESSONS, MAIN_PATH } from '../../content/lessons/lessons.ts';
+import { lessonSeconds } from '../../content/lessons/minutes.ts';
+import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
 import { stopsOf } from '../../model/scenario/director.ts';
+import { serversOf } from '../../model/world.ts';
+import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { read } from '../session/page.fixture.ts';
+import { commandOfClick } from './oneClick.ts';
 import { lessonScenes } from './scene.ts';
 import { hasLogs, hasServers } from './sceneSpec.ts';
 
@@ -14,8 +19,37 @@ function stopsOfLesson({ id, text }: { id: string; text: string }) {
 
 const MAIN = MAIN_PATH.chapters.flatMap(({ lessons }) => lessons).flatMap(stopsOfLesson);
 
-it('has at most 158 stops on its main path, and shows a whole write within the first 15', () => {
-  expect(MAIN.length).toBeLessThanOrEqual(158);
+const FIRST = stopsOf(FIRST_LESSON.scenario.script);
+
+it('begins with ten minutes in which the reader acts at every third stop, with one click each time', () => {
+  expect(FIRST.length).toBeLessThanOrEqual(24);
+  expect(lessonSeconds(LESSONS[0]?.text ?? '')).toBeLessThanOrEqual(600);
+  expect(FIRST.map((stop) => stop.do).join()).not.toContain('stop,stop,stop');
+  for (const { world, text } of lessonPausesOf(FIRST_LESSON.scenario)) {
+    const action = world.director.stop?.action;
+    if (action?.do !== 'goal') continue;
+    expect(action.button !== undefined || serversOf(world).some(({ id }) => commandOfClick(world, id)), text).toBe(
+      true,
+    );
+  }
+});
+
+it('brings at most one new word at each stop of the first lesson', () => {
+  const words = 'leader elect term client log entry majority committed apply partition snapshot consensus'.split(' ');
+  const texts = FIRST.flatMap((stop) => [
+    stop.text,
+    stop.do === 'question' ? stop.choices.map((one) => one.because).join() : '',
+  ]);
+  const firsts = words.map((word) => texts.findIndex((text) => text.includes(word)));
+  expect(firsts).toEqual([...new Set(firsts)].filter((i) => i >= 0).sort((a, b) => a - b));
+});
+
+it('gives a button to no goal of another lesson, because that would give away marks', () => {
+  expect(LESSONS.filter(({ text }) => /^ *button /m.test(text)).map(({ id }) => id)).toEqual([FIRST_LESSON.id]);
+});
+
+it('has at most 149 more stops on its main path, and shows a whole write within the first 15', () => {
+  expect(MAIN.length - FIRST.length).toBeLessThanOrEqual(149);
   const write = MAIN.slice(0, 15).filter(({ scene }) => scene.shown === 'both' && !scene.hides.includes('clients'));
   expect(write.map(({ text }) => text).join(' ')).toMatch(/client c1 sends.*gets its answer/);
 });

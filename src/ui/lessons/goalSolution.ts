@@ -19,7 +19,13 @@ export function goalReachedDifferently(state: PageState): LessonStop | null {
   if (stop.action.puzzle) return needsPuzzleSolution(state, stop) ? stop : null;
   const done = selectUserCommands(state).filter(({ tick }) => tick >= stop.at);
   // No commands means that the goal was reached without the reader, for example by an election timeout.
-  return done.length === 0 || matchesSolution(done, stop.action.solution) ? null : stop;
+  if (done.length === 0) return null;
+  // The texts after a button can rely on its exact commands, such as the value of a write.
+  const commands = done.map(({ command }) => command);
+  const isSame = stop.action.button
+    ? isEqual(commands, actionCommands(stop.action))
+    : matchesSolution(done, stop.action.solution);
+  return isSame ? null : stop;
 }
 
 /** The reader's own solution of a puzzle stays, unless a later goal's solution builds on the lesson's. */

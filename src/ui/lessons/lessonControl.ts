@@ -250,7 +250,18 @@ async function showHelp(count: number, goal: StepIndex): Promise<void> {
   const hints = selectHintsPassed(getState());
   if (hints > count && getState().playing) return session.jump(['reached'], true);
   updateHelp({ hints: hints + 1 });
-  if (hints < count) return;
+  if (hints >= count) await playSolution(goal);
+}
+
+/** Handles a goal's own button. Unlike Show me, it counts as reaching the goal. */
+export async function pressGoalButton(): Promise<void> {
+  if (isRewound()) await endRewind(session);
+  const state = currentLessonState();
+  setSelection(null);
+  if (state?.phase === 'act' && state.stop) await playSolution(state.stop.step);
+}
+
+async function playSolution(goal: StepIndex): Promise<void> {
   await session.seek({ step: goal });
   await session.solve();
   if (prefersReducedMotion() && currentLessonState()?.phase === 'act') await session.jump(['reached'], true);

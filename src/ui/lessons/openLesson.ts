@@ -8,6 +8,7 @@ import { parse } from '../../scenario/parse.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { fetchJobData, session } from '../session/pageSession.ts';
 import { createSession } from '../session/session.ts';
+import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/progress.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { createPageStore, NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
@@ -53,6 +54,8 @@ export async function openNextLesson(): Promise<void> {
   const id = currentLessonId(state);
   const hasScore = chapterOfQuiz(id) && (!selectIsLecture(state) || countDone(state, 'question').done > 0);
   if (hasScore && lessonAttemptOf(script).ending === null) return showLessonEnding(script, 'score');
+  const offersPlay = id === FIRST_LESSON.id && !isEmbedded && !selectIsLecture(state);
+  if (offersPlay && lessonAttemptOf(script).ending === null) return showLessonEnding(script, 'end');
   let next = nextLessonId(id);
   // A test counts one reader's answers, so a lecture leaves it out.
   if (next && chapterOfQuiz(next) && selectIsLecture(state)) next = nextLessonId(next);

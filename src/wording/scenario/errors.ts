@@ -203,6 +203,7 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   'no-solve': () => t`A goal needs a solution, so that it can be tested.`,
   'no-allow': () =>
     t`Only a puzzle has "because", "lost", "remark" and "until". Add an "allow" line, or write a "stop" after the goal.`,
+  'puzzle-button': () => t`A puzzle can’t have a button. Delete the "button" line, or the "allow" lines.`,
   'no-remark-above': () => t`Write a "lost" or "remark" line above this condition.`,
   'no-hint-above': () => t`Write the "hint" above this "until".`,
   'no-if': ({ found }) => t`Say when "${found}" is shown: write "if" and a condition on the line below it.`,
@@ -225,6 +226,7 @@ const EMPTY_TEXTS: Readonly<Record<LessonTextKind, Untranslated>> = {
   'choice-text': later`This text is empty. Write an answer.`,
   'because-text': later`This text is empty. Write why this answer is right or wrong.`,
   'goal-text': later`This text is empty. Write what the reader has to do.`,
+  'button-text': later`This text is empty. Write the button’s label.`,
   'hint-text': later`This text is empty. Write a hint.`,
 };
 

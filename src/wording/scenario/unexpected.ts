@@ -51,6 +51,7 @@ const NAMED: Readonly<Record<ExpectedName, (found: string, words: string) => Sen
     t`Expected what the reader has to do, but found "${found}".`,
     t`Next comes what the reader has to do.`,
   ],
+  'button-text': (found) => [t`Expected a button’s label, but found "${found}".`, t`Next comes a button’s label.`],
   'hint-text': (found) => [t`Expected a hint, but found "${found}".`, t`Next comes a hint.`],
   'if-block': (found) => [
     t`Expected "{" and the lines to run, but found "${found}".`,

@@ -85,11 +85,12 @@ const NETWORK: readonly Command['type'][] = ['cut', 'partition', 'disconnect', '
 /** A button that heals the network. Hidden if the cut belongs to the lesson and the user isn't meant to change it. */
 function Repair({ world }: { readonly world: World }) {
   const { stop, handStep } = world.director;
-  const solution = stop?.action.do === 'goal' ? stop.action.solution : [];
+  const goal = stop?.action.do === 'goal' ? stop.action : null;
+  const solution = goal?.solution ?? [];
   const isAboutNetwork = [...solution, ...usePageAtStop(selectUserCommands)].some(({ command }) =>
     NETWORK.includes(command.type),
   );
-  const mayAct = handStep !== null || (isGoalOpen(world.director) && isAboutNetwork);
+  const mayAct = handStep !== null || (isGoalOpen(world.director) && isAboutNetwork && !goal?.button);
   if (!mayAct || !hasCuts(world)) return null;
   return (
     <Button

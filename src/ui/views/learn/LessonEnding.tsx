@@ -12,6 +12,7 @@ import { later, t, type Untranslated } from '../../../translations/translate.ts'
 import { sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { openArea } from '../../app/areas.ts';
+import { FIRST_LESSON } from '../../app/firstScenario.ts';
 import { goOnInPlay } from '../../app/goOnInPlay.ts';
 import {
   countDone,
@@ -41,7 +42,28 @@ export default function LessonEnding({ kind }: { readonly kind: Kind }) {
   const path = pathOfLesson(id);
   const open = { ...pageStore.getState(), scenario };
   if (id === null || !path || isForStudents(scenario)) return <LessonEnd open={open} />;
+  if (id === FIRST_LESSON.id) return <TwoWaysOn />;
   return kind === 'score' ? <Score id={id} open={open} /> : <PathEnd path={path} />;
+}
+
+function TwoWaysOn() {
+  return (
+    <Frame kind={t`The end`} headline={t`That was Raft. Where next?`} buttons={null}>
+      <ul className="ending-offers" aria-label={t`Where to go on`}>
+        <Offer
+          title={later`Go on in Play`}
+          summary={later`Try your own ideas on this cluster.`}
+          onClick={() => void goOnInPlay()}
+        />
+        <Offer
+          title={later`Take the course`}
+          summary={later`Find out why each step works.`}
+          onClick={() => void goForward()}
+        />
+      </ul>
+      <p className="lesson-note">{t`Diego Ongaro and John Ousterhout published Raft in 2014.`}</p>
+    </Frame>
+  );
 }
 
 function Score({ id, open }: { readonly id: string; readonly open: OpenLesson }) {
@@ -170,7 +192,7 @@ function LessonEnd({ open }: { readonly open: OpenLesson }) {
   const goals = countDone(open, 'goal');
   const canHandIn = isHomework(open) && lessonTasks(scenario.script).length > 0;
   const mayLearn = !(canHandIn && isForStudents(scenario));
-  // Without its goals, the script wouldn't give the run that the reader has seen.
+  // Play can't repeat every goal, such as the moves of a puzzle.
   const mayPlay = !isEmbedded && !open.isPreview && goals.all === 0;
   const buttons = (
     <>

@@ -22,8 +22,9 @@ import {
   lessonText,
 } from '../../lessons/lesson.ts';
 import { useLessonAttempt } from '../../lessons/lessonAttempt.ts';
-import { selectIsGraded } from '../../lessons/lessonControl.ts';
+import { pressGoalButton, selectIsGraded } from '../../lessons/lessonControl.ts';
 import { selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/replay.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
@@ -36,7 +37,7 @@ import {
   selectScenario,
   selectUserCommands,
 } from '../../store/selectors.ts';
-import { TextButton } from '../../widgets/Button.tsx';
+import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
 import { focusSource } from '../../widgets/focusSource.ts';
 import { releaseFocus } from '../../widgets/keepFocus.ts';
@@ -161,12 +162,17 @@ export function LessonPanel({ world }: { readonly world: World }) {
         {task && (
           <p className="lesson-note">{t`Somebody got the task “${scenarioText(task)}” The replay shows how they did it.`}</p>
         )}
+        {goal?.button && phase === 'act' && !isWatching && !(playing && lastTry) && (
+          <Button className="solid lesson-action" data-focus-home onClick={() => void pressGoalButton()}>
+            {scenarioText(goal.button)}
+          </Button>
+        )}
         {goal && phase === 'act' && <GoalHints hints={goal.hints.map((hint) => forDevice(scenarioText(hint)))} />}
         {isGraded && stop && stop.action.do !== 'stop' && phase !== 'left' && coming === null && (
           <GiveUp stop={stop.number} isQuestion={!goal} />
         )}
         {goal && hasBroken && <Reward isOwn={hints <= goal.hints.length} />}
-        {phase === 'act' && lastTry && stop && world.step > stop.step && (
+        {phase === 'act' && lastTry && stop && world.step > stop.step && (isOffTrack || !isPlainPicture(world)) && (
           <p className="lesson-note">
             {sentences(
               worldCaption(world, world.now).title,

@@ -32,7 +32,7 @@ export function useLessonFocus({ phase, stop }: LessonState): void {
       const first = isAtGoal
         ? '.puzzle .button:not([aria-disabled]), .learn [data-node][tabindex="0"]'
         : '.lesson-choice:enabled';
-      const action = find(first) ?? find('.lesson-forward');
+      const action = find('.lesson-action') ?? find(first) ?? find('.lesson-forward');
       if (!action || action === from) return;
       action.focus();
       press.preventDefault();

@@ -1,4 +1,5 @@
 // The table of logs in sentences: stores, snapshots, entries, and the decision that is drawn over them.
+
 import type { NodeId } from '../../../model/base/ids.ts';
 import { groupStores, hasData, type StoreData, valueOfKey } from '../../../model/kv/stores.ts';
 import type { World } from '../../../model/world.ts';
@@ -17,6 +18,7 @@ import { areVerdictsHidden, isHiddenByTest } from '../../figures/hiddenVerdicts.
 import { storeStatusText } from '../../figures/names.ts';
 import type { PictureSource } from '../../figures/pictureSource.ts';
 import { PAIR_GAP, pairText, shortened } from '../../figures/valueTexts.ts';
+import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { lastIndexOf } from './axis/columns.ts';
 import { logChanges } from './axis/logChanges.ts';
@@ -165,7 +167,7 @@ function describeStores(world: World, { group, servers }: LogGroup): readonly st
 
 function describeDecision(source: PictureSource, { servers }: LogGroup): readonly string[] {
   const { world, events, scene, about, selection, isRecording, isPlaying } = source;
-  if (isPlaying) return [];
+  if (isPlaying || isPlainPicture(world)) return [];
   const named = scene?.named.flatMap((one) => (one.kind === 'node' ? [one.id] : [])) ?? [];
   const pointed = about?.kind === 'entry' ? about.index : null;
   const onlyIndex = scene?.hides.includes('messages') ? pointed : undefined;

@@ -9,6 +9,7 @@ import { t } from '../../../../translations/translate.ts';
 import type { EntryAppearance } from '../../../figures/EntryFigure.tsx';
 import type { Size } from '../../../figures/geometry.ts';
 import { areVerdictsHidden, isHiddenByTest } from '../../../figures/hiddenVerdicts.ts';
+import { isPlainPicture } from '../../../lessons/plainPicture.ts';
 import type { LessonSceneSpec } from '../../../lessons/sceneSpec.ts';
 import { selectLessonGroup } from '../../../store/groupInFocus.ts';
 import { selectKeepsSessions } from '../../../store/keepsSessions.ts';
@@ -83,6 +84,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const isAlone = scene.shown === 'logs';
   const servers = isAlone ? sortByPartitionSide(world, group.servers) : group.servers;
   const hasTerms = !scene.hides.includes('terms');
+  const isPlain = isPlainPicture(world);
   const keepsSessions = usePage(selectKeepsSessions);
   const replaced = usePage(selectReplacedEntries);
   const skipped = usePage(selectSkippedEntries);
@@ -166,17 +168,19 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
       inert={isInert}
       data-scrolls={scrolls || undefined}
     >
-      <Decisions
-        className="board-overlay"
-        grid={boardGrid(layout, servers, splits, {
-          width: scrolls ? tableWidth(layout) + PACKED_MARGIN : size.width / unit,
-          hasTerms,
-          isAlone,
-          lastMarks: marks.at(-1)?.map(({ text }) => text) ?? [],
-        })}
-        named={scene.named.flatMap((one) => (one.kind === 'node' ? [one.id] : []))}
-        onlyIndex={scene.hides.includes('messages') ? (pointed?.index ?? null) : undefined}
-      />
+      {!isPlain && (
+        <Decisions
+          className="board-overlay"
+          grid={boardGrid(layout, servers, splits, {
+            width: scrolls ? tableWidth(layout) + PACKED_MARGIN : size.width / unit,
+            hasTerms,
+            isAlone,
+            lastMarks: marks.at(-1)?.map(({ text }) => text) ?? [],
+          })}
+          named={scene.named.flatMap((one) => (one.kind === 'node' ? [one.id] : []))}
+          onlyIndex={scene.hides.includes('messages') ? (pointed?.index ?? null) : undefined}
+        />
+      )}
       <table
         ref={table}
         style={style}
@@ -286,7 +290,9 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
           </tfoot>
         )}
       </table>
-      <Legend isBehind={!isNarrow && rows.some(({ isBehind }) => isBehind)} looks={explainedLooks(looks, isNarrow)} />
+      {!isPlain && (
+        <Legend isBehind={!isNarrow && rows.some(({ isBehind }) => isBehind)} looks={explainedLooks(looks, isNarrow)} />
+      )}
     </div>
   );
 }

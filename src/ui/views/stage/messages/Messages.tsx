@@ -13,6 +13,7 @@ import { messageAppearance, messageAriaLabel, messageLabel } from '../../../figu
 import { messageColors } from '../../../figures/messageShape.ts';
 import { flightProgress } from '../../../figures/motion.ts';
 import { heldTime, moveMotion } from '../../../lessons/heldMessages.ts';
+import { isPlainPicture } from '../../../lessons/plainPicture.ts';
 import { followedRequestOf } from '../../../store/followedRequest.ts';
 import { isHovered } from '../../../store/hover.ts';
 import {
@@ -94,6 +95,7 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
   const held = usePage((state) => (selectIsInPuzzle(state) ? state.world : null));
   const motion = useStore(moveMotion);
   const isLesson = usePage(selectIsLesson);
+  const hasLabels = usePage((state) => state.world === null || !isPlainPicture(state.world));
   const scaleOf = ({ message }: Envelope) =>
     isLesson && !layout.narrow && message.type === 'InstallShard' ? LESSON_SHARD_SCALE : messageScale(layout);
   const isNamed = (envelope: Envelope) =>
@@ -125,7 +127,7 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
   const candidates = shown
     .filter(
       ({ id, envelope, isChosen }) =>
-        isChosen || (labelKeys.has(id) && (about?.kind !== 'messages' || isNamed(envelope))),
+        isChosen || (hasLabels && labelKeys.has(id) && (about?.kind !== 'messages' || isNamed(envelope))),
     )
     .map(({ envelope, id, placed, isChosen, text }): LabelCandidate & { readonly rank: number } => {
       const { radius, light } = messageAppearance(envelope.message);

@@ -30,6 +30,7 @@ import { labelOf } from '../../../figures/eventLabel.ts';
 import { areVerdictsHidden } from '../../../figures/hiddenVerdicts.ts';
 import { sceneStart } from '../../../figures/sceneStart.ts';
 import type { Word } from '../../../figures/shapes.ts';
+import { isPlainPicture } from '../../../lessons/plainPicture.ts';
 import { oldLeaders } from '../servers/serverTexts.ts';
 
 export interface RingVerdict {
@@ -70,7 +71,8 @@ export function ringVerdicts(
   const linger = lingerMs(world);
   const recent = allEvents.slice(allEvents.findLastIndex((event) => event.at < world.now - LINGER_FACTOR * linger) + 1);
   const start = sceneStart(recent, world);
-  const events = recent.filter(({ step }) => step >= start);
+  const hidesVotes = isPlainPicture(world);
+  const events = recent.filter((event) => event.step >= start && !(hidesVotes && isVote(event)));
   const lastRoundTrip = recent.filter((event) => event.at >= world.now - linger);
   const old = oldLeaders(world);
   const isPuzzle = currentPuzzle(world.director) !== null;
