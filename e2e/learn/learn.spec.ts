@@ -67,8 +67,7 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
       await expect(text).not.toHaveText(said, inWords);
     }
     await forward();
-    if (title !== FIRST_LESSONS[0] || !('goto' in view)) continue; // a frame has no Play to offer
-    await press(view.getByRole('button', { name: 'Take the course' }));
+    if (title === FIRST_LESSONS[0]) await press(view.getByRole('button', { name: 'Take the course' }));
   }
   await press(view.locator('.lesson-list'));
   await expect(view.getByRole('menu', { name: 'Lessons' }).getByLabel('Finished')).toHaveCount(FIRST_LESSONS.length);
@@ -76,6 +75,7 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
 
 test.describe('the first three lessons', () => {
   test.beforeEach(async ({ page }) => {
+    test.slow(); // 40 stops
     await page.addInitScript(() => {
       localStorage.setItem('raft-playground.preferences', '{"speed":1}');
     });
@@ -255,15 +255,15 @@ test('a stop can be dragged back and forth, and keeps its text and answer', { ta
 
 test('a click for a goal counts while the picture still plays to it', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=crash-the-leader&stop=8&speed=0.001');
-  await expect(textOf(page)).toContainText('apply the entry', inWords);
+  await playground.open('#v=1&p=crash-the-leader&stop=18&speed=0.001');
+  await expect(textOf(page)).toContainText('has replaced', inWords);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await forwardOf(page).click();
-  await expect(textOf(page)).toContainText('to restart it', inWords);
+  await expect(textOf(page)).toContainText('a follower to crash it', inWords);
   await expect(forwardOf(page)).toHaveText('Skip');
-  await playground.node('n1').click({ force: true });
-  await expect(playground.inRole('crashed')).toHaveCount(0);
-  await expect(page.locator('.lesson-kind')).toHaveText('Your turn');
+  await playground.inRole('follower').first().click({ force: true });
+  await expect(playground.inRole('crashed')).toHaveCount(1);
+  await expect(page.locator('.lesson-kind')).toHaveText('Done!');
 });
 
 test('the first Tab leads to the lesson’s action', async ({ playground }) => {

@@ -41,7 +41,7 @@ wait 90
 
 show servers, clients
 about c1
-goal Do four servers still work? Let c1 put a new value into x. It’s a client: a program that uses the servers. {
+goal Do four servers still work? Let their client, the program c1, put a new value into x. {
   reach leader.lastIndex = 2
   button Send x = 2
   solve call c1 put x 2 via leader
@@ -94,7 +94,7 @@ let old = leader
 let near = any follower
 
 about $old, $near
-goal Networks fail, too. Cut the leader and one follower off from the other three. Such a split is called a partition. {
+goal Networks fail, too. Make a partition: cut the leader and one follower off from the rest. {
   reach leader != $old
   button Split the network
   solve partition $old, $near, c1 | rest, c2
@@ -104,7 +104,7 @@ expect $old.role = leader
 expect leader.currentTerm > $old.currentTerm
 
 about leader
-stop The three are a majority, so they elect a leader in a new term. The old leader can’t hear them, and thinks it still leads.
+stop The other three are a majority, so they elect a leader in a new term. The old leader can’t hear them, and thinks it leads.
 call c1 put x 3 via $old
 wait 4
 
@@ -193,7 +193,7 @@ stop The leader sends it the snapshot instead. Once again, all five agree: x = 7
 
 show servers
 about servers
-stop Agreeing like this, despite failures, is called consensus. Raft provides it in etcd, where Kubernetes keeps its data, and in Consul, CockroachDB and TiKV.
+stop Agreeing despite failures is called consensus. Raft does it for Consul, CockroachDB, TiKV and etcd, the database of Kubernetes.
 end
 `,
 };

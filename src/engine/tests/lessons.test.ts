@@ -84,7 +84,7 @@ describe('the path', () => {
       const { scenario } = FIRST_LESSON;
       const delay = fc.oneof(fc.nat(200), fc.nat(2000));
       const tries = fc.sample(fc.array(delay, { minLength: 24, maxLength: 24 }), {
-        seed: seeds[0],
+        seed: seeds.length,
         numRuns: seeds.length,
       });
       for (const delays of tries) {
