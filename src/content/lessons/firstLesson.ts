@@ -181,10 +181,10 @@ show servers
 about down
 goal The crashed server needs entries that nobody has any more. Click it to restart it. {
   reach count of up = 5
+  reach value x=7 on servers
   hint It’s the one with the cross.
   solve restart down
 }
-await value x=7 on servers
 expect $away.snapshotIndex = 6
 
 show logs

@@ -12,12 +12,13 @@ import { type PageState, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
 import { saveRunForArea } from './saveRunForArea.ts';
 
-export async function goOnInPlay(): Promise<void> {
+/** A newcomer doesn't know yet that a run can be paused, so theirs plays on, with `autoplay`. */
+export async function goOnInPlay(autoplay = false): Promise<void> {
   const state = pageStore.getState();
   const { run, cursor } = await runWithoutStops(state);
   await saveRunForArea(state);
   setPresenting(false);
-  await session.load(builtInScenario(print(run)), { cursor, screen: { kind: 'play' } });
+  await session.load(builtInScenario(print(run)), { cursor, autoplay, screen: { kind: 'play' } });
 }
 
 async function runWithoutStops(state: PageState): Promise<{ readonly run: Scenario; readonly cursor: Cursor }> {

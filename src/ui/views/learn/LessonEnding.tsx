@@ -53,7 +53,7 @@ function TwoWaysOn() {
         <Offer
           title={later`Go on in Play`}
           summary={later`Try your own ideas on this cluster.`}
-          onClick={() => void goOnInPlay()}
+          onClick={() => void goOnInPlay(true)}
         />
         <Offer
           title={later`Take the course`}
