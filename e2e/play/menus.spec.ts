@@ -14,7 +14,7 @@ test('the menu of scenarios opens at the one that is open, by mouse and by key',
   await page.keyboard.press('Enter');
   await expect(openNow).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('menuitemradio', { name: 'A stale read' })).toBeFocused();
+  await expect(page.getByRole('menuitemradio', { name: 'Catching up with a snapshot' })).toBeFocused();
 
   await test.step('closed by Escape and opened again at once, it stays open', async () => {
     await page.keyboard.press('Escape');

@@ -46,7 +46,7 @@ function PlaybackControls() {
       <ActionButton action={PLAY_ACTION} className="button icon solid play" label={label}>
         <Icon aria-hidden fill="currentColor" />
       </ActionButton>
-      <ActionButton action={STEP_ACTION} className="button icon step">
+      <ActionButton action={STEP_ACTION} className="button icon">
         <StepForward aria-hidden />
       </ActionButton>
       <CurrentTime />
