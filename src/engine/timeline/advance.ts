@@ -76,7 +76,8 @@ export function replayEvents(
   stepper: Stepper,
 ): Event[] {
   const events: Event[] = [];
-  let place = from;
+  // The story adds no event, so it's left behind.
+  let place: RunPosition = { world: from.world, done: from.done };
   while (place.world.step < to) {
     const result = advanceRun(place, userCommands, stepper);
     if (result.world === place.world) break;
