@@ -5,6 +5,7 @@ import { serversOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { Figure2, LogBoard, PictureText, RunFigures, Stage, ViewSlot, WordTable } from '../../LazyViews.tsx';
 import { hasServers, type LessonSceneSpec } from '../../lessons/sceneSpec.ts';
+import { ringGivesWay } from '../../lessons/smallScene.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
 import { selectLessonGroup } from '../../store/groupInFocus.ts';
 import { selectTab } from '../../store/selectors.ts';
@@ -12,18 +13,28 @@ import { usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { ErrorBoundary } from '../../widgets/ErrorBoundary.tsx';
+import { lazyView } from '../../widgets/lazyView.ts';
 import { WithStageNotes } from '../../widgets/StageNotes.tsx';
-import { useIsCramped } from './useIsCramped.ts';
+import { useIsCramped, useIsSmall } from './useIsCramped.ts';
 import './learn.css';
 import './cramped.css';
+
+const ClientLine = lazyView(() => import('./ClientLine.tsx'));
 
 export function LessonScene({ world }: { readonly world: World }) {
   const scene = useLessonScene(world);
   const isCramped = useIsCramped();
+  const hasRules = usePage(selectTab) === 'figure2';
+  const lacksRing = useIsSmall() && !isCramped && ringGivesWay(scene, world);
   return (
     <>
       <PictureText scene={scene} />
-      <ScenePicture world={world} scene={scene} isCramped={isCramped} />
+      <ScenePicture world={world} scene={lacksRing ? { ...scene, shown: 'logs' } : scene} isCramped={isCramped} />
+      {lacksRing && !hasRules && !scene.hides.includes('clients') && (
+        <ErrorBoundary name={t`The cluster`}>
+          <ClientLine world={world} />
+        </ErrorBoundary>
+      )}
     </>
   );
 }
