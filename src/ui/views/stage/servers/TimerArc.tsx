@@ -33,7 +33,7 @@ export function TimerArc({ arc, isPainted }: { readonly arc: TimerArcData; reado
 }
 
 /** The smallest radius of a leader that has space for the word "lease", and for the time too. */
-const [MIN_RADIUS_FOR_WORD, MIN_RADIUS_FOR_TIME] = [27, 44];
+const [MIN_RADIUS_FOR_WORD, MIN_RADIUS_FOR_TIME] = [27, 50];
 
 /** Shows the time left of a leader's lease, as a thick band around the leader and as a text inside it. */
 export function LeaseArc({ arc }: { readonly arc: TimerArcData }) {
