@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from 'react';
 import type { Operation } from '../../../model/kv/operation.ts';
 import type { World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
+import { layoutHistory } from '../../figures/callLayout.ts';
 import type { Box } from '../../figures/geometry.ts';
 import type { FigureSource } from './figureSource.ts';
 import { fitCalls, laneCount, recentCalls, staleReads, writeBefore } from './recentCalls.ts';
@@ -15,6 +16,9 @@ const NAMES_WIDTH = 26;
 export const callsHeight = (world: World): number =>
   2 * NOTE_HEIGHT + Math.max(2, laneCount(recentCalls(world))) * LANE_HEIGHT;
 
+/** The width in which no request is left out or squeezed. */
+export const callsWidth = (world: World): number => NAMES_WIDTH + layoutHistory(recentCalls(world)).width;
+
 export function CallsFigure({ source, box }: { readonly source: FigureSource; readonly box: Box }): ReactNode {
   const { operations } = source.world;
   const { x, y, width, height } = box;
@@ -25,6 +29,7 @@ export function CallsFigure({ source, box }: { readonly source: FigureSource; re
   const middleOf = (lane: number): number => NOTE_HEIGHT + (lane + 0.5) * pitch;
   const half = Math.min(15, pitch / 2 - 3);
   const stale = staleReads(calls, source);
+  const marked = source.marked.map((id) => calls.findLastIndex(({ clerk }) => clerk === id));
   const lastStale = stale.at(-1);
   const missed = lastStale && layout.bars[calls.indexOf(writeBefore(lastStale, calls) as Operation)];
   return (
@@ -46,7 +51,12 @@ export function CallsFigure({ source, box }: { readonly source: FigureSource; re
       {layout.bars.map(({ offset, lane, isOpen, text, ...bar }) => {
         const [left, right, middle] = [xOf(bar.x), xOf(bar.end), middleOf(lane)];
         return (
-          <g key={offset} className="call" data-open={isOpen} data-stale={stale.includes(calls[offset] as Operation)}>
+          <g
+            key={offset}
+            className={marked.includes(offset) ? 'call marked' : 'call'}
+            data-open={isOpen}
+            data-stale={stale.includes(calls[offset] as Operation)}
+          >
             <rect x={left} y={middle - half} width={right - left} height={2 * half} rx={5} />
             <text className="start" x={left + 9} y={middle}>
               {text.op + text.answer + (isOpen ? ' …' : '')}

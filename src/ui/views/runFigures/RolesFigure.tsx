@@ -138,6 +138,9 @@ interface ServerProps {
   readonly isMarked: boolean;
 }
 
+/** A server of this size has room for "term 12" below it. */
+const MIN_RADIUS_FOR_WORD = 21;
+
 function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }: ServerProps): ReactNode {
   const element = useRef<SVGGElement>(null);
   const drawn = useRef({ step, at });
@@ -149,6 +152,8 @@ function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }
     if (isMoving && way && element.current) travel(element.current, [before.at, ...way, at]);
   });
   const shape = serverShapeOf(server);
+  const term = server.raft.currentTerm;
+  const isRoomy = radius >= MIN_RADIUS_FOR_WORD;
   const isPaused = server.health === 'paused';
   return (
     <g
@@ -163,7 +168,11 @@ function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }
       <ServerBody shape={shape} radius={radius} part={kind} />
       <text className="data">{server.id}</text>
       {isPaused && <PauseBars radius={radius} />}
-      {hasTerm && <text className="term" y={radius + 8} fontSize={12}>{`t${server.raft.currentTerm}`}</text>}
+      {hasTerm && (
+        <text className="term" y={radius + (isRoomy ? 11 : 8)} fontSize={12}>
+          {isRoomy && term < 100 ? t`term ${term}` : `t${term}`}
+        </text>
+      )}
     </g>
   );
 }

@@ -7,7 +7,7 @@ import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { PrerenderContext } from '../../widgets/prerender.ts';
 import { rootFontScale, useSize } from '../../widgets/useSize.ts';
-import { CallsFigure, callsHeight } from './CallsFigure.tsx';
+import { CallsFigure, callsHeight, callsWidth } from './CallsFigure.tsx';
 import { headingOf } from './describeFigures.ts';
 import { figureSource } from './figureSource.ts';
 import { RolesFigure } from './RolesFigure.tsx';
@@ -23,8 +23,9 @@ interface Props {
 }
 
 const HEADING_HEIGHT = 18;
+const MARGIN = { narrow: 8, wide: 24 };
 /** With more room than this, the figures are scaled up. Bars alone are scaled up sooner, so that a hall can read them. */
-const USUAL_WIDTH = { withRoles: 720, bars: 620 };
+const USUAL_WIDTH = { withRoles: 720, bars: 620, fewCalls: 440 };
 const USUAL_ROLES_HEIGHT = 320;
 /** Bars take up to this much more than their least height, if there is room. */
 const MAX_STRETCH = 1.2;
@@ -44,13 +45,17 @@ export default function RunFigures({ world, figures, scene }: Props): ReactNode 
   // A static page knows only the room of the whole picture.
   const isBelowStage = useContext(PrerenderContext) !== null && scene?.shown !== 'neither';
   const size = isBelowStage ? { ...room, height: hasRoles ? room.height / 2 : least + 8 } : room;
-  const grown = Math.min(size.width / USUAL_WIDTH[hasRoles ? 'withRoles' : 'bars'], size.height / usual);
+  const usualWidth =
+    scene?.shown === 'neither' && figures.every((figure) => figure === 'history')
+      ? clamp(callsWidth(world) + 2 * MARGIN.wide, USUAL_WIDTH.fewCalls, USUAL_WIDTH.bars)
+      : USUAL_WIDTH[hasRoles ? 'withRoles' : 'bars'];
+  const grown = Math.min(size.width / usualWidth, size.height / usual);
   const unit = Math.min(clamp(grown, rootFontScale(), 2 * rootFontScale()), size.height / least);
   const [width, height] = [size.width / unit, size.height / unit];
   const stretch = bars > 0 ? clamp((height - usual + bars) / bars, 1, MAX_STRETCH) : 1;
   // The lowest labels keep away from the edge of a screen that has room.
   const spare = height - top - bars * stretch - (hasRoles ? clamp(height - usual, 0, 12) : 0);
-  const margin = width < 560 ? 8 : 24;
+  const margin = MARGIN[width < 560 ? 'narrow' : 'wide'];
   const barsTop = top + (hasRoles ? spare : spare / 2);
   const boxAt = (from: number, to: number): Box => ({
     x: margin,

@@ -3,7 +3,7 @@ import type { GroupId, NodeId, Tick } from '../../../model/base/ids.ts';
 import type { Event } from '../../../model/event.ts';
 import { serversInGroup } from '../../../model/raft/group.ts';
 import type { Milestone } from '../../../model/timeline.ts';
-import { type ServerNode, serversOf, type World } from '../../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../../model/world.ts';
 import { areVerdictsHidden } from '../../figures/hiddenVerdicts.ts';
 import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { selectGroupInFocus, selectLessonGroup } from '../../store/groupInFocus.ts';
@@ -20,7 +20,7 @@ export interface FigureSource {
   /** Each group of a sharded store has its own roles and terms, so the figures show one. Null if there's only one. */
   readonly group: GroupId | null;
   readonly servers: readonly ServerNode[];
-  /** The servers that a lesson's stop is about, or that the user has selected or points at. */
+  /** The servers and clients that a lesson's stop is about, or that the user has selected or points at. */
   readonly marked: readonly NodeId[];
   readonly hasTerms: boolean;
   /** A question is open or coming, so the figures give no reasons and no verdicts. */
@@ -46,6 +46,7 @@ export function figureSource(state: PageState, world: World, scene: LessonSceneS
     servers,
     marked: [
       ...(named.length < servers.length ? named.map(({ id }) => id) : []),
+      ...(about?.kind === 'nodes' ? about.sets.flat().filter((id) => nodeOf(world, id)?.kind === 'clerk') : []),
       ...servers.flatMap(({ id }) => (isHovered(state.hover, { kind: 'node', id }) ? id : [])),
       ...(selection?.kind === 'node' ? [selection.id] : []),
     ],

@@ -214,6 +214,9 @@ function wrapLabel(text: string, room: number, { fontSize, hasLabels }: Style): 
     if (last !== undefined && fits(last + word)) lines[lines.length - 1] = last + word;
     else lines.push(word);
   }
+  // A short word doesn't stand alone on the last line.
+  const [, start, end] = /^(.+ )(\S+ \n\S{1,4})$/.exec(lines.slice(-2).join('\n')) ?? [];
+  if (start && end && fits(end.replace('\n', ''))) lines.splice(-2, 2, start, end.replace('\n', ''));
   return { lines: lines.map((line) => line.trim()), isCut: !lines.every(fits) };
 }
 
