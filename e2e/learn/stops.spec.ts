@@ -1,5 +1,6 @@
 // Every stop of every lesson: the picture shows each server, client, entry, value and snapshot that the sentence names, all
 // choices are in sight, and the layout is clean. A projector shows every server, entry and word of a decision that a phone shows.
+// At 16:9, each question also gets its longest wrong answer.
 // LESSONS=ID,ID chooses lessons (`test` for the chapters' tests), and E2E_PICTURES=FOLDER saves a picture of each stop.
 import { builtInScenario } from '../../src/content/builtInScenario.ts';
 import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
@@ -62,7 +63,7 @@ function namedIn(sentence: string, lesson: string, world: World | undefined): Wa
 /** Checks a stop of the open lesson on the screen of that name. */
 type StopCheck = (stop: number, screen: string) => Promise<void>;
 
-/** Takes the open lesson to a phone's size and to both projectors, and then back to the laptop. */
+/** Takes the open lesson to a phone's size and to both projectors. It stays presented, at 16:9. */
 async function lookAtProjectors(playground: Playground, id: string, text: string, check: StopCheck): Promise<void> {
   const { page } = playground;
   const scenes = lessonScenes(builtInScenario(text).script);
@@ -77,28 +78,27 @@ async function lookAtProjectors(playground: Playground, id: string, text: string
     await goTo(i + 1);
     onPhone.set(i + 1, await partsInSight(page));
   }
-  await page.setViewportSize(SCREENS.wideProjector);
+  await page.setViewportSize(SCREENS.projector);
   await playground.presentInWindow();
   await expect(page.locator('.lesson-list span')).toHaveCSS('font-size', '0px'); // the presentation's styles are loaded
-  for (const [stop, expected] of onPhone) {
-    await goTo(stop);
+  for (let stop = 1; stop <= scenes.length; stop++) await check(stop, 'projector');
+  await page.setViewportSize(SCREENS.wideProjector);
+  for (let stop = 1; stop <= scenes.length; stop++) {
+    await check(stop, 'wide-projector');
+    await expect.soft(page.locator('.lesson-forward'), `${id} ${stop}`).toBeInViewport({ ratio: 0.99, timeout: 5000 });
+    const expected = onPhone.get(stop);
+    if (!expected) continue;
     expect(expected).not.toEqual([]);
     const missing = async () => {
       const shown = await partsInSight(page);
       return expected.filter((one) => !shown.includes(one));
     };
     await expect.configure({ soft: true, timeout: 5000 }).poll(missing, `missing at ${id} ${stop}`).toEqual([]);
-    await expect.soft(page.locator('.lesson-forward'), `${id} ${stop}`).toBeInViewport({ ratio: 0.99, timeout: 5000 });
   }
-  await page.setViewportSize(SCREENS.projector);
-  for (let stop = 1; stop <= scenes.length; stop++) await check(stop, 'projector');
-  await page.keyboard.press('Shift+F');
-  await expect(page.locator('html')).not.toHaveAttribute('data-presenting');
-  await page.setViewportSize(SCREENS.laptop);
 }
 
-/** Returns the stop and the wrong choice whose answer needs the most room, if the lesson has a question. */
-function longestWrongAnswer(worlds: readonly World[]) {
+/** Returns each question's stop, and its wrong choice that needs the most room. The longest of all comes last. */
+function longestWrongAnswers(worlds: readonly World[]) {
   const answers = worlds.flatMap(({ director: { stop } }) => {
     if (stop?.action.do !== 'question' || stop.right === null) return [];
     const { text, choices } = stop.action;
@@ -108,7 +108,9 @@ function longestWrongAnswer(worlds: readonly World[]) {
       choice === stop.right ? [] : { number, choice, length: shared + lengthOf(choice) },
     );
   });
-  return answers.toSorted((a, b) => b.length - a.length)[0];
+  return answers
+    .toSorted((a, b) => a.length - b.length)
+    .filter((one, _, all) => one === all.findLast(({ number }) => number === one.number));
 }
 
 for (const chapter of CHAPTERS) {
@@ -147,12 +149,18 @@ for (const chapter of CHAPTERS) {
       for (let stop = 1; stop <= sentences.length; stop++) await check(stop, device);
       if (id === 'test') continue;
       if (!isMobile) await lookAtProjectors(playground, id, text, check);
-      const answer = longestWrongAnswer(worlds);
-      if (!answer) continue;
-      await lookAtStop(page, answer.number, [], 0);
-      await page.locator('.lesson-choice').nth(answer.choice).press('Enter');
-      await expect(page.locator('.lesson-choice.wrong')).toBeVisible();
-      await check(answer.number, device, true);
+      const answers = longestWrongAnswers(worlds);
+      for (const { number, choice } of isMobile ? answers.slice(-1) : answers) {
+        await lookAtStop(page, number, [], 0);
+        await page.locator('.lesson-choice').nth(choice).press('Enter');
+        await expect(page.locator('.lesson-choice.wrong')).toBeVisible();
+        await check(number, isMobile ? device : 'wide-projector', true);
+      }
+      if (isMobile) continue;
+      await page.keyboard.press('Shift+F');
+      await expect(page.locator('html')).not.toHaveAttribute('data-presenting');
+      await page.setViewportSize(SCREENS.laptop);
+      for (const { number } of answers.slice(-1)) await check(number, device, true);
     }
     expect(faults).toEqual([]);
   });

@@ -10,7 +10,7 @@ export interface Wanted {
 
 /**
  * Goes to a stop of the open lesson. Returns its sentence, and for each wanted text that can't be read there, why not. The sentence,
- * its choices and their explanations are always wanted. With a `minPx` of 0, it only goes there.
+ * its choices, their explanations and each part of the picture are always wanted. With a `minPx` of 0, it only goes there.
  */
 export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], minPx: number) {
   return page.evaluate(
@@ -78,8 +78,22 @@ export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], 
           return hidden > 3 ? [`“${part.textContent.slice(0, 30)}”: ${Math.round(hidden)} px out of sight`] : [];
         });
       };
+      const coveredPictures = () =>
+        [
+          ...document.querySelectorAll(
+            '.learn :is(.stage, .learn-logs, .learn-clients, .run-figures, .learn-words:has(table))',
+          ),
+        ].flatMap((part) => {
+          const { left, top, width, height } = part.getBoundingClientRect();
+          const isInSight = [0.05, 0.5, 0.95].every((share) => {
+            const stack = document.elementsFromPoint(left + width / 2, top + height * share);
+            const depth = stack.findIndex((one) => part.contains(one));
+            return depth >= 0 && !stack.slice(0, depth).some(paints);
+          });
+          return isInSight ? [] : [`.${part.classList[0]}: covered or cut off`];
+        });
       const faults = () =>
-        wanted.flatMap(({ name, pattern, within = ':is(.stage, .learn-logs, .learn-figures)' }) => {
+        wanted.flatMap(({ name, pattern, within = ':is(.stage, .learn-logs, .learn-clients, .learn-figures)' }) => {
           const search = new RegExp(pattern);
           const has = (element: Element) => search.test(element.textContent ?? '');
           const places = [...document.querySelectorAll(`${within} *`)].filter(
@@ -103,7 +117,7 @@ export function lookAtStop(page: Page, stop: number, wanted: readonly Wanted[], 
       for (let tries = 0; minPx > 0 && (tries === 0 || (wrong.length > 0 && tries < 15)); tries++) {
         await frame();
         await frame();
-        wrong = [...faults(), ...scrolledAway()];
+        wrong = [...faults(), ...scrolledAway(), ...coveredPictures()];
       }
       return { said: document.querySelector<HTMLElement>('.lesson-text')?.innerText ?? '', wrong };
     },
