@@ -18,6 +18,7 @@ export const Logs = lazyView(() => import('./views/logs/Logs.tsx'));
 export const LogBoard = lazyView(() => import('./views/logs/board/LogBoard.tsx'));
 
 export const WordTable = lazyView(() => import('./views/mapreduce/WordTable.tsx'));
+export const ClientLine = lazyView(() => import('./views/stage/clients/ClientLine.tsx'));
 
 export const RunFigures = lazyView(() => import('./views/runFigures/RunFigures.tsx'));
 

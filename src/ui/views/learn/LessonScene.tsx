@@ -3,7 +3,16 @@ import { X } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import { serversOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
-import { Figure2, LogBoard, PictureText, RunFigures, Stage, ViewSlot, WordTable } from '../../LazyViews.tsx';
+import {
+  ClientLine,
+  Figure2,
+  LogBoard,
+  PictureText,
+  RunFigures,
+  Stage,
+  ViewSlot,
+  WordTable,
+} from '../../LazyViews.tsx';
 import { hasServers, type LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { ringGivesWay } from '../../lessons/smallScene.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
@@ -13,13 +22,10 @@ import { usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { ErrorBoundary } from '../../widgets/ErrorBoundary.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { WithStageNotes } from '../../widgets/StageNotes.tsx';
 import { useIsCramped, useIsSmall } from './useIsCramped.ts';
 import './learn.css';
 import './cramped.css';
-
-const ClientLine = lazyView(() => import('./ClientLine.tsx'));
 
 export function LessonScene({ world }: { readonly world: World }) {
   const scene = useLessonScene(world);

@@ -1,10 +1,10 @@
 // The clients' requests in one line, for a picture whose ring has given its room to the logs.
 import type { ReactNode } from 'react';
-import { clerksOf, type World } from '../../../model/world.ts';
-import { opText } from '../../../wording/text/op.ts';
-import { clerkCardContent, lastOperations } from '../stage/clients/ClerkCard.tsx';
-import { looksLikeAnswer } from '../stage/clients/earlierRead.ts';
-import { clerksInLesson } from '../stage/lessonFocus.ts';
+import { clerksOf, type World } from '../../../../model/world.ts';
+import { opText } from '../../../../wording/text/op.ts';
+import { clerksInLesson } from '../lessonFocus.ts';
+import { clerkCardContent, lastOperations } from './ClerkCard.tsx';
+import { looksLikeAnswer } from './earlierRead.ts';
 
 export default function ClientLine({ world }: { readonly world: World }): ReactNode {
   const ids = clerksInLesson(world);
