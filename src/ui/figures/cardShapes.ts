@@ -1,7 +1,7 @@
 // Draws the three kinds of card: entries with the entry that has to come before them, a snapshot, and a candidate's last entry.
 import type { Term } from '../../model/base/ids.ts';
 import type { Entry, LogEnd } from '../../model/raft/raft.ts';
-import { t } from '../../translations/translate.ts';
+import { t, verbatim } from '../../translations/translate.ts';
 import { fitOpText } from '../../wording/text/fitOp.ts';
 import { comparedLog, orderSign, termWord } from './decisionTexts.ts';
 import type { Card, Exchange } from './exchange.ts';
@@ -31,6 +31,16 @@ const MIN_FONT_SIZE_PX = 12;
 /** Whether the card shows the entry that has to come before. The start of a log always fits, and the check needs terms. */
 export const hasCheck = (card: Card, grid: LogGrid): boolean =>
   card.kind === 'append' && card.prev.index > 0 && grid.hasTerms;
+
+/** The check's two values with their names from Figure 2, if a lesson's sentence uses these names. */
+export function checkNames(card: Card, grid: LogGrid): readonly Word[] {
+  if (!grid.spellsCheck || card.kind !== 'append' || !hasCheck(card, grid)) return [];
+  const { index, term } = card.prev;
+  return [
+    { text: verbatim`prevLogIndex ${index}`, look: 'strong' },
+    { ...termWord(term), text: verbatim`prevLogTerm ${term}` },
+  ];
+}
 
 /** Returns the columns that a card covers, without its padding. */
 export function cardColumns({ card, request }: Exchange, grid: LogGrid): Span {
@@ -82,8 +92,13 @@ export function cardShapes(exchange: Exchange, grid: LogGrid, x: Span, y: Span, 
   const shapes = [sheet];
   const before = grid.column(card.prev.index);
   if (hasCheck(card, grid)) {
-    shapes.push(...wanted(card.prev.term, before, cells, font));
-    shapes.push(...caption([t`must match`, t`before [as caption]`], before));
+    const named = namedCheck(card, grid, inner);
+    shapes.push(
+      ...(named ?? [
+        ...wanted(card.prev.term, before, cells, font),
+        ...caption([t`must match`, t`before [as caption]`], before),
+      ]),
+    );
   }
   const columns = new Map<number, Entry[]>();
   for (const entry of card.entries) {
@@ -94,6 +109,19 @@ export function cardShapes(exchange: Exchange, grid: LogGrid, x: Span, y: Span, 
   for (const entries of columns.values()) shapes.push(...entryCell(entries, cells, grid));
   const [left] = columns.keys();
   return left === undefined ? shapes : [...shapes, ...caption([t`new [as caption]`], { from: left, to: x.to })];
+}
+
+/** Draws the check's names in its cell. Null if there are none, or if they don't fit. `y` is the card's inside. */
+export function namedCheck(card: Card, grid: LogGrid, y: Span): Shape[] | null {
+  const names = checkNames(card, grid);
+  if (card.kind !== 'append' || names.length === 0) return null;
+  const x = grid.column(card.prev.index);
+  const size = [grid.font, MIN_FONT_SIZE_PX].find(
+    (one) => lengthOf(y) >= 2.6 * one && names.every((name) => wordsWidth([name], one) <= lengthOf(x) - 4),
+  );
+  if (size === undefined) return null;
+  const lines = names.map((name, i) => text(name, middle(x), middle(y) + (i - 0.5) * size * 1.25, size));
+  return [box('wanted', x, y, card.prev.term), ...lines];
 }
 
 function firstThatFits(words: readonly Word[], x: Span, y: number, size: number): Shape[] {

@@ -2,7 +2,7 @@
 import type { LogIndex } from '../../model/base/ids.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { t } from '../../translations/translate.ts';
-import { CARD_PADDING, cardColumns, cardShapes, hasCheck } from './cardShapes.ts';
+import { CARD_PADDING, cardColumns, cardShapes, checkNames, hasCheck, namedCheck } from './cardShapes.ts';
 import type { Decision } from './decision.ts';
 import { answerWord, comparedLog, logFinding, reasonWords, repairWords, titleLines } from './decisionTexts.ts';
 import { type Exchange, isGranted, isTrouble } from './exchange.ts';
@@ -107,7 +107,19 @@ function exchangeShapes(
   if (exchange.reply && isWireLeft) taken.from = Math.min(taken.from, wireX - font / 2);
   else if (exchange.reply) taken.to = wireX + font / 2;
   const isRepair = !tally && (card.kind === 'snapshot' || (card.kind === 'append' && isTrouble(exchange)));
-  const caption = share > 0.85 ? captionShapes(exchange, ownTerm, taken, rest, way, grid) : [];
+  // Names that don't fit on the card stand beside it, in place of its title.
+  const names = answerWord(exchange) || namedCheck(card, grid, grown(y, -CARD_PADDING)) ? [] : checkNames(card, grid);
+  const label =
+    names.length > 0
+      ? labelShapes(
+          names.map((name) => [name]),
+          taken,
+          rest,
+          way,
+          grid,
+        )
+      : captionShapes(exchange, ownTerm, taken, rest, way, grid);
+  const caption = share > 0.85 ? label : [];
   const mark = receiverMarkShapes(exchange, way, grid);
   // If both need the place behind the receiver, an answer gets it, and a card's name doesn't.
   const markY = beside(receiver, way.sign * MARK_OFFSET);

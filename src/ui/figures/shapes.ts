@@ -32,6 +32,8 @@ export interface LogGrid {
   readonly isBesideRing?: boolean;
   /** The servers that a lesson's sentence names. Their rows never fade. */
   readonly named?: readonly NodeId[] | undefined;
+  /** A lesson's sentence says prevLogIndex or prevLogTerm, so a card has these names. */
+  readonly spellsCheck?: boolean;
   /** The middle of a free line below close rows, for the count of copies. */
   readonly footer?: number | undefined;
   /** How far the words below the last server's name reach. The count of copies is at the same height. */

@@ -12,6 +12,7 @@ import {
   selectEvents,
   selectIsRecording,
   selectIsTooFast,
+  selectLessonFocus,
   selectSelection,
   selectWorld,
 } from '../../store/selectors.ts';
@@ -41,6 +42,7 @@ export default function Decisions(props: Props) {
 function Current({ grid, named, onlyIndex, className }: Props) {
   const world = usePage(selectWorld);
   const events = usePage(selectEvents);
+  const about = usePage((state) => (named ? selectLessonFocus(state) : null));
   const selection = usePage(selectSelection);
   const isRecording = usePage(selectIsRecording);
   const hasStory = usePage(selectIsFreePlay) && grid.isBesideRing;
@@ -52,15 +54,20 @@ function Current({ grid, named, onlyIndex, className }: Props) {
     const shown = shownDecision(world, events, {
       servers,
       named: named ?? [],
+      about,
       selection,
       isRecording,
       hasStory,
       onlyIndex,
     });
     return shown && grid.isBesideRing ? partBesideRing(shown) : shown;
-  }, [world, events, selection, isRecording, hasStory, grid, named, onlyIndex]);
+  }, [world, events, selection, isRecording, hasStory, grid, named, about, onlyIndex]);
   if (!decision) return null;
-  return <Moving decision={decision} className={className} grid={{ ...grid, isEvidence, isPaused, named }} />;
+  const stop = world?.director.stop;
+  const spellsCheck = stop?.step === world?.step && /prevLog(Index|Term)/.test(stop?.action.text ?? '');
+  return (
+    <Moving decision={decision} className={className} grid={{ ...grid, isEvidence, isPaused, named, spellsCheck }} />
+  );
 }
 
 function Moving({ decision, grid, className }: Props & { readonly decision: Decision }) {

@@ -171,6 +171,6 @@ function describeDecision(source: PictureSource, { servers }: LogGroup): readonl
   const named = scene?.named.flatMap((one) => (one.kind === 'node' ? [one.id] : [])) ?? [];
   const pointed = about?.kind === 'entry' ? about.index : null;
   const onlyIndex = scene?.hides.includes('messages') ? pointed : undefined;
-  const decision = shownDecision(world, events, { servers, named, selection, isRecording, onlyIndex });
+  const decision = shownDecision(world, events, { servers, named, about, selection, isRecording, onlyIndex });
   return decision ? decisionLines(decision, !scene?.hides.includes('terms')).map(withFullStop) : [];
 }

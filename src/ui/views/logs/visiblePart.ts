@@ -2,11 +2,12 @@
 
 import type { LogIndex, NodeId } from '../../../model/base/ids.ts';
 import type { Event } from '../../../model/event.ts';
-import { currentPuzzle } from '../../../model/scenario/director.ts';
+import { currentPuzzle, type LessonStop } from '../../../model/scenario/director.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { type Decision, decisionAt, NO_DECISION } from '../../figures/decision.ts';
 import { areVerdictsHidden } from '../../figures/hiddenVerdicts.ts';
 import type { Selection } from '../../store/store.ts';
+import { partAbout } from './stopSubject.ts';
 
 /** With `onlyIndex`, the stop doesn't speak of messages. Then only a decided count of that entry's copies stays. */
 export function visiblePart(
@@ -37,6 +38,8 @@ interface TableFocus {
   readonly servers: readonly ServerNode[];
   /** The servers that a lesson's stop names. */
   readonly named: readonly NodeId[];
+  /** What a lesson's stop is about. */
+  readonly about?: LessonStop['about'] | undefined;
   readonly selection: Selection | null;
   readonly isRecording: boolean;
   readonly hasStory?: boolean | undefined;
@@ -45,10 +48,13 @@ interface TableFocus {
 
 /** Returns the decision that a table of logs shows, if any. */
 export function shownDecision(world: World, events: readonly Event[], focus: TableFocus): Decision | null {
-  const { servers, named, selection, isRecording, hasStory, onlyIndex } = focus;
+  const { servers, named, about, selection, isRecording, hasStory, onlyIndex } = focus;
   const nodes = selection?.kind === 'node' ? [selection.id] : named;
   const message = selection?.kind === 'message' ? selection.id : null;
   const whole = decisionAt(world, events, { servers, nodes, message, isRecording, hasStory });
-  const decision = visiblePart(whole, world, events, onlyIndex);
+  const visible = visiblePart(whole, world, events, onlyIndex);
+  // What the reader has selected comes before the stop's subject.
+  const isChosen = selection?.kind === 'node' || message !== null;
+  const decision = about && !isChosen ? partAbout(visible, { about, named, servers }) : visible;
   return decision.exchange || decision.tally ? decision : null;
 }
