@@ -459,6 +459,11 @@ function focusArbitrary(setup: Setup): fc.Arbitrary<LessonFocus> {
   const kind = <K extends LessonFocus['kind']>(of: K) => fc.constant(of);
   return fc.oneof<fc.Arbitrary<LessonFocus>[]>(
     record({ kind: kind('nodes'), sets: fc.array(nodes, { minLength: 1, maxLength: 3 }) }),
+    record({
+      kind: kind('nodes'),
+      sets: fc.tuple(nodes, nodes),
+      labels: fc.tuple(lessonText, fc.oneof(lessonText, fc.constant(''))),
+    }),
     record({ kind: kind('entry'), index: fc.oneof(whole(SYNTAX_LIMITS.index), fc.constant('kept')), nodes }),
     record({ kind: kind('log'), nodes }),
     record({ kind: kind('link'), from: nodes, to: nodes }),

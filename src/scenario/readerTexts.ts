@@ -13,8 +13,11 @@ export function textsOfAction(action: ScriptAction): readonly string[] {
 
 export const hasWords = (text: string): boolean => /\p{L}{2}/u.test(text);
 
+const labelsOf = (action: ScriptAction): readonly string[] =>
+  ('about' in action && action.about?.kind === 'nodes' && action.about.labels) || [];
+
 export const textsOfScenario = ({ title, script }: Scenario): string[] =>
-  [title, ...allActions(script).flatMap(textsOfAction)].filter(hasWords);
+  [title, ...allActions(script).flatMap((action) => [...labelsOf(action), ...textsOfAction(action)])].filter(hasWords);
 
 export const choicesIn = ({ script }: Scenario): { choice: string; question: string }[] =>
   allActions(script).flatMap((action) =>

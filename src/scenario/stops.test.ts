@@ -28,6 +28,11 @@ describe('a stop', () => {
     const [n1, n2] = ['n1', 'n2'].map((id) => ({ kind: 'id', id }));
     expect(about('leader')).toEqual({ kind: 'nodes', sets: [[{ kind: 'leader' }]] });
     expect(about('n1, n2 | n2')).toEqual({ kind: 'nodes', sets: [[n1, n2], [n2]] });
+    expect(about('n1 | n2 as "asked to vote"')).toEqual({
+      kind: 'nodes',
+      sets: [[n1], [n2]],
+      labels: ['', 'asked to vote'],
+    });
     expect(about('entry 3 of n1, n2')).toEqual({ kind: 'entry', index: 3, nodes: [n1, n2] });
     expect(about('entry $i of n1')).toEqual({ kind: 'entry', index: 'i', nodes: [n1] });
     expect(about('log of n1')).toEqual({ kind: 'log', nodes: [n1] });

@@ -19,7 +19,7 @@ import type { LessonBlockKind, LessonTextKind } from './expected.ts';
 import { printCommand } from './printCommand.ts';
 import { printCondition } from './printCondition.ts';
 import { printSelection } from './printValues.ts';
-import { quoteLine } from './quote.ts';
+import { quoteIfNeeded, quoteLine } from './quote.ts';
 import {
   acceptSymbol,
   acceptWord,
@@ -32,6 +32,7 @@ import {
   peek,
   type Reader,
   readOneOf,
+  readString,
   recordPart,
   takeCaption,
   takeToken,
@@ -44,7 +45,7 @@ import { type Token, valueTokenAt } from './tokens.ts';
 /** Reads the block of a question or goal. `lines` maps each keyword to the function that reads the rest of its line. */
 export type BlockReader = (block: LessonBlockKind, lines: Readonly<Record<string, (keyword: Token) => void>>) => void;
 
-/** Reads the argument of `about`, such as `leader`, `n1, n2 | n3`, `entry 3 of n1`, `log of n1` or `link n1 <> n2`. */
+/** Reads the argument of `about`, such as `leader`, `n1, n2 as old | n3`, `entry 3 of n1`, `log of n1` or `link n1 <> n2`. */
 export function readFocus(reader: Reader): LessonFocus {
   if (acceptWord(reader, 'entry')) {
     const index = readIntegerOrVariable(reader, 'entry-index', SYNTAX_LIMITS.index);
@@ -64,9 +65,14 @@ export function readFocus(reader: Reader): LessonFocus {
   if (!isSelectorStart(peek(reader))) {
     throw unexpectedToken(reader, 'focus', ['entry', 'log', 'link', 'messages']);
   }
-  const sets = [readSelection(reader)];
-  while (acceptSymbol(reader, '|')) sets.push(readSelection(reader));
-  return { kind: 'nodes', sets };
+  const read = () => ({
+    set: readSelection(reader),
+    label: acceptWord(reader, 'as') ? readString(reader, 'caption') : '',
+  });
+  const all = [read()];
+  while (acceptSymbol(reader, '|')) all.push(read());
+  const labels = all.map(({ label }) => label);
+  return { kind: 'nodes', sets: all.map(({ set }) => set), ...(labels.some(Boolean) && { labels }) };
 }
 
 function readMessages(reader: Reader): LessonFocus {
@@ -81,7 +87,12 @@ function readMessages(reader: Reader): LessonFocus {
 export function printFocus(focus: LessonFocus): string {
   switch (focus.kind) {
     case 'nodes':
-      return focus.sets.map(printSelection).join(' | ');
+      return focus.sets
+        .map((set, i) => {
+          const label = focus.labels?.[i];
+          return label ? `${printSelection(set)} as ${quoteIfNeeded(label)}` : printSelection(set);
+        })
+        .join(' | ');
     case 'entry': {
       const index = typeof focus.index === 'number' ? focus.index : `$${focus.index}`;
       return `entry ${index} of ${printSelection(focus.nodes)}`;

@@ -1,6 +1,7 @@
 // Says in sentences what a picture shows, for readers who can't see it. Each view words its part with the functions that it draws
 // with, so what a lesson or an open question hides is missing here too.
 import { serversOf } from '../model/world.ts';
+import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { andList } from '../wording/text/richText.ts';
 import type { PictureSource } from './figures/pictureSource.ts';
@@ -31,7 +32,10 @@ function describeHighlights({ about, world }: PictureSource): readonly string[] 
   const everyServer = serversOf(world)
     .map(({ id }) => id)
     .join();
-  return sets
-    .filter((ids) => ids.length > 0 && ids.join() !== everyServer)
-    .map((ids) => t`Highlighted: ${andList(ids)}.`);
+  return sets.flatMap((ids, i) => {
+    const label = about?.kind === 'nodes' && about.labels?.[i];
+    if (ids.length === 0) return [];
+    if (label) return t`Highlighted as “${scenarioText(label)}”: ${andList(ids)}.`;
+    return ids.join() === everyServer ? [] : t`Highlighted: ${andList(ids)}.`;
+  });
 }

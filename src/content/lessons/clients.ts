@@ -36,7 +36,7 @@ await value x=1 on servers
 
 show logs
 about entry 2 of servers
-stop Now it’s on their disks, so they’ve confirmed it, and x = 1 is committed. Here comes the next change.
+stop Now it’s on the disks of n2 and n3, so they’ve confirmed it, and x = 1 is committed. Here comes the next change.
 call c1 put x 2
 await n2.lastIndex = 3
 await n3.lastIndex = 3
@@ -174,6 +174,7 @@ goal The client is still waiting. Repair its connection. {
 about c1
 stop Now it has its answer: the same one that got lost. So it can ask as often as it likes.
 
+show logs, requests
 about servers
 question The leader crashes, and another one takes over. Will it also recognise an old request? {
   choice Yes
@@ -192,6 +193,7 @@ await leader n2
 await answered
 reveal
 
+show servers, clients, messages
 about c1
 stop Remember: a client asks until it gets an answer, and numbers its requests. So each request is carried out only once.
 end

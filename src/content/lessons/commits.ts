@@ -62,12 +62,13 @@ stop The leader has also applied the entry: it has changed its data to x = 7. Th
 await answered
 wait 22
 
-show servers, clients, logs
+show logs, messages, commitIndex
 about log of servers
-stop The followers don’t know about the commit. n1 sends its commitIndex, the last committed index, in its next heartbeat: an AppendEntries without entries.
+stop The followers don’t know about the commit. n1 sends n2 its commitIndex, the last committed index, in its next heartbeat: an AppendEntries without entries.
 await n2.commitIndex = 1
 await n3.commitIndex = 1
 
+show servers, clients, logs
 about n1, n2, n3
 stop Now n2 and n3 have applied it, too. Servers always apply the same entries in the same order, so they all get the same data.
 
@@ -331,7 +332,7 @@ about log of n3, n4
 stop A server refuses its vote if its own log is newer. So only a server with all committed entries can win.
 
 show servers, terms
-about n1, n2, n3 | n3, n4, n5
+about n1, n2, n3 as "stored it" | n3, n4, n5 as "asked to vote"
 stop Why is there always such a server? Two majorities are three and three, but there are only five servers. Here, n3 is in both.
 
 show servers, logs, terms, messages
@@ -351,7 +352,7 @@ about c1 | leader
 stop n3 leads, and the client reads x = 1. The entry has survived two crashes.
 
 show servers, logs, terms
-about n1, n2, n3 | n3, n4, n5
+about n1, n2, n3 as "stored it" | n3, n4, n5 as voted
 stop Remember: any two majorities have a server in common. So every new leader has all committed entries. That’s called Leader Completeness.
 end
 `,

@@ -65,7 +65,7 @@ wait 60
 
 show servers, clients, logs
 about n5
-stop A new member counts at once, even if its log is still empty. Until it has caught up, it can hold up the others.
+stop As a member, n5 would count at once, even with an empty log. Until it had caught up, it could hold up the others.
 
 show servers, clients, logs, messages
 about n5

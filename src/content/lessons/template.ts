@@ -13,6 +13,7 @@ call c1 put x 1
 await value x=1 on servers
 
 # ${t`"show" says what the next stops draw.`}
+# ${t`It also has roles, timeline and history.`}
 show servers, clients, logs, terms
 
 # ${t`A stop waits for the student.`}

@@ -1,7 +1,7 @@
 // Questions about the log and its replication.
 import { later } from '../../translations/translate.ts';
 import type { Topic } from './question.ts';
-import { APPEND, FAILOVER, ONE_WRITE, SHORT_LOG, SLOW_FOLLOWERS, scriptedRun } from './smallRuns.ts';
+import { APPEND, FAILOVER, ONE_WRITE, SHORT_LOG, SLOW_FOLLOWERS, scriptedRun, withoutHints } from './smallRuns.ts';
 
 export const LOGS: Topic = {
   title: later`The log`,
@@ -100,7 +100,7 @@ export const LOGS: Topic = {
       answer: later`A Raft log has no holes. A follower refuses entries if it lacks the one before them, and the leader then sends the earlier ones. Entries are also committed and applied in the order of the log.`,
       section: 'paper §5.3',
       clip: {
-        run: scriptedRun(`nodes 3
+        run: scriptedRun(`nodes 3  conflict-hints off
           timeout n1
           change window 4
           @45 start n1 a
@@ -125,7 +125,7 @@ export const LOGS: Topic = {
       answer: later`nextIndex is a guess of what to send next: it starts just after the leader’s last entry, and can go back. matchIndex is what the follower has confirmed: it starts at 0, and only it counts for a commit.`,
       section: 'paper Figure 2',
       clip: {
-        run: SHORT_LOG,
+        run: withoutHints(SHORT_LOG),
         from: 295,
         stops: [
           {
@@ -137,8 +137,8 @@ export const LOGS: Topic = {
           {
             at: 325,
             show: ['logs', 'terms', 'messages', 'matchIndex'],
-            line: later`n3 has refused a message, so n2 moves nextIndex back to 2. matchIndex is still 0: nothing is confirmed.`,
-            facts: ['n2.nextIndex for n3 = 2', 'n2.matchIndex for n3 = 0'],
+            line: later`n3 has refused a message, so n2 moves nextIndex back to 3. matchIndex is still 0: nothing is confirmed.`,
+            facts: ['n2.nextIndex for n3 = 3', 'n2.matchIndex for n3 = 0'],
           },
         ],
       },

@@ -1,7 +1,7 @@
 // Questions about how logs come to differ, and how a leader repairs them.
 import { later } from '../../translations/translate.ts';
 import type { Topic } from './question.ts';
-import { CONFLICT, SHORT_LOG, WINNER } from './smallRuns.ts';
+import { CONFLICT, SHORT_LOG, WINNER, withoutHints } from './smallRuns.ts';
 
 export const REPAIRS: Topic = {
   title: later`Repairing logs`,
@@ -13,7 +13,7 @@ export const REPAIRS: Topic = {
       answer: later`They name the entry just before the new ones. A follower accepts the message only if it has an entry with that index and that term, so every success proves that its log matches the leader’s up to there.`,
       section: 'paper §5.3',
       clip: {
-        run: CONFLICT,
+        run: withoutHints(CONFLICT),
         from: 350,
         stops: [
           {
@@ -55,7 +55,7 @@ export const REPAIRS: Topic = {
       answer: later`The leader goes back in its log to the last entry that both have, and sends everything after it. The follower deletes its conflicting entries and takes the leader’s. The deleted ones were never committed.`,
       section: 'paper §5.3',
       clip: {
-        run: CONFLICT,
+        run: withoutHints(CONFLICT),
         from: 350,
         stops: [
           {
@@ -65,13 +65,13 @@ export const REPAIRS: Topic = {
             facts: ['leader n3', 'n1.lastIndex = 3', 'n1.commitIndex = 1'],
           },
           {
-            at: 376,
+            at: 396,
             show: ['logs', 'terms', 'messages'],
             line: later`n3 goes back to entry 1, which both have, and sends n1 everything after it.`,
             facts: ['n3.nextIndex for n1 = 2'],
           },
           {
-            at: 384,
+            at: 404,
             show: ['logs', 'terms', 'messages'],
             line: later`n1 has deleted its two conflicting entries, and taken d and e from the message of n3.`,
             facts: ['committed e on 3'],
@@ -148,7 +148,7 @@ export const REPAIRS: Topic = {
       answer: later`In the paper, a heartbeat is checked like any AppendEntries, because a success tells the leader that the logs match up to prevLogIndex. Without the check, the leader counts copies that don’t exist.`,
       section: 'paper §5.3',
       clip: {
-        run: SHORT_LOG,
+        run: withoutHints(SHORT_LOG),
         from: 300,
         stops: [
           {
@@ -168,17 +168,17 @@ export const REPAIRS: Topic = {
       answer: later`A follower deletes entries only from the first real conflict on: the same index with a different term. If it cuts its log after every AppendEntries, a late message can delete entries that it has already confirmed.`,
       section: 'paper Figure 2',
       clip: {
-        run: CONFLICT,
-        from: 368,
+        run: withoutHints(CONFLICT),
+        from: 388,
         stops: [
           {
-            at: 376,
+            at: 396,
             show: ['logs', 'terms', 'messages'],
             line: later`n3 sends entries of term 2 for index 2 and 3. n1 has entries of term 1 there: a real conflict.`,
             facts: ['n3.nextIndex for n1 = 2', 'n1.lastIndex = 3', 'n1.commitIndex = 1'],
           },
           {
-            at: 384,
+            at: 404,
             show: ['logs', 'terms', 'messages'],
             line: later`n1 deletes only from index 2 on, where its terms differed from those of n3. Entry 1 stays.`,
             facts: ['committed e on 3', 'n1.lastIndex = 3'],

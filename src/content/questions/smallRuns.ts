@@ -5,7 +5,14 @@ import type { Clip } from './question.ts';
 const SCRIPTED_SETUP = 'latency 10  election 1000..2000  heartbeat 100  retry 1000  noop off';
 
 /** A candidate leads 20 ms after its `timeout`. The run goes on after the last line, so that its effects can be shown. */
-export const scriptedRun = (text: string): Clip['run'] => ({ text: `${SCRIPTED_SETUP}\n${text}\nwait 500\nend` });
+export const scriptedRun = (text: string): { readonly text: string } => ({
+  text: `${SCRIPTED_SETUP}\n${text}\nwait 500\nend`,
+});
+
+/** For an answer that doesn't explain a refusal's hint. The leader then goes back by one entry at a time. */
+export const withoutHints = ({ text }: { readonly text: string }): Clip['run'] => ({
+  text: `conflict-hints off  ${text}`,
+});
 
 /** For a run with timing of its own. The script begins when n1 is elected. */
 export const runLedByN1 = (setup: string, script: string): Clip['run'] => ({

@@ -38,7 +38,7 @@ export function focusIn(scope: SelectorScope, focus: LessonFocus): LessonStop['a
     case 'nodes': {
       const isRest = (set: SelectorList) => set.some(({ kind }) => kind === 'rest');
       const named = focus.sets.filter((set) => !isRest(set)).flatMap((set) => ids(set));
-      return { kind: 'nodes', sets: focus.sets.map((set) => ids(set, isRest(set) ? named : [])) };
+      return { ...focus, sets: focus.sets.map((set) => ids(set, isRest(set) ? named : [])) };
     }
     case 'entry': {
       const index = typeof focus.index === 'number' ? focus.index : scope.names[focus.index];

@@ -178,7 +178,12 @@ export type ProgressField = (typeof PROGRESS_FIELDS)[number];
  * scenario gives selectors. A running world has ids and a numeric index instead.
  */
 export type LessonFocus<Nodes = SelectorList, Index = number | string> =
-  | { readonly kind: 'nodes'; readonly sets: readonly Nodes[] }
+  | {
+      readonly kind: 'nodes';
+      readonly sets: readonly Nodes[];
+      /** One for each set, and empty for a set without a label. Absent if no set has one. */
+      readonly labels?: readonly string[];
+    }
   | { readonly kind: 'entry'; readonly index: Index; readonly nodes: Nodes }
   | { readonly kind: 'log'; readonly nodes: Nodes }
   | { readonly kind: 'link'; readonly from: Nodes; readonly to: Nodes }

@@ -10,22 +10,22 @@ export interface Undrawn {
   readonly needs: ShownPart | null;
 }
 
+export const drawsClients = (scene: LessonSceneSpec): boolean =>
+  (hasServers(scene) && !scene.hides.includes('clients')) || (scene.figures?.includes('history') ?? false);
+
 export function undrawnMentions(
   mentions: readonly MentionTarget[],
   scene: LessonSceneSpec,
   { processes, lastIndex }: StopContents,
 ): readonly Undrawn[] {
-  const { figures = [], hides } = scene;
+  const { figures = [] } = scene;
   return mentions.flatMap((named): Undrawn[] => {
     if (named.kind === 'term' || named.kind === 'value') return [];
     if (named.kind === 'index' && named.index > lastIndex) return [{ named, needs: null }];
     if (named.kind !== 'node') return hasLogs(scene) ? [] : [{ named, needs: 'logs' }];
     const kind = processes.find(({ id }) => id === named.id)?.kind;
     if (kind === undefined) return [{ named, needs: null }];
-    if (kind === 'clerk') {
-      const isDrawn = (hasServers(scene) && !hides.includes('clients')) || figures.includes('history');
-      return isDrawn ? [] : [{ named, needs: 'clients' }];
-    }
+    if (kind === 'clerk') return drawsClients(scene) ? [] : [{ named, needs: 'clients' }];
     const isDrawn = hasServers(scene) || (kind === 'server' && (hasLogs(scene) || figures.includes('roles')));
     return isDrawn ? [] : [{ named, needs: 'servers' }];
   });

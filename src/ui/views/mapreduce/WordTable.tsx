@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { KeyValue, TaskId } from '../../../model/jobs/mapreduce.ts';
 import { FIRST_SHARD_GROUP } from '../../../model/kv/shard.ts';
-import type { World } from '../../../model/world.ts';
+import { nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { taskLabel } from '../../figures/names.ts';
 import { groupColor } from '../../theme/groupColor.ts';
@@ -20,6 +20,11 @@ export default function WordTable({ world }: { readonly world: World }) {
   const quoted = words.filter((word) =>
     [`“${word}”`, `"${word}"`].some((one) => world.director.stop?.action.text.includes(one)),
   );
+  // A stop about the store is about the newest files: those of the map tasks, until there is output.
+  const { stop } = world.director;
+  const marked = stop?.step === world.step && stop.about?.kind === 'nodes' ? stop.about.sets.flat() : [];
+  const isAboutFiles =
+    marked.some((id) => nodeOf(world, id)?.kind === 'store') && reduces.every(({ output }) => !output);
   // Rows and columns are tasks, so their position is their identity.
   const numbers = reduces.map((_, reduce) => reduce);
   return (
@@ -48,7 +53,9 @@ export default function WordTable({ world }: { readonly world: World }) {
                 ))}
               </td>
               {numbers.map((n) => (
-                <FileCell key={n}>{pairs(files[n] ?? null)}</FileCell>
+                <FileCell key={n} isMarked={isAboutFiles && Boolean(files[n])}>
+                  {pairs(files[n] ?? null)}
+                </FileCell>
               ))}
             </tr>
           ))}
@@ -81,8 +88,8 @@ function TaskChip({ task, workers }: { readonly task: TaskId; readonly workers: 
   return <span className={`word-task ${task.kind}${workers.length > 0 ? ' running' : ''}`}>{taskLabel(task)}</span>;
 }
 
-function FileCell({ children }: { readonly children: ReactNode }) {
-  return <td className="word-file">{children}</td>;
+function FileCell({ isMarked, children }: { readonly isMarked?: boolean; readonly children: ReactNode }) {
+  return <td className={isMarked ? 'word-file marked' : 'word-file'}>{children}</td>;
 }
 
 interface RecordsProps {

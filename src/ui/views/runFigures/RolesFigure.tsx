@@ -7,6 +7,7 @@ import type { ServerNode } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { type Box, distance, openPath, type Point, round, type Size } from '../../figures/geometry.ts';
 import { PauseBars, ServerBody, ServerOutline, serverShapeOf } from '../../figures/ServerFigure.tsx';
+import { textWidth } from '../../figures/textWidth.ts';
 import { termColors } from '../../theme/termColor.ts';
 import { matchesMedia } from '../../widgets/useMedia.ts';
 import { type FigureSource, serversShown } from './figureSource.ts';
@@ -19,6 +20,7 @@ export function RolesFigure({ source, size }: { readonly source: FigureSource; r
   const moves = useMemo(() => latestMoves(serversShown(world, group), events), [world, group, events]);
   const last = isAsking ? null : (moves.at(-1) ?? null);
   const roles = rolesOf(world.setup);
+  const isAlone = (server: ServerNode) => servers.every((one) => one === server || placeOf(one) !== placeOf(server));
   const layout = layoutRoles({ roles, arrows: roleArrows(world.setup, last), servers: servers.length, hasTerms }, size);
   const kinds = memberKindsOf(world, servers[0]?.group ?? 0);
   const isWanted = ({ id }: ServerNode): number => Number(id === last?.node || marked.includes(id));
@@ -70,7 +72,7 @@ export function RolesFigure({ source, size }: { readonly source: FigureSource; r
               way={layout.arrows.find((arrow) => follows(move, arrow))?.points ?? null}
               radius={isShelf(box) ? 16 : layout.cell.width * 0.48}
               kind={kinds.get(server.id) ?? 'voter'}
-              hasTerm={hasTerms && !isShelf(box)}
+              termRoom={hasTerms && !isShelf(box) ? (isAlone(server) ? box.width : layout.cell.width) : null}
               isMarked={marked.includes(server.id)}
             />
           );
@@ -134,14 +136,12 @@ interface ServerProps {
   readonly way: readonly Point[] | null;
   readonly radius: number;
   readonly kind: MemberKind;
-  readonly hasTerm: boolean;
+  /** The width that its term may take. Null if the term isn't drawn. */
+  readonly termRoom: number | null;
   readonly isMarked: boolean;
 }
 
-/** A server of this size has room for "term 12" below it. */
-const MIN_RADIUS_FOR_WORD = 21;
-
-function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }: ServerProps): ReactNode {
+function Server({ server, at, step, move, way, radius, kind, termRoom, isMarked }: ServerProps): ReactNode {
   const element = useRef<SVGGElement>(null);
   const drawn = useRef({ step, at });
   useLayoutEffect(() => {
@@ -152,8 +152,6 @@ function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }
     if (isMoving && way && element.current) travel(element.current, [before.at, ...way, at]);
   });
   const shape = serverShapeOf(server);
-  const term = server.raft.currentTerm;
-  const isRoomy = radius >= MIN_RADIUS_FOR_WORD;
   const isPaused = server.health === 'paused';
   return (
     <g
@@ -168,13 +166,18 @@ function Server({ server, at, step, move, way, radius, kind, hasTerm, isMarked }
       <ServerBody shape={shape} radius={radius} part={kind} />
       <text className="data">{server.id}</text>
       {isPaused && <PauseBars radius={radius} />}
-      {hasTerm && (
-        <text className="term" y={radius + (isRoomy ? 11 : 8)} fontSize={12}>
-          {isRoomy && term < 100 ? t`term ${term}` : `t${term}`}
+      {termRoom !== null && (
+        <text className="term" y={radius + (isMarked ? 11 : 9)} fontSize={12}>
+          {termText(server, termRoom)}
         </text>
       )}
     </g>
   );
+}
+
+function termText({ raft: { currentTerm: term } }: ServerNode, room: number): string {
+  const spelled = t`term ${term}`;
+  return textWidth(spelled, 12) + 4 <= room ? spelled : `t${term}`;
 }
 
 const TRAVEL_MS = 700;

@@ -8,6 +8,7 @@ import { groupIds, idsOfKind, memberIds } from '../../../model/scenario/processe
 import { MAIN_GROUP } from '../../../model/scenario/setup.ts';
 import type { HiddenFeature } from '../../../model/scenario/shownPart.ts';
 import { clerksOf, hasActiveWorkload, isCut, nodeOf, serversOf, type World, workersOf } from '../../../model/world.ts';
+import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { type Box, cubicPath } from '../../figures/geometry.ts';
 import { areVerdictsHidden, isHiddenByTest, markedViolations } from '../../figures/hiddenVerdicts.ts';
@@ -194,7 +195,7 @@ export function ClusterDrawing({
           pointed={highlightedLinks(about)}
         />
         {labels.map((label) => (
-          <SideLabel key={label.text} {...label} />
+          <SideLabel key={`${label.box.x} ${label.box.y}`} {...label} />
         ))}
         <EventEffects layout={layout} />
         {openRequests(world).map(({ from, to }) => (
@@ -306,8 +307,13 @@ function areasOf(world: World, layout: StageLayout, sides: readonly PartitionSid
     return sides.flatMap((side) => (isMostOfShardedStore(layout, side) ? [] : [{ side, look: 'apart' as const }]));
   if (layout.rings.length > 1) return [];
   const { voters, outgoing } = shownMembers(world, MAIN_GROUP);
-  const sets = about?.kind === 'nodes' && about.sets.length > 1 ? about.sets : outgoing ? [outgoing, voters] : [];
-  return sets.map((side, i) => ({ side, look: i % 2 === 0 ? ('first' as const) : ('second' as const) }));
+  const own = about?.kind === 'nodes' && (about.sets.length > 1 || about.labels) ? about : null;
+  const sets = own?.sets ?? (outgoing ? [outgoing, voters] : []);
+  return sets.map((side, i) => ({
+    side,
+    look: i % 2 === 0 ? ('first' as const) : ('second' as const),
+    label: own?.labels?.[i] && scenarioText(own.labels[i]),
+  }));
 }
 
 /** Returns the process ids by kind and group. A recording with too many processes passes the groups and clerks to show. */

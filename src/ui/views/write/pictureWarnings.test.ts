@@ -15,6 +15,7 @@ const START = 'raft 1\nnodes 3  noop off\ntimeout n1\nawait leader\nstart n1 b\n
 
 it.each([
   ['servers', 'c1 fragt.', 'clients'],
+  ['servers', 'The client has its answer.', 'clients'],
   ['logs', 'c1 fragt n1.', 'clients'],
   ['servers, clients', 'n1 hat b.', 'logs'],
   ['roles', 'Entry 1 is safe.', 'logs'],

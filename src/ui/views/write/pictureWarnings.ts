@@ -5,9 +5,12 @@ import type { TrialReply } from '../../../wire/protocol.ts';
 import { showWarnings } from '../../../wording/scenario/showWarnings.ts';
 import { mentionsIn, vocabularyOf } from '../../lessons/mentions.ts';
 import { lessonScenes } from '../../lessons/scene.ts';
-import { type Undrawn, undrawnMentions } from '../../lessons/undrawn.ts';
+import { drawsClients, type Undrawn, undrawnMentions } from '../../lessons/undrawn.ts';
 import type { LineNote } from '../../script/marks.ts';
 import { lessonStopsIn } from './lessonText.ts';
+
+/** "A client" and "clients" speak of clients in general. */
+const THE_CLIENT = /\bthe client\b/i;
 
 /** Returns at most one warning for each stop. Sentences are checked only as far as the run gets. */
 export function pictureWarnings(script: readonly Statement[], run: Pick<TrialReply, 'stops'>): LineNote[] {
@@ -20,6 +23,9 @@ export function pictureWarnings(script: readonly Statement[], run: Pick<TrialRep
     const [scene, contents] = [scenes[i], run.stops[i]];
     if (!scene || !contents || !('text' in action)) return [];
     const [first] = undrawnMentions(mentionsIn(action.text, words), scene, contents);
+    const [client] = THE_CLIENT.exec(action.text) ?? [];
+    if (!first && client && !scene.isGuess && !drawsClients(scene))
+      return [{ line, tone: 'warning', text: undrawnText(client.toLowerCase(), 'clients') }];
     return first ? [{ line, tone: 'warning', text: warningText(first) }] : [];
   });
 }
@@ -33,5 +39,8 @@ function warningText({ named, needs }: Undrawn): string {
         : t`entry ${named.index} [as name in a lesson]`;
   return needs === null
     ? t`This sentence names ${name}, but the run has no ${name} at this stop.`
-    : t`This sentence names ${name}, which isn’t drawn here. Put “${needs}” into a “show” line above it.`;
+    : undrawnText(name, needs);
 }
+
+const undrawnText = (name: string, needs: string): string =>
+  t`This sentence names ${name}, which isn’t drawn here. Put “${needs}” into a “show” line above it.`;

@@ -11,6 +11,19 @@ const SIZES = [
   { width: 900, height: 330 },
 ];
 
+it('labels two majorities on every screen', () => {
+  const outlines = [
+    { side: idsOf('123'), look: 'first', label: 'stored it' },
+    { side: idsOf('345'), look: 'second', label: 'asked to vote' },
+  ];
+  for (const size of SIZES) {
+    const layout = layoutStage([{ group: 0, ids: idsOf('12345') }], [], size);
+    const labels = jointLabels(layout, { voters: idsOf('12345') }, outlines, []);
+    expect(labels.map(({ text }) => text)).toEqual(['stored it', 'asked to vote']);
+    expect(boxesOverlap(labels[0]!.box, labels[1]!.box)).toBe(false);
+  }
+});
+
 it.each([
   ['123', '145'],
   ['123', '12345'],

@@ -1,4 +1,4 @@
-// Places the words "old" and "new" inside the two outlines of joint consensus. Lengths are in stage units.
+// Places the labels of outlined sets: a lesson's own, or "old" and "new" in joint consensus. Lengths are in stage units.
 import type { NodeId } from '../../../../model/base/ids.ts';
 import type { Configuration } from '../../../../model/raft/members.ts';
 import { t } from '../../../../translations/translate.ts';
@@ -18,15 +18,16 @@ export interface JointLabel {
 interface Outline {
   readonly side: readonly NodeId[];
   readonly look: string;
+  readonly label?: string | undefined;
 }
 
-/** How far a label may move from between two servers towards the ring's centre, best first. */
-const INWARD_SHARES = [0, 0.15, 0.3, 0.45, 0.6];
+/** How far a label may move from between two servers towards the ring's centre, best first. A negative share is outwards. */
+const INWARD_SHARES = [0, 0.15, 0.3, 0.45, 0.6, -0.15, -0.3, -0.45, -0.6];
 
 const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
-/** Labels the outlines that are the old and the new voters. A label without a free place is left out. */
+/** Labels the outlines that have a label, or else are the old and the new voters. A label without a free place is left out. */
 export function jointLabels(
   layout: StageLayout,
   { voters, outgoing }: Configuration,
@@ -34,24 +35,27 @@ export function jointLabels(
   taken: readonly Box[],
 ): readonly JointLabel[] {
   const [ring, first] = [layout.rings[0], layout.servers[0]];
-  if (!outgoing || !ring || !first) return [];
+  if (!ring || !first) return [];
   const obstacles = layout.servers.flatMap((place) =>
     [serverFigureBox(place), ...serverTextBoxes(place)].map((box) => translateBox(box, place.centre)),
   );
-  const lists = [
-    { text: t`old [as list of voters]`, own: outgoing, other: voters },
-    { text: t`new [as list of voters]`, own: voters, other: outgoing },
-  ];
+  const jointLabel = (side: readonly NodeId[]): string | null => {
+    if (!outgoing) return null;
+    if (isSameSet(side, outgoing)) return t`old [as list of voters]`;
+    return isSameSet(side, voters) ? t`new [as list of voters]` : null;
+  };
   const labels: JointLabel[] = [];
-  for (const { text, own, other } of lists) {
-    const look = outlines.find(({ side }) => isSameSet(side, own))?.look;
-    if (look !== 'first' && look !== 'second') continue;
-    const size = first.fontSize + 2;
+  for (const { side: own, look, label } of outlines) {
+    const text = label || jointLabel(own);
+    if (!text || (look !== 'first' && look !== 'second')) continue;
+    const other = outlines.flatMap(({ side }) => (side === own ? [] : side));
+    const size = first.fontSize + (label ? 0 : 2);
     const [width, height] = [textWidth(text, size, { weight: 650 }) + size, size * 1.5];
     const blocked = [...obstacles, ...taken, ...labels.map(({ box }) => box)];
     const box = anchorsOf(layout, own, other)
       .flatMap((anchor) => INWARD_SHARES.map((share) => lerpPoint(anchor, ring.centre, share)))
       .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2, width, height }))
+      .filter(({ x, y }) => x >= 0 && y >= 0 && x + width <= layout.size.width && y + height <= layout.size.height)
       .find((one) => !blocked.some((part) => boxesOverlap(one, part)));
     if (box) labels.push({ text, size, box, look });
   }
