@@ -40,8 +40,8 @@ about n1
 stop A majority has answered. So there was no newer leader when c1 asked, and n1 could answer from its own data.
 let i = n1.lastIndex
 
-show servers, clients, logs, terms
-about c1, c2, c3
+show logs, terms, messages
+about log of n1
 question Now three clients read x at the same time. By how much will the log grow? {
   choice By 3 entries
     if n1.lastIndex - $i = 3
