@@ -48,7 +48,7 @@ describe('a server in words', () => {
   it('tells what is out of the ordinary', () => {
     expect(serverRemarkText(server('n1'))).toBeNull();
     const held = [envelope('n2', 'n1', 5, { type: 'InstallSnapshotReply', term: 1, matchIndex: 0, refusals: 0 })];
-    expect(serverRemarkText(server('n1', {}, { rate: 500, inbox: held }))).toBe('1 message waiting · clock 0.5×');
+    expect(serverRemarkText(server('n1', {}, { rate: 500, inbox: held }))).toBe('1 waiting · clock 0.5×');
   });
 
   it('with a replaced rule is named, unless all have it', () => {

@@ -10,7 +10,7 @@ import { t } from '../../../../translations/translate.ts';
 import { isPreCandidate } from '../../../../wording/captions/clusterSummary.ts';
 import { MEMBERSHIP_LABELS } from '../../../../wording/text/membershipLabels.ts';
 import { truncate } from '../../../../wording/text/op.ts';
-import { count, joinWithCommas } from '../../../../wording/text/richText.ts';
+import { joinWithCommas } from '../../../../wording/text/richText.ts';
 import { downLabel, roleName } from '../../../figures/names.ts';
 import type { ServerPlace } from '../layout/layoutTypes.ts';
 import { type ServerData, serverDataText } from './serverData.ts';
@@ -81,7 +81,7 @@ export function termBadgeText(
 /** Describes waiting messages and an unusual clock rate. Returns null if there is neither. */
 export function serverRemarkText(server: ServerNode): string | null {
   const remarks = [
-    server.inbox.length > 0 ? t`${count(server.inbox.length, 'message')} waiting [as amount of messages]` : null,
+    server.inbox.length > 0 ? t`${server.inbox.length} waiting [as messages]` : null,
     server.rate === 1000 ? null : t`clock ${server.rate / 1000}×`,
   ].filter((r) => r !== null);
   return remarks.length > 0 ? remarks.join(' · ') : null;
