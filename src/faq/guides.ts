@@ -97,7 +97,7 @@ export const GUIDES: readonly Guide[] = [
   {
     id: 'privacy',
     title: later`Where your work is stored`,
-    about: later`Your work stays in your browser. There is no account, and nothing is uploaded. See docs/reference/saved-work.md.`,
+    about: later`Your work stays in your browser. There is no account, and nothing is uploaded. See docs/reference/formats.md.`,
     wordings: later`privacy | is my code uploaded | login or sign up for an account`,
   },
   {

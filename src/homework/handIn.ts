@@ -1,4 +1,4 @@
-// The file that a student hands in. It has no score: the grader works that out. docs/reference/homework-file.md describes the format.
+// The file that a student hands in. It has no score: the grader works that out. docs/reference/formats.md describes the format.
 
 import * as v from 'valibot';
 import { decodeText } from '../files/decodeText.ts';

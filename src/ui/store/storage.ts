@@ -1,4 +1,4 @@
-// The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/saved-work.md lists the keys. A
+// The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/formats.md lists the keys. A
 // released key never changes.
 import { type AreaId, PAGE_AREAS } from './areas.ts';
 
