@@ -1,4 +1,5 @@
 // The Script tab: a text runs as it's typed, each line has its result, and the picture follows the cursor.
+import { readFileSync } from 'node:fs';
 import { axeViolations } from '../support/axe.ts';
 import { ELECTED } from '../support/engine.ts';
 import { expect, fileWith, type Playground, rewrite, test } from '../support/fixtures.ts';
@@ -132,14 +133,15 @@ test('common mistakes are corrected with one click each', { tag: '@phone-only' }
   await expect(verdict).toHaveText('✓ 1 check passes');
 });
 
-test('the help leads to the editor, which has the language at hand', { tag: '@phone-only' }, async ({ playground }) => {
+test('the help has the version, and leads to the editor, which has the language at hand', {
+  tag: '@phone-only',
+}, async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   await page.keyboard.press('?');
-  await page
-    .getByRole('dialog', { name: 'Help' })
-    .getByRole('button', { name: /^Open the editor/ })
-    .click();
+  const help = page.getByRole('dialog', { name: 'Help' });
+  await expect(help).toContainText(`version ${JSON.parse(readFileSync('package.json', 'utf8')).version}`);
+  await help.getByRole('button', { name: /^Open the editor/ }).click();
   await expect(page.getByRole('textbox', { name: 'Scenario text' })).toBeFocused();
   await page.getByRole('button', { name: 'What you can write' }).click();
   await expect(page.getByRole('region', { name: 'Scenario language' })).toContainText('partition n1, n2 | rest');

@@ -1,5 +1,6 @@
 // The help dialog: what Raft is, what the symbols mean, the gestures, and the keyboard shortcuts.
 
+import { version } from '../../../../package.json';
 import { later, t } from '../../../translations/translate.ts';
 import type { ActionGroup } from '../../actions/action.ts';
 import { ACTION_GROUP_TITLES, actionsInArea, shortcutOf } from '../../actions/registry.ts';
@@ -16,6 +17,10 @@ import { SymbolLegend } from './SymbolLegend.tsx';
 import './help.css';
 
 const GESTURES = [
+  [
+    later`Point at a server or a link, or tap it`,
+    later`Shows a button that crashes or restarts the server, or cuts or restores the link.`,
+  ],
   [later`Right-click or long press`, later`Opens the menu of a server, a message or a link.`],
   [later`Draw a line through the cluster`, later`Splits the network along the line.`],
   [later`Draw a loop around servers`, later`Cuts them off from the others.`],
@@ -81,6 +86,7 @@ export default function Help() {
           ))}
         </div>
       </div>
+      <p className="help-version">{t`Raft Playground, version ${version}`}</p>
     </Dialog>
   );
 }
