@@ -1,5 +1,5 @@
 // Detects the patterns that are both a finding and a clue. A check reports a pattern wherever it occurs, and so asks for more
-// repeats. An explanation looks only at the time before a failure. The pattern of a wrongly refused vote is in checks/votes.ts.
+// repeats. An explanation looks only at the time before a failure. The pattern of a wrongly refused vote is in elections/votes.ts.
 import { groupBy } from '../../model/base/groupBy.ts';
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import type { RecordedMessage } from '../importers/recording.ts';
