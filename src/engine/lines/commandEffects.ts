@@ -91,6 +91,7 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
         for (const one of judge(before)) judged.push(one);
         repairs = [];
       }
+      fates.onTime(before, after.now);
       for (const event of events) {
         if (event.type === 'CommandPerformed' || event.type === 'CommandIgnored') {
           const origin = originOf(event.line, before, done);

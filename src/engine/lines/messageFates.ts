@@ -1,12 +1,16 @@
 // Follows the messages that `next` commands have hit, until they arrive or are lost.
+import type { Tick } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import type { MessageFate } from '../../model/scenario/messageHit.ts';
+import { linkRule, nodeOf, type World } from '../../model/world.ts';
 
 interface FateWatch {
   /** Call it before `onEvent` gets the event of the hit, which may be the message's end too. */
   follow(envelope: Envelope): void;
   onEvent(event: Event & { readonly envelope: Envelope }): void;
+  /** Call it before each step's events. `world` has lasted until the time `now`. */
+  onTime(world: World, now: Tick): void;
   fateOf(envelope: Envelope): MessageFate;
 }
 
@@ -22,14 +26,30 @@ function isResend(later: Envelope, first: Envelope): boolean {
   return isAlike && later.cause.step > first.cause.step && contentOf(later) === contentOf(first);
 }
 
+/** The labs' network checks a link only when a message is sent. */
+function barrierOf(world: World, { from, to }: Envelope): MessageFate['barrier'] {
+  if (nodeOf(world, to)?.health === 'down') return 'down';
+  return !world.labrpc && linkRule(world, from, to).cut ? 'cut' : undefined;
+}
+
 export function watchMessageFates(): FateWatch {
   const fates = new Map<string, MessageFate>();
   const open = new Map<string, Envelope>();
+  /** The dropped messages that wouldn't be due yet. */
+  const dropped = new Set<Envelope>();
   const note = (id: string, news: MessageFate): void => void fates.set(id, { ...fates.get(id), ...news });
 
   return {
     follow: (envelope) => void open.set(sendingKey(envelope), envelope),
     fateOf: (envelope) => fates.get(sendingKey(envelope)) ?? {},
+    onTime(world, now) {
+      for (const envelope of dropped) {
+        if (envelope.deliverAt >= now) continue;
+        const barrier = barrierOf(world, envelope);
+        if (barrier) note(sendingKey(envelope), { barrier });
+        dropped.delete(envelope);
+      }
+    },
     onEvent(event) {
       if (open.size === 0 || event.type === 'MessageSent') return;
       const { envelope, step, at } = event;
@@ -40,6 +60,7 @@ export function watchMessageFates(): FateWatch {
       if (!open.has(id)) return;
       if (event.type === 'MessageHeld') note(id, { held: { step, at } });
       if (event.type === 'MessageLost') note(id, { lost: { step, at, reason: event.reason } });
+      if (event.type === 'MessageLost' && event.reason === 'dropped' && envelope.deliverAt > at) dropped.add(envelope);
       if (event.type === 'MessageDelivered')
         note(id, { arrived: { step, at, ...(event.reaction && { reaction: event.reaction }) } });
       if (event.type === 'MessageLost' || event.type === 'MessageDelivered') open.delete(id);

@@ -44,6 +44,7 @@ function lastCheckOf(scenario: Scenario, trial: Played): StepIndex {
 
 function missOf({ verb, step, fate }: MessageHit, lastCheck: StepIndex, lastBreach: StepIndex): Miss | null {
   if (verb !== 'drop' && !fate.arrived) return lastBreach >= step && verb === 'delay' ? null : 'never-arrived';
+  if (fate.barrier) return 'lost-anyway';
   const endStep = fate.arrived?.step ?? step;
   // The guarantees are checked in every step, so a fault before a breach may be its cause.
   if (verb === 'deliver' || lastBreach >= (verb === 'delay' ? step : endStep)) return null;

@@ -26,7 +26,7 @@ export type RunFault =
   | { readonly line: number; readonly moment?: RunMoment };
 
 /** Why a fault that hit its message may have tested nothing. */
-export const MISSES = ['never-arrived', 'overtaken', 'after-checks'] as const;
+export const MISSES = ['never-arrived', 'overtaken', 'lost-anyway', 'after-checks'] as const;
 export type Miss = (typeof MISSES)[number];
 
 export interface MissedFault {

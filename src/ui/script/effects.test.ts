@@ -1,7 +1,7 @@
 // Each line says what it did: the message that it hit, that it had no effect, or the guarantee that broke meanwhile.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { LONG, propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { scenarioResultJson, withoutEffectLines } from '../../cli/scenarios/scenarioReport.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -118,6 +118,13 @@ it.each([
     /^It hits .* In 4 of 5 tries/,
   ],
   ['drop next RequestVote n2 > n3 / timeout n2', 'after-checks', 'after the last check'],
+  ['drop next RequestVote n2 > n3 / crash n3 / timeout n2 / await leader = n2', 'lost-anyway', 'n3 isn’t running'],
+  ['drop next RequestVote n2 > n3 / cut n2 > n3 / timeout n2 / await leader = n2', 'lost-anyway', 'the link is cut'],
+  [
+    'drop next RequestVote n2 > n3 / cut n2 > n3 / timeout n2 / wait 5 / heal / await leader = n2',
+    undefined,
+    /^It hits (?!.*anyway)/,
+  ],
   ['duplicate next RequestVote n2 > n3 / pause n3 / timeout n2', 'never-arrived', 'add “resume n3”'],
   ['delay next RequestVote n2 > n3 5s / timeout n2', 'never-arrived', 'before the run ends'],
 ])('the fate in %s', (lines, miss, note) => {
@@ -173,51 +180,56 @@ const otherLine = fc.constantFrom(
 );
 const EVENT_OF = { drop: 'MessageLost', delay: 'MessageDelayed', duplicate: 'MessageDuplicated' };
 
-it('on random scripts, a line without effect can be removed, and a named message was really hit', () => {
-  const seen = { hits: 0, misses: 0 };
-  const property = fc.property(fc.nat(999), fc.array(fc.oneof(nextLine, otherLine), { minLength: 3 }), (seed, body) => {
-    const lines = [`raft 1; nodes 3; seed ${seed}; timeout n1; await leader`, ...body, 'wait 200', 'end'];
-    const check = checked(lines.join('\n'));
-    const events: Event[] = [];
-    const trial = runTrial(check.scenario, { until: null, onEvents: (more) => events.push(...more) });
-    const marked = lineMarks(check).flatMap(({ line, text }) => (text.startsWith('no effect') ? line : []));
-    expect(marked).toEqual(linesWithoutEffect(check.scenario, trial.commandsWithoutEffect));
-    const without = builtInScenario(lines.filter((_, i) => !marked.includes(i + 1)).join('\n'));
-    expect(stateFingerprint(runTrial(without, { until: null }).world)).toBe(stateFingerprint(trial.world));
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 500 }))
+  it('on random scripts, a line without effect can be removed, and a named message was really hit', suite, () => {
+    const seen = { hits: 0, misses: 0 };
+    const property = fc.property(
+      fc.nat(999),
+      fc.array(fc.oneof(nextLine, otherLine), { minLength: 3 }),
+      (seed, body) => {
+        const lines = [`raft 1; nodes 3; seed ${seed}; timeout n1; await leader`, ...body, 'wait 200', 'end'];
+        const check = checked(lines.join('\n'));
+        const events: Event[] = [];
+        const trial = runTrial(check.scenario, { until: null, onEvents: (more) => events.push(...more) });
+        const marked = lineMarks(check).flatMap(({ line, text }) => (text.startsWith('no effect') ? line : []));
+        expect(marked).toEqual(linesWithoutEffect(check.scenario, trial.commandsWithoutEffect));
+        const without = builtInScenario(lines.filter((_, i) => !marked.includes(i + 1)).join('\n'));
+        expect(stateFingerprint(runTrial(without, { until: null }).world)).toBe(stateFingerprint(trial.world));
 
-    const faults = events.flatMap((event) =>
-      'envelope' in event &&
-      (event.type === 'MessageLost' ? event.reason === 'dropped' : Object.values(EVENT_OF).includes(event.type))
-        ? `${event.type} ${messageId(event.envelope)} ${event.step}`
-        : [],
+        const faults = events.flatMap((event) =>
+          'envelope' in event &&
+          (event.type === 'MessageLost' ? event.reason === 'dropped' : Object.values(EVENT_OF).includes(event.type))
+            ? `${event.type} ${messageId(event.envelope)} ${event.step}`
+            : [],
+        );
+        const named = check.run.lines.flatMap(({ line, hits }) => {
+          const [verb, word, kind, from, , to] = lines[line - 1]!.split(' ');
+          if (word !== 'next') return [];
+          expect(marked.includes(line)).toBe(!hits);
+          seen[hits ? 'hits' : 'misses']++;
+          if (!hits) return [];
+          const { envelope, step, fate } = hits.first;
+          const stepOf = (type: string) =>
+            events.find(
+              (event) =>
+                event.type === type &&
+                'envelope' in event &&
+                messageId(event.envelope) === messageId(envelope) &&
+                event.envelope.seq === envelope.seq,
+            )?.step;
+          expect([fate.arrived?.step, fate.lost?.step]).toEqual([stepOf('MessageDelivered'), stepOf('MessageLost')]);
+          if (fate.resend) {
+            const { from, to, message } = envelope;
+            const resent = { type: 'MessageDelivered', envelope: { from, to, message: { type: message.type } } };
+            expect(events.find((event) => event.step === fate.resend?.step)).toMatchObject(resent);
+            expect(fate.resend.step).toBeLessThan((fate.arrived ?? fate.lost)?.step ?? Infinity);
+          }
+          expect([scriptMessageKind(envelope.message), envelope.from, envelope.to]).toEqual([kind, from, to]);
+          return `${EVENT_OF[verb as keyof typeof EVENT_OF]} ${messageId(envelope)} ${step}`;
+        });
+        expect(named.sort()).toEqual(faults.sort());
+      },
     );
-    const named = check.run.lines.flatMap(({ line, hits }) => {
-      const [verb, word, kind, from, , to] = lines[line - 1]!.split(' ');
-      if (word !== 'next') return [];
-      expect(marked.includes(line)).toBe(!hits);
-      seen[hits ? 'hits' : 'misses']++;
-      if (!hits) return [];
-      const { envelope, step, fate } = hits.first;
-      const stepOf = (type: string) =>
-        events.find(
-          (event) =>
-            event.type === type &&
-            'envelope' in event &&
-            messageId(event.envelope) === messageId(envelope) &&
-            event.envelope.seq === envelope.seq,
-        )?.step;
-      expect([fate.arrived?.step, fate.lost?.step]).toEqual([stepOf('MessageDelivered'), stepOf('MessageLost')]);
-      if (fate.resend) {
-        const { from, to, message } = envelope;
-        const resent = { type: 'MessageDelivered', envelope: { from, to, message: { type: message.type } } };
-        expect(events.find((event) => event.step === fate.resend?.step)).toMatchObject(resent);
-        expect(fate.resend.step).toBeLessThan((fate.arrived ?? fate.lost)?.step ?? Infinity);
-      }
-      expect([scriptMessageKind(envelope.message), envelope.from, envelope.to]).toEqual([kind, from, to]);
-      return `${EVENT_OF[verb as keyof typeof EVENT_OF]} ${messageId(envelope)} ${step}`;
-    });
-    expect(named.sort()).toEqual(faults.sort());
+    fc.assert(property, runs);
+    expect(Math.min(seen.hits, seen.misses)).toBeGreaterThan(10);
   });
-  fc.assert(property, { seed: 1, numRuns: LONG ? 500 : 40 });
-  expect(Math.min(seen.hits, seen.misses)).toBeGreaterThan(10);
-});

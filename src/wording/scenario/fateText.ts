@@ -10,12 +10,20 @@ import { reactionSentence } from '../events/arrival.ts';
 import { describeEvent } from '../events/sentence.ts';
 import { secondsText, sentences, toPlainText } from '../text/richText.ts';
 
-/** Empty for a `drop`, whose hit says it all. */
+/** Empty for a `drop` that made a difference, because its hit says it all. */
 export function fateText(hit: MessageHit): string {
   const { verb, fate, envelope } = hit;
-  if (verb === 'drop') return '';
+  if (verb === 'drop') return barrierText(hit);
   const resend = verb === 'delay' && fate.resend && resendText(envelope, secondsText(fate.resend.at));
   return sentences(resend, endText(hit));
+}
+
+function barrierText({ envelope: { to, deliverAt }, fate: { barrier } }: MessageHit): string {
+  if (!barrier) return '';
+  const time = secondsText(deliverAt);
+  return barrier === 'cut'
+    ? t`It would be lost anyway: at ${time} s, the link is cut.`
+    : t`It would be lost anyway: at ${time} s, ${to} isn’t running.`;
 }
 
 function resendText({ message }: Envelope, time: string): string {
@@ -50,6 +58,7 @@ export function wayOutText(miss: Miss, { envelope, fate: { lost, held } }: Messa
   const { from, to, message } = envelope;
   const link = `${from} > ${to}`;
   if (miss === 'after-checks') return t`The fault comes after the last check. Add a “wait” and a check below.`;
+  if (miss === 'lost-anyway') return t`To drop a message that would arrive, end that fault above this line.`;
   if (miss === 'overtaken')
     return t`If ${to} should have to wait, add “cut ${link}”, and “mend ${link}” before the message is due.`;
   if (lost?.reason === 'dropped') return '';
@@ -67,6 +76,7 @@ export function wayOutText(miss: Miss, { envelope, fate: { lost, held } }: Messa
 export function missText(miss: Miss, line: number): string {
   if (miss === 'never-arrived') return t`the message of line ${line} never arrived`;
   if (miss === 'overtaken') return t`a resend overtook the message of line ${line}`;
+  if (miss === 'lost-anyway') return t`the message of line ${line} would have been lost anyway`;
   return t`the fault of line ${line} came after the last check`;
 }
 

@@ -74,9 +74,9 @@ const commandExamples = (): { readonly [W in CommandType]: string } => ({
   connect: 'connect disconnected',
   network: 'network unreliable',
   drop: 'drop next AppendEntries leader > n3',
-  duplicate: 'duplicate n1>n3@1000',
-  deliver: 'deliver n1>n3@1000',
-  delay: 'delay n1>n3@1000 50',
+  duplicate: 'duplicate next RequestVoteReply n3 > n1',
+  deliver: 'deliver next RequestVote n1 > n3',
+  delay: 'delay next AppendEntries n1 > n3 50',
   bug: verbatim`bug on vote-twice on n3`,
   rule: 'rule electionQuorum {\n  return Math.floor(servers / 2) + 1;\n}',
 });
