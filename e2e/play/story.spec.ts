@@ -21,7 +21,7 @@ heal
   'value seat=alice on servers',
 );
 
-const DELETION = /^n1 and n2 deleted the uncommitted entr.*, because n\d had others there/;
+const DELETION = /^n1 and n2 deleted the uncommitted entr.*, because n\d had a different entry \d/;
 const WHOLE = { ratio: 0.99 };
 
 const scrollOf = (list: Locator): Promise<number> => list.evaluate(({ scrollTop }) => scrollTop);

@@ -99,7 +99,7 @@ describe('the tasks of a worksheet', () => {
     press(healTool);
     wait(1500);
     expect(logs()).toEqual(everywhere('b'));
-    expect(lines().join(' ')).toMatch(/deleted the uncommitted entry 1 \(a\), because n\d had others there\./);
+    expect(lines().join(' ')).toMatch(/deleted the uncommitted entry 1 \(a\), because n\d had a different entry 1\./);
   });
 });
 

@@ -152,7 +152,7 @@ call c2 put seat bob\nawait answered c2\n@900 heal`;
     [
       "The scenario repaired the network.",
       "- n1 heard of term 2 from n5, and stepped down.",
-      "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put seat alice), because n3 had others there.",
+      "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put seat alice), because n3 had a different entry 2.",
       "- n1 and n2 caught up with n3’s log.",
       "- c1 sent “put seat alice” again, and n3 answered: ok.",
     ]

@@ -21,7 +21,7 @@ it('puts a deletion above the catching up and the retry, and says why it happene
       "c2 sent “put seat bob”. [ok]",
       "You repaired the network.",
       "- n1 heard of term 3 from n4, and stepped down.",
-      "- n1 and n2 deleted the uncommitted entries 2 and 3 (copies of put seat alice), because n4 had others there.",
+      "- n1 and n2 deleted the uncommitted entries 2 and 3 (copies of put seat alice), because n4 had a different entry 2.",
       "- n1 and n2 caught up with n4’s log.",
       "- c1 sent “put seat alice” again, and n4 answered: ok.",
     ]
@@ -44,7 +44,7 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
       "You restarted n4.",
       "- n1 heard of term 5 from n5, and stepped down.",
       "- n5 won term 6, with the votes of n2 and n4.",
-      "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put x 2), because n5 had others there.",
+      "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put x 2), because n5 had a different entry 2.",
       "- c1 sent “put x 2” again, and n5 answered: ok.",
       "You paused n2.",
       "- n5 kept a majority: 4 of 5 voters.",

@@ -54,7 +54,7 @@ export function deletionText(
   return sentences(
     isBySnapshot
       ? t`${who} deleted the uncommitted ${entries}, because ${leader}’s snapshot replaced that log.`
-      : t`${who} deleted the uncommitted ${entries}, because ${leader} had others there.`,
+      : t`${who} deleted the uncommitted ${entries}, because ${leader} had a different entry ${from}.`,
     again,
   );
 }
