@@ -71,7 +71,7 @@ export type OutcomeBody =
       /** The leader whose log, or whose snapshot, differs from these entries. Null if a bug has deleted them without that. */
       readonly leader: NodeId | null;
       readonly isBySnapshot: boolean;
-      /** A deleted request that its client has sent again, and that is committed already. */
+      /** A deleted request that is committed already, as another entry. */
       readonly copy: { readonly op: Op; readonly index: LogIndex } | null;
       /** The first of them that had been committed by then. */
       readonly committed: LogIndex | null;

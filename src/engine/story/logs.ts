@@ -32,7 +32,11 @@ export function afterLoss(story: Story, { from, to, message }: Envelope, world: 
 }
 
 /** Notes the first leader that a restarted server follows. */
-export function afterHearing(story: Story, event: EventOf<'AppendAccepted' | 'AppendRefused'>, world: World): Story {
+export function afterHearing(
+  story: Story,
+  event: EventOf<'AppendAccepted' | 'AppendRefused' | 'SnapshotInstalled'>,
+  world: World,
+): Story {
   const { node, leader } = event;
   const server = story.returning.includes(node) ? nodeOf(world, node) : undefined;
   if (server?.kind !== 'server') return story;
@@ -99,12 +103,16 @@ function deletion(
   return [outcomeAt(before, event, [event.node], { kind: 'deleted', ...range, ...cause, ops, committed, copy })];
 }
 
-/** Finds one of these requests among the committed entries from index `from` on. */
+/** A request's first entry is close to its retries. The limit keeps the work small in a long log. */
+const MAX_ENTRIES_BACK = 100;
+
+/** Finds one of these requests among the committed entries after index `from`, or shortly before it. */
 function committedCopy(world: World, node: NodeId, from: LogIndex, ops: readonly Op[]): OutcomeOf<'deleted'>['copy'] {
   const requests = ops.filter((op) => 'clientId' in op);
   const committed = world.ghost.groups[groupOfProcess(world.processes, node) ?? 0]?.committed;
-  if (!committed || requests.length === 0 || from > committed.size) return null;
-  const copy = slice(committed, from - 1, committed.size).find(({ entry }) =>
+  if (!committed || requests.length === 0) return null;
+  const start = Math.max(0, Math.min(from, committed.size) - MAX_ENTRIES_BACK);
+  const copy = slice(committed, start, committed.size).find(({ entry }) =>
     requests.some((op) => isEqual(op, entry.op)),
   );
   return copy ? { op: copy.entry.op, index: copy.entry.index } : null;

@@ -132,10 +132,13 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
         story,
         outcomeAt(world, event, [event.node], { kind: 'compacted', index: event.lastIncludedIndex }),
       );
-    case 'EntriesTruncated':
-      return afterDeleting(story, event, step);
+    case 'EntriesTruncated': {
+      // The server has heard from its leader by now, although that event comes later in the step.
+      const accepted = step.events.find((one) => one.type === 'AppendAccepted');
+      return afterDeleting(accepted ? afterHearing(story, accepted, world) : story, event, step);
+    }
     case 'SnapshotInstalled':
-      return afterInstalling(story, event, step);
+      return afterInstalling(afterHearing(story, event, world), event, step);
     case 'CommitAdvanced':
     case 'ClusterRecovered':
       return afterCommit(story, event, step);

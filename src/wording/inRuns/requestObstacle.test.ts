@@ -67,7 +67,7 @@ const PUT = 'call c1 put x 1';
 const START = 'start n1 a';
 
 it.each([
-  [`crash n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it reached only n2.'],
+  [`crash n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it could reach only n2.'],
   [`crash n2, n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it reached no other voter.'],
   [`crash n1; ${PUT}`, '“put x 1” waited, because no server led.'],
   [`pause n1; ${PUT}`, '“put x 1” waited, because leader n1 was paused.'],

@@ -129,6 +129,11 @@ const RULES = {
           `${entry.index} ${truncatedOpText(entry.op)}` === `${index} ${text}` && wasSentAgain(events, entry.op),
       ),
   ],
+  earlierCopy: [
+    /^“(.*)” has an earlier copy, which is committed as entry (\d+)/,
+    ([text, index], { world }) =>
+      committedIn(world).some(({ entry }) => `${entry.index} ${truncatedOpText(entry.op)}` === `${index} ${text}`),
+  ],
   ignored: [
     /had no effect/,
     (_, { world, events }) => events.some(({ type, step }) => type === 'CommandIgnored' && step === world.step),

@@ -16,7 +16,7 @@ it('puts a deletion above the catching up and the retry, and says why it happene
     [
       "You cut c1, n1 and n2 off from the other servers.",
       "c1 sent “put seat alice”. [answered below]",
-      "- n1 couldn’t commit “put seat alice”: it reached only n2.",
+      "- n1 couldn’t commit “put seat alice”: it could reach only n2.",
       "- n4 won term 3, with the votes of n3 and n5.",
       "c2 sent “put seat bob”. [ok]",
       "You repaired the network.",
@@ -35,7 +35,7 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
       "You cut c1, n1 and n2 off from the other servers.",
       "- n4 won term 3, with the votes of n3 and n5.",
       "c1 sent “put x 2”. [answered below]",
-      "- n1 couldn’t commit “put x 2”: it reached only n2.",
+      "- n1 couldn’t commit “put x 2”: it could reach only n2.",
       "c2 sent “put x 3”. [ok]",
       "You crashed the leader n4.",
       "- n3 lost 2 elections: it reached only n5.",
@@ -210,4 +210,21 @@ it('says who has answered a stale read, and that it broke a guarantee', () => {
 
 it('doesn’t call a follower’s reply a heartbeat', () => {
   expect(told('@300 drop next AppendEntriesReply n2 > n1', 400)[0]).toBe('You dropped n2’s AppendEntriesReply to n1.');
+});
+
+it('says that a write has survived if only its retry is deleted', () => {
+  const script = `nodes 5 latency 10
+    timeout n1; await applied 1 on 5; call c1 put x 1; await n3.lastIndex = 2
+    partition n1, n2, c1 | rest; await n1.lastIndex = 3; await applied 3 on 3; heal`;
+  expect(wholeStory(sourceAt(script, 2000)).join('\n')).toMatch(
+    /deleted the uncommitted entry 3 .* “put x 1” has an earlier copy, which is committed as entry 2\./,
+  );
+});
+
+it.each([
+  ['installed', 'crash n3; start n1 a; await applied 2 on 2; snapshot n1; wait 100; restart n3'],
+  ['deleted', 'disconnect n1; start n1 a; wait 50; crash n1; heal; await leader; restart n1'],
+])('says that a server came back before what it %s', (verb, script) => {
+  const story = wholeStory(sourceAt(`nodes 3\ntimeout n1; await applied 1 on 3; ${script}`, 2000));
+  expect(story.join('\n')).toMatch(new RegExp(`came back.*\n.* ${verb} `));
 });

@@ -85,7 +85,7 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
     case 'minority':
       return obstacle.reached.length === 0
         ? t`${obstacle.leader} couldn’t commit “${request}”: it reached no other voter.`
-        : t`${obstacle.leader} couldn’t commit “${request}”: it reached only ${andList(obstacle.reached)}.`;
+        : t`${obstacle.leader} couldn’t commit “${request}”: it could reach only ${andList(obstacle.reached)}.`;
     case 'leader-gone':
       if (obstacle.how === 'deposed') return t`${obstacle.leader} couldn’t commit “${request}”: it no longer led.`;
       return obstacle.how === 'down'

@@ -49,7 +49,11 @@ export function deletionText(
   const areCopies = ops.length === 1 && first.to > from && ops.every((op) => 'clientId' in op);
   const entries = areCopies ? t`${range} (copies of ${names})` : names ? t`${range} (${names})` : range;
   if (committed !== null) return t`${who} deleted ${entries}, although entry ${committed} was committed.`;
-  const again = copy && t`“${truncatedOpText(copy.op)}” was sent again, and is committed as entry ${copy.index}.`;
+  const again =
+    copy &&
+    (copy.index < from
+      ? t`“${truncatedOpText(copy.op)}” has an earlier copy, which is committed as entry ${copy.index}.`
+      : t`“${truncatedOpText(copy.op)}” was sent again, and is committed as entry ${copy.index}.`);
   if (leader === null) return sentences(t`${who} deleted the uncommitted ${entries}.`, again);
   return sentences(
     isBySnapshot
