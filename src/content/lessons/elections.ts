@@ -173,7 +173,7 @@ pause n1
 
 show servers, terms, timers, messages
 about n1
-stop n1 is paused: it does nothing for a while. Without its heartbeats, other servers will soon run out of time.
+stop n1 is paused: it does nothing, and messages to it must wait. Without its heartbeats, other servers will soon run out of time.
 timeout n2
 +5 timeout n3
 wait 8

@@ -113,7 +113,7 @@ about c1, $old
 question c1 sends x = 3 to the old leader. Will that be committed? {
   choice Yes
     if $old.commitIndex = 3
-    because A leader can’t commit alone.
+    because A leader needs a majority.
   choice No
     if $old.commitIndex = 2
     because Only two servers can store it, and that’s no majority. So c1 gets no answer.
@@ -141,7 +141,7 @@ stop Three servers have stored x = 4, so it’s committed. The other two have x 
 
 show servers, terms
 about $old | leader
-goal Two leaders, and two different logs. Repair the network, and see who gives way. {
+goal The partition made two leaders and two different logs. Repair the network, and see who gives way. {
   reach $old.role = follower
   button Repair the network
   solve heal
@@ -151,7 +151,7 @@ wait 5
 expect count of leaders = 1
 
 about $old
-stop The old leader hears of the newer term, and steps down. A newer term always wins.
+stop The old leader hears of the newer term, and steps down. Now there is one leader again.
 
 show logs
 about entry 3 of servers
