@@ -196,7 +196,11 @@ export function LessonPanel({ world }: { readonly world: World }) {
       {showsStory && <Story isOpen={isStoryOpen} />}
       <LessonControls state={state} world={world}>
         {showsStory && (
-          <StoryButton isOpen={isStoryOpen} onToggle={() => setStoryOpenAt(isStoryOpen ? null : textKey)} />
+          <StoryButton
+            isOpen={isStoryOpen}
+            isNeeded={phase === 'answered' && !playing && picked !== stop?.right}
+            onToggle={() => setStoryOpenAt(isStoryOpen ? null : textKey)}
+          />
         )}
       </LessonControls>
     </>

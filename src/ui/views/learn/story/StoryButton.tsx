@@ -10,10 +10,12 @@ import './lessonStory.css';
 
 interface Props {
   readonly isOpen: boolean;
+  /** The reader has answered wrongly, and the story says why. */
+  readonly isNeeded: boolean;
   readonly onToggle: () => void;
 }
 
-export default function StoryButton({ isOpen, onToggle }: Props): ReactNode {
+export default function StoryButton({ isOpen, isNeeded, onToggle }: Props): ReactNode {
   const hasOnlyActions = usePage(selectHasOnlyActions);
   function toggle(): void {
     // The text must not come back beside the picture of another moment.
@@ -22,7 +24,7 @@ export default function StoryButton({ isOpen, onToggle }: Props): ReactNode {
   }
   return (
     <Button
-      className="small lesson-repair lesson-story-button"
+      className={`small lesson-repair lesson-story-button${isNeeded && !isOpen ? ' solid' : ''}`}
       aria-expanded={isOpen}
       aria-controls="lesson-story"
       onClick={toggle}
