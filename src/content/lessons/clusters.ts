@@ -151,8 +151,8 @@ stop Group 100 has sent the shard. Group 101 has put it into its own log, and ha
 about c1, leader of 100
 stop Group 100 logged the request, too, but refused to carry it out. So the client asked the controller who has the shard now.
 
-show servers, clients, logs, requests
-about group 101
+show servers, logs, requests
+about entry 4 of group 101
 stop The shard’s entry also told group 101 which requests have run. So nothing happens twice, even during a move.
 await settled
 

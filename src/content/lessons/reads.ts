@@ -40,9 +40,9 @@ about n1
 stop A majority has answered. So there was no newer leader when c1 asked, and n1 could answer from its own data.
 let i = n1.lastIndex
 
-show logs, terms, messages
+show servers, clients, logs
 about log of n1
-question Now three clients read x at the same time. By how much will the log grow? {
+question Now the clients c1, c2 and c3 read x at the same time. By how much will the log grow? {
   choice By 3 entries
     if n1.lastIndex - $i = 3
     because That would be so if reads went through the log.

@@ -255,7 +255,7 @@ export function spotsIn(box: Box, count: number, { cell, fontSize }: RolesLayout
   const length = Math.min(count, perRow(box.width, cell) * Math.round(room / cell.height));
   const rows = Math.ceil(length / perRow(box.width, cell));
   const columns = Math.ceil(length / rows);
-  const top = box.y + TITLE_HEIGHT + (room - rows * cell.height + cell.width + cell.width / 12) / 2;
+  const top = box.y + TITLE_HEIGHT + (room - rows * cell.height + cell.width) / 2;
   return Array.from({ length }, (_, i) => {
     const row = Math.floor(i / columns);
     const inRow = Math.min(columns, length - row * columns);

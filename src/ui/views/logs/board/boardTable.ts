@@ -5,6 +5,7 @@ import type { EventOf } from '../../../../model/event.ts';
 import { groupStores } from '../../../../model/kv/stores.ts';
 import type { ShownColumn } from '../../../../model/scenario/shownPart.ts';
 import type { ServerNode, World } from '../../../../model/world.ts';
+import { truncate } from '../../../../wording/text/op.ts';
 import type { ReplacedEntry } from '../../../figures/EntryFigure.tsx';
 import type { Size } from '../../../figures/geometry.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from '../../../figures/valueTexts.ts';
@@ -84,10 +85,24 @@ const unfolded = ({ layout }: BoardTable): number => layout.columns.filter(({ ki
 
 /** `size` is in page units. Replaced entries are drawn only if no command has to give way. */
 export function boardTable(source: BoardSource, size: Size): BoardTable {
-  const plain = fittedTable({ ...source, deletions: [] }, size);
+  const plain = tableWithPointed({ ...source, deletions: [] }, size);
   if (!source.deletions?.length) return plain;
   const whole = fittedTable(source, size);
   return unfolded(whole) === unfolded(plain) && whole.layout.isDense === plain.layout.isDense ? whole : plain;
+}
+
+/** The lengths to which the command of the pointed entry may be cut. */
+const POINTED_LETTERS = [12, 8];
+
+/** The entry that a stop is about keeps at least the start of its command, even if the others then lose theirs. */
+function tableWithPointed(source: BoardSource, size: Size): BoardTable {
+  const hidesPointed = ({ layout }: BoardTable): boolean =>
+    layout.columns.some(({ kind, first }) => first === source.pointed && kind === 'small');
+  const whole = fittedTable(source, size);
+  if (!hidesPointed(whole)) return whole;
+  return (
+    POINTED_LETTERS.map((letters) => fittedTable(source, size, letters)).find((one) => !hidesPointed(one)) ?? whole
+  );
 }
 
 /** Returns the entry that a server has deleted for the one in this cell. A bug can delete an entry and get it back. */
@@ -123,7 +138,7 @@ function dataLettersOf(rows: readonly Pick<BoardRow, 'data'>[], columns: readonl
   );
 }
 
-function fittedTable(source: BoardSource, size: Size): BoardTable {
+function fittedTable(source: BoardSource, size: Size, pointedLetters: number = Infinity): BoardTable {
   const { world, scene, servers, keepsSessions, replaced, skipped, isAsking, hidesApplied } = source;
   const { setup } = world;
   const { columns = [], showsRequests } = scene;
@@ -139,7 +154,7 @@ function fittedTable(source: BoardSource, size: Size): BoardTable {
   const asShown = (cell: LogCell): LogCell =>
     hidesApplied && cell.state !== 'stored' ? { ...cell, state: 'committed' } : cell;
   const textOf = (server: ServerNode, cell: LogCell): string => {
-    const text = cellText(server, cell, setup);
+    const text = truncate(cellText(server, cell, setup), cell.index === source.pointed ? pointedLetters : Infinity);
     return showsRequests ? withRequestNumber(text, cell.entry, size.width >= (isAlone ? NARROW_BELOW : 0)) : text;
   };
   const whole = servers.map((server) => {

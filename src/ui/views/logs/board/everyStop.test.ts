@@ -109,6 +109,16 @@ describe('the ends of snapshots and logs', () => {
   });
 });
 
+it('the entry that a stop is about keeps its command on every screen', () => {
+  const stop = stopsOfLesson('moving-a-shard').find(({ name }) => name === 'moving-a-shard 6')!;
+  const owner = logGroups(stop.world).find(({ group }) => group === 101)!;
+  for (const screen of Object.keys(SCREENS)) {
+    const { cells, entries } = tableOn(screen, stop, owner).rows[0]!;
+    const shown = cells.find(({ column, entry }) => column.kind === 'full' && entry.op.type === 'installShard');
+    expect(entries.find(({ index }) => index === shown?.index)?.text, screen).toMatch(/^install/);
+  }
+});
+
 it('the controller’s log shows the join and folds the queries', () => {
   const stop = stopsOfLesson('shards').find(({ name }) => name === 'shards 3')!;
   const controller = logGroups(stop.world).find(({ servers }) => servers[0]?.id === 's1')!;

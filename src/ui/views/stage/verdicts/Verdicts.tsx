@@ -54,7 +54,10 @@ export default function Verdicts({
   // A card that dodged moving messages couldn't be read. If there is no place off their routes, they pass above it.
   const pausedAt = usePage((state) => (selectIsStill(state) ? selectShownTime(state) : null));
   const messages = useStable(pausedAt === null ? [] : messageSpace(world, props.layout, pausedAt));
-  return verdicts.length > 0 && <Cards messages={messages} verdicts={verdicts} longLabels={longLabels} {...props} />;
+  // A card gives way to the messages that a stop is about. At a question, its reason explains the answer.
+  const { stop } = world.director;
+  const keepsWords = props.keepsWords && !(stop?.action.do === 'stop' && stop.about?.kind === 'messages');
+  return verdicts.length > 0 && <Cards {...props} {...{ messages, verdicts, longLabels, keepsWords }} />;
 }
 
 function longLabelsOf(world: World): LongLabels {
