@@ -1,4 +1,4 @@
-// Films Play's stage and logs while the run plays. The page's clock is advanced by hand, so a slow computer drops no frames.
+// Films Play's stage, logs and story while the run plays. The page's clock is advanced by hand, so a slow computer drops no frames.
 import type { Page } from '@playwright/test';
 import { animatedWebp, type Frame } from './animatedWebp.ts';
 
@@ -43,8 +43,8 @@ async function encodeChanges([png, pngBefore, clip]: readonly [string, string | 
 /** Plays a paused run up to the virtual time `untilMs`, and returns an animated WebP. The page needs Playwright's clock. */
 export async function film(page: Page, untilMs: number): Promise<Buffer> {
   const side = await page.locator('.side-column').boundingBox();
-  if (!side) throw new Error('The film ends at the side column, which isn’t visible.');
-  const clip = { x: 0, y: Math.ceil(side.y), width: Math.floor(side.x) - 1, height: Math.floor(side.height) };
+  if (!side) throw new Error('The film is as high as the side column, which isn’t visible.');
+  const clip = { x: 0, y: Math.ceil(side.y), width: Math.floor(side.x + side.width), height: Math.floor(side.height) };
   const devTools = await page.context().newCDPSession(page);
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
   await page.keyboard.press('Space');
