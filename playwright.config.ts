@@ -2,6 +2,8 @@
 
 // The tests import some 600 files of src. Playwright's own compiler would double the time until the first test.
 import './scripts/stripTypes.mjs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { SCREENS } from './e2e/support/screens.ts';
 import { findChromium } from './scripts/setup.mjs';
@@ -28,6 +30,14 @@ function testsOf(excluded: RegExp, quick: RegExp) {
   };
 }
 
+/** Loading all files only to find the quick tests would take seconds, because many prepare their runs when they are imported. */
+function filesWithQuickTests(): string[] {
+  const folder = join(import.meta.dirname, 'e2e');
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.spec.ts') && readFileSync(join(folder, file), 'utf8').includes('@quick'))
+    .map((file) => file.replaceAll('\\', '/'));
+}
+
 /**
  * Chromium's address bar is made of two web pages, which cost more for each test than ours. The others are what Playwright switches
  * off and these tests notice: a second list replaces the first.
@@ -50,6 +60,7 @@ const SWITCHED_OFF = [
 
 export default defineConfig({
   testDir: 'e2e',
+  ...(suite === 'quick' && { testMatch: filesWithQuickTests() }),
   outputDir: 'test-results',
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),

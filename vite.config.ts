@@ -14,7 +14,7 @@ import { LONG_TAG } from './scripts/suites.ts';
 
 /** Vitest turns every imported name into a getter, which makes the engine half as fast. So Node imports these files itself. */
 const IMPORTED_BY_NODE =
-  /\/src\/(model|files|scenario|wire|wording|engine|export|worker|debug(?!\/(cli|maelstrom|wasm|page|site|(\w+\/)?views)\/)|translations(?!\/load))\/.*(?<!\.test|\.fixture)\.ts$/;
+  /\/src\/(model|files|planner|scenario|content(?!\/books)|wire|wording|engine|export|worker|debug(?!\/(cli|maelstrom|wasm|page|site|(\w+\/)?views)\/)|translations(?!\/load))\/.*(?<!\.test|\.fixture)\.ts$/;
 /** Watch mode sees changes only in files that Vitest imports, so it has to import them all. */
 const isSingleRun = process.argv.includes('run') || process.argv.includes('--run');
 /** These run in a process of their own, in which Vitest imports every file. */
@@ -24,6 +24,9 @@ const ISOLATED_TESTS = [
   // It keeps the syntax trees of all files, which would slow down every later garbage collection.
   'src/tidy.test.ts',
 ];
+
+/** `npm test` sets these (scripts/stages.mjs). */
+const workerFlags = process.env.WORKER_NODE_FLAGS?.split(' ') ?? [];
 
 const visit = firstVisit();
 
@@ -85,10 +88,16 @@ export default defineConfig({
           exclude: ISOLATED_TESTS,
           server: { deps: { external: isSingleRun ? [IMPORTED_BY_NODE] : [] } },
           // Each step of the engine leaves short-lived objects. A larger young generation (in MB) collects them less often.
-          execArgv: ['--import', './scripts/stripTypes.mjs', '--enable-source-maps', '--max-semi-space-size=64'],
+          execArgv: [
+            '--import',
+            './scripts/stripTypes.mjs',
+            '--enable-source-maps',
+            '--max-semi-space-size=64',
+            ...workerFlags,
+          ],
         },
       },
-      { extends: true, test: { name: 'isolated', isolate: true, include: ISOLATED_TESTS } },
+      { extends: true, test: { name: 'isolated', isolate: true, include: ISOLATED_TESTS, execArgv: workerFlags } },
     ],
   },
 });

@@ -44,8 +44,8 @@ export function run(command, args, env = {}, output = 1) {
 }
 
 /** Runs a tool of node_modules by the name of its command. Resolves to its exit code. */
-export function runTool(name, args, env = {}) {
-  return run(process.execPath, [toolPath(name), ...args], env);
+export function runTool(name, args, env = {}, nodeFlags = []) {
+  return run(process.execPath, [...nodeFlags, toolPath(name), ...args], env);
 }
 
 function toolPath(name) {

@@ -1,7 +1,6 @@
 // The stages of the two test suites. Each stage gets `{ suite, passed, sharesCores }`: the suite's name, the stages that have passed,
 // and whether two stages run at once. It resolves to a tally.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { canInstall, installPackages } from './apt.mjs';
 import { findChromium, findGo, HEADLESS_SHELL, ROOT, run, runTool, SetupError } from './setup.mjs';
@@ -10,10 +9,28 @@ import { failureLine, labsTally, playwrightTally, tallyOf, vitestTally } from '.
 
 export const CACHE = join(ROOT, '.cache');
 
+/**
+ * V8 and Go optimise code and collect garbage on further threads, which is free only while a core is idle. When stages share the cores,
+ * these settings save about a fifth of the processor time. TypeScript's compiler is a Go program.
+ */
+const SHARING = { nodeFlags: ['--no-turbo-inlining', '--single-threaded-gc'], env: { GOGC: '400' } };
+
+/** @type {(context: { sharesCores: boolean }, tool: string, args: string[], env?: object) => Promise<number>} */
+function runInStage({ sharesCores }, tool, args, env = {}) {
+  if (!sharesCores) return runTool(tool, args, env);
+  // vite.config.ts passes WORKER_NODE_FLAGS on to Vitest's workers.
+  return runTool(
+    tool,
+    args,
+    { ...SHARING.env, WORKER_NODE_FLAGS: SHARING.nodeFlags.join(' '), ...env },
+    SHARING.nodeFlags,
+  );
+}
+
 /** Runs tools one after the other. Together they count as one test. */
-async function runAsOneTest(...commands) {
+async function runAsOneTest(context, ...commands) {
   for (const [tool, ...args] of commands) {
-    if ((await runTool(tool, args)) !== 0) return tallyOf(0, [[tool, ...args].join(' ')]);
+    if ((await runInStage(context, tool, args)) !== 0) return tallyOf(0, [[tool, ...args].join(' ')]);
   }
   return tallyOf(1);
 }
@@ -39,12 +56,12 @@ async function runWithReport(name, { count, timesOf }, runTests) {
   }
 }
 
-function vitest(name, { suite, sharesCores }, options, env = {}) {
-  const workers = sharesCores && { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) };
+function vitest(name, context, options, env = {}) {
+  const { suite } = context;
   const reporter = '--reporter=./scripts/vitestReporter.mjs';
   const filter = `--tags-filter=${suite === 'long' ? 'long' : '!long'}`;
   return runWithReport(name, { count: (report) => vitestTally(report, suite), timesOf: ({ times }) => times }, (file) =>
-    runTool('vitest', ['run', reporter, filter, ...options], { ...env, ...workers, TEST_REPORT: file }),
+    runInStage(context, 'vitest', ['run', reporter, filter, ...options], { ...env, TEST_REPORT: file }),
   );
 }
 
@@ -60,9 +77,10 @@ async function ensureChromium() {
   throw new SetupError('Chromium could not be installed. Install Chromium or Chrome, or set CHROME_PATH.');
 }
 
-const types = () => runAsOneTest(['tsc', '-b']);
-const lint = () => runAsOneTest(['biome', 'check', '.'], ['oxlint', '--quiet']);
-const build = () => runAsOneTest(['vite', 'build', '--logLevel', 'warn']);
+/** Parallel checkers repeat each other's work, which pays off only if cores are free. */
+const types = (context) => runAsOneTest(context, ['tsc', '-b', ...(context.sharesCores ? ['--singleThreaded'] : [])]);
+const lint = (context) => runAsOneTest(context, ['biome', 'check', '.'], ['oxlint', '--quiet']);
+const build = (context) => runAsOneTest(context, ['vite', 'build', '--logLevel', 'warn']);
 /** Beside another stage, it prints only its failures and its summary. */
 const unit = (context) => vitest('unit', context, [`--reporter=${context.sharesCores ? 'minimal' : 'default'}`]);
 
@@ -89,15 +107,18 @@ async function go(context) {
   console.log(version);
   // One long test opens a lab in the page.
   const env = context.suite === 'long' ? { CHROME_PATH: await ensureChromium() } : {};
-  return vitest('go', context, ['--reporter=default', '--config', 'recorder/vitest.config.ts'], env);
+  // Most files have no quick test, and a process for each would import the same sources again.
+  const isolate = `--isolate=${context.suite === 'long'}`;
+  return vitest('go', context, ['--reporter=default', isolate, '--config', 'recorder/vitest.config.ts'], env);
 }
 
-async function e2e({ suite, passed }) {
+async function e2e(context) {
+  const { suite, passed } = context;
   const chromium = await ensureChromium();
   console.log(`Chromium: ${chromium}`);
   const env = { SUITE: suite, CHROME_PATH: chromium, ...(passed.has('build') && { E2E_BUILT: '1' }) };
   return runWithReport('e2e', { count: playwrightTally, timesOf: playwrightTimes }, (file) =>
-    runTool('playwright', ['test', '--reporter=list,json'], { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file }),
+    runInStage(context, 'playwright', ['test', '--reporter=list,json'], { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file }),
   );
 }
 

@@ -44,8 +44,8 @@ async function attempt(stage, context) {
 }
 
 /**
- * Divides the stages into sequences that run at once. The quick unit tests take about as long as all other stages together, and several
- * of those use only one core. Each long stage keeps all cores busy.
+ * Divides the stages into sequences that run at once. Several quick stages use only one core, so the unit tests run beside them. Both
+ * sequences end with a stage that can use all cores. Each long stage keeps all cores busy.
  * @type {(suite: string, stages: string[]) => string[][]}
  */
 function sequencesOf(suite, stages) {

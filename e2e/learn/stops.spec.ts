@@ -115,7 +115,7 @@ function longestWrongAnswers(worlds: readonly World[]) {
 
 for (const chapter of CHAPTERS) {
   if (![...chapter.lessons, { id: 'test' }].some(isChosen)) continue;
-  const tag = chapter.id === 'reads' ? '@quick-phone' : '@phone';
+  const tag = chapter.id === 'bugs' ? '@quick-phone' : '@phone';
   test(`the picture shows what each sentence names: ${chapter.id}`, { tag }, async ({ playground, isMobile }) => {
     const { page } = playground;
     // Each size gets another run of the chapter's test.

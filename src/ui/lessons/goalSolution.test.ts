@@ -34,7 +34,7 @@ describe('a goal', () => {
 });
 
 describe('a reader who does more than a goal asks for', () => {
-  for (const [cases, suite] of bySuite(LESSONS, (_, i) => i % 9 === 0))
+  for (const [cases, suite] of bySuite(LESSONS, (_, i) => i > 0 && i % 9 === 0))
     it.each(cases)('doesn’t make the following texts of $id false', suite, async ({ text }) => {
       const { session, state } = testSession();
       const scenario = read(text);

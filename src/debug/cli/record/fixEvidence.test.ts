@@ -143,12 +143,11 @@ describe('the loop of search, edit and recheck', () => {
   }
 
   const habits = ['stops', 'keeps going', 'searches that test again', 'follows the advice'];
-  for (const [testCounts, suite] of bySuite([1, 4, 8, 25], (tests) => tests === 1))
-    it.each(habits)('rarely says “gone” wrongly if the user %s', suite, (habit) => {
-      const labs = testCounts.flatMap((tests) =>
-        [() => 0.01, () => 0.002, () => 0.0005, (i: number) => 0.02 / (i + 1)].map((rateOf) =>
-          Array.from({ length: tests }, (_, i) => [`T${i}`, rateOf(i)] as const),
-        ),
+  const loops = habits.flatMap((habit) => [1, 4, 8, 25].map((tests) => [habit, tests] as const));
+  for (const [cases, suite] of bySuite(loops, ([habit, tests]) => habit === 'follows the advice' && tests === 1))
+    it.each(cases)('rarely says “gone” wrongly if the user %s, with %i tests', suite, (habit, tests) => {
+      const labs = [() => 0.01, () => 0.002, () => 0.0005, (i: number) => 0.02 / (i + 1)].map((rateOf) =>
+        Array.from({ length: tests }, (_, i) => [`T${i}`, rateOf(i)] as const),
       );
       for (const rates of labs) {
         const trials = Array.from({ length: TRIALS }, (_, trial) => falseGones(rates, habit, trial));

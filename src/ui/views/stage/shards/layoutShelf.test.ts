@@ -1,6 +1,6 @@
 // The shards' boxes and their moves, compared with the servers' own state in random runs.
 import { expect, it } from 'vitest';
-import { bySuite } from '../../../../../scripts/suites.ts';
+import { LONG } from '../../../../../scripts/suites.ts';
 import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
 import { runTrial } from '../../../../engine/trial.ts';
 import { handoverOf } from '../../../../model/kv/handover.ts';
@@ -74,23 +74,37 @@ function checkMove(world: World, shard: number): string | undefined {
   return kind;
 }
 
-for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5, 6], (seed) => seed === 6))
-  it.each(seeds)('draws the keys of the named server, and tells each move as it is, seed %i', suite, (seed) => {
-    const waits = new Set<string | undefined>();
-    let compared = 0;
-    runTrial(read(randomShardScenario(seed, [], seed % 2 ? 'groups' : 'clerk')), {
-      until: null,
-      onEvents(_, world): void {
-        if (world.step % 97 !== 0) return;
-        for (const gid of [100, 101, 102]) compared += checkBoxes(world, gid);
-        for (let shard = 0; shard < world.setup.shards; shard++) waits.add(checkMove(world, shard));
-      },
-    });
-    expect(compared).toBeGreaterThan(100);
-    expect([...waits]).toEqual(expect.arrayContaining(['freeze', 'install', 'delete']));
+/** Checks the boxes and the moves at every `stride`th step of a run. */
+function checkRun(text: string, stride: number): void {
+  const waits = new Set<string | undefined>();
+  let compared = 0;
+  runTrial(read(text), {
+    until: null,
+    onEvents(_, world): void {
+      if (world.step % stride !== 0) return;
+      for (const gid of [100, 101, 102]) compared += checkBoxes(world, gid);
+      for (let shard = 0; shard < world.setup.shards; shard++) waits.add(checkMove(world, shard));
+    },
   });
+  expect(compared).toBeGreaterThan(100);
+  expect([...waits]).toEqual(expect.arrayContaining(['freeze', 'install', 'delete']));
+}
 
 const MOVE = 'call c2 move 0 to 101';
+
+it.each(['groups', 'clerk'])('draws the keys of the named server, and tells a move by %s as it is', (handover) => {
+  checkRun(
+    `raft 1\nnodes 3  shards 4  groups 3  clerks 2  handover ${handover}
+    await leader; call c2 join 100, 101; await answered; await settled
+    call c1 put pet cat; call c1 put city Oslo; await answered; ${MOVE}; wait 700; end`,
+    19,
+  );
+});
+
+it.each([1, 2, 3, 4, 5, 6])('draws the keys and tells each move in a random run, seed %i', LONG, (seed) => {
+  checkRun(randomShardScenario(seed, [], seed % 2 ? 'groups' : 'clerk'), 97);
+});
+
 const CLIENT_CRASHES = `let n = leader of 100.commitIndex; ${MOVE}; await leader of 100.commitIndex > $n; crash c2`;
 
 it.each([
