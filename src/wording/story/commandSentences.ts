@@ -63,12 +63,14 @@ export function actionSentences(actions: readonly Action[], telling: Telling = {
   const likenessOf = (one: Action): string =>
     one.command.type === 'call'
       ? `${isQueued(one)} ${'key' in one.command.call || one.ref.step}`
-      : `${one.command.type} ${actorOf(one)}`;
+      : `${one.command.type} ${one.by === 'hand' ? actorOf(one) : one.by}`;
   const all: [Action, ...Action[]][] = [];
+  let lastLikeness = '';
   for (const action of actions) {
-    const last = all.at(-1);
-    if (last && JOINED.includes(action.command.type) && likenessOf(last[0]) === likenessOf(action)) last.push(action);
+    const [last, likeness] = [all.at(-1), likenessOf(action)];
+    if (last && JOINED.includes(action.command.type) && likeness === lastLikeness) last.push(action);
     else all.push([action]);
+    lastLikeness = likeness;
   }
   return all.map((series) => ({
     actions: series,

@@ -41,11 +41,13 @@ export function StoryList(props: Props): ReactNode {
   const [limit, setLimit] = useState(LISTED_BLOCKS);
   const { story, episodes, notes, isSenders, bugTitle } = source;
   const answers = story.outcomes.filter(({ kind }) => kind === 'answered' || kind === 'retried').length;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only an action or an answer changes an earlier block
+  // A further request changes no earlier block, and a script can send thousands.
+  const otherActions = story.actions.filter(({ op }) => op === null).length;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only such an action or an answer changes an earlier block
   const earlier = useMemo(
     () => (hasOnlyActions ? [] : earlierBlocks(source, opened, limit)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, story.step, story.actions, answers, notes, isSenders, bugTitle, opened, limit, hasOnlyActions],
+    [episodes, story.step, otherActions, answers, notes, isSenders, bugTitle, opened, limit, hasOnlyActions],
   );
   const current = useMemo(() => (hasOnlyActions ? actionsBlock : currentBlock)(source), [source, hasOnlyActions]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];
