@@ -2,16 +2,14 @@
 import type { Measured } from './row.ts';
 
 const ROUNDS = 3;
+/** A change should cost at most this many times the baseline's time. */
+const AIM = 1.1;
 
 const median = (rounds: readonly Measured[]): Measured =>
   rounds.toSorted((a, b) => a.value - b.value)[rounds.length >> 1] as Measured;
 
-/** The two versions take turns, so that a change in the machine's speed affects both. `aim` is a ratio to release 3c2f3f87. */
-export async function againstBaseline(
-  url: string,
-  aim: number,
-  measure: (url: string) => Promise<Measured>,
-): Promise<Measured> {
+/** The two versions take turns, so that a change in the machine's speed affects both. */
+export async function againstBaseline(url: string, measure: (url: string) => Promise<Measured>): Promise<Measured> {
   const { BASELINE_URL } = process.env;
   const ourRounds: Measured[] = [];
   const baselineRounds: Measured[] = [];
@@ -26,6 +24,6 @@ export async function againstBaseline(
   const comparison = `${ratio.toFixed(2)} of the baseline (${baseline.value.toFixed(1)} ms, ${baseline.detail})`;
   return {
     ...ours,
-    detail: `${ours.detail}, ${comparison}, which ${ratio <= aim ? 'meets' : 'misses'} the aim of ${aim}`,
+    detail: `${ours.detail}, ${comparison}, which ${ratio <= AIM ? 'meets' : 'misses'} the aim of ${AIM}`,
   };
 }

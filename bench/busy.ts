@@ -7,6 +7,7 @@ import { ACTIONS, runByHand } from './byHand.ts';
 import { momentWith, OPEN_TIMEOUT_MS } from './frame.ts';
 import { onPage } from './onPage.ts';
 import type { Benchmark, Measured } from './row.ts';
+import { meanFrameCost } from './trace.ts';
 
 const WARM_UP_MS = 6000;
 const MEASURE_MS = 6000;
@@ -14,35 +15,18 @@ const MEASURE_MS = 6000;
 /** Starts a run in the page at `url`. */
 type Start = (page: Page, url: string) => Promise<void>;
 
-/** Runs in the page. */
-async function countFrames(ms: number): Promise<number> {
-  let frames = 0;
-  for (const end = performance.now() + ms; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
-  return frames;
-}
-
 /** Measures the time per frame, because a thread that is always busy gets slower only by dropping frames. */
 async function loadOf(page: Page, url: string, start: Start): Promise<Measured> {
   await page.goto('about:blank');
   await start(page, url);
   await page.waitForTimeout(WARM_UP_MS);
-  const tab = await page.context().newCDPSession(page);
-  await tab.send('Performance.enable');
-  const threadMs = async (): Promise<number> => {
-    const { metrics } = await tab.send('Performance.getMetrics');
-    return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
-  };
-  const before = await threadMs();
-  const frames = await page.evaluate(countFrames, MEASURE_MS);
-  const used = (await threadMs()) - before;
-  await tab.detach();
-  return { value: used / frames, detail: `${Math.round((1000 * frames) / MEASURE_MS)} frames/s` };
+  return meanFrameCost(page, MEASURE_MS);
 }
 
-function measure(baselineAim: number, start: Start): Promise<Measured> {
+function measure(start: Start): Promise<Measured> {
   return onPage(async (page, address) => {
     await page.setViewportSize({ width: 1366, height: 640 });
-    return againstBaseline(address, baselineAim, (url) => loadOf(page, url, start));
+    return againstBaseline(address, (url) => loadOf(page, url, start));
   });
 }
 
@@ -56,10 +40,16 @@ function playFrom(text: string, moment: Pick<World, 'step' | 'now'>): Start {
 
 export const heartbeats: Benchmark = {
   name: 'main thread per frame, a new cluster with only heartbeats',
-  budget: 7.46,
+  budget: 8.3,
   aim: 4.7,
   unit: 'ms',
-  run: () => measure(0.75, async (page, url) => void (await page.goto(`${url}?area=play`))),
+  calibration: 'page',
+  run: () =>
+    measure(async (page, url) => {
+      await page.goto(`${url}?area=play`);
+      // The election plays slowly. The warm-up then outlasts the leader's first entry.
+      await page.locator('[data-node][data-role=leader]').waitFor();
+    }),
 };
 
 const KEYS = 1000;
@@ -74,10 +64,11 @@ const MANY_KEYS = [
 
 export const manyKeys: Benchmark = {
   name: 'main thread per frame, 25 servers with 1,000 keys and one busy client',
-  budget: 33,
+  budget: 33.4,
   aim: 16.7,
   unit: 'ms',
-  run: () => measure(0.5, playFrom(MANY_KEYS, momentWith(0, MANY_KEYS, FILLED_AT))),
+  calibration: 'page',
+  run: () => measure(playFrom(MANY_KEYS, momentWith(0, MANY_KEYS, FILLED_AT))),
 };
 
 /** n2 fails one election after another, so the story never stops growing. */
@@ -87,24 +78,24 @@ const LATE_STEP = 100_100;
 
 export const longStory: Benchmark = {
   name: 'main thread per frame, 100,000 steps after the last action',
-  budget: 7.96,
+  budget: 15.4,
   unit: 'ms',
+  calibration: 'page',
   run() {
     let world = momentWith(0, CUT_OFF, 0);
     while (world.step < LATE_STEP) world = step(world).world;
-    // The aim is a ratio to release 89c65aed.
-    return measure(1.1, playFrom(CUT_OFF, world));
+    return measure(playFrom(CUT_OFF, world));
   },
 };
 
 export const manyActions: Benchmark = {
   name: 'main thread per frame, after 1,000 actions by hand',
-  budget: 18.6,
+  budget: 24.8,
   unit: 'ms',
+  calibration: 'page',
   run() {
     const { text, end } = runByHand(ACTIONS - 1);
-    // The aim is a ratio to release 1b4287cf.
-    return measure(1.1, async (page, url) => {
+    return measure(async (page, url) => {
       await playFrom(text, end)(page, url);
       // The last action makes the run the user's own, so the page no longer shows it as a shared one.
       await page.getByRole('button', { name: 'Write', exact: true }).click();

@@ -43,19 +43,28 @@ const medianUntil = (selector: string, isOffered = false): Promise<number> =>
   });
 
 export const chart: readonly Benchmark[] = [
-  { name: 'a chart: its first dots', budget: 1190, aim: 300, unit: 'ms', run: () => medianUntil(FIRST_DOTS) },
   {
-    name: 'a chart: its first dots, after the menu has offered one',
-    budget: 469,
+    name: 'a chart: its first dots',
+    budget: 1160,
     aim: 300,
     unit: 'ms',
+    calibration: 'page',
+    run: () => medianUntil(FIRST_DOTS),
+  },
+  {
+    name: 'a chart: its first dots, after the menu has offered one',
+    budget: 364,
+    aim: 300,
+    unit: 'ms',
+    calibration: 'page',
     run: () => medianUntil(FIRST_DOTS, true),
   },
   {
     name: 'a chart: 1,000 runs for each of four rows, on all cores',
-    budget: 8090,
+    budget: 5660,
     aim: 4000,
     unit: 'ms',
+    calibration: 'page',
     run: () => medianUntil('.chart[data-status="done"]'),
   },
 ];

@@ -62,9 +62,10 @@ async function playedCosts(page: Page, url: string, { text, moment, tab, seconds
 /** Seven servers, all panels open. */
 export const frame: Benchmark = {
   name: 'main thread per frame, 7 servers, 200 messages, 95th percentile',
-  budget: 29.5,
+  budget: 35.2,
   aim: 21,
   unit: 'ms',
+  calibration: 'page',
   run() {
     const playback = { text: MANY_MESSAGES, moment: momentWith(200, MANY_MESSAGES, 0), tab: 'logs', seconds: 8 };
     return onPage((page, url) => playedCosts(page, url, playback)).then(percentile95);
@@ -74,12 +75,13 @@ export const frame: Benchmark = {
 /** A sharded store while shards change hands. In every version, `tab=shards` opens the view that shows it. */
 export const groups: Benchmark = {
   name: 'main thread per frame, 25 servers in 5 groups, 95th percentile',
-  budget: 39.6,
+  budget: 43.4,
   unit: 'ms',
+  calibration: 'page',
   run() {
     const playback = { text: MANY_GROUPS, moment: momentWith(55, MANY_GROUPS, 1900), tab: 'shards', seconds: 8 };
     return onPage((page, address) =>
-      againstBaseline(address, 1, async (url) => {
+      againstBaseline(address, async (url) => {
         const costs = await playedCosts(page, url, playback);
         return { value: percentile95(costs), detail: `${Math.round(costs.length / playback.seconds)} frames/s` };
       }),

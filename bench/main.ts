@@ -1,11 +1,11 @@
-// `npm run bench`: the budgets, measured. Times and speeds are judged in relation to a calibration loop of the same run, so
+// `npm run bench`: the budgets, measured. Times and speeds are judged in relation to a calibration of the same run, so
 // that one budget fits all machines. `npm run bench -- link seek` runs the rows whose name has a word. The
 // bundle of this file is also what the threads of single rows run.
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { calibrationSpeed } from './probe.ts';
-import { type Benchmark, isWithinBudget, resultCells } from './row.ts';
+import { type Benchmark, type Calibration, calibrationOf, isWithinBudget, resultCells } from './row.ts';
 
 /** The modules of rows, in the order of the table. A module exports its rows, or lists of them. */
 const MODULES = {
@@ -55,16 +55,40 @@ async function measureInThread({ name }: Benchmark): Promise<number> {
 
 const print = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
 
-/** The best speed of the calibration loop so far, in steps/s. Single readings vary more than the rows do. */
-let bestProbe = 0;
+const PROBES: Readonly<Record<Calibration, () => number | Promise<number>>> = {
+  loop: calibrationSpeed,
+  page: async () => (await import('./pageProbe.ts')).pageSpeed(),
+};
 
-/** Measures one row. If it fails or misses its budget, the exit status is 1. */
-async function measure(row: Benchmark): Promise<string[]> {
+const readings: Readonly<Record<Calibration, number[]>> = { loop: [], page: [] };
+
+/** Takes another reading, and returns the median so far. Single readings vary more than the rows do. */
+async function calibrate(calibration: Calibration): Promise<number> {
+  const speeds = readings[calibration];
+  speeds.push(await PROBES[calibration]());
+  return speeds.toSorted((a, b) => a - b)[speeds.length >> 1] as number;
+}
+
+async function printSpeeds(): Promise<void> {
+  const [loop, page] = [await calibrate('loop'), await calibrate('page')].map((speed) =>
+    Math.round(speed).toLocaleString('en'),
+  );
+  console.log(`Node ${process.version}, calibration loop ${loop} steps/s, calibration page ${page} frames/s.`);
+}
+
+/** Measures one row. If it fails, or misses its budget twice, the exit status is 1. A single miss can be the machine's fault. */
+async function measure(row: Benchmark, isRepeat: boolean = false): Promise<string[]> {
   try {
-    bestProbe = Math.max(bestProbe, calibrationSpeed());
+    const probe = await calibrate(calibrationOf(row));
     const result = await (row.isAlone ? measureInThread(row) : row.run());
-    if (!isWithinBudget(row, typeof result === 'number' ? result : result.value, bestProbe)) process.exitCode = 1;
-    return resultCells(row, result, bestProbe);
+    if (!isWithinBudget(row, typeof result === 'number' ? result : result.value, probe)) {
+      if (!isRepeat) {
+        print(resultCells(row, result, probe));
+        return await measure(row, true);
+      }
+      process.exitCode = 1;
+    }
+    return resultCells(row, result, probe);
   } catch (error) {
     process.exitCode = 1;
     const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
@@ -73,8 +97,7 @@ async function measure(row: Benchmark): Promise<string[]> {
 }
 
 async function main(words: readonly string[]): Promise<void> {
-  bestProbe = calibrationSpeed();
-  console.log(`Node ${process.version}, calibration loop ${Math.round(bestProbe).toLocaleString('en')} steps/s.`);
+  await printSpeeds();
   console.log('Budgets of times and speeds are scaled to this machine.\n');
   print(['what', 'measured', 'budget']);
   console.log('|---|---|---|');

@@ -32,8 +32,9 @@ async function answers(page: Page): Promise<void> {
 /** The median of a few openings, each in a browser's profile of its own. */
 export const opening: Benchmark = {
   name: 'interactive on localhost, first visit',
-  budget: 1850,
+  budget: 1780,
   unit: 'ms',
+  calibration: 'page',
   run: () =>
     onPage(async (first, address) => {
       const browser = first.context().browser();

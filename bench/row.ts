@@ -1,14 +1,19 @@
 // One line of the benchmark, and how it is judged.
 import { existsSync, readFileSync } from 'node:fs';
 
+/** The fixed work that tells how fast a machine is: the loop of probe.ts, or the page of pageProbe.ts. */
+export type Calibration = 'loop' | 'page';
+
 /** One measurement with its budget. More is better for a speed (a unit ending in `/s`) or a gain, and less for all others. */
 export interface Benchmark {
   readonly name: string;
-  /** A guard against getting worse. For a time or a speed, it's 1.5 times worse than the median of three runs. */
+  /** A guard against getting worse. For a time or a speed, it's 1.5 times worse than a usual figure. */
   readonly budget: number;
   /** A better figure that we want to reach. Missing it is printed, and is no failure. */
   readonly aim?: number;
   readonly unit: string;
+  /** What scales the budget of a time or a speed to this machine. The default is `loop`. */
+  readonly calibration?: Calibration;
   /** Runs the benchmark in a fresh thread, so that earlier benchmarks don't affect the JIT compiler. */
   readonly isAlone?: true;
   /** The result is a speedup factor, so more is better. */
@@ -23,12 +28,15 @@ export interface Measured {
   readonly detail: string;
 }
 
-/** What the calibration loop makes on the machine that the budgets were set on (docs/design/performance.md). Steps/s. */
-const REFERENCE_STEPS_PER_SECOND = 1_100_000;
+/** The speeds at which the budgets hold as written: the loop's in steps/s, and the page's in frames/s. */
+const REFERENCE_SPEEDS: Readonly<Record<Calibration, number>> = { loop: 1_100_000, page: 45 };
 
-/** What a time or a speed would be on that machine. `probe` is the speed of the calibration loop here, in steps/s. */
-function calibrated({ unit }: Benchmark, measured: number, probe: number): number {
-  const slowness = REFERENCE_STEPS_PER_SECOND / probe;
+export const calibrationOf = (row: Benchmark): Calibration => row.calibration ?? 'loop';
+
+/** What a time or a speed would be at the reference speed. `probe` is the speed of the row's calibration here. */
+function calibrated(row: Benchmark, measured: number, probe: number): number {
+  const { unit } = row;
+  const slowness = REFERENCE_SPEEDS[calibrationOf(row)] / probe;
   if (unit.endsWith('/s')) return measured * slowness;
   return unit === 'ms' || unit === 's' ? measured / slowness : measured;
 }
@@ -41,7 +49,7 @@ export function isWithinBudget(row: Benchmark, measured: number, probe: number):
   return isMoreBetter(row) ? figure >= row.budget : figure <= row.budget;
 }
 
-/** A row of the table in docs/design/performance.md. */
+/** A row of the printed table. */
 export function resultCells(row: Benchmark, result: number | Measured, probe: number): string[] {
   const { value: measured, detail } = typeof result === 'number' ? { value: result, detail: '' } : result;
   const isWithin = isWithinBudget(row, measured, probe);
@@ -73,9 +81,13 @@ function processorTime(): number {
   return existsSync(path) ? Number(readFileSync(path, 'utf8').split(' ')[0]) / 1e6 : performance.now();
 }
 
+/** Linux updates a thread's processor time only every few ms, so shorter work than this is timed by the clock. */
+const SHORT_WORK_MS = 50;
+
 /** The milliseconds that a piece of work takes. */
 export function timed(work: () => void): number {
-  const start = processorTime();
+  const [start, clockStart] = [processorTime(), performance.now()];
   work();
-  return processorTime() - start;
+  const elapsed = performance.now() - clockStart;
+  return elapsed < SHORT_WORK_MS ? elapsed : processorTime() - start;
 }

@@ -46,9 +46,10 @@ async function measureEdits(page: Page, address: string): Promise<Measured> {
 export const script: readonly Benchmark[] = [
   {
     name: 'an edit of figure-8: new marks and picture, median',
-    budget: 292,
+    budget: 257,
     aim: 100,
     unit: 'ms',
-    run: () => onPage((page, address) => againstBaseline(address, 0.6, (url) => measureEdits(page, url))),
+    calibration: 'page',
+    run: () => onPage((page, address) => againstBaseline(address, (url) => measureEdits(page, url))),
   },
 ];

@@ -61,7 +61,8 @@ async function spacetimeCost(): Promise<number> {
 /** Starts with the whole run in view, then zooms and pans. */
 export const spacetime: Benchmark = {
   name: 'space-time diagram, 50,000 messages, pan and zoom per frame, 95th percentile',
-  budget: 29.3,
+  budget: 34.3,
   unit: 'ms',
+  calibration: 'page',
   run: spacetimeCost,
 };

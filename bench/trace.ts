@@ -1,5 +1,6 @@
-// How long Chromium's main thread is busy in each frame, from a trace of the browser's own.
+// How long Chromium's main thread is busy in each frame.
 import type { Page } from '@playwright/test';
+import type { Measured } from './row.ts';
 
 interface TraceEvent {
   readonly name: string;
@@ -66,4 +67,26 @@ export function busyPerFrame(events: readonly TraceEvent[]): number[] {
 /** The main thread's work in each frame while the page runs by itself for a while. Milliseconds. */
 export async function frameCosts(page: Page, milliseconds: number): Promise<number[]> {
   return busyPerFrame(await record(page, milliseconds));
+}
+
+/** Runs in the page. */
+async function countFrames(ms: number): Promise<number> {
+  let frames = 0;
+  for (const end = performance.now() + ms; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
+  return frames;
+}
+
+/** The main thread's processor time in ms, divided by the frames drawn. It needs no trace, which would add to that time. */
+export async function meanFrameCost(page: Page, milliseconds: number): Promise<Measured> {
+  const tab = await page.context().newCDPSession(page);
+  await tab.send('Performance.enable');
+  const threadMs = async (): Promise<number> => {
+    const { metrics } = await tab.send('Performance.getMetrics');
+    return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
+  };
+  const before = await threadMs();
+  const frames = await page.evaluate(countFrames, milliseconds);
+  const used = (await threadMs()) - before;
+  await tab.detach();
+  return { value: used / frames, detail: `${Math.round((1000 * frames) / milliseconds)} frames/s` };
 }
