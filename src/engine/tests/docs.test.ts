@@ -14,7 +14,8 @@ describe('the examples of the language’s manual', () => {
   it.each(MANUAL_EXAMPLES.map((text, i) => [i + 1, text] as const))('example %i runs', (_, text) => {
     const parsed = parse(text);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
-    const { world, failures } = runHeadless(parsed.scenario, { until: null });
+    const { world, failures, missedFaults, idleRepairs } = runHeadless(parsed.scenario, { until: null });
+    expect([...missedFaults, ...idleRepairs], text).toEqual([]);
     // An example may expect what its few lines do not bring about; each such line fails, and the run goes on.
     for (const { line, problem } of failures) {
       expect(line).toBeGreaterThan(0);
@@ -43,7 +44,8 @@ for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5], (seed) => seed === 1))
         const text = `raft 1\nseed ${seed}\n${row.startsWith('logs') ? '' : start}\n${row}`;
         const parsed = parse(text);
         if (!parsed.ok) throw new Error(JSON.stringify([row, parsed.errors]));
-        const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
+        const { world, failures, missedFaults, idleRepairs } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
+        expect.soft([...missedFaults, ...idleRepairs], text).toEqual([]);
         expect.soft([failures, world.director.frames], text).toEqual([[], []]);
       }
   });
