@@ -75,6 +75,7 @@ it.each(LESSONS)(
 const REPEATED_CARDS: Readonly<Record<string, RegExp>> = {
   'split-votes': /No vote for/, // the answer shows another election
   'two-sides': /^n1: Can’t commit/, // the question is about the other leader
+  'read-index': /^n1: Confirmed as leader/, // of an earlier read, while the question is about the log's length
   'log-repair': /^(AppendEntries from|nextIndex goes back)/, // what the leader did, while the questions are about the follower
 };
 
