@@ -8,10 +8,10 @@ import type { Benchmark } from './row.ts';
 
 const TESTS_FOLDER = join(import.meta.dirname, '..', 'recorder', 'testdata', 'bench');
 
-/** How many runs at once make `go test` fastest, for each core. docs/design/performance.md has the sweep. */
+/** How many runs at once make `go test` fastest, for each core. */
 const AT_ONCE_PER_CORE = { ReElection: 200, Backup: 75, Figure8Unreliable: 40 };
 
-/** About three quarters of the lowest ratios in docs/design/performance.md, because they vary between runs. */
+/** Below the ratios in docs/design/performance.md, because they vary between runs. */
 const BUDGETS = { ReElection: 1.5, Backup: 0.8, Figure8Unreliable: 1 };
 
 /** Halves the runs at once until all pass. An overloaded machine fails tests that are correct. */
