@@ -147,14 +147,15 @@ export function createRecordingLoader(session: Session) {
         } else if (reply.type === 'opened') {
           shown = { file, corrections };
           pause();
-          onOpened();
           update({
             ...freshRun(getState(), reply.frame, reply.info.title),
             recording: recordedRunOf(reply.info),
             problem: firstProblem(reply.info),
             ...(selectLogsReport(getState()) && { lastDebugScreen: { kind: 'recording' } }),
             continuedFrom: null,
+            runArea: 'debug',
           });
+          onOpened();
         } else stop(reply);
         return reply.type !== 'reading';
       });

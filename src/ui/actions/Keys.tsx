@@ -5,7 +5,7 @@ import { createKeybindingsHandler } from 'tinykeys';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import { t } from '../../translations/translate.ts';
 import { announce } from '../announcer/announce.ts';
-import { areaOpened } from '../app/areas.ts';
+import { pendingNavigation } from '../app/navigationQueue.ts';
 import { selectIsGraded } from '../lessons/lessonControl.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { session } from '../session/pageSession.ts';
@@ -92,7 +92,7 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
   const answers = session.settled();
   if (isRepeated && answers) return true;
   // While an area opens, the store still has the run of the last area.
-  if (action.group !== 'page') queue ??= areaOpened()?.catch(() => {}) ?? null;
+  if (action.group !== 'page') queue ??= pendingNavigation()?.catch(() => {}) ?? null;
   if (action.waitsForEngine) queue ??= answers;
   if (queue === null && runAction(action) === null) return true;
   if (queue === null && answers === null) return false;

@@ -1,6 +1,6 @@
 // Watches the page's state, and announces the news of the run shown.
 import { useEffect } from 'react';
-import { areaOpened } from '../app/areas.ts';
+import { pendingNavigation } from '../app/navigationQueue.ts';
 import { useTouchWording } from '../lessons/deviceWords.ts';
 import { session } from '../session/pageSession.ts';
 import { hasStory } from '../store/freePlay.ts';
@@ -29,7 +29,7 @@ function watchRun(reword: (text: string) => string): () => void {
     timer = undefined;
     const state = pageStore.getState();
     // While an area opens, the store still has the run of the last area.
-    if (areaOpened() || (!state.playing && session.settled())) return lookSoon();
+    if (pendingNavigation() || (!state.playing && session.settled())) return lookSoon();
     if (!teller && hasStory(state)) return void loadTeller();
     const news = nextNews(heard, state, performance.now(), teller);
     heard = news.heard;

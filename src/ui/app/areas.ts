@@ -1,26 +1,13 @@
 // Switches between the page's areas (Learn, Play, ...). Each area's run is saved and restored on return.
 import { session } from '../session/pageSession.ts';
 import { type AreaId, areaHasRun, type TestTabId } from '../store/areas.ts';
-import { screenInArea, screenWithoutSheet } from '../store/screen.ts';
+import { asReplayOf, replayedSheet, screenInArea, screenWithoutSheet } from '../store/screen.ts';
 import { selectArea, selectIsSheetOpen } from '../store/selectors.ts';
-import { STORAGE_KEYS, saveStartArea } from '../store/storage.ts';
+import { saveStartArea } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
-import { returnToRecording } from './debugArea.ts';
-import { openDefaultRun } from './openDefaultRun.ts';
-import { areaOfRun, saveRunForArea } from './saveRunForArea.ts';
+import { queueNavigation } from './navigationQueue.ts';
 
-let opening: Promise<void> | null = null;
-
-/** Returns a promise that resolves when the area has its run, or null if no area is opening. */
-export const areaOpened = (): Promise<void> | null => opening;
-
-export function openArea(area: AreaId): Promise<void> {
-  const mine: Promise<void> = switchTo(area).finally(() => {
-    if (opening === mine) opening = null;
-  });
-  opening = mine;
-  return mine;
-}
+export const openArea = (area: AreaId): Promise<void> => queueNavigation(() => switchTo(area));
 
 async function switchTo(area: AreaId): Promise<void> {
   const state = pageStore.getState();
@@ -28,13 +15,13 @@ async function switchTo(area: AreaId): Promise<void> {
   session.pause();
   saveStartArea(area);
   const screen = screenInArea({ ...state, screen: screenWithoutSheet(state) }, area);
-  pageStore.setState({ screen, selection: null, notices: [], fault: null });
-  const current = areaOfRun(state);
-  if ((area === current && state.world !== null) || !areaHasRun(area)) return;
-  const { restoreSavedVisit } = await import('./restoreVisit.ts');
-  await saveRunForArea(state);
-  if (area === 'debug') return returnToRecording();
-  if (!(await restoreSavedVisit(STORAGE_KEYS.left(area)))) await openDefaultRun(area);
+  const needsOtherRun = areaHasRun(area) && (area !== state.runArea || state.world === null);
+  // A run that is replaced is kept with its selection, and with its way back to an answer.
+  const view = needsOtherRun
+    ? { screen: asReplayOf(screen, replayedSheet(state.screen)) }
+    : { screen, selection: null };
+  pageStore.setState({ ...view, notices: [], fault: null });
+  if (needsOtherRun) await (await import('./areaRuns.ts')).openKeptRun(area);
 }
 
 export function openTests(testTab: TestTabId): Promise<void> {

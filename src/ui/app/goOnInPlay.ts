@@ -10,13 +10,11 @@ import { flatRunOf, ownRunOf } from '../lessons/ownRun.ts';
 import { session } from '../session/pageSession.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
-import { saveRunForArea } from './saveRunForArea.ts';
 
 /** A newcomer doesn't know yet that a run can be paused, so theirs plays on, with `autoplay`. */
 export async function goOnInPlay(autoplay = false): Promise<void> {
   const state = pageStore.getState();
   const { run, cursor } = await runWithoutStops(state);
-  await saveRunForArea(state);
   setPresenting(false);
   await session.load(builtInScenario(print(run)), { cursor, autoplay, screen: { kind: 'play' } });
 }

@@ -17,30 +17,30 @@ import { selectOpenSheet, withUserCommands } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { openSheet, playReplay } from './openSheet.ts';
 
-export const openChart = (scenario: Scenario): Promise<void> => openSheet({ kind: 'chart', scenario });
+export const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
 
-export async function openMeasurement(id: string): Promise<void> {
+export function openMeasurement(id: string): void {
   const known = findMeasurement(id);
-  if (known) await openChart(builtInScenario(known.text));
+  if (known) openChart(builtInScenario(known.text));
 }
 
 /** Opens the chart of the scenario that runs. After the run of a dot, that is the chart which it came from. */
-export function openChartOfRun(): Promise<void> {
+export function openChartOfRun(): void {
   const state = pageStore.getState();
   const sheet = selectOpenSheet(state) ?? replayedSheet(state.screen);
-  if (sheet?.kind === 'chart') return openSheet(sheet);
-  return openChart(withUserCommands(state));
+  if (sheet?.kind === 'chart') openSheet(sheet);
+  else openChart(withUserCommands(state));
 }
 
-export async function openRecipe(recipe: Recipe): Promise<void> {
+export function openRecipe(recipe: Recipe): void {
   const read = parse(recipeText(recipe));
-  if (read.ok) await openChart(read.scenario);
+  if (read.ok) openChart(read.scenario);
 }
 
 /** Measures the cluster with the settings that it has now. */
-export async function measureThis(): Promise<void> {
+export function measureThis(): void {
   const { world } = pageStore.getState();
-  if (world) await openRecipe({ setup: runningSetup(world), subject: 'downtime', setting: 'election' });
+  if (world) openRecipe({ setup: runningSetup(world), subject: 'downtime', setting: 'election' });
 }
 
 /**

@@ -3,12 +3,12 @@
 import { linkOfStaticPage } from '../../links/staticPages.ts';
 import { later, t } from '../../translations/translate.ts';
 import { DEBUG_PARTS } from '../debugParts.ts';
+import { isReload } from '../firstVisit/reader.ts';
 import { session } from '../session/pageSession.ts';
 import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { readStartArea } from '../store/storage.ts';
+import { readStartArea, readStorage, STORAGE_KEYS } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
-import { nextHistory } from '../store/texts.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
 import type { LinkError } from './permalink.ts';
@@ -35,17 +35,23 @@ export async function openFirstUrl(): Promise<void> {
 }
 
 export async function openFromUrl(): Promise<void> {
-  // A text that hasn't run stays the draft, but mustn't replace the link's run.
-  pageStore.setState(({ texts }) => ({ texts: nextHistory(texts) }));
   const link = linkInUrl();
   if (link === null) {
     const served = servedFileToken();
-    if (served === null) return openDefaultRun(home());
+    if (served === null) return openHome();
     return (await DEBUG_PARTS.servedFile?.())?.openServedFile(served);
   }
   const { openLink } = await import('./permalink.ts');
   const error = await openLink(session, link);
   if (error) showLinkError(error);
+}
+
+/** Opens the start area. After a reload on the way into Play, the history entry has no visit yet, but Play has its run. */
+async function openHome(): Promise<void> {
+  const area = home();
+  const isKept = area === 'play' && isReload() && readStorage(STORAGE_KEYS.left(area)) !== null;
+  if (!isKept || pageStore.getState().world !== null) return openDefaultRun(area);
+  await (await import('./areaRuns.ts')).openKeptRun(area);
 }
 
 function showLinkError({ message, text, offersReload = false }: LinkError): void {

@@ -6,7 +6,6 @@ import { replaceLessonDraft } from '../store/lessonDraft.ts';
 import { screenOfArea } from '../store/screen.ts';
 import { BLANK_SCENARIO, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
-import { areaOfRun, saveRunForArea } from './saveRunForArea.ts';
 
 /** If `text` is given, it replaces the lesson draft, and the old draft is backed up. */
 export async function openLessonEditor(text?: string): Promise<void> {
@@ -15,9 +14,8 @@ export async function openLessonEditor(text?: string): Promise<void> {
   const state = pageStore.getState();
   if (!state.isPreview) {
     const isOffered =
-      text === undefined && state.world !== null && state.screen.kind === 'play' && areaOfRun(state) === 'play';
+      text === undefined && state.world !== null && state.screen.kind === 'play' && state.runArea === 'play';
     runBeforeEditor.setState(isOffered ? ownRunOf(state) : null, true);
-    await saveRunForArea(state);
     await session.load(BLANK_SCENARIO, { isPreview: true });
   }
   pageStore.setState((now) => ({ screen: screenOfArea(now, 'learn'), fault: null }));

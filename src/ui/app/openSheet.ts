@@ -9,21 +9,18 @@ import { asReplayOf } from '../store/screen.ts';
 import { selectOpenSheet } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { setPresenting, setSheet } from '../store/view.ts';
-import { saveRunForArea } from './saveRunForArea.ts';
 
-export async function openSheet(sheet: Sheet): Promise<void> {
+export function openSheet(sheet: Sheet): void {
   setPresenting(false);
   session.pause();
-  await saveRunForArea(pageStore.getState());
   setSheet(sheet);
 }
 
-export function openDrawing(drawing: Drawing = pageStore.getState().drawing ?? FIRST_DRAWING): Promise<void> {
-  return openSheet({ kind: 'draw', drawing });
+export function openDrawing(drawing: Drawing = pageStore.getState().drawing ?? FIRST_DRAWING): void {
+  openSheet({ kind: 'draw', drawing });
 }
 
-export const openPractice = (): Promise<void> =>
-  openSheet({ kind: 'practice', seed: 2 * Math.floor(Math.random() * 500_000) });
+export const openPractice = (): void => openSheet({ kind: 'practice', seed: 2 * Math.floor(Math.random() * 500_000) });
 
 /** Opens a replay in Play, at this step, with a button that leads back to the drawing. */
 export async function playReplay(scenario: Scenario, step: StepIndex): Promise<void> {

@@ -27,7 +27,6 @@ import { sheetOfQuestion } from './openAnswer.ts';
 import { openMeasurement } from './openChart.ts';
 import { openSheet } from './openSheet.ts';
 import { type LinkError, openLink } from './permalink.ts';
-import { saveRunForArea } from './saveRunForArea.ts';
 
 const isLesson = (id: string): boolean => LESSONS.some((lesson) => lesson.id === id);
 
@@ -53,7 +52,6 @@ export async function openTarget(target: Target): Promise<void> {
     return openTarget(bugs[0] ? { bug: bugs[0] } : { lab });
   }
   if ('bug' in target || ('at' in target && target.stop === undefined)) return report(await openMoment(target));
-  await saveRunForArea(pageStore.getState());
   if ('lab' in target) return watchLab(target.lab);
   if (!isLesson(target.scenario)) return loadPreset(target.scenario);
   await openLesson(target.scenario, 'at' in target ? target.stop : 0);
@@ -61,7 +59,7 @@ export async function openTarget(target: Target): Promise<void> {
 
 async function openAnswer(question: string): Promise<void> {
   const sheet = await sheetOfQuestion(question);
-  if (sheet) await openSheet(sheet);
+  if (sheet) openSheet(sheet);
 }
 
 /** Opens a moment in Play, paused. */
@@ -69,7 +67,6 @@ async function openMoment(name: MomentName): Promise<LinkError | null> {
   const found = await findMoment(name);
   if (typeof found === 'string') return { message: () => found, text: null };
   setPresenting(false);
-  await saveRunForArea(pageStore.getState());
   const link = momentLink(name, found.scenario, found);
   // A link with a tab opens in Play, even if its run is a lesson.
   const tab = found.scenario.setup.job ? 'mapreduce' : 'logs';

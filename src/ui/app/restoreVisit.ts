@@ -2,7 +2,7 @@
 import { t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
 import { session } from '../session/pageSession.ts';
-import { asReplayOf, screenWithoutSheet } from '../store/screen.ts';
+import { asReplayOf, replayedSheet, screenWithoutSheet } from '../store/screen.ts';
 import type { StorageKey } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
@@ -40,7 +40,10 @@ export async function restoreVisit({
   shared,
   texts,
 }: Visit): Promise<boolean> {
-  pageStore.setState((state) => ({ testTab, screen: screenWithoutSheet(state) }));
+  pageStore.setState((state) => ({
+    testTab,
+    screen: asReplayOf(screenWithoutSheet(state), replayedSheet(state.screen)),
+  }));
   if (isPreview) await (await import('./openLessonEditor.ts')).openLessonEditor();
   else if (link === null && area !== 'debug') showArea(area);
   else if (link === null) await returnToRecording(at);

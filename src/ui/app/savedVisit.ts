@@ -40,7 +40,7 @@ export interface Visit {
   readonly logs?: readonly KeptFile[] | undefined;
   /** The step shown in a recording, or the step from which the simulator continued it. */
   readonly recordedStep: StepIndex | null;
-  /** All branches of the run; null if there’s only one. */
+  /** All branches of the run, and how far each has got. Null if the link has all of the run. */
   readonly futures: BranchState | null;
   readonly shared?: SharedMoment | undefined;
   /** The history of the scenario's text, from `packTexts`. */

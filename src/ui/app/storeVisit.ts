@@ -36,6 +36,7 @@ function visitOf(state: PageState): Visit | null {
       futures: null,
     };
   if (state.world === null) return null;
+  const hasMoreThanLink = branches.length > 1 || headStep > state.step;
   return {
     area,
     testTab,
@@ -45,7 +46,7 @@ function visitOf(state: PageState): Visit | null {
     texts: packTexts(state),
     question: selectAnsweredQuestion(state),
     recordedStep: recording && selectRecordingStep(state),
-    futures: branches.length > 1 && !recording ? { branches, branch, headStep, headTick, undone } : null,
+    futures: hasMoreThanLink && !recording ? { branches, branch, headStep, headTick, undone } : null,
   };
 }
 

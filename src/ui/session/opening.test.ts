@@ -1,4 +1,4 @@
-import { assert, expect, it, vi } from 'vitest';
+import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { expectDrawnState } from '../../engine/drawing/drawing.fixture.ts';
 import { randomDrawing } from '../../engine/drawing/randomDrawing.fixture.ts';
@@ -7,6 +7,8 @@ import { serversOf } from '../../model/world.ts';
 import { reach } from '../../planner/reach.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
 import { actionTexts, storyOfPage, wholeStory } from '../../wording/inRuns/toldStory.fixture.ts';
+import { createRunHandler } from '../../worker/run.ts';
+import { createEngineWithTools } from '../../worker/tools.ts';
 import { JUMP_TO_START_ACTION } from '../actions/timeActions.ts';
 import { editorWith } from '../script/editor.fixture.ts';
 import { selectCommandsJson } from '../store/shared.ts';
@@ -95,5 +97,22 @@ it('shows the drawn logs after an edit of the setup', async () => {
     await settle();
     expect(state().scenario.title).toBe(`Drawn ${target}`);
     expect(state().story?.opening?.tick).toBe(state().shownAt);
+  }
+});
+
+it('reaches its moment before it plays, however slow the computer is', async () => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  for (const msPerReading of [0, 20, 100]) {
+    let now = 0;
+    const clock = () => {
+      now += msPerReading;
+      return now;
+    };
+    const { session, state } = testSession({}, () => createEngineWithTools(createRunHandler(clock)));
+    await session.load(read('raft 1\nnodes 5\nwait 9000'), { cursor: { tick: 5000 }, autoplay: true });
+    expect(state()).toMatchObject({ shownAt: 5000, playing: true });
+    session.pause();
   }
 });

@@ -13,7 +13,7 @@ import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
-import { screenWithoutSheet } from '../store/screen.ts';
+import { screenWithoutSheet, underlyingArea } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
 import { tabForNewRun } from '../store/tabs.ts';
@@ -60,7 +60,7 @@ export interface LoadOptions {
   readonly screen?: PageState['screen'];
   /** The moment to show; default: `opening`, which is step 0, or the drawn logs of a scenario that has them. */
   readonly cursor?: Cursor | 'opening';
-  /** Starts playing, unless the user has done something in the meantime. */
+  /** Starts playing once the moment is reached, unless the user has done something in the meantime. */
   readonly autoplay?: boolean;
   /** The page's URL describes this run, so the URL must not be cleared. */
   readonly keepsUrl?: boolean;
@@ -125,6 +125,8 @@ export function createSession({
     const { preset = null, cursor = 'opening', autoplay = false, keepsUrl = false, isPreview = false } = options;
     const { edit = null, texts: history = edit ? 'same' : undefined } = options;
     const mine: NonNullable<typeof loading> = { scenario, options };
+    const isInPlay = underlyingArea(options.screen ?? getState().screen) === 'play';
+    const runArea = isPreview || (countStops(scenario.script) > 0 && !isInPlay) ? 'learn' : 'play';
     pause();
     recordings?.cancel();
     setState((state) => ({ notices: state.notices.filter(({ outlastsEdits }) => edit && outlastsEdits) }));
@@ -135,6 +137,7 @@ export function createSession({
     const newData = asked && (await asked);
     if (loading !== mine) return mine.retry; // another run has been asked for, or the worker was lost
     const id = requests.begin();
+    const shouldPlay = (): boolean => autoplay && requests.isLatest(id) && mayAutoplay();
     const isReached = await ask(
       () => ({ type: 'load', scenario, cursor, ...(newData && { data: newData }) }),
       (reply) => {
@@ -142,7 +145,7 @@ export function createSession({
         if (reply.type !== 'frame') return requests.showOrRefuse(reply, t`Couldn’t load the scenario`);
         losses = 0;
         data = newData;
-        const isUntouched = requests.isLatest(id) && mayAutoplay();
+        const playsAtOnce = reply.reached && shouldPlay();
         setState((state) => ({
           ...applyFrame({ ...state, world: null, events: [], milestones: [] }, reply),
           scenario: withoutLinesByHand(scenario),
@@ -150,6 +153,7 @@ export function createSession({
           continuedFrom: null,
           shared: null,
           preset,
+          runArea,
           isPreview,
           lastEdit: edit,
           texts: history === 'same' ? state.texts : nextHistory(state.texts, history),
@@ -169,12 +173,15 @@ export function createSession({
         if (getState().selection && !selectSelectedNode(getState())) setState({ selection: null });
         if (!keepsUrl) onNewRun();
         // Start playing synchronously, so that no user input comes between the first frame and playback.
-        if (autoplay && isUntouched) play();
+        if (playsAtOnce) play();
         return reply.reached;
       },
     );
     if (mine.retry) await mine.retry;
-    else if (!isReached && cursor !== 'opening') await requests.seekTo(() => cursor, id);
+    else if (!isReached && cursor !== 'opening') {
+      await requests.seekTo(() => cursor, id);
+      if (shouldPlay()) play();
+    }
   }
 
   /** Starts the same run again from its beginning, for example because the page now has the text that its job needs. */

@@ -27,6 +27,7 @@ it('reaches every area from any screen, and returns from a presentation', () => 
       expect(selectIsPresenting(pageStore.getState())).toBe(goesOn);
       expect(selectArea(pageStore.getState())).toBe(goesOn ? 'learn' : id);
       setPresenting(false);
+      expect(selectArea(pageStore.getState())).toBe(id);
       const { screen } = pageStore.getState();
       expect(screen.kind).not.toBe('recording'); // none is loaded
       setPresenting(true);

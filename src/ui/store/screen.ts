@@ -48,6 +48,9 @@ export function areaOfScreen(screen: Screen): AreaId {
 export const withoutPresentation = (screen: Screen): AreaScreen =>
   screen.kind === 'presentation' ? screen.of : screen;
 
+/** The screen's area, or for a presentation the area that it returns to. */
+export const underlyingArea = (screen: Screen): AreaId => areaOfScreen(withoutPresentation(screen));
+
 /** Returns `next`, which is presented if `current` is. */
 export const replaceScreen = (current: Screen, next: AreaScreen): Screen =>
   current.kind === 'presentation' ? { kind: 'presentation', of: next } : next;
@@ -64,15 +67,16 @@ export function screenOfArea(state: ScreenState, area: AreaId): AreaScreen {
 
 /** The screen that the open area has for the loaded run. */
 export function screenWithoutSheet(state: ScreenState): Screen {
-  return replaceScreen(state.screen, screenOfArea(state, areaOfScreen(withoutPresentation(state.screen))));
+  return replaceScreen(state.screen, screenOfArea(state, underlyingArea(state.screen)));
 }
 
 /** The screen after going to an area. A presentation goes on in Learn and Play, and ends elsewhere. */
 export function screenInArea(state: ScreenState, area: AreaId): Screen {
   const { screen } = state;
-  if (areaOfScreen(screen) === area) return screen;
+  const canPresent = area === 'play' || area === 'learn';
+  if ((canPresent ? underlyingArea(screen) : areaOfScreen(screen)) === area) return screen;
   const next = screenOfArea(state, area);
-  return asReplayOf(area === 'play' ? replaceScreen(screen, next) : next, replayedSheet(screen));
+  return asReplayOf(canPresent ? replaceScreen(screen, next) : next, replayedSheet(screen));
 }
 
 /** The sheet that the run is a replay of, or null. */

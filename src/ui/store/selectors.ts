@@ -64,6 +64,7 @@ export const selectTheme = (state: PageState) => state.theme;
 export const selectLanguage = (state: PageState): Language => state.language;
 export const selectScreen = (state: PageState): Screen => state.screen;
 export const selectArea = ({ screen }: PageState): AreaId => areaOfScreen(screen);
+export const selectRunArea = (state: PageState): AreaId => state.runArea;
 export const selectIsPresenting = ({ screen }: PageState): boolean => screen.kind === 'presentation';
 export const selectHasPanels = ({ screen }: PageState): boolean =>
   screen.kind === 'play' || screen.kind === 'recording';

@@ -21,7 +21,7 @@ import type { World } from '../../model/world.ts';
 import type { Language } from '../../translations/languages.ts';
 import type { Untranslated } from '../../translations/translate.ts';
 import type { LinearizabilityResult } from '../../wire/protocol.ts';
-import type { TestTabId } from './areas.ts';
+import type { AreaId, TestTabId } from './areas.ts';
 import type { DebugScreen, Screen } from './screen.ts';
 import type { SharedMoment } from './sharedMoment.ts';
 import type { TabId } from './tabs.ts';
@@ -122,6 +122,8 @@ export interface PageState extends RunStory {
   readonly scenario: Scenario;
   /** The id of the preset that the scenario came from, or null. */
   readonly preset: string | null;
+  /** The area that keeps the run. The screen shows another one while that has no run, or still waits for its own. */
+  readonly runArea: AreaId;
   /** True if the run is the lesson editor's preview. Learn then opens with the editor. */
   readonly isPreview: boolean;
   /** The version of the text that the run was last given. Null if the run was opened or set up in another way. */
@@ -236,6 +238,7 @@ export const createPageStore = () =>
       (): PageState => ({
         scenario: BLANK_SCENARIO,
         preset: null,
+        runArea: 'play',
         isPreview: false,
         lastEdit: null,
         world: null,

@@ -5,7 +5,14 @@ import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import type { AreaId } from './areas.ts';
 import { selectHasProblem } from './problem.ts';
 import type { Screen } from './screen.ts';
-import { areaOfScreen, replaceScreen, screenInArea, screenWithoutSheet, withoutPresentation } from './screen.ts';
+import {
+  areaOfScreen,
+  replaceScreen,
+  screenInArea,
+  screenWithoutSheet,
+  underlyingArea,
+  withoutPresentation,
+} from './screen.ts';
 import { selectIsPresenting, selectIsSheetOpen } from './selectors.ts';
 import { savePresentedArea } from './storage.ts';
 import {
@@ -57,7 +64,7 @@ export function watchPresentation(): void {
 }
 
 function applyPresentation(isOn: boolean): void {
-  savePresentedArea(isOn ? areaOfScreen(withoutPresentation(pageStore.getState().screen)) : null);
+  savePresentedArea(isOn ? underlyingArea(pageStore.getState().screen) : null);
   document.documentElement.toggleAttribute('data-presenting', isOn);
   dispatchEvent(new Event('resize')); // makes the cluster view measure the font size again
   // A browser may refuse the full screen, for example in a frame or after a reload. The page fills its window anyway.

@@ -32,7 +32,7 @@ export function ChartText({ scenario, onClose }: { readonly scenario: Scenario; 
     drafts.delete(original);
     allowCodeOf(read.scenario);
     onClose();
-    if (text !== original) void openChart(read.scenario);
+    if (text !== original) openChart(read.scenario);
   };
   const [problem] = problems;
   return (

@@ -18,7 +18,7 @@ export function RecipeForm({ recipe }: { readonly recipe: Recipe }) {
   const { setup, subject, setting } = recipe;
   const settings = useMemo(() => settingsToVary(setup, subject), [setup, subject]);
   const measure = (next: SubjectId) =>
-    void openRecipe({ setup, subject: next, setting: settingsToVary(setup, next)[0] ?? setting });
+    openRecipe({ setup, subject: next, setting: settingsToVary(setup, next)[0] ?? setting });
   return (
     <div className="chart-form">
       <label>
@@ -36,7 +36,7 @@ export function RecipeForm({ recipe }: { readonly recipe: Recipe }) {
         <select
           className="field"
           value={setting}
-          onChange={({ target }) => void openRecipe({ ...recipe, setting: target.value as VariedSettingId })}
+          onChange={({ target }) => openRecipe({ ...recipe, setting: target.value as VariedSettingId })}
         >
           {settings.map((id) => (
             <option key={id} value={id}>
@@ -55,7 +55,7 @@ export function NoElections({ recipe }: { readonly recipe: Recipe }): ReactNode 
   return (
     <p>
       {t`No run had a needless election.`}{' '}
-      {lossy && <TextButton onClick={() => void openRecipe(lossy)}>{t`Try it with lost messages`}</TextButton>}
+      {lossy && <TextButton onClick={() => openRecipe(lossy)}>{t`Try it with lost messages`}</TextButton>}
     </p>
   );
 }

@@ -51,7 +51,7 @@ export function DrawLesson(props: { readonly number: number }) {
   const controlOf = useCellInputs({ drawing: latest, onChange: change, locked });
   const goTo = (next: number) => setSheet({ kind: 'lesson', task: next });
   const forward = () => {
-    if (isSolved) return number < TOTAL ? goTo(number + 1) : void openPractice();
+    if (isSolved) return number < TOTAL ? goTo(number + 1) : openPractice();
     return hasHint ? change(task.solution) : setHasHint(true);
   };
   const candidacy = answers?.impossible === null && answers.candidacies[candidate];

@@ -142,7 +142,7 @@ function Question({ seed, question, streak, onChecked }: Props) {
         buttons={
           <>
             {isChecked && (
-              <button type="button" className="button bare" onClick={() => void openDrawing(drawing)}>
+              <button type="button" className="button bare" onClick={() => openDrawing(drawing)}>
                 {t`Change these logs`}
               </button>
             )}

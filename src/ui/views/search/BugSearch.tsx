@@ -16,7 +16,6 @@ import { foundRunDetail, foundRunTitle } from '../../../wording/search/foundRun.
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { playScenarioText } from '../../app/playScenarioText.ts';
-import { areaOfRun } from '../../app/saveRunForArea.ts';
 import {
   linkToFoundRun,
   type BugSearchState as Search,
@@ -26,7 +25,7 @@ import {
   useBugSearch,
 } from '../../sideRuns/bugSearch.ts';
 import { PAGE_AREAS } from '../../store/areas.ts';
-import { selectScenario, selectStep, selectWorld, withUserCommands } from '../../store/selectors.ts';
+import { selectRunArea, selectScenario, selectStep, selectWorld, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { ConditionExamples, ConditionField, selectErrorRange } from '../../widgets/condition/ConditionField.tsx';
@@ -69,7 +68,7 @@ export default function BugSearch() {
   }, [hasFound]);
   const world = usePage(selectWorld);
   const setup = world ? runningSetup(world) : scenario.setup;
-  const area = usePage(areaOfRun);
+  const area = usePage(selectRunArea);
   const label = PAGE_AREAS.find(({ id }) => id === area)?.label;
   const place = label ? t(label) : '';
   const isSearchable = area !== 'debug' && setup.job === null && setup.shards === 0 && setup.network === 'plain';

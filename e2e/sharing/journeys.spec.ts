@@ -1,0 +1,164 @@
+// A user's run survives every way of leaving it. `JOURNEY_SEEDS=1..40 npx playwright test journeys` tries more ways.
+import { rand } from '../../src/engine/base/rand.ts';
+import { expect, type Playground, test } from '../support/fixtures.ts';
+
+const [FIRST = 1, LAST = FIRST] = (process.env.JOURNEY_SEEDS ?? '1..4').split('..').map(Number);
+
+const MOVES = 40;
+
+/** What the user remembers of a run: its title, and the words that they wrote to the store. */
+interface Run {
+  readonly title: string;
+  readonly words: readonly string[];
+}
+
+const NEW_CLUSTER: Run = { title: 'Your cluster', words: [] };
+
+/** A user who keeps their own list of the browser's history, and checks the page against it. */
+async function newUser(playground: Playground) {
+  const { page } = playground;
+  let entries: (Run | 'Learn' | 'Build' | 'Debug my Raft')[] = ['Learn'];
+  let index = 0;
+  let lastInPlay = NEW_CLUSTER;
+  let names = 0;
+  const isInPlay = () => typeof entries[index] === 'object';
+
+  function push(entry: (typeof entries)[number]) {
+    entries = [...entries.slice(0, ++index), entry];
+  }
+
+  async function paste(link: string, entry: (typeof entries)[number]) {
+    await page.evaluate((hash) => location.assign(hash), link);
+    push(entry);
+  }
+
+  async function check() {
+    const entry = entries[index] ?? 'Learn';
+    const area = page.getByRole('navigation', { name: 'Areas' }).locator('[aria-current=page]');
+    await expect(area).toHaveText(typeof entry === 'string' ? entry : 'Play');
+    if (entry === 'Learn') await expect(page).toHaveURL(/p=(crash-the-leader|choose-a-leader)/);
+    if (typeof entry === 'string') return;
+    lastInPlay = entry;
+    await expect(playground.scenarioButton).toContainText(entry.title);
+    await expect(async () => {
+      await page.getByRole('tab', { name: 'Script' }).click();
+      const script = playground.view('Script');
+      // The editor draws only the lines near those in sight.
+      await script
+        .locator('.cm-scroller')
+        .evaluate((box) => box.scrollTo(0, box.scrollHeight), null, { timeout: 2000 });
+      expect((await script.locator('.cm-content').innerText()).match(/word\d+/g) ?? []).toEqual(entry.words);
+    }).toPass({ timeout: 20_000 });
+  }
+
+  async function go(by: number) {
+    if (entries[index + by] === undefined) return;
+    index += by;
+    await page.evaluate(async (count) => {
+      // Each press follows before the page has opened the entry of the last one.
+      for (let left = Math.abs(count); left > 0; left--) {
+        history.go(Math.sign(count));
+        await new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
+      }
+    }, by);
+  }
+
+  async function area(name: 'Learn' | 'Build' | 'Debug my Raft') {
+    await playground.area(name);
+    if (entries[index] !== name) push(name);
+  }
+
+  async function play() {
+    await playground.area('Play');
+    if (!isInPlay()) push(lastInPlay);
+    await check();
+  }
+
+  async function choose(item: string, run: Run) {
+    await play();
+    const before = await page.evaluate(() => history.state.entry);
+    await playground.scenarioButton.click();
+    await page.getByRole('menu').getByText(item, { exact: true }).click();
+    await expect.poll(() => page.evaluate(() => history.state.entry)).not.toBe(before);
+    push(run);
+  }
+
+  const moves = {
+    play,
+    async write() {
+      await play();
+      const word = `word${++names}`;
+      await playground.command(`call c1 put x ${word}`);
+      entries[index] = { ...lastInPlay, words: [...lastInPlay.words, word] };
+    },
+    back: () => go(-1),
+    forward: () => go(1),
+    async backTwice() {
+      // Play may or may not show a run that is only passed.
+      if (typeof entries[index - 1] === 'string' || typeof entries[index - 2] === 'object') await go(-2);
+    },
+    async reload() {
+      await page.reload();
+      await expect(page.locator('#poster')).toHaveCount(0);
+    },
+    learn: () => area('Learn'),
+    build: () => area('Build'),
+    debug: () => area('Debug my Raft'),
+    newCluster: () => choose('Start a quiet cluster', NEW_CLUSTER),
+    preset: () => choose('The leader in the minority', { title: 'The leader in the minority', words: [] }),
+    pasteLesson: () => paste(`#v=1&p=choose-a-leader&stop=2&n=${++names}`, 'Learn'),
+    pasteRun() {
+      const title = `Run ${++names}`;
+      return paste(`#v=1&t=${encodeURIComponent(`raft 1\ntitle ${title}\nclerks 2`)}`, { title, words: [] });
+    },
+    async backWhilePresenting() {
+      if (!isInPlay()) return;
+      await playground.presentInWindow();
+      await expect(page.locator('html[data-presenting]')).toBeAttached();
+      await go(-1);
+      await playground.standsStill();
+      await page.keyboard.press('Escape');
+    },
+  };
+
+  await playground.open('');
+  await page.waitForFunction(() => history.state !== null);
+  await page.keyboard.press('Shift');
+  return {
+    moves: Object.keys(moves) as (keyof typeof moves)[],
+    async make(...list: (keyof typeof moves)[]) {
+      for (const name of list) await test.step(name, () => moves[name]().then(check));
+    },
+  };
+}
+
+test('Play has its run after Back, and Back has it after a new cluster', { tag: '@quick' }, async ({ playground }) => {
+  await (await newUser(playground)).make('write', 'back', 'play', 'newCluster', 'back');
+});
+
+test('Play has its run after a pasted lesson, and after Back in a presentation', async ({ playground }) => {
+  await (await newUser(playground)).make('write', 'pasteLesson', 'play', 'backWhilePresenting', 'play');
+});
+
+for (let seed = FIRST; seed <= LAST; seed++) {
+  test(`Play shows the run that it showed last, after random moves (seed ${seed})`, async ({ playground }) => {
+    const user = await newUser(playground);
+    const choices = [...user.moves, 'write', 'write', 'back', 'back', 'play'] as const;
+    for (let i = 0; i < MOVES; i++) await user.make(choices[rand(seed, 'move', i) % choices.length] ?? 'play');
+    await user.make('play');
+  });
+}
+
+test('a rewound run keeps its later actions, through a reload and another area', async ({ playground, page }) => {
+  const text = 'raft 1\nnodes 3\nby hand\n@0 timeout n1\n@200 call c1 put x 1\n@400 crash n3\n@600 restart n3';
+  await playground.open(`#v=1&at=150.0&t=${encodeURIComponent(text)}`);
+  await playground.story.getByText('put x 1').first().click();
+  await expect.poll(() => playground.tick()).toBeLessThan(400);
+  await page.reload();
+  await expect(playground.story).toContainText('restarted n3');
+  await playground.area('Learn');
+  await playground.area('Play');
+  await expect(playground.story).toContainText('restarted n3');
+  await page.keyboard.press('End');
+  await playground.atStep(150);
+});
