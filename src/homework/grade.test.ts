@@ -21,7 +21,7 @@ import { flaggedRows, gradesCsv, gradesJson, hardestTasks } from './gradeTable.t
 import { EXERCISES_LESSON, readHandIn } from './handIn.ts';
 import { LESSON, LESSON_TEXT, RIGHT_ANSWERS, studentFile, VERSION_1_FILE } from './homework.fixture.ts';
 import { solutionMoves } from './marks.ts';
-import { RELEASED_FILE, RELEASED_QUESTIONS } from './releasedQuestions.fixture.ts';
+import { FILES_OF_RELEASE_1_0, RELEASED_FILE, RELEASED_QUESTIONS } from './releasedQuestions.fixture.ts';
 
 const OWN: Assignment = { kind: 'lesson', scenario: LESSON };
 
@@ -70,6 +70,19 @@ describe('a released question from a run', () => {
     const graded = await student(JSON.stringify(RELEASED_FILE), { kind: 'lesson', scenario });
     expect(graded).toMatchObject({ score: 1, outOf: 1, results: ['right'], remarks: [] });
   });
+
+  it('keeps the mark of a file of release 1.0.0', async () => {
+    const scenario = lessonAt(RELEASED_QUESTIONS.find(({ name }) => name.includes('1.0.0'))?.link ?? '');
+    const graded = await student(FILES_OF_RELEASE_1_0.question, { kind: 'lesson', scenario });
+    expect(graded).toMatchObject({ score: 1, outOf: 1, remarks: [] });
+  });
+});
+
+it('keeps the marks of release 1.0.0 for both texts of the first lesson', async () => {
+  const { lesson, earlierLesson } = FILES_OF_RELEASE_1_0;
+  const assignment = builtInAssignment('crash-the-leader');
+  expect(await student(lesson, assignment)).toMatchObject({ score: 9, outOf: 10, remarks: [] });
+  expect(await student(earlierLesson, assignment)).toMatchObject({ score: 2, outOf: 2, remarks: [] });
 });
 
 it('names another version only if moves from it have failed', async () => {

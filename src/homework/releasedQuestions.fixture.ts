@@ -1,4 +1,4 @@
-// Questions from runs as the release at commit 1b4287cf made them, and a synthetic student's file for the first. They never change.
+// Questions from runs as the releases 1b4287cf and 1.0.0 made them, and synthetic students' files. They never change.
 
 /** `right` counts from 1. `time` is that of the question. */
 export const RELEASED_QUESTIONS = [
@@ -29,8 +29,18 @@ export const RELEASED_QUESTIONS = [
     right: 1,
     time: 3228,
   },
+  {
+    name: 'a question of 1.0.0, with its story',
+    link: '#v=1&e=9&stop=1&k=Obyk&s=hZa7DoIwFIb3PkUTVyXBGAcXGZx1dgSKykBruMQ4mPgavp5P4nfKLbC4aAstB07_83-nu9hW3MFRb10yY9sfOSAhEBraYxttIarxNEMVyZfO3yracHGeLbw17DLJcM0igDzdyaMR_aO3I5YhcFszgFj8evjyR3i527cFS5jqyqeKMOuiCkLt2SuR_32Tbxxuuck08Uye1hVzegrwp8-AdZgcHWNmjgpPaz9OstR74snSH2CmJFs0kRJHXicb8SdqMpomRwh5AR-D38YsQwY9QVv8OTaW7JZGxVvYhJ5LnZArXwn2-_5IqxFjpqLXlr9FoF4cy5YWp4RkokFksNBy2Ks7XLqWrrFm59NQ1Y2RDKsf',
+    stops: 1,
+    question: 'Does c1 get an answer for x = 2?',
+    choices: ['Yes', 'No'],
+    right: 2,
+    time: 500,
+  },
 ];
 
+/** A file for the first question. */
 export const RELEASED_FILE = {
   format: 'raft-playground-homework',
   version: 1,
@@ -51,4 +61,14 @@ export const RELEASED_FILE = {
   ],
   code: {},
   checksum: 'sf2s',
+};
+
+/** Files that 1.0.0 wrote: for its question, for the first lesson, and for that lesson's earlier text. */
+export const FILES_OF_RELEASE_1_0 = {
+  question:
+    '{"format":"raft-playground-homework","version":1,"engine":9,"name":"Student B","lesson":{"id":null,"title":"Does c1 get an answer for x = 2?","revision":"W8Z9","seed":1},"answers":[{"stop":1,"choice":2,"moves":[]}],"code":{},"checksum":"rTGE"}',
+  lesson:
+    '{"format":"raft-playground-homework","version":1,"engine":9,"name":"Student A","lesson":{"id":"crash-the-leader","title":"Raft in ten minutes","revision":"UC38","seed":1},"answers":[{"stop":1,"moves":["@85.2 crash n1"]},{"stop":4,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader"]},{"stop":6,"choice":1,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader"]},{"stop":9,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1"]},{"stop":11,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2"]},{"stop":13,"choice":1,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2"]},{"stop":14,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2","@740.4 call c2 put x 4 via leader"]},{"stop":16,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2","@740.4 call c2 put x 4 via leader","@790.3 heal"]},{"stop":19,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2","@740.4 call c2 put x 4 via leader","@790.3 heal","@910.1 crash n1"]},{"stop":21,"moves":["@85.2 crash n1","@323.1 call c1 put x 2 via leader","@378.6 restart n1","@443.3 partition $old, $near, c1 | rest, c2","@740.4 call c2 put x 4 via leader","@790.3 heal","@910.1 crash n1","@1070.3 restart n1"]}],"code":{},"checksum":"iAfj"}',
+  earlierLesson:
+    '{"format":"raft-playground-homework","version":1,"engine":9,"name":"Student U","lesson":{"id":"crash-the-leader","title":"Crash the leader","revision":"ZXHv","seed":1},"answers":[{"stop":1,"moves":["@85.2 crash n1"]},{"stop":3,"moves":["@85.2 crash n1","@288.5 restart n1"]}],"code":{},"checksum":"RVvY"}',
 };

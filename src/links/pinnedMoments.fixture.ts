@@ -259,6 +259,42 @@ export const PINNED_MOMENTS: readonly PinnedMoment[] = [
     servers:
       'follower 1 2 1, leader 1 3 2, follower 1 2 1, leader 1 1 1, follower 1 1 1, follower 1 1 1, follower 1 2 1, leader 1 2 2, follower 1 2 1, follower 1 7 6, follower 1 7 5, leader 1 8 6',
   },
+  {
+    what: 'engine 9, the run of the copied question',
+    hash: '#v=1&e=9&at=104.500&fv=1&f=ca1ba81ad876b4bd&tab=logs&speed=0.5&k=QIcY&s=gwpCspopIqsh6TZQgEedIZcDyFvoTnAwAQqiBw2wIDWEBhuQaQRUBKx9UXUacQEA',
+    time: 500,
+    servers: 'leader 1 3 2, follower 1 3 2, follower 1 2 2, follower 1 2 2, follower 1 2 2',
+  },
+  {
+    what: 'engine 9, the run of the unfinished question',
+    hash: '#v=1&e=9&at=35.320&fv=1&f=c8d919f99a637424&tab=logs&speed=0.5&k=lKHq&s=gwpCsxqSHgMFpAhzAOYBSPkJ4gEA',
+    time: 319,
+    servers: 'follower 1 1 1, down 1 1 0, follower 1 1 1',
+  },
+  {
+    what: 'engine 9, a script with other spellings, and a note',
+    hash: '#v=1&e=9&at=62.450&fv=1&f=2f6402141abffefc&tab=logs&speed=0.05&k=BOM7&s=XZZBCsIwEEX3niJ0rxvduhBxXyu4FwkoCC2iqOfxKL1Y359MmtJtIJOfyfz344vJcTuzFbW6XzFf_YxnWQStYa_EWB4tZuC6rkLQF_rF7ys0Kfe0p4kdwUmXQJfO8AHImvNslFfUna7KkerU_9tQX96PtprNWp6etSNVZ-IDpuRA0NwRnVhJ27wqKI6oE_LmteyBbMlc7r4wE0jHdqrD_VDauoFxI05MzE2181-FjIMmH6YVONl3hPBdLQY',
+    time: 440,
+    servers: 'leader 1 3 3, follower 1 3 3, down 1 2 0',
+  },
+  {
+    what: 'engine 9, the Story view on a phone',
+    hash: '#v=1&e=9&at=116.1100&fv=1&f=2467bc2ee98d185e&tab=story&open=details&speed=0.05&k=Annh&s=gwrCsxpa5QwUcc7PSwPmqBJdj8w8YG2WlphTnIpktoECPGINwTZByllQ6eBgCKxvkZ2bCLTJAZidUASTgFHrACpjYYLAkjMVmCWTuRwsgKLwJGLMBQA',
+    time: 1090,
+    servers: 'leader 1 4 4, follower 1 4 4, follower 1 4 4',
+  },
+];
+
+/** Links to lessons, with the text of the stop that each showed. */
+export const PINNED_STOPS = [
+  {
+    hash: '#v=1&e=9&r=lVhZ&p=crash-the-leader&at=441.1070&fv=1&f=c23b7a9d621f2730&speed=0.5&k=76pf&s=g6uxMNUzghSRMCkHYyNjPVBwI9tnBA5juApzCz0zeIULTCwOJibGesaIohVcj-koqIC8DixZDaHhCGQacTmYmxjomUDNN4Kab4JivrmlAdA0cCg6WAKzOtA1mJELAA',
+    says: 'Three writes later, the running servers save space. They replace their entries with a snapshot: a copy of the data, x = 7.',
+  },
+  {
+    hash: '#v=1&e=9&stop=1&speed=0.05&k=8Wbd&s=ZZZPToQwFMb3PQXOejSO0aVxMS5cOSYaE90BgpAATQBnMgsTr-Fd3HkTT-Lvawt14obQltLX9973J0x6xD3sbDLUgC5A70LQq-lnh727vngUVgg6WduuBGbj8U2t1T1bYoGnmKbaxyop5lw68fz91dd5ddB1WrgMC7pBYCRjQMFuGkHPPqIwO9p-b9LMn-sqQncshlYH6iqLgwppcdIq82rTJll7biVN2isuK3vbenniIQGSs0ACCSpc6AgIr5jM3saROO_BIK6gKlrmBttsiygtISiiXoUW4vXMvP_PyGZo1Ayo5Mpzz_mpMc5B6DfXlnKENk-7gLsrFxr-B6lOnijBPLi1vDOysFE-uvesyB1_bzq8TLxxzt-UxCJKtTr_JcGQSc1LpG7WhpTPqP6UQS_VLk3slqmqUr7-K_RLJcmDtvv5-JQrUiIFLW8V2hOS4e4LXkDkVojxtcWiqNyRyJaw_sx5EAZqoQBc0Ek9-AOikXCk_Qs',
+    says: 'Cut n1 and n2 off from the others.',
+  },
 ];
 
 /** Formats a world's servers like `PinnedMoment.servers`. */

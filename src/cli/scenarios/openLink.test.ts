@@ -6,7 +6,7 @@ import { scenarioOfClip } from '../../content/questions/runs.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { findClip } from '../../engine/findClip.ts';
 import { scenarioOfLink } from '../../links/link.ts';
-import { formatServerStates, PINNED_MOMENTS } from '../../links/pinnedMoments.fixture.ts';
+import { formatServerStates, PINNED_MOMENTS, PINNED_STOPS } from '../../links/pinnedMoments.fixture.ts';
 import { RELEASED_QUESTIONS, RELEASED_WITHOUT_RUN } from '../../links/releasedQuestions.fixture.ts';
 import { clipResult } from '../../model/scenario/clip.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
@@ -39,6 +39,11 @@ describe('a link in the shell', () => {
   it.each(PINNED_MOMENTS)('shows its moment: $what', async ({ hash, time, servers }) => {
     const { world, warning } = await open(`https://example.org/${hash}`);
     expect([world.now, formatServerStates(world), warning], MOVED).toEqual([time, servers, '']);
+  });
+
+  it.each(PINNED_STOPS)('shows its stop: $says', async ({ hash, says }) => {
+    const { world, warning } = await open(hash);
+    expect([world.director.stop?.action.text, warning], MOVED).toEqual([says, '']);
   });
 
   it('ignores the language that it names for the page', () => {
