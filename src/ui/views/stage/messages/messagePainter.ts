@@ -3,6 +3,7 @@
 import type { MessageAppearance } from '../../../figures/messageAppearance.ts';
 import { loadFonts } from '../../../figures/painterFonts.ts';
 import { type CanvasStyles, createCanvasStyles, paintMessage } from '../../../figures/paintMessage.ts';
+import { canvasSettings } from './canvasSettings.ts';
 import {
   type MessageCanvasFrame,
   type MessageCanvasSetup,
@@ -20,7 +21,7 @@ let surface: Surface | null = null;
 
 self.onmessage = ({ data }: MessageEvent<MessageCanvasSetup | MessageCanvasFrame>) => {
   if ('canvas' in data) {
-    const context = data.canvas.getContext('2d');
+    const context = data.canvas.getContext('2d', canvasSettings(navigator.userAgent));
     surface = context && {
       ...data,
       context,
