@@ -16,6 +16,7 @@ import { readStorage, STORAGE_KEYS } from './ui/store/storage.ts';
 import { pageStore } from './ui/store/store.ts';
 import { watchFocus } from './ui/widgets/focusSource.ts';
 import { keepFocus } from './ui/widgets/keepFocus.ts';
+import { isLoadFailure } from './ui/widgets/lazyView.ts';
 import { watchScrollHintClicks } from './ui/widgets/moreBelow.ts';
 
 const root = document.getElementById('root');
@@ -34,7 +35,7 @@ cacheQuestionTexts();
 
 // Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.
 addEventListener('unhandledrejection', ({ reason }) => {
-  if (/module/i.test(String(reason))) notify(pageStore, loadFailedNotice());
+  if (isLoadFailure(reason)) notify(pageStore, loadFailedNotice());
 });
 
 // Exposes the painted step and time to end-to-end tests. The page itself never reads these attributes.

@@ -102,6 +102,31 @@ test('a part of the page that is gone, after an update, is missed in words', asy
   await expect(notices(playground).getByRole('button', { name: 'Reload' })).toBeVisible();
 });
 
+test('a dialog that fails says so in sight, and leaves the keyboard to the page', async ({ page }) => {
+  const playground = playgroundOn(page);
+  await playground.open(ELECTED.link);
+  const notice = (title: string) => notices(playground).getByText(title);
+
+  await test.step('it throws an error', async () => {
+    await page.evaluate(() => {
+      HTMLDialogElement.prototype.showModal = () => {
+        throw new Error('broken');
+      };
+    });
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    await expect(notice('The dialog "share" couldn’t be shown')).toBeInViewport();
+  });
+
+  await test.step('its files are gone', async () => {
+    await page.route('**/assets/Palette*', (route) => route.fulfill({ status: 404 }));
+    await page.keyboard.press('ControlOrMeta+k');
+    await expect(notice('This part of the page can’t be loaded')).toBeInViewport();
+  });
+
+  await page.keyboard.press('ArrowRight');
+  await playground.atStep(ELECTED.step + 1);
+});
+
 test('a thread that always dies is given up, with the ways on', async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);

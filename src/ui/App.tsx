@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react';
 import { t } from '../translations/translate.ts';
+import { takeBufferedKeys } from './actions/pendingKeys.ts';
 import { LiveRegion } from './announcer/LiveRegion.tsx';
 import { ScreenTitle } from './announcer/pageTitle.ts';
 import { DEBUG_PARTS } from './debugParts.ts';
@@ -9,6 +10,7 @@ import { Learn } from './LazyScreens.tsx';
 import { StepPanel, type View, ViewSlot } from './LazyViews.tsx';
 import { Chart } from './lazyChart.ts';
 import { lazyWithQuestions } from './lazyWithQuestions.ts';
+import { Overlay } from './Overlay.tsx';
 import { isEmbedded } from './store/embedded.ts';
 import {
   selectArea,
@@ -23,6 +25,7 @@ import {
   selectScreen,
 } from './store/selectors.ts';
 import { type DialogId, usePage } from './store/store.ts';
+import { openDialog } from './store/view.ts';
 import { ErrorPage } from './views/notices/ErrorPage.tsx';
 import { Notices } from './views/notices/Notices.tsx';
 import { TopBar } from './views/topbar/TopBar.tsx';
@@ -103,13 +106,27 @@ function Page() {
         {/* Layouts with panels show the notices inside a panel instead. */}
         {(isWhole || fault) && <Notices />}
       </div>
-      {isEmbedded && <ViewSlot name={t`The link to the playground`} view={WholePage} />}
-      {isPresenting && <ViewSlot name={t`The presentation`} view={Presenting} />}
+      {isEmbedded && (
+        <Overlay name={t`The link to the playground`}>
+          <WholePage />
+        </Overlay>
+      )}
+      {isPresenting && (
+        <Overlay name={t`The presentation`}>
+          <Presenting />
+        </Overlay>
+      )}
       <ScreenTitle />
       <OpenDialog />
       <ContextMenu />
-      <ViewSlot name={t`The keyboard`} view={Keys} />
-      {isLoaded && <ViewSlot name={t`The screen reader announcements`} view={Spoken} />}
+      <Overlay name={t`The keyboard`}>
+        <Keys />
+      </Overlay>
+      {isLoaded && (
+        <Overlay name={t`The screen reader announcements`}>
+          <Spoken />
+        </Overlay>
+      )}
     </ErrorBoundary>
   );
 }
@@ -167,9 +184,21 @@ function TimelineSlot() {
 
 function OpenDialog() {
   const dialog = usePage(selectDialog);
-  return dialog ? <ViewSlot key={dialog} name={t`The dialog "${dialog}"`} view={DIALOGS[dialog]} /> : null;
+  if (!dialog) return null;
+  const Dialog = DIALOGS[dialog];
+  return (
+    <Overlay key={dialog} name={t`The dialog "${dialog}"`} onFailure={closeFailedDialog}>
+      <Dialog />
+    </Overlay>
+  );
+}
+
+/** Gives the keyboard back to the page. The search box collects keys while it loads. */
+function closeFailedDialog(): void {
+  takeBufferedKeys();
+  openDialog(null);
 }
 
 function ContextMenu() {
-  return <ErrorBoundary name={t`The menu`}>{usePage(selectContextMenu)}</ErrorBoundary>;
+  return <Overlay name={t`The menu`}>{usePage(selectContextMenu)}</Overlay>;
 }

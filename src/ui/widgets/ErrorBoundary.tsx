@@ -7,6 +7,8 @@ interface Props {
   /** The view's name in the error message, such as "The stage". */
   readonly name: string;
   readonly children: ReactNode;
+  /** Reports the error elsewhere. Nothing is then shown in the view's place. */
+  readonly onError?: (error: unknown) => void;
 }
 
 /** Shows an error message in place of a failed view, with a button to render it again. */
@@ -19,11 +21,13 @@ export class ErrorBoundary extends Component<Props, { readonly error: Error | nu
 
   override componentDidCatch(error: unknown, info: ErrorInfo) {
     console.error(`${this.props.name} couldn’t be shown`, error, info.componentStack);
+    this.props.onError?.(error);
   }
 
   override render() {
     const { error } = this.state;
     if (error === null) return this.props.children;
+    if (this.props.onError) return null;
     return (
       <div className="fault" role="alert">
         <h2>{t`${this.props.name} couldn’t be shown`}</h2>

@@ -1,0 +1,31 @@
+// Holds a view that has no place in the page's layout, such as a dialog. If it fails, a notice says so, because a
+// message in its place would be below the screen.
+import type { ReactElement, ReactNode } from 'react';
+import { t } from '../translations/translate.ts';
+import { loadFailedNotice, notify } from './session/notices.ts';
+import { pageStore } from './store/store.ts';
+import { ErrorBoundary } from './widgets/ErrorBoundary.tsx';
+import { isLoadFailure } from './widgets/lazyView.ts';
+
+interface Props {
+  /** The view's name in the notice, such as "The menu". */
+  readonly name: string;
+  readonly onFailure?: () => void;
+  readonly children: ReactNode;
+}
+
+export function Overlay({ name, onFailure, children }: Props): ReactElement {
+  function report(error: unknown): void {
+    onFailure?.();
+    const otherTexts = !isLoadFailure(error) && {
+      title: t`${name} couldn’t be shown`,
+      detail: t`Your run is safe. Only this part of the page has a problem.`,
+    };
+    notify(pageStore, { ...loadFailedNotice(), ...otherTexts });
+  }
+  return (
+    <ErrorBoundary name={name} onError={report}>
+      {children}
+    </ErrorBoundary>
+  );
+}
