@@ -17,7 +17,7 @@ import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { decodeChartFields, encodeChartFields } from './chartFields.ts';
 import { decodeBreakpoints, encodeBreakpoints } from './linkBreakpoints.ts';
 import { escapeKey, unescapeKey } from './linkKey.ts';
-import { candidateDecodings, decodeLinkWord, rawLinkFields } from './linkRepair.ts';
+import { candidateDecodings, decodeLinkWord, findCheckedText, rawLinkFields } from './linkRepair.ts';
 import { compressText, decompressText, linkChecksum } from './packing.ts';
 
 /** The version of the link format. It changes only if old links could no longer be told apart from new ones. */
@@ -131,7 +131,7 @@ export function decodeLink(hash: string): DecodedLink {
       ? candidateDecodings(t ?? '')
       : [decompressText(s, SCENARIO_LIMITS.text)].filter((text) => text !== null);
   if (texts.length === 0) return damaged({ code: s === undefined ? 'text-cut' : 'bad-packing' });
-  const text = k === undefined ? likeliest(texts) : texts.find((one) => linkChecksum(one) === k);
+  const text = k === undefined ? likeliest(texts) : findCheckedText(texts, k);
   if (text === undefined) return damaged({ code: 'text-changed' });
   if (text.length > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
   if (p === null && text === '') return withoutScenario(Object.keys(fields));

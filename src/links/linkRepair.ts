@@ -1,4 +1,5 @@
-// Repairs what chat and mail programs do to links: trailing punctuation, line breaks, `&amp;` and extra percent-encoding.
+// Repairs what chat and mail programs do to links: text at the end, line breaks, `&amp;` and extra percent-encoding.
+import { linkChecksum, prefixWithChecksum } from './packing.ts';
 import { linkOfStaticPage } from './staticPages.ts';
 
 /** Matches whitespace, raw or percent-encoded. `%0A` is left out, because a scenario's text has real line breaks. */
@@ -10,24 +11,68 @@ const PUNCTUATION = /[\s.,;:!?)\]}>"'`*~…»”’。，；：！？）】」�
 /** Up to this many characters at the end of a link may be punctuation of the surrounding sentence. */
 const MAX_TRAILING_CHARS = 6;
 
+/** Matches the start of fields that aren't the link's own: a query such as `?utm_source=`, or a second link. */
+const FOREIGN_FIELDS = /[?#]\w+=/;
+
+/** Matches a query or a Chinese clause at the end of a typed text. The clause names no server and no number. */
+const TYPED_TEXT_SUFFIX = /(\?\w+=\S{0,200}|[，。；！？）][^\w\s]{0,200})$/;
+
+/** These fields may hold any character, so only a checksum or a parser can tell where they end. */
+const TEXT_FIELDS = ['t', 'logs', 'exam'];
+
+/** Matches a number, unless what follows may be more of it, as in `1,000` or after a line break. */
+const NUMBER = /^\d+(\.\d+)?(?!\w|[ .,]*\d)/;
+const NUMBER_FIELDS = new Map([
+  ...['at', 'speed', 'runs', 'dot', 'task', 'practice'].map((name) => [name, NUMBER] as const),
+  // Even a letter ends a stop's number, because an invalid one would open the lesson's start without a word.
+  ['stop', /^\d+(?![ .,]*\d)/],
+]);
+
+/** Matches an id or base64url, which is what all fields hold that aren't listed here. */
+const WORD = /^[\w-]+/;
+const WORD_FIELDS = new Map([
+  ['sel', /^[\w.>@*-]+/],
+  ['open', /^[\w,]+/],
+]);
+
+type Field = [name: string, value: string];
+
 /** Returns true if a word looks like a link: a whole URL, or a fragment with or without `#`. */
 export function looksLikeLink(word: string): boolean {
   return /^(#|https?:\/\/)|(^|#|%23)v(=|%3D)/i.test(word.replace(WHITESPACE, ''));
 }
 
-/** Splits a URL or fragment into its fields, without decoding their values. */
-export function rawLinkFields(text: string): [name: string, value: string][] {
+/** Splits a URL or fragment into its fields, without decoding their values. Text after the link is left out. */
+export function rawLinkFields(text: string): Field[] {
   let fragment = /^\w+=/.test(text) ? text : (linkOfStaticPage(text) ?? text).replace(/^[^#]*#|^.*?%23/s, '');
   while (/^v%(25)*3D/i.test(fragment.replace(WHITESPACE, ''))) {
     const decoded = percentDecoded(fragment.replace(WHITESPACE, ''));
     if (decoded === null) break;
     fragment = decoded;
   }
-  return fragment.split('&').flatMap((part) => {
+  const fields = fragment.split('&').flatMap((part): Field[] => {
     const equals = part.indexOf('=');
     const name = withoutBreaks(part.slice(0, equals)).replace(/^(amp(;|%3B)|#38;)+/i, '');
     return equals > 0 ? [[name, part.slice(equals + 1)]] : [];
   });
+  return ownFields(fields).map((field, i, own) => (i === own.length - 1 ? withoutSuffix(field) : field));
+}
+
+/** Drops the fields after the link's end, which could replace its own. A typed scenario may itself quote a URL. */
+function ownFields(fields: Field[]): Field[] {
+  const hasChecksum = fields.some(([name]) => name === 'k');
+  const last = fields.findIndex(([name, value]) => (name !== 't' || hasChecksum) && FOREIGN_FIELDS.test(value));
+  return last < 0 ? fields : fields.slice(0, last + 1);
+}
+
+/** Ends a value at the first character that its field can't have. */
+function withoutSuffix([name, value]: Field): Field {
+  if (TEXT_FIELDS.includes(name)) return [name, value];
+  const number = NUMBER_FIELDS.get(name);
+  const text = encodedOnce(withoutBreaks(value, number ? ' ' : '')).replace(/%[0-7][\da-f]/gi, decodeURIComponent);
+  const word = (number ?? WORD_FIELDS.get(name) ?? WORD).exec(text)?.[0];
+  // Half an escape means that the link was cut off.
+  return [name, word === undefined || /^%\w?$/.test(text.slice(word.length)) ? value : word];
 }
 
 /** Decodes a field value that has no whitespace or trailing punctuation. Returns null if it was cut off. */
@@ -40,7 +85,22 @@ export function decodeLinkWord(value: string): string | null {
 export function candidateDecodings(value: string): string[] {
   const joined = value.replace(WHITESPACE, '');
   const texts = [value, joined, encodedOnce(joined)].flatMap((it) => percentDecoded(it.replaceAll('+', '%20')) ?? []);
-  return [...new Set(texts.flatMap(withoutEndings))];
+  const shorter = texts.map((text) => text.replace(TYPED_TEXT_SUFFIX, ''));
+  return [...new Set([...texts, ...shorter].flatMap(withoutEndings))];
+}
+
+/**
+ * Returns the decoding that has the checksum, without any text that follows it. Further words, lines or logs are an
+ * edit of the link, so they aren't ignored.
+ */
+export function findCheckedText(decodings: readonly string[], checksum: string): string | undefined {
+  const whole = decodings.find((text) => linkChecksum(text) === checksum);
+  if (whole !== undefined) return whole;
+  for (const text of decodings) {
+    const prefix = prefixWithChecksum(text, checksum);
+    if (prefix !== null && !/[\w\s|]/.test(text.charAt(prefix.length))) return prefix;
+  }
+  return undefined;
 }
 
 /** Returns the text, followed by its variants with 1, 2, ... trailing punctuation marks removed. */
@@ -52,7 +112,7 @@ function withoutEndings(text: string): string[] {
   return texts;
 }
 
-const withoutBreaks = (text: string): string => text.replace(WHITESPACE, '').replace(/%0[9AD]/gi, '');
+const withoutBreaks = (text: string, gap = ''): string => text.replace(WHITESPACE, gap).replace(/%0[9AD]/gi, gap);
 
 const encodedOnce = (text: string): string => text.replace(/%25(?=[0-9a-f]{2})/gi, '%');
 

@@ -38,12 +38,27 @@ export function decompressText(encoded: string, maxChars: number): string | null
   return text.length <= maxChars ? text : null;
 }
 
+const EMPTY_HASH = 0x811c9dc5;
+const addToHash = (hash: number, byte: number): number => Math.imul(hash ^ byte, 0x01000193);
+const foldHash = (hash: number): number => (hash ^ (hash >>> 24)) & 0xffffff;
+
 /** Returns a four-character checksum that detects a truncated or changed text (FNV-1a, folded to 24 bits). */
 export function linkChecksum(text: string): string {
-  let hash = 0x811c9dc5;
-  for (const byte of strToU8(text)) hash = Math.imul(hash ^ byte, 0x01000193);
-  const folded = (hash ^ (hash >>> 24)) & 0xffffff;
+  const folded = foldHash(strToU8(text).reduce(addToHash, EMPTY_HASH));
   return toBase64Url(Uint8Array.of(folded >> 16, folded >> 8, folded));
+}
+
+/** Returns the longest start of the text that has this `linkChecksum`, or null. It reads the text only once. */
+export function prefixWithChecksum(text: string, checksum: string): string | null {
+  const wanted = fromBase64Url(checksum)?.reduce((sum, byte) => sum * 256 + byte, 0);
+  const bytes = strToU8(text);
+  let hash = EMPTY_HASH;
+  let length = 0;
+  bytes.forEach((byte, i) => {
+    hash = addToHash(hash, byte);
+    if (foldHash(hash) === wanted) length = i + 1;
+  });
+  return length > 0 ? strFromU8(bytes.subarray(0, length)) : null;
 }
 
 function toBase64Url(bytes: Uint8Array): string {

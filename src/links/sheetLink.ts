@@ -19,7 +19,7 @@ import {
   linkSource,
   MAX_FRAGMENT_CHARS,
 } from './link.ts';
-import { candidateDecodings, decodeLinkWord, rawLinkFields } from './linkRepair.ts';
+import { candidateDecodings, decodeLinkWord, findCheckedText, rawLinkFields } from './linkRepair.ts';
 import { linkChecksum } from './packing.ts';
 import { encodeQuestionLink } from './questionLink.ts';
 
@@ -91,10 +91,9 @@ function decodeDrawing(
   logs: string,
   checksum: string | undefined,
 ): DecodedSheetLink {
-  const texts = candidateDecodings(logs).filter(
-    (text) => checksum === undefined || linkChecksum(text) === decodeLinkWord(checksum),
-  );
-  const results = texts.map(readSavedDrawing);
+  const decodings = candidateDecodings(logs);
+  const texts = checksum === undefined ? decodings : [findCheckedText(decodings, decodeLinkWord(checksum) ?? '')];
+  const results = texts.filter((text) => text !== undefined).map(readSavedDrawing);
   const result = results.find(({ ok }) => ok) ?? results[0];
   if (result === undefined) return damaged({ code: 'cut' });
   // With the right checksum, the logs are as some version wrote them.

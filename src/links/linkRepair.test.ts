@@ -1,0 +1,98 @@
+// Text that sticks to the end of a link doesn't change what the link opens.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { drawn } from '../content/drawings.ts';
+import { decodeLink } from './link.ts';
+import { encodeBreakpoints } from './linkBreakpoints.ts';
+import { compressText, linkChecksum } from './packing.ts';
+import { questionIdOfLink } from './questionLink.ts';
+import { decodeSheetLink, encodeSheetLink } from './sheetLink.ts';
+
+/** Returns null if the link is refused. */
+function opened(link: string) {
+  const decoded = questionIdOfLink(`#${link}`) ?? decodeSheetLink(`#${link}`) ?? decodeLink(`#${link}`);
+  return typeof decoded === 'string' || decoded.ok ? decoded : null;
+}
+
+const TEXT = 'raft 1\nnote 谁会赢，n1?\n';
+const PLAIN = `v=1&k=${linkChecksum(TEXT)}&t=${encodeURIComponent(TEXT)}`;
+const PACKED = `v=1&at=9.202&k=${linkChecksum(TEXT)}&s=${compressText(TEXT)}`;
+const LOGS = encodeSheetLink({ kind: 'draw', drawing: drawn('1 2 | 1 13') });
+
+/** Each field that can come last does so once. */
+const LINKS = [
+  PLAIN,
+  PACKED,
+  LOGS,
+  encodeSheetLink({ kind: 'exam', drawing: drawn('1 2 | ?') }),
+  ...['q=why-terms', 'task=2', 'practice=4711', 'p=figure-8', 'chart=measure-reads'].map((field) => `v=1&${field}`),
+  ...['runs=500', 'measure=read', 'dot=3.17'].map((field) => `v=1&chart=measure-reads&${field}`),
+  ...[
+    'at=9.202',
+    'stop=12',
+    'fv=1&f=0123456789abcdef',
+    'tab=logs',
+    'open=step,script',
+    'speed=0.05',
+    'sel=why137.0-n1%3En3@990.2*1',
+    'follow=the_0020sea',
+    `bp=${encodeBreakpoints([{ text: 'leader', isOn: true }])}`,
+    'lang=zh',
+  ].map((field) => `v=1&p=figure-8&${field}`),
+];
+
+const SUFFIXES = [
+  '，你看看',
+  '你看看n1',
+  '。3个节点',
+  '?utm_source=x',
+  '?s=20&t=abc&stop=3',
+  ').Look',
+  '👍',
+  '，https://example.org/#v=1&p=terms&at=1.1',
+];
+
+it.each(LINKS)('%s opens the same with text at its end, also as a browser encodes it', (link) => {
+  expect(opened(link)).not.toBeNull();
+  for (const suffix of [...SUFFIXES, ...SUFFIXES.map(encodeURI)])
+    expect(opened(link + suffix), suffix).toEqual(opened(link));
+});
+
+it('ignores any text after a character that is foreign to links', () => {
+  const start = fc.constantFrom(...'，。你）?!)"');
+  const rest = fc.oneof(fc.string(), fc.string({ unit: 'grapheme' }));
+  fc.assert(
+    fc.property(fc.constantFrom(...LINKS), start, rest, (link, start, rest) => {
+      expect(opened(link + encodeURI(start + rest))).toEqual(opened(link));
+    }),
+    { seed: 1, numRuns: 300 },
+  );
+});
+
+it('never opens another text if a link was cut off before the suffix', () => {
+  for (const link of [PLAIN, PACKED, LOGS])
+    for (let end = link.lastIndexOf('=') + 1; end < link.length; end++)
+      expect([null, opened(link)]).toContainEqual(opened(`${link.slice(0, end)}，你看看`));
+});
+
+it.each([
+  'v=1&p=terms&at=9.4,213',
+  'v=1&p=terms&at=9.202%203个',
+  'v=1&p=terms&at=9.2O2',
+  'v=1&at=9.2，02&p=terms',
+  'v=1&p=terms&sel=n1%3',
+  `${LOGS}+14`,
+  `${LOGS}|1`,
+  `${PLAIN}heal`,
+])('refuses %s, where the rest may belong to the link', (link) => expect(opened(link)).toBeNull());
+
+it('finds a stop before a word', () => {
+  expect(opened('v=1&p=terms&stop=2look')).toMatchObject({ link: { stop: 2 } });
+});
+
+it('shortens a text without a checksum only if it can’t be read otherwise', () => {
+  for (const link of ['v=1&t=raft+1%0Aheal', 'v=1&logs=1+2|1+3'])
+    for (const suffix of ['，你看看', '?utm_source=x']) expect(opened(link + suffix)).toEqual(opened(link));
+  for (const text of ['raft 1\nnote 好，你看看', 'raft 1\nnote See example.org/?a=b', 'raft 1\nheal，crash n1'])
+    expect(opened(`v=1&t=${encodeURI(text)}&at=1.2`)).toMatchObject({ link: { text, cursor: { step: 1 } } });
+});
