@@ -39,6 +39,20 @@ it.each([1, 7, 10])('leaves room for %i other lines, and keeps the line at fault
   expect(lines.join('\n')).toContain(` ${(path.fault ?? path.lines.at(-1))?.location.line} | `);
 });
 
+it('keeps the line that a value came from longer than the lines that fill in a reply', () => {
+  const line = (func: string, line: number, more: Partial<PathLine>) =>
+    ({ location: { file: 'raft.go', func, line }, at: 0, step: 0, reads: [], writes: [], ...more }) as PathLine;
+  const log = { name: 'rf.log', value: 'len 2' };
+  const writes = [{ name: 'reply.Success', value: 'false' }];
+  const lines = [
+    line('Raft.InstallSnapshot', 1, { origin: log, writes: [log] }),
+    ...Array.from({ length: 24 }, (_, i) => line('Raft.AppendEntries', 339 + i, { writes, isDeciding: i >= 18 })),
+  ];
+  const shown = report({ findings: [{ ...wrong, path: { lines } }] });
+  expect(shown.join('\n')).toMatch(/This is where rf.log = len 2 came from.\n.*InstallSnapshot/);
+  expect([shown.length, marked(shown).length]).toEqual([26, 6]);
+});
+
 it('keeps its listing if the other lines are too many for one screen', () => {
   expect(report({}, true, 11)).toEqual(report({}));
 });

@@ -5,6 +5,7 @@ import { printable } from '../../../files/printable.ts';
 import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/text/richText.ts';
 import { failureReasonDetail } from '../../clues/explanationTexts.ts';
+import type { PathLine } from '../../codePaths/codePath.ts';
 import {
   type FindingOrClue,
   hasUnexplainedFailure,
@@ -25,14 +26,18 @@ const LISTING_INDENT = 7;
 const MAX_FINDINGS = 3;
 const MAX_MESSAGE_COLUMNS = 200;
 
-/** Leaves out a path's earliest lines until the listing fits, and the marked ones last. */
+/** Whether a line ran elsewhere, and assigned the very value that the path read. */
+const isOriginOfValue = ({ origin, writes }: PathLine): boolean => writes.some(({ name }) => name === origin?.name);
+
+/** Leaves out a path's earliest lines until the listing fits. A value's origin goes late, and the marked lines last. */
 function listing(reason: FindingOrClue, find: SourceFinder, rows: number): string[] {
   const { path } = reason;
   const listed = findingCodeLines(reason, find, false, MAX_COLUMNS - LISTING_INDENT);
   if (!path || path.lines.length <= 1) return listed.slice(0, rows);
   const others = path.lines.filter((line) => line !== (path.fault ?? path.lines.at(-1)));
-  const plain = others.find(({ isDeciding }) => !isDeciding);
-  const dropped = listed.length > rows ? (plain ?? others[0]) : null;
+  const unmarked = others.filter(({ isDeciding }) => !isDeciding);
+  const plain = unmarked.find((line) => !isOriginOfValue(line));
+  const dropped = listed.length > rows ? (plain ?? unmarked[0] ?? others[0]) : null;
   if (!dropped) return listed;
   return listing({ ...reason, path: { ...path, lines: path.lines.filter((line) => line !== dropped) } }, find, rows);
 }
