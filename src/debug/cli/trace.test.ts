@@ -1,6 +1,6 @@
 // What `trace` says about incomplete recordings, and about folders with all kinds of files.
-import { symlinkSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { call, enterFolder, jsonIn } from '../../cli/command.fixture.ts';
@@ -74,6 +74,13 @@ describe('a file', () => {
   ])('with a log %s is not ok', async (_, pattern, replacement, text) => {
     const content = PASSED.replace(pattern, replacement).replaceAll('{,', '{');
     expect(await trace({ x: content }, 'x')).toMatchObject({ status: 2, text: expect.stringMatching(text) });
+  });
+
+  it('with a gap between the dummy entry and a compacted log names the gap', async () => {
+    const recorded = gunzipSync(readFileSync(new URL('../importers/testdata/ok-snapshot.ndjson.gz', import.meta.url)));
+    const x = `${recorded}`.replace(/"log":{"@":"(?!1\b)/g, '$&1,');
+    const { status, text } = await trace({ x }, 'x');
+    expect([status, text]).toEqual([2, expect.stringMatching(/Your log .* positions don’t fit their indexes/)]);
   });
 
   it('asks for the one field that couldn’t be read', async () => {

@@ -94,11 +94,13 @@ function wrongCorrectionText({ field, meaning, agreed, differed }: FieldMapping)
   return t`You named ${name} as ${meaning}, but the recording contradicts that in ${differed} of ${cases} cases. Is it the right field?`;
 }
 
-function remedyText({ place, meaning, choices }: FieldMapping): string {
+function remedyText({ place, meaning, choices, agreed }: FieldMapping): string {
   if (choices.length > 0) return place === 'entry' ? t`Which field is the term?` : t`Which field is it?`;
-  return meaning === 'log'
+  if (meaning !== 'log') return t`Add it to the state that you report.`;
+  // A list that had the entries of a request is the log, or its tail.
+  return agreed === 0
     ? t`The state needs the whole log, as a list of entries.`
-    : t`Add it to the state that you report.`;
+    : t`The entries’ positions don’t fit their indexes. Look for missing entries, unused slots, or a gap after a dummy entry.`;
 }
 
 function unreadFieldText(field: FieldMapping, rules: number): string {
