@@ -362,3 +362,9 @@ test('breaking Raft earns a replay, which a friend can watch and then try', asyn
   await expect(forwardOf(page)).toHaveText('Hint');
   await expect(playground.inRole('leader')).toHaveCount(0);
 });
+
+test('a question keeps the word “click” on a touch screen', { tag: '@phone-only' }, async ({ playground, page }) => {
+  const lesson = 'raft 1\nquestion Is event = click? {\nchoice Yes\ncorrect\nchoice No\n}\nreveal\nend';
+  await playground.open(`#v=1&t=${encodeURIComponent(lesson)}&stop=1`);
+  await expect(textOf(page)).toContainText('Is event = click?', inWords);
+});

@@ -1,4 +1,5 @@
-// Replaces "click" by "tap" in lesson texts on a touch screen. A translation must use one word that fits both.
+// Replaces "click" by "tap" in goals and hints on a touch screen. In other texts, the word may be a key or a value.
+// A translation must use one word that fits both.
 import { verbatim } from '../../translations/translate.ts';
 import { useMedia } from '../widgets/useMedia.ts';
 

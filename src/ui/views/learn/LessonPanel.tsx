@@ -111,6 +111,8 @@ export function LessonPanel({ world }: { readonly world: World }) {
       (hints > 0 && !playing) ||
       (stop?.action.do === 'goal' && tries > commandCount(stop.action.solution, world)));
   const goal = stop?.action.do === 'goal' ? stop.action : null;
+  const ownText = text ?? scenarioText(title);
+  const isGoalText = [goal, coming].some((action) => action?.do === 'goal' && scenarioText(action.text) === text);
   const hasGivenUp =
     isGraded &&
     !playing &&
@@ -155,7 +157,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
             phaseLabel(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
           )}
         </p>
-        <LessonSentence text={seen ? seen.title : forDevice(text ?? scenarioText(title))} />
+        <LessonSentence text={seen ? seen.title : isGoalText ? forDevice(ownText) : ownText} />
         {stop?.action.do === 'question' && phase !== 'left' && coming === null && (
           <QuestionChoices stop={stop} question={stop.action.text} choices={stop.action.choices} />
         )}
