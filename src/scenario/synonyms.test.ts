@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { didYouMean } from '../wording/scenario/quoting.ts';
 import { COMMAND_WORDS } from './commands.ts';
+import { parse } from './parse.ts';
 import { SETUP_WORDS } from './setupLines.ts';
 import { SCRIPT_WORDS } from './statements.ts';
 import { suggestWords, synonymsOf } from './synonyms.ts';
 
 describe('the word that was meant', () => {
+  it.each(['prevote n', 'prevote N', 'noop non', 'prevote o'])('is not guessed from the spelling in "%s"', (line) => {
+    expect(parse(`raft 1\n${line}`)).toMatchObject({ errors: [{ words: ['on', 'off'], meant: [] }] });
+  });
+
   it.each([
     ['kill', 'crash'],
     ['stop', 'pause'],

@@ -129,9 +129,15 @@ export function synonymsOf(word: string): readonly string[] {
 /** Returns the candidates to suggest for a wrong word: its synonyms, or else the closest spelling. */
 export function suggestWords(word: string, candidates: readonly string[]): readonly string[] {
   const others = candidates.filter((candidate) => candidate !== word);
-  const isOn = switchValueOf(word);
-  // Where both can stand, `no` is no slip for `on`.
-  if (isOn !== undefined && others.includes('on') && others.includes('off')) return [isOn ? 'on' : 'off'];
+  // Where both can stand, only the meaning counts. The spelling of `no`, `n` or `non` would suggest the opposite.
+  if (others.includes('on') && others.includes('off')) {
+    const isOn = switchValueOf(word);
+    if (isOn !== undefined) return [isOn ? 'on' : 'off'];
+    return suggestWords(
+      word,
+      others.filter((other) => other !== 'on' && other !== 'off'),
+    );
+  }
   const same = synonymsOf(word).filter((meant) => others.includes(meant));
   const near =
     same.length > 0
