@@ -1,4 +1,6 @@
 // Plain Raft is for exercises by hand: a write is one entry in a leader's log.
+import { findPresetOrLesson } from '../../src/content/presets/presets.ts';
+import { momentUntil } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 test('in Plain Raft, the next leader overwrites the entry of one that was cut off', async ({ playground, page }) => {
@@ -40,4 +42,16 @@ test('in Plain Raft, the next leader overwrites the entry of one that was cut of
   await playground.tool('Heal').click();
   await playground.play();
   await expect(story).toContainText('deleted the uncommitted entry 1 (a), because');
+});
+
+test('a lesson from the run has only the teacher’s notes, and only what was played', async ({ playground, page }) => {
+  const stops = page.locator('.cm-line', { hasText: /\bstop / });
+  // The request still waits for its answer when the teacher stops.
+  const preset = findPresetOrLesson('plain-raft')?.text.replace('clerks 0', 'clerks 1');
+  const text = `${preset}by hand\n@500 note Mine.\n@600 call c1 put x 1\n`;
+  const { link, tick } = momentUntil(text, 'now > 600');
+  await playground.open(link);
+  await playground.command('Write a lesson');
+  await page.getByRole('button', { name: 'Start from your run' }).click();
+  await expect(stops).toHaveText([/stop Mine\.$/, `@${tick + 1} stop Say what the picture shows.`]);
 });

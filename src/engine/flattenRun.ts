@@ -32,6 +32,11 @@ const LATE_ANSWER_MS = 2000;
  */
 export function flattenRun(scenario: Scenario, shown: Moment, played: Tick, data?: JobData): FlatRun | null {
   const until = Math.max(played, lastAnswerAt(scenario, shown, played + LATE_ANSWER_MS, data));
+  return flattenRunUntil(scenario, shown, until, data);
+}
+
+/** Like `flattenRun`, but it waits for no answer after `until`. */
+export function flattenRunUntil(scenario: Scenario, shown: Moment, until: Tick, data?: JobData): FlatRun | null {
   const attempts = beginsWithLogs(scenario.script) ? [true, false] : [false];
   for (const keepsLogsLine of attempts) {
     const found = listLines(scenario, { shown, until, keepsLogsLine }, data);

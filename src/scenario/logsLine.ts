@@ -47,7 +47,7 @@ const ALLOWED_OPTIONS: readonly SetupField[] = [
 const PACE: Pace = { latency: 1, forcesHeartbeats: true };
 
 /** It is translated like any caption, because a preset has it. */
-const CAPTION = 'First, elections and restarts lead to the logs that this scenario starts from.';
+export const LOGS_CAPTION = 'First, elections and restarts lead to the logs that this scenario starts from.';
 
 /** Reads the rest of the line after its keyword. */
 export function readLogsLine(reader: Reader, keyword: Token): LogsLine {
@@ -72,7 +72,7 @@ export function logsStatement(reader: Reader, { keyword, line, drawing, history 
   if (word !== null) throw errorAt(reader, keyword, { code: 'logs-with-option', word });
   if (logs !== nodes) throw errorAt(reader, keyword, { code: 'logs-and-nodes', logs, nodes });
   const actions: ScriptAction[] = [
-    { do: 'note', text: CAPTION },
+    { do: 'note', text: LOGS_CAPTION },
     ...setOptions({ ...HISTORY_OPTIONS, latency: [PACE.latency, PACE.latency], loss: 0, duplicate: 0 }),
     // The timers that are running still have the setup's timeouts.
     perform({ type: 'restart', nodes: [{ kind: 'servers' }] }),

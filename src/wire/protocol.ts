@@ -79,6 +79,8 @@ export type EngineRequest =
       readonly scenario: Scenario;
       readonly shown: Moment;
       readonly until: Tick;
+      /** Whether to go on past `until` to the answers of the requests that wait at `shown`. */
+      readonly awaitsAnswers: boolean;
       readonly data?: JobData;
     }
   /** Undoes or redoes the last user command on this branch, and moves the cursor to it. */

@@ -3,7 +3,7 @@
 import { firstRunDifference } from '../engine/compare.ts';
 import { answerDrawing } from '../engine/drawing/answer.ts';
 import { momentFinder } from '../engine/findMoment.ts';
-import { flattenRun } from '../engine/flattenRun.ts';
+import { flattenRun, flattenRunUntil } from '../engine/flattenRun.ts';
 import { type LineRun, startLineRun } from '../engine/lineRun.ts';
 import { largestTasks } from '../engine/mapreduce/taskSizes.ts';
 import { dotDetails, runDot } from '../engine/measurement.ts';
@@ -70,8 +70,10 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
       }
       case 'reviewPuzzle':
         return { type: 'reviewedPuzzle', review: reviewPuzzle(request.scenario, request.stop, request.data) };
-      case 'flatten':
-        return { type: 'flattened', run: flattenRun(request.scenario, request.shown, request.until, request.data) };
+      case 'flatten': {
+        const flatten = request.awaitsAnswers ? flattenRun : flattenRunUntil;
+        return { type: 'flattened', run: flatten(request.scenario, request.shown, request.until, request.data) };
+      }
       case 'export':
         return { type: 'exported', text: exportRun(request) };
       case 'compare':

@@ -267,6 +267,14 @@ describe('a lesson from a run', () => {
     ]);
   });
 
+  it('takes no note from any preset', LONG, () => {
+    for (const { id, text } of PRESETS.filter(({ text }) => !parsed(text).setup.job))
+      expect(
+        stopsIn(text).filter((stop) => !/^\d+ Say what/.test(stop)),
+        id,
+      ).toEqual([]);
+  });
+
   it('has a stop to fill in at the moment shown, and after the last command', () => {
     expect(stopsIn('raft 1\nby hand\n@600 crash n1')).toEqual([
       expect.stringMatching(/^0 Say/),

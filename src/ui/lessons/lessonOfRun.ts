@@ -1,7 +1,9 @@
 // Turns a user's own run into an ordinary lesson: one that asks what happens next, or one that stops at the run's notes.
+import { PRESETS } from '../../content/presets/presets.ts';
 import { type FlatRun, type RunMark, scenarioOfRun } from '../../model/scenario/flatRun.ts';
 import { isStopAction, type ScriptAction } from '../../model/scenario/scenario.ts';
 import type { ShownPart } from '../../model/scenario/shownPart.ts';
+import { LOGS_CAPTION } from '../../scenario/logsLine.ts';
 import { print } from '../../scenario/print.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
@@ -41,8 +43,16 @@ export function questionLesson(run: FlatRun, focus: RunFocus, { text, choices, r
   );
 }
 
-/** Returns the text of a lesson whose stops are the run's notes. It has a stop to fill in wherever it would else show nothing. */
-export function lessonOfNotes(run: FlatRun, title: string): string {
+/** A preset's notes are known by their words, because the user may have edited its script and added their own. */
+const isBuiltInNote = (note: string): boolean =>
+  note === LOGS_CAPTION || PRESETS.some(({ text }) => text.includes(`note ${note}\n`));
+
+/**
+ * Returns the text of a lesson whose stops are the user's notes. It has a stop to fill in wherever it would else show
+ * nothing.
+ */
+export function lessonOfNotes(whole: FlatRun, title: string): string {
+  const run = { ...whole, lines: whole.lines.filter((line) => line.kind !== 'note' || !isBuiltInNote(line.text)) };
   const hasNotes = run.lines.some(({ kind }) => kind === 'note');
   const last = run.lines.findLast(({ kind }) => kind === 'command' || kind === (hasNotes ? 'note' : 'shown'));
   return lessonOfRun(run, title, partsOf(run), (mark) => {

@@ -39,9 +39,16 @@ export function ownRunOf(state: PageState): OwnRun {
 }
 
 /** A string is an error message. */
-export async function flatRunOf({ scenario, shown, until }: OwnRun): Promise<FlatRun | string> {
-  const run = await backgroundEngine.flatten(scenario, shown, until);
+export async function flatRunOf({ scenario, shown, until }: OwnRun, awaitsAnswers = true): Promise<FlatRun | string> {
+  const run = await backgroundEngine.flatten(scenario, shown, until, awaitsAnswers);
   return run ?? t`A lesson can’t repeat this run exactly. Share the moment instead.`;
+}
+
+/** Like `flatRunOf`, but the run ends where its user has stopped playing, or at their last line if that is later. */
+export function flattenPlayedRun(own: OwnRun): Promise<FlatRun | string> {
+  const lastLineAt = linesByHand(own.scenario).at(-1)?.tick ?? 0;
+  const until = own.isRewound ? own.until : Math.max(own.shown.tick, lastLineAt);
+  return flatRunOf({ ...own, until }, false);
 }
 
 /** The run of Play that the lesson editor has replaced, for as long as the editor offers to start from it. */

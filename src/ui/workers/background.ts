@@ -90,8 +90,13 @@ export function createBackgroundEngine(jobData: (scenario: Scenario) => Promise<
       return reply.type === 'reviewedPuzzle' ? reply.review : reasonOf(reply);
     },
     /** Lists a run's commands. Null if they alone don't repeat the run. A string result is an error message. */
-    async flatten(scenario: Scenario, shown: Moment, until: Tick): Promise<FlatRun | null | string> {
-      const reply = await ask({ type: 'flatten', scenario, shown, until });
+    async flatten(
+      scenario: Scenario,
+      shown: Moment,
+      until: Tick,
+      awaitsAnswers: boolean,
+    ): Promise<FlatRun | null | string> {
+      const reply = await ask({ type: 'flatten', scenario, shown, until, awaitsAnswers });
       return reply.type === 'flattened' ? reply.run : reasonOf(reply);
     },
     /** Exports a run up to a step in another tool's format. Returns null on failure. */

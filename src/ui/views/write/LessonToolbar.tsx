@@ -8,7 +8,7 @@ import { scenarioText } from '../../../translations/scenarioText.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
 import { lessonOfNotes } from '../../lessons/lessonOfRun.ts';
-import { flatRunOf, type OwnRun, runBeforeEditor } from '../../lessons/ownRun.ts';
+import { flattenPlayedRun, type OwnRun, runBeforeEditor } from '../../lessons/ownRun.ts';
 import { replaceLessonDraft, saveLessonDraft } from '../../store/lessonDraft.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { downloadFile } from '../../widgets/downloadFile.ts';
@@ -45,7 +45,7 @@ export function LessonToolbar({
   });
   const run = useStore(runBeforeEditor);
   async function startFrom(own: OwnRun): Promise<void> {
-    const flat = await flatRunOf(own);
+    const flat = await flattenPlayedRun(own);
     if (typeof flat === 'string') return setNote({ of: text, says: flat });
     runBeforeEditor.setState(null, true);
     replaceDraft(lessonOfNotes(flat, scenarioText(own.scenario.title)));
