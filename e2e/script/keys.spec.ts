@@ -74,3 +74,15 @@ test('the editor has its keys, and the debugger’s keys work outside it', async
     await expect(text).not.toBeFocused();
   });
 });
+
+test('a dialog opens without an error while the cursor is at a line wrap', async ({ playground, page }) => {
+  const text = `${START}delay next AppendEntries leader > any follower 1s\nwait 2s\n`;
+  await playground.open(`#v=1&open=script&t=${encodeURIComponent(text)}`);
+  const line = page.locator('.cm-line[data-mark]', { hasText: 'delay' });
+  // The second time, the dialog's code is there, so it opens at once.
+  for (let i = 0; i < 2; i++) {
+    await line.click({ position: { x: ((await line.boundingBox())?.width ?? 0) - 20, y: 8 } });
+    await playground.shared();
+  }
+  expect(playground.complaints).toEqual([]);
+});

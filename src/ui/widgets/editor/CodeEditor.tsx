@@ -145,6 +145,7 @@ export default function CodeEditor(props: Props) {
         autocompletion({ icons: false }),
         EditorView.lineWrapping,
         typingOver,
+        forgetCursorSide,
         // The page opens dropped files. CodeMirror would also paste them into the text.
         EditorView.domEventHandlers({ drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length) }),
         phrases(),
@@ -275,6 +276,17 @@ const typingOver = EditorView.domEventHandlers({
     if (inputType !== 'insertText' || data === null || state.selection.main.empty) return false;
     dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
     return true;
+  },
+});
+
+/**
+ * On leaving the editor, forgets on which side of a line wrap the cursor is. CodeMirror would restore that side by moving
+ * the browser's selection, which throws behind a modal dialog.
+ */
+const forgetCursorSide = EditorView.domEventHandlers({
+  blur: (_, { state, dispatch }) => {
+    const { empty, assoc, head } = state.selection.main;
+    if (empty && assoc !== 0) dispatch({ selection: { anchor: head } });
   },
 });
 
