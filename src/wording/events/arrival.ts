@@ -1,6 +1,7 @@
 // The sentence for the arrival of a delayed or duplicated message, with what its receiver made of it.
 import type { Event, Reaction } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
+import { messageText } from '../text/message.ts';
 import { type EventSentence, factSentence, paragraph, type TextSpan, write } from '../text/richText.ts';
 import { messageMention } from './io.ts';
 
@@ -27,8 +28,9 @@ export function reactionSentence(
   return reaction.kind === 'decision' ? describe(reaction.event) : factSentence(reactionText(envelope, reaction));
 }
 
-function reactionText({ from, to }: Envelope, reaction: Exclude<Reaction, { kind: 'decision' }>): readonly TextSpan[] {
-  const [node, sender] = [{ node: to }, { node: from }];
+function reactionText(envelope: Envelope, reaction: Exclude<Reaction, { kind: 'decision' }>): readonly TextSpan[] {
+  const node = { node: envelope.to };
+  const sender = { node: envelope.from };
   switch (reaction.kind) {
     case 'match': {
       const { was, is } = reaction;
@@ -38,8 +40,11 @@ function reactionText({ from, to }: Envelope, reaction: Exclude<Reaction, { kind
     }
     case 'counted':
       return write`${node} has counted the reply of ${sender} before, and **doesn’t count it again**.`;
-    case 'sent':
-      return write`${node} sends ${messageMention(reaction.envelope)}.`;
+    case 'sent': {
+      const to = { node: reaction.envelope.to };
+      const { detail } = messageText(reaction.envelope.message);
+      return write`${node} sends ${to} ${detail}.`;
+    }
     case 'none':
       return write`${node} sends nothing in return.`;
   }

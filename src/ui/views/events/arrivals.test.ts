@@ -7,8 +7,11 @@ import { stepText } from '../../announcer/stepText.ts';
 import { DEFAULT_TOPICS, isListed } from './topics.ts';
 
 /** What is said of each step with a listed arrival. ` / ` separates lines. */
-function arrivals(lines: string, nodes = 3): string[] {
-  const text = `raft 1 / nodes ${nodes} / timeout n1 / await applied 1 on 3 / ${lines}`.replaceAll(' / ', '\n');
+function arrivals(lines: string, nodes = 3, setup = ''): string[] {
+  const text = `raft 1 / ${setup} / nodes ${nodes} / timeout n1 / await applied 1 on 3 / ${lines}`.replaceAll(
+    ' / ',
+    '\n',
+  );
   const events: Event[] = [];
   runTrial(builtInScenario(text), { until: null, onEvents: (more) => events.push(...more) });
   return events
@@ -30,6 +33,11 @@ it('a copy is listed with the decision about it, which is said once', () => {
   expect(others).toEqual([]);
   expect(text).toMatch(/^Delivered a copy of n1→n2: entry 2 .*\. n2 .*already/);
   expect(text.match(/already/g)).toHaveLength(1);
+});
+
+it('a reply that comes without a decision names its sender once', () => {
+  const lines = 'delay next AppendEntries n1 > n3 1s / call c1 put x 1 / wait 2s';
+  expect(arrivals(lines, 3, 'profile etcd')).toEqual([expect.stringContaining('late. n3 sends n1 a confirmation of')]);
 });
 
 it('a copy of a vote is said not to count', () => {
