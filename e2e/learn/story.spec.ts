@@ -1,4 +1,5 @@
 // A lesson with `show story`: what was done stands beside the question, and what followed explains the answer.
+import { FOR_STUDENTS_LINE } from '../../src/scenario/forStudents.ts';
 import { axeViolations } from '../support/axe.ts';
 import { expect, test } from '../support/fixtures.ts';
 import { SCREENS } from '../support/screens.ts';
@@ -86,4 +87,17 @@ test('a handout says what was done at the question, and what followed only with 
   await expect(page.locator('.paper.ready')).toBeAttached({ timeout: 30_000 });
   await expect(page.locator('.paper-question .paper-story p')).toHaveText(ACTIONS);
   await expect(page.locator('.paper > h2 + section .paper-story')).toContainText(DECIDING);
+});
+
+test('on a phone, the scroll hint doesn’t cover “Give up” below three choices that fit', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize(SCREENS.phone);
+  const text = STORY_QUESTION.replace(/(choice \S+), .*/g, '$1') + FOR_STUDENTS_LINE;
+  await playground.open(`#v=1&t=${encodeURIComponent(text)}&stop=1`);
+  await expect(page.getByRole('button', { name: 'Give up and see the answer' })).toBeInViewport();
+  const hint = () => page.locator('.lesson-body').evaluate((body) => getComputedStyle(body, '::after').opacity);
+  await playground.frames(2);
+  await expect.poll(hint).toBe('0');
 });
