@@ -1,6 +1,12 @@
 // Saved work: from an earlier release, in two tabs, and in a file.
 import type { Page } from '@playwright/test';
-import { DRAFT, SECOND_RELEASE, UNFINISHED } from '../../src/ui/store/releases.fixture.ts';
+import {
+  DRAFT,
+  QUESTION_LINKS_1_0,
+  RELEASE_1_0,
+  SECOND_RELEASE,
+  UNFINISHED,
+} from '../../src/ui/store/releases.fixture.ts';
 import { axeViolations } from '../support/axe.ts';
 import { expect, fileWith, playgroundOn, rewrite, test } from '../support/fixtures.ts';
 
@@ -48,11 +54,12 @@ test('the work of an earlier release opens whole, and a file adds it to another 
   await expect(dialog.getByRole('status')).toContainText(
     'Loaded 2 finished lessons, your place in the lessons, code for 1 exercise and a draft of a scenario.',
   );
-  await dialog.locator('summary').click();
-  await expect(dialog.locator('pre')).toHaveText(UNFINISHED);
+  const code = dialog.locator('details', { hasNotText: 'A run from a file' });
+  await code.locator('summary').click();
+  await expect(code.locator('pre')).toHaveText(UNFINISHED);
   expect(await axeViolations(playground, 'dialog')).toEqual([]);
   await dialog.getByRole('button', { name: 'Swap with the one in use' }).click();
-  await expect(dialog.locator('pre')).toHaveText('return mine;');
+  await expect(code.locator('pre')).toHaveText('return mine;');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await playground.area('Build');
   await expect(codeOf(page, 'adoptTerm')).toHaveText(UNFINISHED);
@@ -62,6 +69,66 @@ test('the work of an earlier release opens whole, and a file adds it to another 
     'raft-playground.exercises': expect.stringContaining('"later":"1"'),
     'raft-playground.lessons': expect.stringContaining('"lesson":"terms"'),
   });
+  expect(await page.evaluate(() => sessionStorage.getItem('raft-playground.allowed-code'))).toBeNull();
+});
+
+test('a file takes Play’s run and the questions of release 1.0.0 to another browser', async ({ playground, page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  async function openForm(): Promise<void> {
+    await button('Share this moment').click();
+    await expect(page.getByRole('radio', { name: 'This moment' })).toBeChecked();
+    await page.getByRole('radio', { name: 'Ask what happens next' }).check();
+  }
+  async function expectCopiedQuestion(): Promise<void> {
+    await openForm();
+    await expect(button('Copy link')).toHaveAttribute('value', new URL(QUESTION_LINKS_1_0.question, page.url()).href);
+    await page.keyboard.press('Escape');
+  }
+  async function expectUnfinishedQuestion(): Promise<void> {
+    await expect(playground.inRole('follower')).toHaveCount(2);
+    await openForm();
+    await expect(page.getByLabel('Your question')).toHaveValue('Who leads next? 谁是领导者？');
+    await page.keyboard.press('Escape');
+  }
+  await store(page, RELEASE_1_0);
+  await playground.open(QUESTION_LINKS_1_0.unfinishedRun);
+  await expectUnfinishedQuestion();
+  await page.goto('./empty');
+  await playground.open(QUESTION_LINKS_1_0.copiedRun);
+  await expectCopiedQuestion();
+  await playground.area('Learn');
+  await expect(page).toHaveURL(/crash-the-leader/);
+  await playground.menu('Save or load your work');
+  const download = page.waitForEvent('download');
+  await button('Save to a file').click();
+  const file = await (await download).path();
+
+  await store(page, { localStorage: {}, sessionStorage: {} });
+  await playground.open();
+  await playground.menu('Save or load your work');
+  await dialogOf(page).locator('input').setInputFiles(file);
+  await expect(dialogOf(page)).toContainText('1 unfinished question. The file’s run is under “Other versions”.');
+  await dialogOf(page).locator('summary', { hasText: 'Who leads next?' }).click();
+  await button('Open its run').click();
+  await expectUnfinishedQuestion();
+  await playground.menu('Save or load your work');
+  await page.getByText('A run from a file').click();
+  await button('Open this run').click();
+  await expect(playground.inRole('follower')).toHaveCount(4);
+  await expectCopiedQuestion();
+  await page.goBack();
+  await expectUnfinishedQuestion();
+});
+
+test('the page asks before it runs the code of a file’s run', async ({ playground, page }) => {
+  const run = `v=1&t=${encodeURIComponent('raft 1\nrule electionQuorum {\nreturn 1;\n}\n')}`;
+  await playground.open();
+  await playground.menu('Save or load your work');
+  const file = fileWith(JSON.stringify({ format: 'raft-playground-work', version: 1, run }), 'work.json');
+  await dialogOf(page).locator('input').setInputFiles(file);
+  await page.getByText('A run from a file').click();
+  await page.getByRole('button', { name: 'Open this run' }).click();
+  await expect(page.getByRole('dialog', { name: /code/ })).toContainText('return 1;');
   expect(await page.evaluate(() => sessionStorage.getItem('raft-playground.allowed-code'))).toBeNull();
 });
 

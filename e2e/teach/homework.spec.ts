@@ -86,12 +86,14 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
   await test.step('after a reload, the form is back, and gives the same link', async () => {
     await page.reload();
     await button(page, 'Share this moment').click();
+    await page.getByRole('radio', { name: 'Ask what happens next' }).check();
     await expect(page.getByLabel('Your question')).toHaveValue('Can the other two elect a leader?');
     await expect(button(page, 'Copy link')).toHaveAttribute('value', link);
     await page.getByText('open it as a lesson').click();
     await expect(page.getByText('It runs to its end')).toBeVisible();
     await playground.area('Play');
     await button(page, 'Share this moment').click();
+    await page.getByRole('radio', { name: 'Ask what happens next' }).check();
     await expect(button(page, 'Copy link')).toHaveAttribute('value', link);
     await page.getByText('open it as a lesson').click();
   });

@@ -31,14 +31,15 @@ const SavedTexts = v.object({
   versions: v.array(v.object({ text: v.string(), reached: SavedPlace, left: SavedPlace, cursor: SavedCursor })),
   index: v.number(),
   typed: v.nullable(v.string()),
+  askedRuns: v.optional(v.array(v.string()), []),
   isAhead: v.boolean(),
 });
 
-/** Undefined if the text was never changed. */
+/** Undefined if the text was never changed, and has no question. */
 export function packTexts(state: PageState): string | undefined {
-  const { versions, index, typed } = state.texts;
-  if (versions.length === 0) return undefined;
-  const json = JSON.stringify({ versions, index, typed, isAhead: selectIsTextAhead(state) });
+  const { versions, index, typed, askedRuns } = state.texts;
+  if (versions.length === 0 && askedRuns.length === 0) return undefined;
+  const json = JSON.stringify({ versions, index, typed, askedRuns, isAhead: selectIsTextAhead(state) });
   return btoa(strFromU8(deflateSync(strToU8(json)), true));
 }
 
@@ -46,7 +47,9 @@ export function packTexts(state: PageState): string | undefined {
 export function unpackTexts(packed: string, scenario: Scenario): TextHistory {
   try {
     const { isAhead, ...saved } = v.parse(SavedTexts, JSON.parse(strFromU8(inflateSync(strToU8(atob(packed), true)))));
-    const history = saved.versions[saved.index] ? { ...NO_TEXTS, ...saved } : NO_TEXTS;
+    const history = saved.versions[saved.index]
+      ? { ...NO_TEXTS, ...saved }
+      : { ...NO_TEXTS, askedRuns: saved.askedRuns };
     return isAhead ? history : respelled(history, scenarioSourceText(scenario));
   } catch {
     return NO_TEXTS;

@@ -2,6 +2,7 @@
 
 import { createStore } from 'zustand/vanilla';
 import { createDecoder, decodeText } from '../../files/decodeText.ts';
+import { encodeLink } from '../../links/link.ts';
 import { USER_RULE_IDS, type UserRuleId } from '../../model/raft/userRule.ts';
 import { t } from '../../translations/translate.ts';
 import { encodingProblemText } from '../../wording/problems/encoding.ts';
@@ -12,12 +13,16 @@ import { replaceScenarioDraft } from '../store/draft.ts';
 import { readExercises, saveExercises } from '../store/exercises.ts';
 import { LESSON_DRAFT_KEY, replaceLessonDraft } from '../store/lessonDraft.ts';
 import { saveLessonProgress } from '../store/progress.ts';
+import { unfinishedQuestions, writeQuestionDrafts } from '../store/questionDrafts.ts';
 import { addBackups, type Backup, deleteBackup } from '../store/saved.ts';
+import { screenOfArea } from '../store/screen.ts';
 import { selectArea } from '../store/selectors.ts';
-import { pageStore } from '../store/store.ts';
+import { STORAGE_KEYS } from '../store/storage.ts';
+import { type PageState, pageStore } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
 import {
   codeBackup,
+  RUN_KEY,
   readSavedWork,
   readWorkFile,
   type SavedWork,
@@ -26,6 +31,9 @@ import {
   workToImport,
 } from '../store/workFile.ts';
 import { downloadFile } from '../widgets/downloadFile.ts';
+import { currentLink } from './permalink.ts';
+import { readVisit } from './savedVisit.ts';
+import { areaOfRun } from './saveRunForArea.ts';
 
 /** Browsers store about 5 million characters per site, and a character takes up to three bytes. */
 const MAX_FILE_BYTES = 16_000_000;
@@ -33,8 +41,15 @@ const MAX_FILE_BYTES = 16_000_000;
 /** The message about the last imported file; null if no file was imported. */
 export const workImportStore = createStore<{ readonly text: string; readonly isRefused: boolean } | null>()(() => null);
 
+/** Returns the link to the run that Play shows, or showed last in this tab. Null if there is none. */
+export function linkToPlayRun(state: PageState): string | null {
+  if (state.world === null || areaOfRun(state) !== 'play') return readVisit(STORAGE_KEYS.left('play'))?.link ?? null;
+  return encodeLink(currentLink({ ...state, screen: screenOfArea(state, 'play') }));
+}
+
 export function saveWorkToFile(): void {
-  downloadFile(`${WORK_FILE_FORMAT}.json`, new Blob([workFileText()], { type: 'application/json' }));
+  const text = workFileText(linkToPlayRun(pageStore.getState()));
+  downloadFile(`${WORK_FILE_FORMAT}.json`, new Blob([text], { type: 'application/json' }));
 }
 
 const bytesOf = async (file: Blob) => new Uint8Array(await file.arrayBuffer());
@@ -65,26 +80,30 @@ export async function loadWorkFile(file: File): Promise<void> {
 /** Merges imported work, and returns sentences that say what was added. */
 function add(work: SavedWork): readonly string[] {
   const here = readSavedWork();
-  const { progress, code, passed, draft, lessonDraft, copies } = workToImport(work, here);
+  const { progress, code, passed, draft, lessonDraft, questions, copies } = workToImport(work, here);
   saveLessonProgress(progress);
   saveExercises({ code, passed });
   addBackups(copies);
+  if (questions.length > 0) writeQuestionDrafts([...questions, ...here.questions]);
   if (draft !== null) replaceScenarioDraft(draft);
   if (lessonDraft !== null) replaceLessonDraft(lessonDraft);
   const hasMoved = progress.lesson !== here.progress.lesson || progress.stop !== here.progress.stop;
   if (hasMoved && selectArea(pageStore.getState()) === 'learn') void resumeLesson();
   const rules = Object.keys(code).length;
+  const unfinished = unfinishedQuestions(questions).length;
   const added = [
     progress.finished.length > 0 && count(progress.finished.length, 'finished lesson'),
     hasMoved && t`your place in the lessons`,
     rules > 0 && t`code for ${count(rules, 'exercise')}`,
     draft !== null && t`a draft of a scenario`,
     lessonDraft !== null && t`a draft of a lesson`,
+    unfinished > 0 && count(unfinished, 'unfinished question'),
   ].filter((part) => part !== false);
   if (added.length === 0 && copies.length === 0) return [t`The file has nothing that isn’t here already.`];
   return [
     ...(added.length > 0 ? [t`Loaded ${andList(added)}.`] : []),
-    ...(copies.length > 0
+    ...(copies.some(({ of }) => of === RUN_KEY) ? [t`The file’s run is under “Other versions”.`] : []),
+    ...(copies.some(({ of }) => of !== RUN_KEY)
       ? [t`Where the file differs, your work here stays. The file’s version is under “Other versions”.`]
       : []),
   ];

@@ -4,9 +4,11 @@ import { propertySuites } from '../../../scripts/suites.ts';
 import { TEST_TABS } from './areas.ts';
 import {
   DRAFT,
+  FILE_OF_RELEASE_1_0,
   FILE_OF_VERSION_1,
   FIRST_RELEASE,
   QUORUM,
+  RELEASE_1_0,
   SECOND_RELEASE,
   UNFINISHED,
   VERSION_1,
@@ -73,6 +75,7 @@ const WORK = {
   },
   draft: DRAFT,
   lessonDraft: null,
+  questions: [],
   copies: [],
 };
 
@@ -91,6 +94,26 @@ describe('what a release has stored', () => {
     page.saveExercises({});
     expect(stored(EXERCISES)).toEqual({ version: 1, ...WORK.exercises });
     expect(page.readBackups()).toEqual([]);
+  });
+
+  it('opens whole from release 1.0.0, and so does its file', async () => {
+    browserWith(RELEASE_1_0.localStorage);
+    const page = await tab();
+    const { version: _, ...exercises } = stored(EXERCISES);
+    const work = {
+      progress: { finished: stored(LESSONS).finished, lesson: 'crash-the-leader', stop: 20, revision: 'lVhZ' },
+      exercises,
+      draft: local.get('raft-playground.draft'),
+      lessonDraft: local.get('raft-playground.lesson-draft'),
+      questions: stored('raft-playground.questions').items,
+      copies: stored('raft-playground.copies').items,
+    };
+    expect(page.readSavedWork()).toEqual(work);
+    expect(page.readWorkFile('a', FILE_OF_RELEASE_1_0)).toEqual({
+      ok: true,
+      work: { ...work, questions: [] },
+      warning: null,
+    });
   });
 
   it('has the run of the first release, for the address that it was opened from', async () => {
@@ -150,6 +173,16 @@ describe('what the page doesn’t understand', () => {
   });
 });
 
+it('making room stores the work that didn’t fit', async () => {
+  const page = await tab();
+  page.addBackups([{ of: 'draft', text: 'old' }]);
+  isRefused = () => true;
+  page.saveLessonDraft('new');
+  isRefused = () => false;
+  page.makeRoom(page.readBackups());
+  expect((await tab()).readSavedWork()).toMatchObject({ lessonDraft: 'new', copies: [] });
+});
+
 describe('two tabs', () => {
   it('keep each other’s code and lessons', async () => {
     const [one, other] = [await tab(), await tab()];
@@ -198,6 +231,24 @@ describe('a file of saved work', () => {
     expect(page.readSavedWork()).toMatchObject({ lessonDraft: 'two', copies });
   });
 
+  it('has the run and the questions, even with a full storage, and they replace nothing', async () => {
+    isRefused = () => true;
+    const page = await tab();
+    const empty = page.readSavedWork();
+    page.writeStorage(page.STORAGE_KEYS.questions, RELEASE_1_0.localStorage['raft-playground.questions'] ?? null);
+    const read = page.readWorkFile('a', page.workFileText('v=1&p=figure-8'));
+    if (!read.ok) throw new Error(read.message);
+    const { work } = read;
+    const run = { of: 'run', text: 'v=1&p=figure-8' };
+    expect(page.workToImport(work, empty)).toMatchObject({ questions: [{ right: 1 }, { right: null }], copies: [run] });
+    expect(page.workToImport(work, work)).toMatchObject({ questions: [], copies: [] });
+    const questions = work.questions.map((draft) => ({ ...draft, text: 'Mine' }));
+    expect(page.workToImport(work, { ...empty, questions })).toMatchObject({
+      questions: [],
+      copies: [{ of: 'question-draft', text: 'Who leads next? 谁是领导者？\n• n1' }, run],
+    });
+  });
+
   it('of version 1 opens whole', async () => {
     const work = { ...WORK, copies: [{ of: 'draft', text: 'raft 1' }] };
     expect((await tab()).readWorkFile('a', FILE_OF_VERSION_1)).toEqual({ ok: true, work, warning: null });
@@ -210,6 +261,8 @@ describe('a file of saved work', () => {
     expect(said(FILE_OF_VERSION_1.slice(0, 99))).toContain('a.json was cut off');
     expect(said(FILE_OF_VERSION_1.replace('"version":1', '"version":2'))).toMatch(/not finished.*newer version/);
     expect(said(FILE_OF_VERSION_1.replace('"one-server"', '7'))).toMatch(/not finished.*are damaged/);
+    for (const part of ['"run":7', '"questions":{"items":[{}]}'])
+      expect(said(FILE_OF_VERSION_1.replace('"lessons"', `${part},"lessons"`))).toMatch(/not finished.*are damaged/);
   });
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))

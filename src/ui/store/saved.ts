@@ -20,7 +20,10 @@ import {
 
 /** A saved text that was replaced by another text. */
 export interface Backup {
-  /** What the text was: `draft`, `lesson-draft`, `question`, `code.<rule id>`, or the storage key of an unreadable value. */
+  /**
+   * What the text was: `draft`, `lesson-draft`, `question`, `question-draft`, `run`, `code.<rule id>`, or the storage
+   * key of an unreadable value.
+   */
   readonly of: string;
   readonly text: string;
 }

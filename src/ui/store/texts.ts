@@ -32,6 +32,8 @@ export interface TextHistory {
   readonly group: string | null;
   /** The text as it was last typed, until an action removes one of its lines. The draft or a backup has all its lines. */
   readonly typed: string | null;
+  /** The checksums of the versions' runs for which a question was shown, latest last. Its words follow the edits. */
+  readonly askedRuns: readonly string[];
 }
 
 /** A version of the text that is given to the run. */
@@ -40,7 +42,7 @@ export interface TextEdit {
   readonly isUndo: boolean;
 }
 
-export const NO_TEXTS: TextHistory = { id: 0, versions: [], index: 0, group: null, typed: null };
+export const NO_TEXTS: TextHistory = { id: 0, versions: [], index: 0, group: null, typed: null, askedRuns: [] };
 
 /** Returns the history that replaces `old` when another scenario is opened. */
 export const nextHistory = (old: TextHistory, start: Partial<TextHistory> = {}): TextHistory => ({

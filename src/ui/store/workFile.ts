@@ -5,6 +5,7 @@ import { t } from '../../translations/translate.ts';
 import { type CodeByRule, parseSavedExercises, type SavedExercises } from './exercises.ts';
 import { LESSON_DRAFT_KEY } from './lessonDraft.ts';
 import { type LessonProgress, parseLessonProgress } from './progress.ts';
+import { parseQuestionDrafts, type QuestionDraft, questionsToImport } from './questionDrafts.ts';
 import { type Backup, isSameBackup, parseBackups, readSaved } from './saved.ts';
 import {
   arrayOrEmpty,
@@ -19,11 +20,15 @@ import { readStorage, STORAGE_KEYS } from './storage.ts';
 /** The value of the file's first field, `format`, which identifies the file. */
 export const WORK_FILE_FORMAT = 'raft-playground-work';
 
+/** The `of` value of a backup whose text is the link to a run. */
+export const RUN_KEY = 'run';
+
 export interface SavedWork {
   readonly progress: LessonProgress;
   readonly exercises: SavedExercises;
   readonly draft: string | null;
   readonly lessonDraft: string | null;
+  readonly questions: readonly QuestionDraft[];
   readonly copies: readonly Backup[];
 }
 
@@ -34,25 +39,30 @@ function savedParts() {
     exercises: readSaved(STORAGE_KEYS.exercises),
     draft: readStorage(STORAGE_KEYS.draft),
     lessonDraft: readStorage(STORAGE_KEYS.lessonDraft),
+    questions: readSaved(STORAGE_KEYS.questions),
     copies: readSaved(STORAGE_KEYS.copies),
   };
 }
 
-export const workFileText = (): string =>
-  `${JSON.stringify({ format: WORK_FILE_FORMAT, version: SAVED_VERSION, ...savedParts() }, null, 2)}\n`;
+/** `run` is the link to Play's run, without `#`. */
+export const workFileText = (run: string | null = null): string =>
+  `${JSON.stringify({ format: WORK_FILE_FORMAT, version: SAVED_VERSION, ...savedParts(), run }, null, 2)}\n`;
 
-const partOf = (parts: SavedFields, name: 'lessons' | 'exercises' | 'copies') =>
+const partOf = (parts: SavedFields, name: 'lessons' | 'exercises' | 'questions' | 'copies') =>
   migrateSaved(parts[name] ?? {}, STORAGE_KEYS[name]);
 
 const draftIn = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 
+/** A file's run counts as a backup, because loading must neither replace the run on screen nor start one. */
 function workIn(parts: SavedFields): SavedWork {
+  const run = draftIn(parts.run);
   return {
     progress: parseLessonProgress(partOf(parts, 'lessons') ?? {}),
     exercises: parseSavedExercises(partOf(parts, 'exercises') ?? {}),
     draft: draftIn(parts.draft),
     lessonDraft: draftIn(parts.lessonDraft),
-    copies: parseBackups(partOf(parts, 'copies') ?? {}),
+    questions: parseQuestionDrafts(partOf(parts, 'questions') ?? {}),
+    copies: [...parseBackups(partOf(parts, 'copies') ?? {}), ...(run === null ? [] : [{ of: RUN_KEY, text: run }])],
   };
 }
 
@@ -61,14 +71,20 @@ export const readSavedWork = (): SavedWork => workIn(savedParts());
 /** Whether the file has damaged parts, which `workIn` drops. */
 function hasDamage(parts: SavedFields): boolean {
   const [lessons, exercises, copies] = [partOf(parts, 'lessons'), partOf(parts, 'exercises'), partOf(parts, 'copies')];
-  if (!lessons || !exercises || !copies) return true;
+  const questions = partOf(parts, 'questions');
+  if (!lessons || !exercises || !questions || !copies) return true;
   const areTexts = (items: readonly unknown[]) => items.every((item) => typeof item === 'string');
   const isCodes = (value: unknown = {}) =>
     value === objectOrEmpty(value) && areTexts(Object.values(objectOrEmpty(value)));
   const { finished = [] } = lessons;
   return (
-    !(Array.isArray(finished) && areTexts(finished) && areTexts([parts.draft ?? '', parts.lessonDraft ?? ''])) ||
+    !(
+      Array.isArray(finished) &&
+      areTexts(finished) &&
+      areTexts([parts.draft ?? '', parts.lessonDraft ?? '', parts.run ?? ''])
+    ) ||
     !(isCodes(exercises.code) && isCodes(exercises.passed)) ||
+    arrayOrEmpty(questions.items).length > parseQuestionDrafts(questions).length ||
     arrayOrEmpty(copies.items).length > parseBackups(copies).length
   );
 }
@@ -103,6 +119,7 @@ export interface WorkAdditions {
   readonly passed: CodeByRule;
   readonly draft: string | null;
   readonly lessonDraft: string | null;
+  readonly questions: readonly QuestionDraft[];
   readonly copies: readonly Backup[];
 }
 
@@ -124,6 +141,7 @@ export function workToImport(file: SavedWork, here: SavedWork): WorkAdditions {
   const taken = inUse({ ...file, exercises: { ...file.exercises, code }, draft, lessonDraft });
   const known = [...inUse(here), ...here.copies, ...taken];
   const isNew = (copy: Backup) => copy.text.trim() !== '' && !known.some((one) => isSameBackup(one, copy));
+  const questions = questionsToImport(file.questions, here.questions);
   const further = isFurther(file.progress, here.progress) ? file.progress : here.progress;
   const finished = [...new Set(file.progress.finished)].filter((id) => !here.progress.finished.includes(id));
   return {
@@ -132,7 +150,8 @@ export function workToImport(file: SavedWork, here: SavedWork): WorkAdditions {
     passed: Object.fromEntries(passed),
     draft,
     lessonDraft,
-    copies: [...inUse(file), ...file.copies].filter(isNew),
+    questions: questions.drafts,
+    copies: [...inUse(file), ...questions.copies, ...file.copies].filter(isNew),
   };
 }
 

@@ -13,12 +13,13 @@ import { flatRunOf, type OwnRun } from '../../lessons/ownRun.ts';
 import type { RunFocus } from '../../lessons/runFocus.ts';
 import { QUESTION_KEY } from '../../store/lessonDraft.ts';
 import { addBackups } from '../../store/saved.ts';
+import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
 import { richWith } from '../../widgets/Rich.tsx';
 import { CopyLink } from './CopyLink.tsx';
 import { checkQuestion, lengthProblem, type QuestionProblem } from './checkQuestion.ts';
-import { placeOf, type QuestionDraft, readQuestionDraft, saveQuestionDraft } from './questionDraft.ts';
+import { type AskedRun, changeForm, type FormContents, keepShownWords, readForm } from './questionDraft.ts';
 import './ask.css';
 
 /** A string is an error message. */
@@ -36,8 +37,9 @@ function usePrepared(own: OwnRun): Prepared | null {
   return prepared?.of === own ? prepared.value : null;
 }
 
-export function AskNext({ own, focus }: { readonly own: OwnRun; readonly focus: RunFocus }): ReactNode {
-  const [draft, setDraft] = useState(() => readQuestionDraft(own));
+export function AskNext({ own, focus }: { readonly own: AskedRun; readonly focus: RunFocus }): ReactNode {
+  const [draft, setDraft] = useState(() => readForm(pageStore, own));
+  useEffect(() => keepShownWords(pageStore, own), [own]);
   const prepared = usePrepared(own);
   const [hasTried, setHasTried] = useState(false);
   const fields = useRef<HTMLDivElement>(null);
@@ -46,7 +48,7 @@ export function AskNext({ own, focus }: { readonly own: OwnRun; readonly focus: 
   if (typeof prepared === 'string') return <p role="alert">{prepared}</p>;
 
   const checked = checkQuestion(draft);
-  const key = JSON.stringify([placeOf(own), focus.about, checked]);
+  const key = JSON.stringify([own.place, focus.about, checked]);
   // Files are handed in for one text, so an unchanged question keeps it, however far the run has been played since.
   const given = draft.given?.key === key ? draft.given : null;
   const end = given?.end ?? prepared.lines.at(-1)?.tick ?? 0;
@@ -54,7 +56,7 @@ export function AskNext({ own, focus }: { readonly own: OwnRun; readonly focus: 
   const parsed = text === null ? null : parse(text);
   const url = parsed?.ok ? urlWithFragment(`#${encodeLink(studentLink(parsed.scenario))}`) : null;
   const problem = hasTried && 'field' in checked ? checked : lengthProblem(draft);
-  const change = (part: Partial<QuestionDraft>): void => setDraft(saveQuestionDraft(own, { ...draft, ...part }));
+  const change = (part: Partial<FormContents>): void => setDraft(changeForm(pageStore, own, draft, part));
 
   /** Returns the lesson's text. If the form has a problem, shows the first one, moves the focus to its field, and returns null. */
   function finish(): string | null {
@@ -155,7 +157,7 @@ export function AskNext({ own, focus }: { readonly own: OwnRun; readonly focus: 
       <p className="share-note">
         {richWith({
           editor: (label: ReactNode) => <TextButton onClick={edit}>{label}</TextButton>,
-        })`To try, present, print or grade your question, <editor>open it as a lesson</editor>. Once you copy its link, it is kept under “Save or load your work”.`}
+        })`To try, present, print or grade your question, <editor>open it as a lesson</editor>. It is kept under “Save or load your work”.`}
       </p>
     </>
   );

@@ -2,7 +2,6 @@
 
 import { Download } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
 import { measurementWithText } from '../../../content/presets/measurements.ts';
 import { asLectureLink } from '../../../links/lectureLink.ts';
 import { encodeLink } from '../../../links/link.ts';
@@ -19,7 +18,6 @@ import { count, secondsText } from '../../../wording/text/richText.ts';
 import { ASK_NEXT_ACTION, selectMayAsk } from '../../actions/pageActions.ts';
 import { currentLink, urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
-import { ownRunOf } from '../../lessons/ownRun.ts';
 import { runFocus } from '../../lessons/runFocus.ts';
 import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { session } from '../../session/pageSession.ts';
@@ -40,7 +38,7 @@ import { ImageExport } from './ImageExport.tsx';
 import { TextLeftOut } from './LinkContents.tsx';
 import { LinkWithNote } from './LinkWithNote.tsx';
 import { PrintExport } from './PrintExport.tsx';
-import { readQuestionDraft, withPlayedEnd } from './questionDraft.ts';
+import { askedRun, keepWordsForLink } from './questionDraft.ts';
 import { sharedUrl } from './sharedUrl.ts';
 import './share.css';
 
@@ -136,34 +134,28 @@ function EmbedCode({ address, children }: { readonly address: string; readonly c
 function ShareMoment() {
   const [moment, update] = useMoment();
   const mayAsk = usePage(selectMayAsk);
-  const own = useMemo(() => moment && withPlayedEnd(ownRunOf(moment)), [moment]);
-  const hasQuestion = useMemo(() => own !== null && readQuestionDraft(own).text !== '', [own]);
-  const isAsking = (useStore(questionForm).isShown ?? hasQuestion) && mayAsk;
-  function close(): void {
-    if (isAsking) questionForm.setState({ isShown: null });
-    openDialog(null);
-  }
+  const own = useMemo(() => (moment && mayAsk ? askedRun(moment) : null), [moment, mayAsk]);
+  const [isAsking, setIsAsking] = useState(questionForm.getState().isShown);
+  useEffect(() => questionForm.setState({ isShown: false }), []);
+  useEffect(() => {
+    if (own) keepWordsForLink(pageStore, own);
+  }, [own]);
   return (
-    <Dialog title={t`Share this moment`} className="share" isForm onClose={close}>
+    <Dialog title={t`Share this moment`} className="share" isForm onClose={() => openDialog(null)}>
       {mayAsk && (
         <div className="share-kinds" role="radiogroup" aria-label={t`What the link opens`}>
           {[false, true].map((isShown) => (
             <label key={`${isShown}`}>
-              <input
-                type="radio"
-                name="kind"
-                checked={isShown === isAsking}
-                onChange={() => questionForm.setState({ isShown })}
-              />
+              <input type="radio" name="kind" checked={isShown === isAsking} onChange={() => setIsAsking(isShown)} />
               {isShown ? t(ASK_NEXT_ACTION.label) : t(LINK_KINDS.moment.label)}
             </label>
           ))}
         </div>
       )}
-      {!moment || !own ? (
+      {!moment ? (
         <p className="muted">{t`One moment…`}</p>
-      ) : isAsking && moment.world ? (
-        <AskNext own={own} focus={runFocus(moment.world, moment.selection)} />
+      ) : isAsking && own && moment.world ? (
+        <AskNext key={own.place} own={own} focus={runFocus(moment.world, moment.selection)} />
       ) : (
         <Shared state={moment} onNote={update} />
       )}

@@ -4,6 +4,7 @@ import { SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
 import { t } from '../../../translations/translate.ts';
 import type { OwnQuestion } from '../../lessons/lessonOfRun.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
+import { asOneLine } from '../../store/questionDrafts.ts';
 import type { TypedQuestion } from './questionDraft.ts';
 
 export interface QuestionProblem {
@@ -11,8 +12,6 @@ export interface QuestionProblem {
   readonly field: 'text' | 'reason' | 'right' | `choice-${number}`;
   readonly message: string;
 }
-
-const asOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ');
 
 /** Returns the question, or the first problem from the top of the form. */
 export function checkQuestion(draft: TypedQuestion): OwnQuestion | QuestionProblem {

@@ -1,22 +1,38 @@
-// A dialog that saves the user's progress and code to a file, loads such a file, and lists other saved versions.
+// A dialog that saves the user's work to a file, loads such a file, and lists other saved versions.
 
 import { Download, Upload } from 'lucide-react';
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { USER_RULE_IDS } from '../../../model/raft/userRule.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
-import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
+import {
+  linkToPlayRun,
+  loadWorkFile,
+  restoreBackup,
+  ruleOfBackup,
+  saveWorkToFile,
+  workImportStore,
+} from '../../app/savedWork.ts';
 import { storageFailedText } from '../../app/unsavedWork.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/lessonDraft.ts';
+import {
+  deleteQuestion,
+  QUESTION_DRAFT_KEY,
+  type QuestionDraft,
+  questionText,
+  unfinishedQuestions,
+} from '../../store/questionDrafts.ts';
 import { type Backup, makeRoom } from '../../store/saved.ts';
 import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/storage.ts';
+import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
-import { readSavedWork } from '../../store/workFile.ts';
+import { RUN_KEY, readSavedWork } from '../../store/workFile.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { useFilePicker } from '../../widgets/useFilePicker.ts';
+import { describeRun } from './describeRun.ts';
 import { draftTitle } from './draftTitle.ts';
 import './work.css';
 
@@ -50,8 +66,16 @@ async function openQuestion({ text }: Backup): Promise<void> {
   await openLessonEditor(text);
 }
 
+/** Opens a run as a pasted link does: Back returns to the run shown, and the page asks before it runs any code. */
+function openRun(link: string): void {
+  close();
+  location.hash = link;
+}
+
 export default function SavedWork() {
-  const { progress, exercises, draft, lessonDraft, copies } = useSavedWork();
+  const { progress, exercises, draft, lessonDraft, questions, copies } = useSavedWork();
+  const [hasRun] = useState(() => linkToPlayRun(pageStore.getState()) !== null);
+  const unfinished = unfinishedQuestions(questions);
   const loaded = useStore(workImportStore);
   const unsaved = storageFailedText();
   const written = USER_RULE_IDS.filter((rule) => exercises.code[rule]?.trim()).length;
@@ -63,6 +87,8 @@ export default function SavedWork() {
         <li>{t`Code for ${count(written, 'exercise')}`}</li>
         {draft !== null && <li>{t`A draft of a scenario`}</li>}
         {lessonDraft !== null && <li>{t`A draft of a lesson`}</li>}
+        {hasRun && <li>{t`Your run in Play`}</li>}
+        {unfinished.length > 0 && <li>{count(unfinished.length, 'unfinished question')}</li>}
       </ul>
       {WORK_SLOTS.some(isUnsaved) && (
         <p className="saved-work-note" data-problem>
@@ -76,6 +102,14 @@ export default function SavedWork() {
           </p>
         )}
       </div>
+      {unfinished.length > 0 && (
+        <section aria-label={t`Unfinished questions`}>
+          <h3 className="heading">{t`Unfinished questions`}</h3>
+          {unfinished.toReversed().map((question) => (
+            <UnfinishedQuestion key={questionText(question)} draft={question} />
+          ))}
+        </section>
+      )}
       {copies.length > 0 && (
         <section aria-label={t`Other versions`}>
           <h3 className="heading">{t`Other versions`}</h3>
@@ -119,33 +153,75 @@ function EmptyList({ copies }: { readonly copies: readonly Backup[] }): ReactEle
   );
 }
 
-function OtherVersion({ copy }: { readonly copy: Backup }) {
+const firstLine = (text: string): string => text.split('\n', 1).join('');
+
+function UnfinishedQuestion({ draft }: { readonly draft: QuestionDraft }): ReactElement {
+  const { link } = draft;
+  const text = questionText(draft);
+  return (
+    <Item name={firstLine(text)} text={text} onDelete={() => deleteQuestion(draft)}>
+      {link && <Button className="small" onClick={() => openRun(link)}>{t`Open its run`}</Button>}
+    </Item>
+  );
+}
+
+function OtherVersion({ copy }: { readonly copy: Backup }): ReactElement {
+  const { of, text } = copy;
+  const onDelete = (): void => makeRoom([copy]);
+  if (of === QUESTION_DRAFT_KEY)
+    return <Item name={firstLine(text)} about={t`A draft of a question`} text={text} onDelete={onDelete} />;
+  if (of === RUN_KEY) {
+    return (
+      <Item {...describeRun(text)} about={t`A run from a file`} onDelete={onDelete}>
+        <Button className="small" onClick={() => openRun(text)}>{t`Open this run`}</Button>
+      </Item>
+    );
+  }
   const rule = ruleOfBackup(copy);
-  const title = rule ? OWN_RULE_TITLES[rule] : (DRAFTS.get(copy.of) ?? null);
+  const title = rule ? OWN_RULE_TITLES[rule] : (DRAFTS.get(of) ?? null);
   const kind = title ? t(title) : t`Something that this page can’t read (${copy.of})`;
-  const name = DRAFTS.has(copy.of) ? draftTitle(copy.text) : null;
-  const size = count(copy.text.trimEnd().split('\n').length, 'line');
+  const name = DRAFTS.has(of) ? draftTitle(text) : null;
+  const size = count(text.trimEnd().split('\n').length, 'line');
+  const details = of === 'draft' ? size : `${kind} · ${size}`;
+  return (
+    <Item name={name} about={name === null ? kind : details} text={text} onDelete={onDelete}>
+      {of === QUESTION_KEY ? (
+        <Button className="small" onClick={() => void openQuestion(copy)}>{t`Open as a lesson`}</Button>
+      ) : (
+        title !== null && (
+          <Button className="small" onClick={() => restoreBackup(copy)}>{t`Swap with the one in use`}</Button>
+        )
+      )}
+    </Item>
+  );
+}
+
+interface ItemProps {
+  /** A title in the user's words. Without one, `about` takes its place. */
+  readonly name: string | null;
+  readonly about?: string;
+  readonly text: string;
+  readonly onDelete: () => void;
+  /** The buttons before Delete. */
+  readonly children?: ReactNode;
+}
+
+function Item({ name, about, text, onDelete, children }: ItemProps): ReactElement {
   return (
     <details>
       <summary>
         {name === null ? (
-          kind
+          about
         ) : (
           <>
-            <bdi>{name}</bdi> <small>{copy.of === 'draft' ? size : `${kind} · ${size}`}</small>
+            <bdi>{name}</bdi> <small>{about}</small>
           </>
         )}
       </summary>
-      <pre className="code">{copy.text}</pre>
+      {text !== '' && <pre className="code">{text}</pre>}
       <div className="saved-work-choice">
-        {copy.of === QUESTION_KEY ? (
-          <Button className="small" onClick={() => void openQuestion(copy)}>{t`Open as a lesson`}</Button>
-        ) : (
-          title !== null && (
-            <Button className="small" onClick={() => restoreBackup(copy)}>{t`Swap with the one in use`}</Button>
-          )
-        )}
-        <Button className="small" onClick={() => makeRoom([copy])}>{t`Delete`}</Button>
+        {children}
+        <Button className="small" onClick={onDelete}>{t`Delete`}</Button>
       </div>
     </details>
   );

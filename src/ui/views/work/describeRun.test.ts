@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest';
+import { QUESTION_LINKS_1_0 } from '../../store/releases.fixture.ts';
+import { describeRun } from './describeRun.ts';
+
+it('shows a run’s text, but none of a link for students or a damaged link', () => {
+  expect(describeRun(QUESTION_LINKS_1_0.unfinishedRun).text).toContain('crash n2');
+  for (const link of [QUESTION_LINKS_1_0.question, 'v=1&s=?'])
+    expect(describeRun(link)).toEqual({ name: null, text: '' });
+});

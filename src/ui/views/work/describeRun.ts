@@ -1,0 +1,12 @@
+// Describes a run from a file of saved work, without running it.
+import { decodeLink, textOfLink } from '../../../links/link.ts';
+import { isForStudents } from '../../../scenario/forStudents.ts';
+import { draftTitle } from './draftTitle.ts';
+
+/** `text` leaves out a preset's own lines. A link for students has its answers, so it gets neither name nor text. */
+export function describeRun(link: string): { readonly name: string | null; readonly text: string } {
+  const decoded = decodeLink(link);
+  const source = decoded.ok ? textOfLink(decoded.link) : '';
+  if (!decoded.ok || isForStudents({ source })) return { name: null, text: '' };
+  return { name: draftTitle(source), text: decoded.link.text.trim() };
+}
