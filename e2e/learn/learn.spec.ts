@@ -367,4 +367,5 @@ test('a question keeps the word “click” on a touch screen', { tag: '@phone-o
   const lesson = 'raft 1\nquestion Is event = click? {\nchoice Yes\ncorrect\nchoice No\n}\nreveal\nend';
   await playground.open(`#v=1&t=${encodeURIComponent(lesson)}&stop=1`);
   await expect(textOf(page)).toContainText('Is event = click?', inWords);
+  await expect(page.locator('.announcer').first()).toContainText('Is event = click?');
 });

@@ -1,7 +1,6 @@
 // Watches the page's state, and announces the news of the run shown.
 import { useEffect } from 'react';
 import { pendingNavigation } from '../app/navigationQueue.ts';
-import { useTouchWording } from '../lessons/deviceWords.ts';
 import { session } from '../session/pageSession.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { pageStore } from '../store/store.ts';
@@ -11,7 +10,7 @@ import { type Heard, nextNews, type StoryTeller, withEndedStory } from './news.t
 /** A paused run must rest this long, so the moments that a link, a drag or a held key passes aren't announced. */
 const LOOK_AFTER_MS = 120;
 
-function watchRun(reword: (text: string) => string): () => void {
+function watchRun(): () => void {
   let heard: Heard | null = null;
   let timer: number | undefined;
   let teller: StoryTeller | null = null;
@@ -35,7 +34,7 @@ function watchRun(reword: (text: string) => string): () => void {
     heard = news.heard;
     // The editor announces the line that the reader has stepped to.
     if (document.querySelector('.script-editor[data-at-line]:is(:focus-within, [data-chosen])')) return;
-    for (const text of news.texts) announce(state.screen.kind === 'lesson' ? reword(text) : text);
+    for (const text of news.texts) announce(text);
   }
   lookSoon();
   const stop = pageStore.subscribe((state, before) => {
@@ -51,7 +50,6 @@ function watchRun(reword: (text: string) => string): () => void {
 }
 
 export default function RunAnnouncer(): null {
-  const forDevice = useTouchWording();
-  useEffect(() => watchRun(forDevice), [forDevice]);
+  useEffect(() => watchRun(), []);
   return null;
 }

@@ -4,6 +4,7 @@ import type { World } from '../../model/world.ts';
 import { choiceText, scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../../wording/text/richText.ts';
+import { withTouchWording } from '../lessons/deviceWords.ts';
 import { lessonState } from '../lessons/lesson.ts';
 import { isHintSkipped, selectLessonHelp } from '../lessons/lessonHelp.ts';
 import type { PageState } from '../store/store.ts';
@@ -30,7 +31,7 @@ function stopTexts(state: PageState, world: World): string[] {
   if (phase === 'reached') return [t`Done!`, note];
   if (action.do !== 'goal') return [note || text];
   const shown = action.hints.slice(0, hints).map((hint, i) => (isHintSkipped(state, i) ? '' : scenarioText(hint)));
-  return [t`Your turn: ${text}`, note, ...shown];
+  return [withTouchWording(t`Your turn: ${text}`), note, ...shown.map(withTouchWording)];
 }
 
 function verdictText({ action, right }: LessonStop, picked: number | null): string {

@@ -16,7 +16,8 @@ import type { LinkError } from './permalink.ts';
 /** Returns the area to open when the URL has no link. `?area=debug` overrides the saved area. */
 function home(): AreaId {
   if (isEmbedded) return 'learn';
-  const named = new URLSearchParams(location.search).get('area');
+  // A chat message's text may stick to the end of the URL.
+  const named = new URLSearchParams(location.search).get('area')?.match(/^[a-z]+/)?.[0];
   return isArea(named) ? named : readStartArea();
 }
 

@@ -33,7 +33,6 @@ import {
 import { downloadFile } from '../widgets/downloadFile.ts';
 import { currentLink } from './permalink.ts';
 import { readVisit } from './savedVisit.ts';
-import { areaOfRun } from './saveRunForArea.ts';
 
 /** Browsers store about 5 million characters per site, and a character takes up to three bytes. */
 const MAX_FILE_BYTES = 16_000_000;
@@ -43,7 +42,7 @@ export const workImportStore = createStore<{ readonly text: string; readonly isR
 
 /** Returns the link to the run that Play shows, or showed last in this tab. Null if there is none. */
 export function linkToPlayRun(state: PageState): string | null {
-  if (state.world === null || areaOfRun(state) !== 'play') return readVisit(STORAGE_KEYS.left('play'))?.link ?? null;
+  if (state.world === null || state.runArea !== 'play') return readVisit(STORAGE_KEYS.left('play'))?.link ?? null;
   return encodeLink(currentLink({ ...state, screen: screenOfArea(state, 'play') }));
 }
 

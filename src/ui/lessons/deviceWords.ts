@@ -1,7 +1,9 @@
 // Replaces "click" by "tap" in goals and hints on a touch screen. In other texts, the word may be a key or a value.
 // A translation must use one word that fits both.
 import { verbatim } from '../../translations/translate.ts';
-import { useMedia } from '../widgets/useMedia.ts';
+import { matchesMedia, useMedia } from '../widgets/useMedia.ts';
+
+const TOUCH_QUERY = '(pointer: coarse)';
 
 const withTaps = (text: string): string =>
   text.replace(/\bClick\b/g, verbatim`Tap`).replace(/(?<!right[ -])\bclick\b/g, 'tap');
@@ -10,5 +12,8 @@ const unchanged = (text: string): string => text;
 
 /** Returns a function that replaces "click" by "tap" on a touch screen. */
 export function useTouchWording(): (text: string) => string {
-  return useMedia('(pointer: coarse)') ? withTaps : unchanged;
+  return useMedia(TOUCH_QUERY) ? withTaps : unchanged;
 }
+
+/** Does the same outside a component. */
+export const withTouchWording = (text: string): string => (matchesMedia(TOUCH_QUERY) ? withTaps(text) : text);
