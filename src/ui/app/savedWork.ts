@@ -103,7 +103,7 @@ function add(work: SavedWork): readonly string[] {
     ...(added.length > 0 ? [t`Loaded ${andList(added)}.`] : []),
     ...(copies.some(({ of }) => of === RUN_KEY) ? [t`The file’s run is under “Other versions”.`] : []),
     ...(copies.some(({ of }) => of !== RUN_KEY)
-      ? [t`Where the file differs, your work here stays. The file’s version is under “Other versions”.`]
+      ? [t`The file’s other texts, such as finished questions and differing drafts, are under “Other versions”.`]
       : []),
   ];
 }

@@ -87,7 +87,7 @@ export default function SavedWork() {
         <li>{t`Code for ${count(written, 'exercise')}`}</li>
         {draft !== null && <li>{t`A draft of a scenario`}</li>}
         {lessonDraft !== null && <li>{t`A draft of a lesson`}</li>}
-        {hasRun && <li>{t`Your run in Play`}</li>}
+        {hasRun && <li>{t`Your run in Play, which is kept only until you close this tab`}</li>}
         {unfinished.length > 0 && <li>{count(unfinished.length, 'unfinished question')}</li>}
       </ul>
       {WORK_SLOTS.some(isUnsaved) && (
