@@ -13,7 +13,7 @@ import { clerksOf, isCut, nodeOf, serversOf, type World } from '../../model/worl
 import { settledCommand } from '../world/settledCommand.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 import { MAX_REQUESTS, withRequest, withWaits } from './requests.ts';
-import { withWhatHolds } from './whatHolds.ts';
+import { recordStanding } from './standing.ts';
 
 /** Actions can share an episode if they are at most this far apart, in virtual ms. That is a second at the default speed. */
 const QUICK_MS: Tick = 50;
@@ -32,7 +32,7 @@ export function afterCommand(last: Story, event: EventOf<'CommandPerformed'>, st
     actions: [...story.actions, action],
     request: action.op === null ? story.request : isFollowed ? progressOf(action.op) : null,
   };
-  return withWhatHolds(told, event, step);
+  return recordStanding(told, event, step);
 }
 
 function continuesSeries({ actions, outcomes }: Story, next: Action): boolean {

@@ -15,7 +15,7 @@ import type { Outcome, OutcomeOf, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 
-export const withBehind = (story: Story, id: NodeId): Story =>
+export const markAsBehind = (story: Story, id: NodeId): Story =>
   story.behind.includes(id) ? story : { ...story, behind: [...story.behind, id] };
 
 /** Only what the acting leader sends can be missed. */
@@ -28,7 +28,7 @@ export function afterLoss(story: Story, { from, to, message }: Envelope, world: 
   const isNews = ({ index, term }: Entry): boolean =>
     index > log.base && at(log.entries, index - log.base - 1)?.term !== term;
   const hasNews = message.type === 'InstallSnapshot' || message.entries.slice(-1).some(isNews);
-  return hasNews && actingLeaders(world, server.group)[0]?.id === from ? withBehind(story, to) : story;
+  return hasNews && actingLeaders(world, server.group)[0]?.id === from ? markAsBehind(story, to) : story;
 }
 
 /** Notes the first leader that a restarted server follows. */
@@ -71,7 +71,7 @@ export function afterInstalling(story: Story, event: EventOf<'SnapshotInstalled'
   const own = server?.kind === 'server' && kept === 0 ? toArray(server.raft.log.entries) : [];
   const first = own.findIndex((entry) => entry.index > index || !isCommitted(before, node, entry));
   return withOutcomes(
-    withBehind(story, node),
+    markAsBehind(story, node),
     ...deletion(before, event, first < 0 ? [] : own.slice(first), leader),
     outcomeAt(world, event, [node], { kind: 'installed', leader, index }),
   );

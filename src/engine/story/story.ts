@@ -18,7 +18,7 @@ import {
   withoutLostRounds,
 } from './elections.ts';
 import { afterJobEvent } from './jobs.ts';
-import { afterAccepting, afterDeleting, afterHearing, afterInstalling, afterLoss, withBehind } from './logs.ts';
+import { afterAccepting, afterDeleting, afterHearing, afterInstalling, afterLoss, markAsBehind } from './logs.ts';
 import { afterCommit } from './members.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 import { afterAnswer, afterProposal, afterRetry, afterSkipping, withProgress, withWaits } from './requests.ts';
@@ -124,7 +124,7 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     case 'MessageHeld':
       return afterLoss(story, event.envelope, world);
     case 'AppendRefused':
-      return event.reason === 'old-term' ? story : withBehind(afterHearing(story, event, world), event.node);
+      return event.reason === 'old-term' ? story : markAsBehind(afterHearing(story, event, world), event.node);
     case 'AppendAccepted':
       return afterAccepting(afterHearing(story, event, world), event, world);
     case 'SnapshotTaken':

@@ -13,7 +13,7 @@ import { requestSteps } from '../../wording/story/requestSteps.ts';
 import { count, sentences } from '../../wording/text/richText.ts';
 import { widthInLetters } from '../figures/textWidth.ts';
 import { hasStory, type StoryState } from '../store/freePlay.ts';
-import { selectShared, sendersTest } from '../store/shared.ts';
+import { createIsFromSender, selectShared } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
 
 /** What has happened up to `step`, and hasn't been said. It outlasts the story that it came from. */
@@ -97,7 +97,7 @@ export function storyNews(
 const MAX_ACTION_SENTENCES = 4;
 
 function actionTexts(all: readonly Action[], state: StoryState): StepText[] {
-  const told = actionSentences(all, { isSenders: sendersTest(state.shared, selectShared(state) !== null) });
+  const told = actionSentences(all, { isFromSender: createIsFromSender(state.shared, selectShared(state) !== null) });
   const [first] = told;
   const omitted = told.slice(0, -MAX_ACTION_SENTENCES).flatMap(({ actions }) => actions).length;
   return [

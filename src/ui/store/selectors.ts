@@ -33,7 +33,6 @@ export const selectNextEvent = (state: PageState) => state.nextEvent;
 export const selectHeadTick = ({ headTick, shownAt }: PageState) => Math.max(headTick, Math.floor(shownAt));
 export const selectHeadStep = (state: PageState) => state.headStep;
 export const selectEvents = (state: PageState) => state.events;
-export const selectStory = (state: PageState) => state.story;
 /** The step at which the run opens, as far as the moment shown knows. It's 0 unless the servers have got their drawn logs. */
 export const selectOpeningStep = (state: PageState): number => state.story?.opening?.step ?? 0;
 export const selectMilestones = (state: PageState) => state.milestones;

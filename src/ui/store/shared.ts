@@ -55,7 +55,7 @@ export function notesAtMoment(state: PageState): Note[] {
 }
 
 /** Returns a test for the actions by hand that came with a link, as opposed to the reader's own. */
-export function sendersTest(shared: SharedMoment | null, isUnchanged: boolean): (action: Action) => boolean {
+export function createIsFromSender(shared: SharedMoment | null, isUnchanged: boolean): (action: Action) => boolean {
   return ({ by, ref, at }) =>
     shared !== null &&
     by === 'hand' &&

@@ -386,7 +386,7 @@ export function storyProblems(steps: readonly ToldStep[], seen: Set<string>): st
     const shown = outcomeRows(story, world, 'full');
     for (const problem of orderProblems(last, shown, recent)) report(problem);
     last = isEnd ? [] : shown;
-    // Telling the whole run takes long, so only some of its moments are asked for it.
+    // ActionContext the whole run takes long, so only some of its moments are asked for it.
     if (isEnd && (!next || ended.size % 4 === 0))
       for (const problem of wholeProblems(steps.slice(0, step + 1), ended, seen)) report(problem);
     // A long list of servers ends with "4 others".

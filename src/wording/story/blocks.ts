@@ -8,7 +8,7 @@ import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
-import type { Telling } from './commandSentences.ts';
+import type { ActionContext } from './commandSentences.ts';
 import { actionRows, hasOnlyRequests, outcomeRows, type StoryRow } from './episodeRows.ts';
 import { isOfElection } from './lines.ts';
 import { weightOf } from './outcomeTexts.ts';
@@ -25,7 +25,7 @@ export interface StoryBlock {
   readonly skips: number;
 }
 
-export interface StorySource extends Omit<RunStory, 'story'>, Omit<Telling, 'hasLeftQueue'> {
+export interface StorySource extends Omit<RunStory, 'story'>, Omit<ActionContext, 'hasLeftQueue'> {
   readonly story: Story;
   readonly world: World;
   readonly notes: readonly PlacedNote[];
@@ -64,7 +64,7 @@ function seriesOf<T extends Pick<Episode, 'step'>>(
   return all;
 }
 
-function tellingOf(source: StorySource, answerTo: (action: Action) => Answer | undefined): Telling {
+function actionContext(source: StorySource, answerTo: (action: Action) => Answer | undefined): ActionContext {
   const hasLeftQueue = (action: Action): boolean => {
     const { op } = action;
     const clerk = isClientOp(op) ? nodeOf(source.world, op.clientId) : undefined;
@@ -124,7 +124,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   const { story, world, notes } = source;
   const episodes = earlierEpisodes(source);
   const answerTo = answersIn([...episodes, story]);
-  const telling = tellingOf(source, answerTo);
+  const context = actionContext(source, answerTo);
   const isPlain = (episode: Episode): boolean =>
     hasOnlyRequests(episode) &&
     episode.outcomes.every(({ kind }) => weightOf(kind) === 'minor') &&
@@ -153,7 +153,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     const [first] = series;
     if (series.length > 1 && isRandom(first)) return [randomRow(series)];
     const actions = series.flatMap((one) => one.actions);
-    const rows = actionRows({ step: first.step, actions }, telling).map((row, i, all) => {
+    const rows = actionRows({ step: first.step, actions }, context).map((row, i, all) => {
       const own = actions.filter(({ ref }) => ref.step > (all[i - 1]?.step ?? 0) && ref.step <= (row.step ?? 0));
       const isCommitted = first.request?.clerk === null && isPlain(first);
       return { ...row, remark: isCommitted ? t`committed [as remark]` : remarkOf(own) };
@@ -200,7 +200,7 @@ export function currentBlock(source: StorySource): StoryBlock {
   const rows = withNotes(outcomeRows(story, world, 'full'), notes, story.step, Number.POSITIVE_INFINITY);
   // A cluster that has only just been made needs no word about that.
   const opening = rows.length > 0 || story.opening ? openingRows(story, source) : [];
-  const actions = [...opening, ...actionRows(story, tellingOf(source, answersIn([story])))];
+  const actions = [...opening, ...actionRows(story, actionContext(source, answersIn([story])))];
   return { step: story.step, actions, rows, isOpen: null, skips: 0 };
 }
 
@@ -243,13 +243,13 @@ const NAMED_REQUESTS = 3;
 /** Returns all actions so far as one block, without anything that has followed them. */
 export function actionsBlock(source: StorySource): Pick<StoryBlock, 'actions' | 'rows'> {
   const episodes = [...earlierEpisodes(source), source.story];
-  const telling = tellingOf(source, answersIn(episodes));
+  const context = actionContext(source, answersIn(episodes));
   const acted = episodes.filter(({ actions }) => actions.length > 0);
   const rows = seriesOf(acted, kindOfActions, []).flatMap((series) => {
     const actions = series.flatMap((one) => one.actions);
     return hasOnlyRequests({ actions }) && actions.length <= NAMED_REQUESTS
-      ? actions.flatMap((one) => actionRows({ step: series[0].step, actions: [one] }, telling))
-      : seriesRows(series, telling);
+      ? actions.flatMap((one) => actionRows({ step: series[0].step, actions: [one] }, context))
+      : seriesRows(series, context);
   });
   const opening = source.story.opening || rows.length === 0 ? openingRows(episodes[0] ?? source.story, source) : [];
   return { actions: [...opening, ...rows], rows: [] };
@@ -260,7 +260,7 @@ type Acted = Pick<Episode, 'step' | 'actions'>;
 const kindOfActions = (one: Acted): string | null =>
   isRandom(one) ? 'random' : hasOnlyRequests(one) ? 'requests' : null;
 
-const seriesRows = (series: readonly [Acted, ...Acted[]], telling: Telling): StoryRow[] =>
+const seriesRows = (series: readonly [Acted, ...Acted[]], context: ActionContext): StoryRow[] =>
   series.length > 1 && isRandom(series[0])
     ? [randomRow(series)]
-    : actionRows({ step: series[0].step, actions: series.flatMap(({ actions }) => actions) }, telling);
+    : actionRows({ step: series[0].step, actions: series.flatMap(({ actions }) => actions) }, context);

@@ -24,9 +24,9 @@ import { andList, count, joinWithCommas } from '../text/richText.ts';
 import { subjectOf } from './subject.ts';
 
 /** What the sentences need to know beyond the actions. */
-export interface Telling {
+export interface ActionContext {
   /** Whether an action by hand came with a link. */
-  readonly isSenders?: (action: Action) => boolean;
+  readonly isFromSender?: (action: Action) => boolean;
   /** Whether a request that its client had to queue has been sent since. */
   readonly hasLeftQueue?: (action: Action) => boolean;
   /** The texts of all bugs are large, so the caller loads them if a run has one. */
@@ -52,10 +52,10 @@ const JOINED: readonly CommandType[] = [
   'connect',
 ];
 
-export function actionSentences(actions: readonly Action[], telling: Telling = {}): ActionSentence[] {
-  const { isSenders, hasLeftQueue, bugTitle = String } = telling;
+export function actionSentences(actions: readonly Action[], context: ActionContext = {}): ActionSentence[] {
+  const { isFromSender, hasLeftQueue, bugTitle = String } = context;
   const actorOf = (action: Action): string => {
-    if (action.by === 'hand') return isSenders?.(action) ? t`The sender [as actor]` : t`You [as actor]`;
+    if (action.by === 'hand') return isFromSender?.(action) ? t`The sender [as actor]` : t`You [as actor]`;
     return action.by === 'script' ? t`The scenario [as actor]` : t`A random fault [as actor]`;
   };
   const isQueued = (action: Action): boolean => action.isQueued && !hasLeftQueue?.(action);

@@ -7,7 +7,7 @@ import type { Episode, RequestProgress } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { opTextInQuotes } from '../text/op.ts';
-import { actionSentences, type Telling } from './commandSentences.ts';
+import { type ActionContext, actionSentences } from './commandSentences.ts';
 import { isOfElection, type StoryLine, storyLines } from './lines.ts';
 import { standingText } from './reasons.ts';
 import { type RequestStep, requestSteps } from './requestSteps.ts';
@@ -33,8 +33,8 @@ export interface StoryRow {
 /** `brief` has only what matters, and at least one line. `past` has all lines, and `full` also a request's steps. */
 export type Detail = 'brief' | 'past' | 'full';
 
-export function actionRows({ actions, step }: Pick<Episode, 'actions' | 'step'>, telling: Telling): StoryRow[] {
-  return actionSentences(actions, telling).map(({ text, actions: own }) => ({
+export function actionRows({ actions, step }: Pick<Episode, 'actions' | 'step'>, context: ActionContext): StoryRow[] {
+  return actionSentences(actions, context).map(({ text, actions: own }) => ({
     key: `${step} action ${own[0].ref.step}.${own[0].ref.n}`,
     kind: 'action',
     text,

@@ -7,13 +7,13 @@ import type { StoryBlock } from '../../../wording/story/blocks.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { secondsText } from '../../../wording/text/richText.ts';
 import { explainEvent } from '../../actions/inspect.ts';
-import { goBack, replayFrom } from './visit.ts';
+import { goBack, replayFrom } from './rowJump.ts';
 import './story.css';
 
 export interface RowControls {
   /** The row whose moment is shown. Those that come after it are dimmed. */
-  readonly visited: StoryRow | undefined;
-  readonly onVisit: (row: StoryRow) => void;
+  readonly chosen: StoryRow | undefined;
+  readonly onJump: (row: StoryRow) => void;
   /** The rows need the whole width, so the caller places "Why?". */
   readonly isWhyApart?: boolean;
 }
@@ -45,9 +45,9 @@ export function BlockView({ block: { actions, rows }, children, ...controls }: P
 }
 
 function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: StoryRow }): ReactNode {
-  const { as: Tag, row, visited, onVisit, isWhyApart } = props;
+  const { as: Tag, row, chosen, onJump, isWhyApart } = props;
   const { key, kind, text, step, remark, number, isNext } = row;
-  const isLater = visited !== undefined && (step ?? Number.POSITIVE_INFINITY) > (visited.step ?? 0);
+  const isLater = chosen !== undefined && (step ?? Number.POSITIVE_INFINITY) > (chosen.step ?? 0);
   const words = (
     <>
       {kind === 'note' ? <q dir="auto">{text}</q> : text}
@@ -63,13 +63,13 @@ function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: Story
         <button
           type="button"
           title={t`Go to this moment`}
-          aria-current={visited?.key === key || undefined}
-          onClick={() => onVisit(row)}
+          aria-current={chosen?.key === key || undefined}
+          onClick={() => onJump(row)}
         >
           {words}
         </button>
       )}
-      {visited?.key === key && !isWhyApart && <WhyButton row={row} />}
+      {chosen?.key === key && !isWhyApart && <WhyButton row={row} />}
     </Tag>
   );
 }

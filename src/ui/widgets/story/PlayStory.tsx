@@ -9,10 +9,10 @@ import { selectHeadTick, selectScenario } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { BackButton, ReplayButton } from './BlockView.tsx';
+import { jumpToRow, rowJumpStore } from './rowJump.ts';
 import { LISTED_BLOCKS, StoryList } from './StoryList.tsx';
 import { setupRemarks } from './setupRemarks.ts';
 import { type ShownStory, usePlacedNotes, useStorySource } from './useStorySource.ts';
-import { storyVisit, visitRow } from './visit.ts';
 
 function tellSight(isStoryInSight: boolean): void {
   pageStore.setState({ isStoryInSight });
@@ -31,15 +31,15 @@ interface Props {
 }
 
 export function PlayStory(props: Props): ReactNode {
-  const source = useStorySource(usePlacedNotes(), useStore(storyVisit)?.origin);
+  const source = useStorySource(usePlacedNotes(), useStore(rowJumpStore)?.origin);
   return source && <Told source={source} {...props} />;
 }
 
 function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStory }): ReactNode {
-  const visit = useStore(storyVisit);
-  const { story, world, episodes, lastEpisode, laterNotes, bugTitle, isSenders } = source;
+  const jump = useStore(rowJumpStore);
+  const { story, world, episodes, lastEpisode, laterNotes, bugTitle, isFromSender } = source;
   const { setup } = usePage(selectScenario);
-  const pausedAt = useThrottled('caption', (live) => pausedTick(visit?.origin ?? live));
+  const pausedAt = useThrottled('caption', (live) => pausedTick(jump?.origin ?? live));
   const headTick = useThrottled('caption', (state) => (state.step < state.headStep ? selectHeadTick(state) : null));
   const stuck = useMemo(() => {
     if (pausedAt === null || scriptCaption(world) !== null) return '';
@@ -49,20 +49,20 @@ function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStor
   const later = useMemo(
     () => laterRows({ ...source, notes: laterNotes }, world.step, LISTED_BLOCKS),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, lastEpisode, story.actions, laterNotes, bugTitle, isSenders],
+    [episodes, lastEpisode, story.actions, laterNotes, bugTitle, isFromSender],
   );
   const remarks = useMemo(() => setupRemarks(setup, bugTitle), [setup, bugTitle]);
-  const onVisit = useCallback(
+  const onJump = useCallback(
     (row: StoryRow): void => {
       onLeave?.();
-      void visitRow(row);
+      void jumpToRow(row);
     },
     [onLeave],
   );
-  const origin = visit?.origin.shownAt ?? headTick;
+  const origin = jump?.origin.shownAt ?? headTick;
   return (
-    <StoryList {...{ source, remarks, stuck, later, onSight, onVisit }} visited={visit?.row}>
-      {story.actions.length > 0 && !visit && <ReplayButton from={story.step} onClick={onLeave} />}
+    <StoryList {...{ source, remarks, stuck, later, onSight, onJump }} chosen={jump?.row}>
+      {story.actions.length > 0 && !jump && <ReplayButton from={story.step} onClick={onLeave} />}
       {origin !== null && <BackButton to={origin} />}
     </StoryList>
   );

@@ -39,7 +39,7 @@ export function StoryList(props: Props): ReactNode {
   const { source, remarks, stuck, later, hasOnlyActions, openAtFirst, onSight, children, ...controls } = props;
   const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set(openAtFirst));
   const [limit, setLimit] = useState(LISTED_BLOCKS);
-  const { story, episodes, notes, isSenders, bugTitle } = source;
+  const { story, episodes, notes, isFromSender, bugTitle } = source;
   const answers = story.outcomes.filter(({ kind }) => kind === 'answered' || kind === 'retried').length;
   // A further request changes no earlier block, and a script can send thousands.
   const otherActions = story.actions.filter(({ op }) => op === null).length;
@@ -47,7 +47,7 @@ export function StoryList(props: Props): ReactNode {
   const earlier = useMemo(
     () => (hasOnlyActions ? [] : earlierBlocks(source, opened, limit)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, story.step, otherActions, answers, notes, isSenders, bugTitle, opened, limit, hasOnlyActions],
+    [episodes, story.step, otherActions, answers, notes, isFromSender, bugTitle, opened, limit, hasOnlyActions],
   );
   const current = useMemo(() => (hasOnlyActions ? actionsBlock : currentBlock)(source), [source, hasOnlyActions]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];

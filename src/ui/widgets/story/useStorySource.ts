@@ -8,7 +8,7 @@ import type { StorySource } from '../../../wording/story/blocks.ts';
 import { session } from '../../session/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
 import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';
-import { isNote, selectShared, sendersTest } from '../../store/shared.ts';
+import { createIsFromSender, isNote, selectShared } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 
@@ -71,10 +71,10 @@ export function useStorySource(allNotes: readonly PlacedNote[] = NO_NOTES, kept?
     useShallow(select),
   );
   const bugTitle = useBugTitle();
-  const isSenders = useMemo(() => sendersTest(shared, isUnchanged), [shared, isUnchanged]);
+  const isFromSender = useMemo(() => createIsFromSender(shared, isUnchanged), [shared, isUnchanged]);
   const [notes, laterNotes] = useMemo(() => [allNotes.slice(0, past), allNotes.slice(past)] as const, [allNotes, past]);
   return useMemo(
-    () => story && world && { story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isSenders },
-    [story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isSenders],
+    () => story && world && { story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isFromSender },
+    [story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isFromSender],
   );
 }

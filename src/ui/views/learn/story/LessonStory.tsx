@@ -23,8 +23,8 @@ export default function LessonStory({ isOpen }: { readonly isOpen: boolean }): R
   const source = useStorySource(notes, left?.page);
   const { setup, title } = usePage(selectScenario);
   const [clicked, setClicked] = useState<StoryRow>();
-  const visited = usePage((page) => (left?.isByStory && page.step === clicked?.step ? clicked : undefined));
-  const onVisit = useCallback((row: StoryRow): void => {
+  const chosen = usePage((page) => (left?.isByStory && page.step === clicked?.step ? clicked : undefined));
+  const onJump = useCallback((row: StoryRow): void => {
     setClicked(row);
     if (row.step !== null) void rewindToStep(session, row.step);
   }, []);
@@ -40,7 +40,7 @@ export default function LessonStory({ isOpen }: { readonly isOpen: boolean }): R
       <h3>{storyTitle(hasOnlyActions)}</h3>
       <StoryList
         key={`${title} ${question?.step}`}
-        {...{ source, hasOnlyActions, visited, onVisit }}
+        {...{ source, hasOnlyActions, chosen, onJump }}
         remarks={setupRemarks(setup, source.bugTitle)}
         openAtFirst={question ? [episodeAt(source, question.step)] : []}
         stuck=""

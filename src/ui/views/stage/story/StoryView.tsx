@@ -7,8 +7,8 @@ import { stageBlock } from '../../../../wording/story/blocks.ts';
 import { newestText, type StoryRow } from '../../../../wording/story/episodeRows.ts';
 import { BackButton, BlockView, ReplayButton, WhyButton } from '../../../widgets/story/BlockView.tsx';
 import { PlayStory } from '../../../widgets/story/PlayStory.tsx';
+import { jumpToRow, rowJumpStore } from '../../../widgets/story/rowJump.ts';
 import { useStorySource } from '../../../widgets/story/useStorySource.ts';
-import { storyVisit, visitRow } from '../../../widgets/story/visit.ts';
 import './stageStory.css';
 
 interface Props {
@@ -19,13 +19,13 @@ interface Props {
 }
 
 export function StoryView({ isStuck, isOpen, onOpen }: Props): ReactNode {
-  const visit = useStore(storyVisit);
+  const jump = useStore(rowJumpStore);
   const shown = useStorySource();
   const isInBlock =
-    visit !== null &&
-    (visit.row.step ?? 0) >= (visit.origin.story?.step ?? 0) &&
-    shown?.story.step === visit.origin.story?.step;
-  const source = useStorySource(undefined, isInBlock ? visit.origin : undefined);
+    jump !== null &&
+    (jump.row.step ?? 0) >= (jump.origin.story?.step ?? 0) &&
+    shown?.story.step === jump.origin.story?.step;
+  const source = useStorySource(undefined, isInBlock ? jump.origin : undefined);
   const close = useCallback(() => onOpen(false), [onOpen]);
   if (!shown || !source) return null;
   if (isOpen)
@@ -38,19 +38,19 @@ export function StoryView({ isStuck, isOpen, onOpen }: Props): ReactNode {
         </button>
       </div>
     );
-  const block = stageBlock(source, isStuck && (!isInBlock || !visit.origin.playing));
-  if (block.actions.length === 0 && !visit) return null;
+  const block = stageBlock(source, isStuck && (!isInBlock || !jump.origin.playing));
+  if (block.actions.length === 0 && !jump) return null;
   const open = (): void => onOpen(true);
-  const onVisit = (row: StoryRow): void => void visitRow(row);
+  const onJump = (row: StoryRow): void => void jumpToRow(row);
   return (
     <div className="story short">
       <button type="button" className="story-newest" aria-expanded={false} onClick={open}>
         <span>{newestText(shown.story, shown.world) ?? block.actions.at(-1)?.text ?? t`The story`}</span>
         <ChevronDown aria-hidden />
       </button>
-      <BlockView block={block} visited={visit?.row} onVisit={onVisit} isWhyApart>
-        {visit && <WhyButton row={visit.row} />}
-        {visit ? <BackButton to={visit.origin.shownAt} /> : <ReplayButton from={block.step} onClick={close} isIcon />}
+      <BlockView block={block} chosen={jump?.row} onJump={onJump} isWhyApart>
+        {jump && <WhyButton row={jump.row} />}
+        {jump ? <BackButton to={jump.origin.shownAt} /> : <ReplayButton from={block.step} onClick={close} isIcon />}
         <button
           type="button"
           className="story-open"

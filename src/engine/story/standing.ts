@@ -10,7 +10,7 @@ import type { Outcome, Standing, Story } from '../../model/story.ts';
 import type { ServerNode, World } from '../../model/world.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 
-export function withWhatHolds(story: Story, event: EventOf<'CommandPerformed'>, step: Step): Story {
+export function recordStanding(story: Story, event: EventOf<'CommandPerformed'>, step: Step): Story {
   const groups = groupIds(step.world.processes);
   const standing = standingOf(step.world, groups);
   return groups.reduce<Story>((so, group) => withReach(so, group, event, step), { ...story, standing });

@@ -1,4 +1,4 @@
-// A click on a row of the story visits its moment. Meanwhile the story stays as it was, so that no row moves.
+// A click on a row of the story jumps to its moment. Meanwhile the story stays as it was, so that no row moves.
 import { createStore } from 'zustand/vanilla';
 import type { StepIndex } from '../../../model/base/ids.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
@@ -8,7 +8,7 @@ import { currentCursor } from '../../session/requests.ts';
 import { showMoment } from '../../session/tour.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 
-export interface StoryVisit {
+export interface RowJump {
   /** The page that the reader has left. */
   readonly origin: PageState;
   readonly row: StoryRow;
@@ -16,34 +16,34 @@ export interface StoryVisit {
   readonly hasArrived: boolean;
 }
 
-export const storyVisit = createStore<StoryVisit | null>(() => null);
+export const rowJumpStore = createStore<RowJump | null>(() => null);
 
-// Any other move ends the visit, and so do a command and another run.
+// Any other move ends the jump, and so do a command and another run.
 pageStore.subscribe(({ scenario, branches, step, playing }) => {
-  const visit = storyVisit.getState();
-  if (!visit) return;
-  const hasLeft = visit.hasArrived && (playing || step !== visit.row.step);
-  if (hasLeft || scenario !== visit.origin.scenario || branches !== visit.origin.branches)
-    storyVisit.setState(null, true);
+  const jump = rowJumpStore.getState();
+  if (!jump) return;
+  const hasLeft = jump.hasArrived && (playing || step !== jump.row.step);
+  if (hasLeft || scenario !== jump.origin.scenario || branches !== jump.origin.branches)
+    rowJumpStore.setState(null, true);
 });
 
-export async function visitRow(row: StoryRow): Promise<void> {
+export async function jumpToRow(row: StoryRow): Promise<void> {
   const { step, tick, why = null } = row;
   if (step === null) return;
-  const visit = { origin: storyVisit.getState()?.origin ?? pageStore.getState(), row, hasArrived: false };
+  const jump = { origin: rowJumpStore.getState()?.origin ?? pageStore.getState(), row, hasArrived: false };
   session.pause();
   if (pageStore.getState().selection?.kind === 'event') leaveWhy();
-  storyVisit.setState(visit, true);
+  rowJumpStore.setState(jump, true);
   pageStore.setState({ markedEvent: why });
   await (tick === undefined ? session.seek({ step }) : showMoment(session, { step, tick }));
-  if (storyVisit.getState() === visit) storyVisit.setState({ ...visit, hasArrived: true }, true);
+  if (rowJumpStore.getState() === jump) rowJumpStore.setState({ ...jump, hasArrived: true }, true);
 }
 
-/** Returns to where the visit began, or else to the end of what has been played. */
+/** Returns to where the jump began, or else to the end of what has been played. */
 export async function goBack(): Promise<void> {
   const { headStep, headTick } = pageStore.getState();
-  const origin = storyVisit.getState()?.origin;
-  storyVisit.setState(null, true);
+  const origin = rowJumpStore.getState()?.origin;
+  rowJumpStore.setState(null, true);
   session.pause();
   await (origin ? session.seek(currentCursor(origin)) : showMoment(session, { step: headStep, tick: headTick }));
   if (origin?.playing) session.play();
