@@ -3,16 +3,17 @@
 // episode's size is bounded, however long ago its action was.
 
 import type { EventRef, GroupId, LogIndex, MessageId, NodeId, ShardId, StepIndex, Term, Tick } from './base/ids.ts';
+import { isEqual } from './base/isEqual.ts';
 import type { List } from './base/list.ts';
 import type { EventOf, Reaction, StepDownReason } from './event.ts';
 import type { Violation } from './ghost.ts';
 import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
-import type { Obstacle, RequestEntry } from './kv/requestObstacle.ts';
+import type { FailedAttempt, Obstacle, RequestEntry } from './kv/requestObstacle.ts';
 import type { Envelope } from './network/message.ts';
-import type { Configuration, MemberKind } from './raft/members.ts';
-import type { Command, MessageCommand } from './scenario/command.ts';
+import type { Configuration, MemberKind, VotingLists } from './raft/members.ts';
+import type { Command } from './scenario/command.ts';
 import type { Moment } from './scenario/moment.ts';
 
 /** A command that the user, the script or a random fault has carried out. */
@@ -30,31 +31,64 @@ export interface Action {
   readonly op: Op | null;
   /** The client had to finish another request first. */
   readonly isQueued: boolean;
-  /** The message that it has acted on, unless that was sent in a later episode. */
+  /** The message that it has acted on. Null while a `next` command waits for one. */
   readonly envelope: Envelope | null;
+  /** The `next` command that has waited for this message. This action is told in its place. */
+  readonly order?: Action;
 }
 
 /** Why a voter didn't vote for a candidate. `lost`: the request never arrived. */
 export type Refusal = Exclude<EventOf<'VoteRefused'>['reason'], 'leading'> | 'lost';
 
+/** A candidate's votes in the list of voters in which it fell short, and why the others are missing. */
+export interface Shortfall {
+  readonly reason: 'short';
+  /** Null unless a joint configuration has two lists. */
+  readonly list: 'new' | 'old' | null;
+  readonly votes: number;
+  readonly needed: number;
+  readonly missing: readonly {
+    readonly why: Exclude<Refusal, 'lost'> | 'silent';
+    readonly voters: readonly NodeId[];
+  }[];
+}
+
 /**
- * Why an election had no winner. `split`: together, the candidates had enough votes. `unanswered`: enough votes were given, but
- * didn't arrive. The last three say what has ended it before the voters had decided it.
+ * Why a candidate has lost. `lost`: its requests reached too few voters. `split`: together, the candidates had enough
+ * votes. `unanswered`: enough votes were given, but didn't arrive. The last three say what has ended its election
+ * before the voters had decided it.
  */
-export type Defeat = Refusal | 'split' | 'unanswered' | 'crashed' | 'timed-out' | 'yielded';
+export type Defeat =
+  | Shortfall
+  | { readonly reason: 'lost'; readonly reached: readonly NodeId[] }
+  | { readonly reason: 'split' | 'unanswered' | 'crashed' | 'timed-out' | 'yielded' };
+
+/** A write's entry that isn't committed yet. */
+export interface OpenEntry extends RequestEntry {
+  readonly op: Op;
+  readonly group: GroupId;
+  /** The story has told that a server deleted it. */
+  readonly wasDeleted: boolean;
+}
 
 /** `round` is the step at which an election's first candidate began. */
 export type OutcomeBody =
-  | { readonly kind: 'campaigned'; readonly term: Term; readonly round: StepIndex; readonly isTransfer: boolean }
+  | {
+      readonly kind: 'campaigned';
+      readonly term: Term;
+      readonly round: StepIndex;
+      readonly trigger: 'timer' | 'command' | 'transfer';
+    }
   /** None of these candidates can win any more. Another server may still win their term. */
   | {
       readonly kind: 'failed' | 'failedPreVote';
       readonly term: Term;
       readonly round: StepIndex;
       readonly defeat: Defeat;
-      /** The voters that have refused for that reason. After `lost`, those that the candidate has reached. */
-      readonly voters: readonly NodeId[];
+      /** A command has made the candidate time out. */
+      readonly isForced: boolean;
     }
+  | { readonly kind: 'transferFailed'; readonly to: NodeId }
   | { readonly kind: 'elected'; readonly term: Term; readonly round: StepIndex; readonly voters: readonly NodeId[] }
   | { readonly kind: 'steppedDown'; readonly reason: StepDownReason; readonly term: Term; readonly by: NodeId }
   /** A server that was restarted has heard from a leader. */
@@ -75,6 +109,8 @@ export type OutcomeBody =
       readonly copy: { readonly op: Op; readonly index: LogIndex } | null;
       /** The first of them that had been committed by then. */
       readonly committed: LogIndex | null;
+      /** The server's own commitIndex covered the first of them. Only a bug leads to that. */
+      readonly isWithinCommitIndex: boolean;
     }
   | { readonly kind: 'installed'; readonly leader: NodeId; readonly index: LogIndex }
   | { readonly kind: 'compacted'; readonly index: LogIndex }
@@ -86,6 +122,8 @@ export type OutcomeBody =
   | { readonly kind: 'member'; readonly becomes: MemberKind; readonly voters: number | null }
   /** The first thing that has held up a request. */
   | { readonly kind: 'waited'; readonly op: Op; readonly obstacle: Obstacle }
+  /** `inherited`: the leader of a later term has committed a write's entry. `entryLost`: nobody can any more. */
+  | { readonly kind: 'inherited' | 'entryLost'; readonly entry: OpenEntry }
   /** `retried` is the answer to a request that was `resent`. */
   | {
       readonly kind: 'answered' | 'retried';
@@ -99,8 +137,6 @@ export type OutcomeBody =
     }
   | { readonly kind: 'broken'; readonly invariant: Violation['invariant'] }
   | { readonly kind: 'ignored'; readonly command: Command }
-  /** A command of an earlier episode has got the message that it waited for. */
-  | { readonly kind: 'hit'; readonly command: MessageCommand; readonly envelope: Envelope }
   /** A message that a command has delayed or duplicated has reached its receiver. */
   | { readonly kind: 'arrived'; readonly envelope: Envelope; readonly reaction: Reaction }
   | { readonly kind: 'skipped'; readonly op: ClientOp; readonly index: LogIndex }
@@ -131,6 +167,10 @@ export type Outcome = OutcomeBody & {
   readonly group: GroupId | null;
   /** An earlier event that explains it better than `ref` does. */
   readonly cause?: EventRef;
+  /** The step of an earlier episode under which it's told: that of its fault, or of its request. */
+  readonly home?: StepIndex;
+  /** How many equal defeats it stands for, of which it is the last. Default: 1. */
+  readonly times?: number;
 };
 
 export type OutcomeOf<K extends OutcomeKind> = Outcome & { readonly kind: K };
@@ -157,9 +197,14 @@ export interface RequestProgress {
 
 export interface OpenRequest {
   readonly op: ClientOp;
+  /** The step of the episode that has sent it. */
+  readonly episode: StepIndex;
+  /** What has stopped the latest attempt's request or answer on its way. */
+  readonly failure: FailedAttempt | null;
   /** The last copy that was skipped, or 0. */
   readonly skipped: LogIndex;
-  /** The story has said why it waits. */
+  readonly isCommitted: boolean;
+  /** The story has said why it waits, or what has become of its entry. */
   readonly hasWaited: boolean;
   /** `resent`: the client has sent it again after a timeout, or after a leader had appended it. A redirect doesn't count. */
   readonly stage: 'sent' | 'appended' | 'resent';
@@ -171,18 +216,25 @@ export interface Round {
   readonly group: GroupId;
   readonly term: Term;
   readonly isPreVote: boolean;
-  readonly candidates: readonly NodeId[];
-  /** The servers whose votes its candidates have counted. */
-  readonly voters: readonly NodeId[];
+  readonly candidates: readonly Candidate[];
+}
+
+export interface Candidate {
+  readonly id: NodeId;
+  readonly lists: VotingLists;
+  /** The number of votes that it needs from the first list. A bug can change that. */
   readonly needed: number;
+  /** The servers whose votes it has counted. */
+  readonly votes: readonly NodeId[];
   readonly ballots: readonly Ballot[];
-  /** The candidates that have crashed. They may run again already. */
-  readonly crashed: readonly NodeId[];
+  /** It may be running again already. */
+  readonly hasCrashed: boolean;
+  /** A command has made it time out. */
+  readonly isForced: boolean;
 }
 
 /** What has become of a candidate's request to one voter. `refusal` is null for a vote. */
 export interface Ballot {
-  readonly candidate: NodeId;
   readonly voter: NodeId;
   readonly refusal: Refusal | null;
   readonly ref: EventRef;
@@ -195,6 +247,8 @@ export type Standing =
       readonly of: 'leader';
       readonly leader: NodeId;
       readonly reached: readonly NodeId[];
+      /** Further voters get its messages, but can't answer. */
+      readonly isOneWay: boolean;
       readonly extent: 'paused' | 'all' | 'majority' | 'minority';
     }
   | { readonly of: 'nobody' }
@@ -208,6 +262,8 @@ export interface Episode {
   /** The run's start has none. */
   readonly actions: readonly Action[];
   readonly standing: Standing | null;
+  /** The servers whose election was due before the first action: they heard no leader, and reached a majority. */
+  readonly dueCandidates: readonly NodeId[];
   /** In the order in which they happened. */
   readonly outcomes: readonly Outcome[];
   readonly tallies: Readonly<Partial<Record<OutcomeKind, Tally>>>;
@@ -224,6 +280,11 @@ export interface Story extends Episode {
   readonly returning: readonly NodeId[];
   /** The requests of actions, as opposed to those of a workload. */
   readonly requests: readonly OpenRequest[];
+  readonly entries: readonly OpenEntry[];
+  /** The `next` commands that still wait for their messages. */
+  readonly orders: readonly Action[];
+  /** For each server, the step of the last episode that named it in a command, or changed which voters it reaches. */
+  readonly lastFaults: Readonly<Record<NodeId, StepIndex>>;
   /** The copies of messages that commands have made, until they arrive or are lost. */
   readonly copies: readonly MessageId[];
   /** Each group's last committed configuration that isn't a joint one. */
@@ -247,5 +308,20 @@ export interface RunStory {
 
 /** Counts the outcomes of a kind, with those that weren't kept. */
 export function countOutcomes({ outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>, kind: OutcomeKind): number {
-  return outcomes.filter((one) => one.kind === kind).length + (tallies[kind]?.count ?? 0);
+  return totalTimes(outcomes.filter((outcome) => outcome.kind === kind)) + (tallies[kind]?.count ?? 0);
+}
+
+export const totalTimes = (outcomes: readonly Outcome[]): number =>
+  outcomes.reduce((sum, { times = 1 }) => sum + times, 0);
+
+export const isDefeat = (outcome: Outcome): outcome is OutcomeOf<'failed' | 'failedPreVote'> =>
+  outcome.kind === 'failed' || outcome.kind === 'failedPreVote';
+
+/** Appends an outcome. A defeat with a `home` replaces an equal one and counts on, because it can repeat for ever. */
+export function appendOutcome(outcomes: readonly Outcome[], added: Outcome): Outcome[] {
+  if (added.home === undefined || !isDefeat(added)) return [...outcomes, added];
+  const identity = ({ kind, home, nodes, defeat }: typeof added): unknown => [kind, home, nodes, defeat];
+  const equal = outcomes.find((outcome) => isDefeat(outcome) && isEqual(identity(outcome), identity(added)));
+  if (!equal) return [...outcomes, added];
+  return outcomes.map((outcome) => (outcome === equal ? { ...added, times: totalTimes([equal, added]) } : outcome));
 }

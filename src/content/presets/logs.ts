@@ -14,7 +14,7 @@ export const LOGS: readonly PresetSource[] = [
 title Plain Raft
 clerks 0  seed 106  noop off
 
-note Without clients, Write puts an entry straight into the leader’s log. To keep it from the others, first choose Disconnect in the leader’s menu.
+note Write puts an entry straight into the leader’s log. To isolate it, first choose Disconnect in the leader’s menu. Play on before you reconnect.
 wait 3000
 expect no violation
 end

@@ -7,14 +7,15 @@ import type { Story } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
+/** Remembers a copy that a command has made. */
 export function afterCopying(story: Story, { envelope, cause }: EventOf<'MessageDuplicated'>, { events }: Step): Story {
   // The network copies a message as part of sending it, so the two events have the same cause.
-  const sending = events.find((one) => isEqual(refOf(one), envelope.cause));
+  const sending = events.find((event) => isEqual(refOf(event), envelope.cause));
   if (sending && isEqual(sending.cause, cause)) return story;
   return { ...story, copies: [...story.copies, messageId(envelope)] };
 }
 
-/** The message has arrived, or is lost. */
+/** Forgets a copy that has arrived, or is lost. */
 export function withoutCopy(story: Story, envelope: Envelope): Story {
   if (envelope.copy === 0 || !story.copies.includes(messageId(envelope))) return story;
   return { ...story, copies: story.copies.filter((id) => id !== messageId(envelope)) };

@@ -1,37 +1,87 @@
-// Works out why a candidate has lost, from what its voters have decided.
+// Works out why a candidate has lost, from what became of its requests and their replies.
 
 import type { EventRef, NodeId } from '../../model/base/ids.ts';
-import type { Ballot, Defeat, Refusal, Round } from '../../model/story.ts';
+import { countVoters, majority } from '../../model/raft/quorum.ts';
+import type { Ballot, Candidate, Defeat, Refusal, Round, Shortfall } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 
-interface Explained {
+interface Explanation {
   readonly defeat: Defeat;
-  readonly voters: readonly NodeId[];
-  /** The last refusal or loss of that kind. */
+  /** The last of the refusals or losses that are told first. */
   readonly cause: EventRef | undefined;
 }
 
-/** If as many voters give one of these reasons as another, the earlier one is told. */
-const REFUSALS: readonly Refusal[] = ['log-behind', 'has-leader', 'already-voted', 'old-term', 'own-rule'];
+/** The reasons for a refusal, in the order in which they are told. */
+const REFUSALS = ['log-behind', 'has-leader', 'already-voted', 'old-term', 'own-rule'] as const;
 
-export function defeatOf({ ballots, crashed, needed, term, isPreVote }: Round, id: NodeId, world: World): Explained {
-  const own = ballots.filter(({ candidate }) => candidate === id);
-  const having = (refusal: Refusal | null): Ballot[] => own.filter((one) => one.refusal === refusal);
-  const explained = (defeat: Defeat, voters: readonly Ballot[] = [], causes = voters): Explained => ({
-    defeat,
-    voters: voters.map(({ voter }) => voter).sort(),
-    cause: causes.at(-1)?.ref,
-  });
-  const reached = own.filter(({ refusal }) => refusal !== 'lost');
-  const hadEnough = having(null).length + 1 >= needed;
-  const [most = 'own-rule'] = REFUSALS.toSorted((a, b) => having(b).length - having(a).length);
-  const isRefused = !hadEnough && having(most).length > 0;
-  if (isRefused && reached.length + 1 >= needed) return explained(most, having(most));
+/** The votes that a candidate needs from one of its lists of voters. */
+const neededVotes = ({ lists, needed }: Candidate, list: number): number =>
+  list === 0 ? needed : majority(lists[list]?.length ?? 0);
 
-  const server = nodeOf(world, id);
-  if (server?.kind !== 'server' || crashed.includes(id)) return explained('crashed');
+/** Returns the index of the first list in which too few voters pass the test, or -1. The candidate always passes. */
+export function findShortList(candidate: Candidate, passes: (voter: NodeId) => boolean): number {
+  const counts = (voter: NodeId): boolean => voter === candidate.id || passes(voter);
+  return candidate.lists.findIndex((voters, list) => countVoters(voters, counts) < neededVotes(candidate, list));
+}
+
+/** Returns what has ended a server's candidacy in this round, or null if it still stands. */
+export function interruption(
+  round: Round,
+  candidate: Candidate,
+  world: World,
+): 'crashed' | 'yielded' | 'timed-out' | null {
+  const server = nodeOf(world, candidate.id);
+  if (server?.kind !== 'server' || candidate.hasCrashed) return 'crashed';
   const { role, currentTerm } = server.raft;
-  if (role.kind !== 'candidate') return explained('yielded', [], having('old-term'));
-  if (currentTerm + Number(isPreVote) !== term || Boolean(role.asksFirst) !== isPreVote) return explained('timed-out');
-  return hadEnough ? explained('unanswered', [], having(null)) : explained('lost', reached, having('lost'));
+  if (role.kind !== 'candidate') return 'yielded';
+  const isInRound = currentTerm + Number(round.isPreVote) === round.term && Boolean(role.asksFirst) === round.isPreVote;
+  return isInRound ? null : 'timed-out';
+}
+
+export function explainDefeat(round: Round, candidate: Candidate, world: World): Explanation {
+  const { ballots, lists } = candidate;
+  const lastWith = (refusal: Refusal | null): EventRef | undefined =>
+    ballots.findLast((ballot) => ballot.refusal === refusal)?.ref;
+  const ballotBy = (voter: NodeId): Ballot | undefined => ballots.find((ballot) => ballot.voter === voter);
+  const wasReached = (voter: NodeId): boolean => ballotBy(voter) !== undefined && ballotBy(voter)?.refusal !== 'lost';
+  const hasGranted = (voter: NodeId): boolean => ballotBy(voter)?.refusal === null;
+  const hasRefused = (voter: NodeId): boolean => wasReached(voter) && !hasGranted(voter);
+
+  const refusingList = findShortList(candidate, (voter) => !hasRefused(voter));
+  if (refusingList >= 0) return explainShortfall(candidate, refusingList, false);
+  const shortList = findShortList(candidate, hasGranted);
+  const hasReachedEnough = findShortList(candidate, wasReached) < 0;
+  const ended = interruption(round, candidate, world);
+  if (shortList >= 0 && hasReachedEnough && ended !== 'crashed') return explainShortfall(candidate, shortList, true);
+  if (ended) return { defeat: { reason: ended }, cause: ended === 'yielded' ? lastWith('old-term') : undefined };
+  if (shortList < 0) return { defeat: { reason: 'unanswered' }, cause: lastWith(null) };
+  const reached = ballots
+    .map(({ voter }) => voter)
+    .filter(wasReached)
+    .sort();
+  // With two lists, those that it has reached can look like a majority.
+  if (lists.length > 1 && reached.length > 0) return explainShortfall(candidate, shortList, true);
+  return { defeat: { reason: 'lost', reached }, cause: lastWith('lost') };
+}
+
+/** Counts the votes in one list. `namesSilent` adds the voters whose answer never came, if the refusals aren't enough. */
+function explainShortfall(candidate: Candidate, list: number, namesSilent: boolean): Explanation {
+  const { id, lists, votes, ballots } = candidate;
+  const voters = lists[list] ?? [];
+  const others = voters.filter((voter) => voter !== id && !votes.includes(voter));
+  const refusals = REFUSALS.map((why) => ({
+    why,
+    voters: others.filter((voter) => ballots.some((ballot) => ballot.voter === voter && ballot.refusal === why)),
+  })).filter((refusal) => refusal.voters.length > 0);
+  const silent = others.filter((voter) => !refusals.some((refusal) => refusal.voters.includes(voter)));
+  const defeat: Shortfall = {
+    reason: 'short',
+    list: lists.length === 1 ? null : list === 0 ? 'new' : 'old',
+    votes: voters.length - others.length,
+    needed: neededVotes(candidate, list),
+    missing: namesSilent && silent.length > 0 ? [...refusals, { why: 'silent', voters: silent }] : refusals,
+  };
+  // A replaced rule can demand more votes than there are voters.
+  if (defeat.missing.length === 0) return { defeat: { reason: 'unanswered' }, cause: undefined };
+  return { defeat, cause: ballots.findLast(({ refusal }) => refusal === (refusals[0]?.why ?? 'lost'))?.ref };
 }

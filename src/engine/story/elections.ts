@@ -4,50 +4,81 @@ import type { EventRef, NodeId, Term } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
 import type { Envelope, Message } from '../../model/network/message.ts';
+import { votingLists } from '../../model/raft/members.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { Ballot, Outcome, Refusal, Round, Story } from '../../model/story.ts';
+import type { Ballot, Candidate, Defeat, Outcome, Refusal, Round, Story } from '../../model/story.ts';
 import { nodeOf, serversOf, type World } from '../../model/world.ts';
-import { defeatOf } from './defeat.ts';
+import { explainDefeat, findShortList, interruption } from './defeat.ts';
+import { findEarlierFault } from './faults.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
+/** Adds a candidate to the round of its term, or begins that round. */
 export function afterCandidacy(
   story: Story,
   event: EventOf<'BecameCandidate' | 'PreVoteStarted'>,
-  world: World,
+  { world, events }: Step,
 ): Story {
-  const { node, term, needed, step } = event;
-  const group = groupOfProcess(world.processes, node) ?? 0;
+  const { node: id, term, needed, step } = event;
+  const server = nodeOf(world, id);
+  if (server?.kind !== 'server') return story;
+  const { group } = server;
   const isPreVote = event.type === 'PreVoteStarted';
-  const ofTerm = story.rounds.filter((one) => one.group === group && one.term === term);
-  const open = ofTerm.find((one) => one.isPreVote === isPreVote);
-  const candidates = [...new Set([...(open?.candidates ?? []), node])];
-  const crashed = open?.crashed.filter((id) => id !== node) ?? [];
-  const round: Round = { step, group, term, isPreVote, voters: [], needed, ballots: [], ...open, candidates, crashed };
+  const ofTerm = story.rounds.filter((round) => round.group === group && round.term === term);
+  const open = ofTerm.find((round) => round.isPreVote === isPreVote);
+  const isForced =
+    events.some((other) => other.type === 'CommandPerformed' && other.command.type === 'timeout') ||
+    (!isPreVote && ofTerm.some((round) => findCandidate(round, id)?.isForced));
+  const lists = votingLists(server.raft.members);
+  const candidate: Candidate = { id, lists, needed, votes: [], ballots: [], hasCrashed: false, isForced };
+  const rivals = open?.candidates.filter((rival) => rival.id !== id) ?? [];
+  const joined: Round = { step, group, term, isPreVote, ...open, candidates: [...rivals, candidate] };
   // A PreVote that has led to an election hasn't failed.
-  const others = story.rounds.filter((one) => (isPreVote ? one !== open : !ofTerm.includes(one)));
-  const next = { ...story, rounds: [...others, round], returning: story.returning.filter((id) => id !== node) };
-  if (isPreVote) return next;
-  const body = { kind: 'campaigned', term, round: round.step, isTransfer: event.rule === 'mayHandOver' } as const;
-  return withOutcomes(next, outcomeAt(world, event, [node], body));
+  const others = story.rounds.filter((round) => (isPreVote ? round !== open : !ofTerm.includes(round)));
+  const next = { ...story, rounds: [...others, joined], returning: story.returning.filter((other) => other !== id) };
+  if (isPreVote || findEarlierFault(story, id, world) !== null) return next;
+  const trigger = event.rule === 'mayHandOver' ? 'transfer' : isForced ? 'command' : 'timer';
+  return withOutcomes(next, outcomeAt(world, event, [id], { kind: 'campaigned', term, round: joined.step, trigger }));
 }
 
-const electionOf = ({ rounds }: Story, candidate: NodeId): Round | undefined =>
-  rounds.findLast(({ isPreVote, candidates }) => !isPreVote && candidates.includes(candidate));
+const findCandidate = ({ candidates }: Round, id: NodeId): Candidate | undefined =>
+  candidates.find((candidate) => candidate.id === id);
 
-export function afterVote(story: Story, { node, voter, granted }: EventOf<'VoteCounted'>): Story {
-  const round = granted ? electionOf(story, node) : undefined;
-  if (!round || round.voters.includes(voter)) return story;
-  const counted = { ...round, voters: [...round.voters, voter] };
-  return { ...story, rounds: story.rounds.map((one) => (one === round ? counted : one)) };
+const findRound = ({ rounds }: Story, id: NodeId, term: Term, isPreVote: boolean): Round | undefined =>
+  rounds.find((round) => round.term === term && round.isPreVote === isPreVote && findCandidate(round, id));
+
+function updateCandidate(
+  story: Story,
+  round: Round | undefined,
+  id: NodeId,
+  change: (candidate: Candidate) => Partial<Candidate>,
+): Story {
+  if (!round) return story;
+  const candidates = round.candidates.map((candidate) =>
+    candidate.id === id ? { ...candidate, ...change(candidate) } : candidate,
+  );
+  return { ...story, rounds: story.rounds.map((other) => (other === round ? { ...round, candidates } : other)) };
+}
+
+/** Records a vote that has arrived. A server counts votes only in its latest round. */
+export function afterVote(
+  story: Story,
+  { type, node, voter, granted }: EventOf<'VoteCounted' | 'PreVoteCounted'>,
+): Story {
+  if (!granted) return story;
+  const [latest] = story.rounds
+    .filter((round) => round.isPreVote === (type === 'PreVoteCounted') && findCandidate(round, node))
+    .sort((a, b) => b.term - a.term);
+  return updateCandidate(story, latest, node, ({ votes }) => ({ votes: [...new Set([...votes, voter])] }));
 }
 
 type Decision = EventOf<'VoteGranted' | 'VoteRefused' | 'PreVoteAnswered' | 'CandidateIgnored'>;
 
+/** Records how a voter has answered a candidate. */
 export function afterDecision(story: Story, event: Decision): Story {
   const { node: voter, candidate } = event;
   const term = event.type === 'VoteGranted' ? event.term : event.electionTerm;
-  const ballot = { candidate, voter, refusal: refusalOf(event), ref: refOf(event) };
-  return withBallot(story, term, event.type === 'PreVoteAnswered', ballot);
+  const ballot = { voter, refusal: refusalOf(event), ref: refOf(event) };
+  return recordBallot(story, candidate, term, event.type === 'PreVoteAnswered', ballot);
 }
 
 function refusalOf(event: Decision): Refusal | null {
@@ -64,90 +95,107 @@ export function afterUnanswered(
   refusal: Refusal,
 ): Story {
   if (message.type !== 'RequestVote' && message.type !== 'PreVote') return story;
-  const ballot = { candidate: from, voter: to, refusal, ref: refOf(event) };
-  return withBallot(story, message.term, message.type === 'PreVote', ballot);
+  const ballot = { voter: to, refusal, ref: refOf(event) };
+  return recordBallot(story, from, message.term, message.type === 'PreVote', ballot);
 }
 
-export function withCrash(story: Story, id: NodeId): Story {
-  const noted = (one: Round): Round => (one.candidates.includes(id) ? { ...one, crashed: [...one.crashed, id] } : one);
-  return story.rounds.length > 0 ? { ...story, rounds: story.rounds.map(noted) } : story;
+export function markCandidateAsCrashed(story: Story, id: NodeId): Story {
+  return story.rounds.reduce((next, round) => updateCandidate(next, round, id, () => ({ hasCrashed: true })), story);
 }
 
-/** A copy of a request changes nothing, unless the first one was lost. */
-function withBallot(story: Story, term: Term, isPreVote: boolean, ballot: Ballot): Story {
-  const { candidate, voter } = ballot;
-  const round = story.rounds.find(
-    (one) => one.term === term && one.isPreVote === isPreVote && one.candidates.includes(candidate),
-  );
-  const known = round?.ballots.find((one) => one.candidate === candidate && one.voter === voter);
-  if (!round || (known && known.refusal !== 'lost')) return story;
-  const next = { ...round, ballots: [...round.ballots.filter((one) => one !== known), ballot] };
-  return { ...story, rounds: story.rounds.map((one) => (one === round ? next : one)) };
+/** Records what became of a request for a vote. A copy of the request changes nothing, unless the first was lost. */
+function recordBallot(story: Story, id: NodeId, term: Term, isPreVote: boolean, ballot: Ballot): Story {
+  return updateCandidate(story, findRound(story, id, term, isPreVote), id, ({ ballots }) => {
+    const known = ballots.find(({ voter }) => voter === ballot.voter);
+    return known && known.refusal !== 'lost'
+      ? {}
+      : { ballots: [...ballots.filter((other) => other !== known), ballot] };
+  });
 }
 
+/** Tells a win, and takes the winner out of its round. That stays open until its rivals have their answers. */
 export function afterWin(story: Story, event: EventOf<'BecameLeader'>, world: World): Story {
   const { node, term, votes, step } = event;
-  const round = electionOf(story, node)?.step ?? step;
+  const won = findRound(story, node, term, false);
+  const rounds = story.rounds.map((round) =>
+    round === won ? { ...round, candidates: round.candidates.filter(({ id }) => id !== node) } : round,
+  );
   const voters = votes.filter((id) => id !== node);
   // What a server has missed of the old leader's log may not be in this one.
   const group = groupOfProcess(world.processes, node);
   const behind = story.behind.filter((id) => groupOfProcess(world.processes, id) !== group);
-  return withOutcomes({ ...story, behind }, outcomeAt(world, event, [node], { kind: 'elected', term, round, voters }));
+  return withOutcomes(
+    { ...story, behind, rounds },
+    outcomeAt(world, event, [node], { kind: 'elected', term, round: won?.step ?? step, voters }),
+  );
 }
 
 /** Ends the rounds that are over after this step, and tells why their candidates have lost. */
-export function withoutLostRounds(story: Story, { world, events }: Step): Story {
+export function closeRounds(story: Story, { world, events }: Step): Story {
   const over = story.rounds.filter(
-    (one) => winnerOf(world, one) || !one.candidates.some((id) => mayStillWin(world, one, id)),
+    (round) => !round.candidates.some((candidate) => awaitsVotes(world, round, candidate)),
   );
   const event = events.find(({ type }) => type === 'VoteCounted' || type === 'PreVoteCounted') ?? events[0];
   if (over.length === 0 || !event) return story;
   // A candidate that times out again ends its old election before it begins the next one.
   const next = story.outcomes.findIndex(({ ref, kind }) => ref.step === world.step && kind === 'campaigned');
-  const [outcomes, newer] =
-    next < 0 ? [story.outcomes, []] : [story.outcomes.slice(0, next), story.outcomes.slice(next)];
-  const rounds = story.rounds.filter((one) => !over.includes(one));
-  return withOutcomes(
-    { ...story, outcomes, rounds },
-    ...over.flatMap((one) => failuresOf(one, world, event)),
-    ...newer,
-  );
+  const newer = next < 0 ? [] : story.outcomes.slice(next);
+  const outcomes = story.outcomes.filter((outcome) => !newer.includes(outcome));
+  const rounds = story.rounds.filter((round) => !over.includes(round));
+  const defeats = over.flatMap((round) => defeatOutcomes(story, round, world, event));
+  return withOutcomes({ ...story, outcomes, rounds }, ...defeats, ...newer);
 }
 
-function winnerOf({ ghost }: World, { group, term, isPreVote }: Round): NodeId | null {
+function findWinner({ ghost }: World, { group, term, isPreVote }: Round): NodeId | null {
   const terms = ghost.groups[group]?.terms;
   return (!isPreVote && terms && at(terms, term)?.leader) || null;
 }
 
-function failuresOf(round: Round, world: World, event: EventRef): Outcome[] {
-  const { step, term, isPreVote, candidates, voters, needed, ballots } = round;
+const isForOldLog = (defeat: Defeat): boolean =>
+  defeat.reason === 'short' && defeat.missing.some(({ why }) => why === 'log-behind');
+
+function defeatOutcomes(story: Story, round: Round, world: World, event: EventRef): Outcome[] {
+  const { step, term, isPreVote, candidates } = round;
   const body = { kind: isPreVote ? 'failedPreVote' : 'failed', term, round: step } as const;
-  const winner = winnerOf(world, round);
-  const defeats = candidates.flatMap((id) => (id === winner ? [] : { id, ...defeatOf(round, id, world) }));
-  const isOlder = ({ defeat }: (typeof defeats)[number]): boolean => defeat === 'log-behind';
-  if (!winner && candidates.length > 1 && voters.length >= needed && !defeats.some(isOlder)) {
-    const cause = ballots.findLast(({ refusal }) => refusal === 'already-voted')?.ref;
+  const hasWinner = findWinner(world, round) !== null;
+  const losers = candidates.map((candidate) => ({ ...candidate, ...explainDefeat(round, candidate, world) }));
+  const allVotes = candidates.flatMap(({ votes }) => votes);
+  const isSplit =
+    !isPreVote &&
+    !hasWinner &&
+    losers.length > 1 &&
+    losers.every((loser) => !isForOldLog(loser.defeat) && findShortList(loser, (id) => allVotes.includes(id)) < 0);
+  if (isSplit) {
+    const cause = candidates
+      .flatMap(({ ballots }) => ballots)
+      .findLast(({ refusal }) => refusal === 'already-voted')?.ref;
+    const ids = candidates.map(({ id }) => id);
+    const isForced = candidates.some((candidate) => candidate.isForced);
     return [
-      { ...outcomeAt(world, event, candidates, { ...body, defeat: 'split', voters: [] }), ...(cause && { cause }) },
+      { ...outcomeAt(world, event, ids, { ...body, defeat: { reason: 'split' }, isForced }), ...(cause && { cause }) },
     ];
   }
-  // That a rival was quicker needs no line.
-  return (winner ? defeats.filter(isOlder) : defeats).map(({ id, cause, ...why }) => ({
-    ...outcomeAt(world, event, [id], { ...body, ...why }),
-    ...(cause && { cause }),
-  }));
+  // That a rival was quicker needs no line, unless somebody has made this server run.
+  return losers
+    .filter(({ defeat, isForced }) => !hasWinner || isForced || isForOldLog(defeat) || defeat.reason === 'lost')
+    .map(({ id, defeat, cause, isForced }) => {
+      const home = findEarlierFault(story, id, world);
+      return {
+        ...outcomeAt(world, event, [id], { ...body, defeat, isForced }),
+        ...(cause && { cause }),
+        ...(home !== null && { home }),
+      };
+    });
 }
 
 /**
- * A candidate asks only once. So it has lost when none of its requests and no reply to it is left, whatever rules the voters follow.
- * A newer term on another server proves nothing.
+ * Whether a vote can still reach the candidate. It asks only once, so it has lost when none of its requests and no
+ * reply to it is left, whatever rules the voters follow. A newer term on another server proves nothing.
  */
-function mayStillWin(world: World, { term, isPreVote }: Round, id: NodeId): boolean {
+function awaitsVotes(world: World, round: Round, candidate: Candidate): boolean {
+  const { id } = candidate;
   const server = nodeOf(world, id);
-  if (server?.kind !== 'server' || server.health === 'down') return false;
-  const { role, currentTerm } = server.raft;
-  if (role.kind !== 'candidate' || Boolean(role.asksFirst) !== isPreVote) return false;
-  if (currentTerm + Number(isPreVote) !== term) return false;
+  if (server?.kind !== 'server' || server.health === 'down' || interruption(round, candidate, world)) return false;
   // Its own vote counts, and its requests leave, when its disk is done.
   if (server.disk.writing || server.disk.unheard) return true;
   const counts = ({ from, to, message: { type } }: { from?: NodeId; to: NodeId; message: Message }): boolean =>
@@ -158,7 +206,7 @@ function mayStillWin(world: World, { term, isPreVote }: Round, id: NodeId): bool
     world.bus.some(counts) ||
     serversOf(world).some(
       ({ inbox, disk }) =>
-        inbox.some(counts) || [disk.writing, disk.next, disk.unheard].some((one) => one?.held.some(counts)),
+        inbox.some(counts) || [disk.writing, disk.next, disk.unheard].some((write) => write?.held.some(counts)),
     )
   );
 }

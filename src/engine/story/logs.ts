@@ -11,14 +11,15 @@ import { actingLeaders } from '../../model/raft/group.ts';
 import type { Entry } from '../../model/raft/raft.ts';
 import { sameEntry } from '../../model/raft/sameEntry.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { Outcome, OutcomeOf, Story } from '../../model/story.ts';
+import type { OutcomeOf, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
+import { markAsDeleted } from './entries.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 
 export const markAsBehind = (story: Story, id: NodeId): Story =>
   story.behind.includes(id) ? story : { ...story, behind: [...story.behind, id] };
 
-/** Only what the acting leader sends can be missed. */
+/** Marks the receiver of a lost message as behind. Messages of a replaced leader don't count. */
 export function afterLoss(story: Story, { from, to, message }: Envelope, world: World): Story {
   if (story.behind.includes(to) || (message.type !== 'InstallSnapshot' && message.type !== 'AppendEntries'))
     return story;
@@ -45,7 +46,7 @@ export function afterHearing(
   return withOutcomes({ ...story, returning }, outcomeAt(world, event, [node], body));
 }
 
-/** Copying a replaced leader's entries isn't catching up. A server that still has entries to delete hasn't caught up either. */
+/** Tells that a server has caught up: it has the acting leader's committed entries, and none left to delete. */
 export function afterAccepting(story: Story, event: EventOf<'AppendAccepted'>, world: World): Story {
   const { node, leader, matchIndex, added, differsAt } = event;
   if (!story.behind.includes(node) || differsAt !== undefined) return story;
@@ -60,19 +61,18 @@ export function afterAccepting(story: Story, event: EventOf<'AppendAccepted'>, w
 
 export function afterDeleting(story: Story, event: EventOf<'EntriesTruncated'>, { before, events }: Step): Story {
   const differs = event.leaderTerm > 0 && event.leaderTerm !== event.ownTerm;
-  const leader = (differs && events.find((one) => one.type === 'AppendAccepted')?.leader) || null;
-  return withOutcomes(story, ...deletion(before, event, event.deleted ?? [], leader));
+  const leader = (differs && events.find((other) => other.type === 'AppendAccepted')?.leader) || null;
+  return recordDeletion(story, before, event, event.deleted ?? [], leader);
 }
 
-/** A snapshot also deletes the entries from the first one that differs from what is committed. */
+/** Tells of an installed snapshot. It also deletes the entries from the first one that differs from what is committed. */
 export function afterInstalling(story: Story, event: EventOf<'SnapshotInstalled'>, { before, world }: Step): Story {
   const { node, leader, lastIncludedIndex: index, kept } = event;
   const server = nodeOf(before, node);
   const own = server?.kind === 'server' && kept === 0 ? toArray(server.raft.log.entries) : [];
   const first = own.findIndex((entry) => entry.index > index || !isCommitted(before, node, entry));
   return withOutcomes(
-    markAsBehind(story, node),
-    ...deletion(before, event, first < 0 ? [] : own.slice(first), leader),
+    recordDeletion(markAsBehind(story, node), before, event, first < 0 ? [] : own.slice(first), leader),
     outcomeAt(world, event, [node], { kind: 'installed', leader, index }),
   );
 }
@@ -83,27 +83,31 @@ function isCommitted({ ghost, processes }: World, node: NodeId, entry: Entry): b
   return known !== undefined && sameEntry(known.entry, entry);
 }
 
-/** More operations would fill the line. */
+/** How many deleted operations are named. More would fill the line. */
 const MAX_NAMED_OPS = 2;
 
-function deletion(
+function recordDeletion(
+  story: Story,
   before: World,
   event: EventOf<'EntriesTruncated' | 'SnapshotInstalled'>,
   entries: readonly Entry[],
   leader: NodeId | null,
-): Outcome[] {
+): Story {
   const [first] = entries;
-  if (!first) return [];
+  if (!first) return story;
   const all = [...new Map(entries.map(({ op }) => [JSON.stringify(op), op])).values()];
   const ops = all.length > MAX_NAMED_OPS ? [] : all;
   const committed = entries.find((entry) => isCommitted(before, event.node, entry))?.index ?? null;
   const range = { from: first.index, to: first.index + entries.length - 1 };
   const copy = committed === null ? committedCopy(before, event.node, first.index, ops) : null;
   const cause = { leader, isBySnapshot: event.type === 'SnapshotInstalled' };
-  return [outcomeAt(before, event, [event.node], { kind: 'deleted', ...range, ...cause, ops, committed, copy })];
+  const server = nodeOf(before, event.node);
+  const isWithinCommitIndex = server?.kind === 'server' && first.index <= server.raft.commitIndex;
+  const body = { kind: 'deleted', ...range, ...cause, ops, committed, isWithinCommitIndex, copy } as const;
+  return withOutcomes(markAsDeleted(story, entries), outcomeAt(before, event, [event.node], body));
 }
 
-/** A request's first entry is close to its retries. The limit keeps the work small in a long log. */
+/** How far back to look for a request's first entry. It's close to its retries, and a log can be long. */
 const MAX_ENTRIES_BACK = 100;
 
 /** Finds one of these requests among the committed entries after index `from`, or shortly before it. */

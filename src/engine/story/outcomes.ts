@@ -2,7 +2,7 @@
 import type { EventRef, NodeId } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
-import type { Outcome, OutcomeBody, Story } from '../../model/story.ts';
+import { appendOutcome, type Outcome, type OutcomeBody, type Story } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 
 /** One step of a run. */
@@ -12,12 +12,12 @@ export interface Step {
   readonly events: readonly Event[];
 }
 
-/** More than a cluster has servers, so that the same outcome on all of them is kept whole. */
+/** How many outcomes of a kind an episode keeps: more than a cluster has servers. */
 const MAX_OUTCOMES_PER_KIND = 32;
 
 export const refOf = ({ step, n }: EventRef): EventRef => ({ step, n });
 
-/** The outcome belongs to the group of its first process. */
+/** Makes the outcome of an event. It belongs to the group of its first process. */
 export function outcomeAt(world: World, event: EventRef, nodes: readonly NodeId[], body: OutcomeBody): Outcome {
   return { group: groupOfProcess(world.processes, nodes[0] ?? ''), ...body, ref: refOf(event), nodes };
 }
@@ -27,16 +27,20 @@ export function withOutcomes(story: Story, ...added: readonly Outcome[]): Story 
 }
 
 function withOutcome(story: Story, added: Outcome): Story {
-  const outcomes = [...story.outcomes, added];
+  const outcomes = appendOutcome(story.outcomes, added);
   // There are no more answers than requests, and each tells what has become of its action.
   if (added.kind === 'answered' || added.kind === 'retried') return { ...story, outcomes };
-  const [oldest, ...others] = outcomes.filter(({ kind }) => kind === added.kind);
+  const { home, ...withoutHome } = added;
+  const ofKind = outcomes.filter((outcome) => outcome.kind === added.kind && 'home' in outcome === 'home' in added);
+  // Defeats whose reasons keep changing stay in their own episode, where a tally can count them.
+  if (home !== undefined && ofKind.length > MAX_OUTCOMES_PER_KIND) return withOutcome(story, withoutHome);
+  const [oldest, ...others] = ofKind;
   if (!oldest || others.length < MAX_OUTCOMES_PER_KIND) return { ...story, outcomes };
   const { ref = oldest.ref, count = 0, nodes = [] } = story.tallies[added.kind] ?? {};
   const tally = { ref, count: count + 1, nodes: [...new Set([...nodes, ...oldest.nodes])] };
   return {
     ...story,
-    outcomes: outcomes.filter((one) => one !== oldest),
+    outcomes: outcomes.filter((outcome) => outcome !== oldest),
     tallies: { ...story.tallies, [added.kind]: tally },
   };
 }

@@ -6,8 +6,9 @@ import { slice } from '../../model/base/list.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
 import { isKvRead } from '../../model/kv/opTraits.ts';
-import { isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
+import { type FailedAttempt, isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { holdersOf, isAwaited, isSameRequest } from '../../model/kv/requestTrail.ts';
+import { canReach } from '../../model/network/reach.ts';
 import { formQuorum } from '../../model/raft/group.ts';
 import { votingLists } from '../../model/raft/members.ts';
 import type { Entry } from '../../model/raft/raft.ts';
@@ -16,85 +17,120 @@ import type { OpenRequest, RequestProgress, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
-/** A script can queue thousands of requests. Only the answers to the latest ones are told. */
+/** How many requests are followed. A script can queue thousands, and only the answers to the latest are told. */
 export const MAX_REQUESTS = 100;
 
-export function withRequest(story: Story, op: Op | null): Story {
+export function followRequest(story: Story, op: Op | null): Story {
   if (!op || !('clientId' in op)) return story;
-  const request: OpenRequest = { op: op as ClientOp, skipped: 0, hasWaited: false, stage: 'sent' };
+  const request: OpenRequest = {
+    op: op as ClientOp,
+    episode: story.step,
+    failure: null,
+    skipped: 0,
+    isCommitted: false,
+    hasWaited: false,
+    stage: 'sent',
+  };
   return { ...story, requests: [...story.requests, request].slice(-MAX_REQUESTS) };
 }
 
-function withChange(story: Story, op: Op, change: Partial<OpenRequest>): Story {
-  return { ...story, requests: story.requests.map((one) => (one.op === op ? { ...one, ...change } : one)) };
+export function updateRequest(story: Story, op: Op, change: Partial<OpenRequest>): Story {
+  return {
+    ...story,
+    requests: story.requests.map((request) => (request.op === op ? { ...request, ...change } : request)),
+  };
 }
 
 export function afterProposal(story: Story, { entry }: EventOf<'EntryProposed'>): Story {
   const request = story.requests.find(({ op, stage }) => stage === 'sent' && isSameRequest(entry.op, op));
-  return request ? withChange(story, request.op, { stage: 'appended' }) : story;
+  return request ? updateRequest(story, request.op, { stage: 'appended' }) : story;
 }
 
 /** Notes what holds up the requests that still wait in `world`, at the end of their episode. */
-export function withWaits(story: Story, world: World): Story {
-  const { request, requests, outcomes, actions } = story;
+export function recordWaits(story: Story, world: World): Story {
+  const { request, requests, outcomes } = story;
   const ref = outcomes.at(-1)?.ref ?? { step: story.step, n: 0 };
   const latest = Object.values(request?.done ?? {}).reduce((a, b) => (b.step > a.step ? b : a), ref);
-  const ops = requests.flatMap(({ op, hasWaited }) => (hasWaited || !isAwaited(world, op) ? [] : op));
-  const own = ops.filter((op) => actions.some((one) => one.op === op));
-  const entry = request?.clerk === null && !request.done.commit ? [request.op] : [];
-  return [...own, ...entry].reduce((so, op) => withWait(so, op, world, latest, false), story);
+  const own = requests.filter(
+    ({ op, hasWaited, episode }) => episode === story.step && !hasWaited && isAwaited(world, op),
+  );
+  const isOpenEntry = request?.clerk === null && story.entries.some(({ op }) => op === request.op);
+  const ops = [...own.map(({ op }) => op), ...(isOpenEntry ? [request.op] : [])];
+  return ops.reduce((next, op) => recordWait(next, op, world, latest, null), story);
 }
 
-/** A client that has to try again has waited. */
+/** Records what has stopped a request or its answer. It's told if the client then times out. */
+export function afterUndelivered(story: Story, event: EventOf<'MessageLost' | 'MessageHeld'>, world: World): Story {
+  const { from, to, message } = event.envelope;
+  if (message.type !== 'ClerkRequest' && message.type !== 'ClerkReply') return story;
+  const isRequest = message.type === 'ClerkRequest';
+  const client = isRequest ? from : to;
+  const { requestId } = isRequest ? message.op : message;
+  const request = story.requests.find(({ op }) => op.clientId === client && op.requestId === requestId);
+  const reason = event.type === 'MessageLost' ? event.reason : 'paused';
+  const isCut = reason === 'cut' || (reason === 'loss' && !canReach(world, from, to));
+  // The labs' network also loses a request whose server crashes while it works on it.
+  const isAtServer = isRequest && !event.envelope.received && (reason === 'down' || reason === 'paused');
+  const why = isAtServer ? reason : isCut ? (isRequest ? 'request-cut' : 'answer-cut') : null;
+  if (!request || !why) return story;
+  const failure: FailedAttempt = { kind: 'attempt', why, client, server: isRequest ? to : from, isOnly: false };
+  return updateRequest(story, request.op, { failure });
+}
+
+/** Tells why a request has waited, when its client first has to try again. */
 export function afterRetry(story: Story, event: EventOf<'OperationRetried'>, { before }: Step): Story {
   const { clerk, requestId, reason } = event;
   const hasTimedOut = reason === 'no-answer' || reason === 'call-failed';
   const request = story.requests.find(({ op }) => op.clientId === clerk && op.requestId === requestId);
   if (!request) return story;
-  const { op, stage, hasWaited } = request;
+  const { op, stage, hasWaited, failure } = request;
   const isResent = stage !== 'resent' && (hasTimedOut || (stage === 'appended' && reason === 'not-leader'));
-  const next = isResent ? withChange(story, op, { stage: 'resent' }) : story;
-  return hasWaited ? next : withWait(next, op, before, event, hasTimedOut);
+  const next = isResent ? updateRequest(story, op, { stage: 'resent' }) : story;
+  return hasWaited ? next : recordWait(next, op, before, event, hasTimedOut ? failure : null);
 }
 
-function withWait(story: Story, op: Op, world: World, event: EventRef, hasTimedOut: boolean): Story {
-  const obstacle = requestObstacle(world, op, story.request?.op === op ? story.request.entry : null);
+/** Tells the obstacle that is in a request's way in `world`, or else the `failure` of its attempt. */
+function recordWait(story: Story, op: Op, world: World, event: EventRef, failure: FailedAttempt | null): Story {
+  const present = requestObstacle(world, op, story.request?.op === op ? story.request.entry : null);
+  const obstacle = present && isLasting(present) ? present : failure;
   // The action's own sentence tells of a queue.
-  if (!obstacle || obstacle.kind === 'queued' || !(isLasting(obstacle) || hasTimedOut)) return story;
+  if (!obstacle || obstacle.kind === 'queued') return story;
   const nodes = 'clientId' in op ? [op.clientId] : [];
   return withOutcomes(
-    withChange(story, op, { hasWaited: true }),
+    updateRequest(story, op, { hasWaited: true }),
     outcomeAt(world, event, nodes, { kind: 'waited', op, obstacle }),
   );
 }
 
 export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, { before, world, events }: Step): Story {
   const { op, result, clerk } = event.operation;
-  const request = story.requests.find((one) => isSameRequest(op, one.op));
+  const request = story.requests.find((open) => isSameRequest(op, open.op));
   if (!result || !request) return story;
   const sender = nodeOf(before, clerk);
   const pending = sender?.kind === 'clerk' ? sender.pending : null;
   // A retry explains why a deleted request succeeds.
   const kind = isKvOp(op) && request.stage === 'resent' ? 'retried' : 'answered';
-  const [server = pending?.server ?? ''] = events.flatMap((one) =>
-    one.type === 'MessageDelivered' ? one.envelope.from : [],
-  );
-  const isEarlier = !story.actions.some((one) => one.op !== null && isSameRequest(one.op, op));
+  const arrival = events.find(({ type }) => type === 'MessageDelivered');
+  const server = arrival && 'envelope' in arrival ? arrival.envelope.from : (pending?.server ?? '');
+  const isEarlier = request.episode !== story.step;
+  // An answer that nothing has held up owes nothing to the actions since its request.
+  const home = isEarlier && kind === 'answered' && !request.hasWaited && { home: request.episode };
   const skipsLog = isKvRead(op) && request.stage === 'sent';
   const group = isKvOp(op) ? groupOfProcess(world.processes, server) : null;
   const body = { kind, op, result, server, isEarlier, skipsLog } as const;
-  return withOutcomes(story, { ...body, group, ref: refOf(event), nodes: [clerk] });
+  return withOutcomes(story, { ...body, ...home, group, ref: refOf(event), nodes: [clerk] });
 }
 
-/** Every server skips the same entries, and the first one stands for all. */
+/** Tells that a copy of a request was skipped. Every server skips the same entries, so the first stands for all. */
 export function afterSkipping(story: Story, event: EventOf<'EntryApplied'>, world: World): Story {
   const { index, op } = event.entry;
-  const request = story.requests.find((one) => one.skipped < index && isSameRequest(op, one.op));
+  const request = story.requests.find((open) => open.skipped < index && isSameRequest(op, open.op));
   if (!request) return story;
   const outcome = outcomeAt(world, event, [event.node], { kind: 'skipped', op: request.op, index });
-  return withOutcomes(withChange(story, request.op, { skipped: index }), outcome);
+  return withOutcomes(updateRequest(story, request.op, { skipped: index }), outcome);
 }
 
+/** Ticks off a step of the request that the episode follows. */
 export function withProgress(story: Story, event: Event, step: Step): Story {
   const request = story.request && !story.request.done.answer ? progressAfter(story.request, event, step) : null;
   return request ? { ...story, request } : story;
@@ -104,8 +140,8 @@ export function withProgress(story: Story, event: Event, step: Step): Story {
 function progressAfter(request: RequestProgress, event: Event, { before, world }: Step): RequestProgress | null {
   const { op, clerk, entry, done } = request;
   // An entry without a client has no number, and is never sent twice.
-  const isOwn = (one: Entry): boolean =>
-    isEqual(one.op, op) && (clerk !== null || !entry || (one.index === entry.index && one.term === entry.term));
+  const isOwn = (other: Entry): boolean =>
+    isEqual(other.op, op) && (clerk !== null || !entry || (other.index === entry.index && other.term === entry.term));
   switch (event.type) {
     case 'EntryProposed': {
       const { index, term } = event.entry;
@@ -120,7 +156,7 @@ function progressAfter(request: RequestProgress, event: Event, { before, world }
       const committed = world.ghost.groups[group]?.committed;
       if (done.commit || !committed || !entry) return null;
       const fresh = slice(committed, before.ghost.groups[group]?.committed.size ?? 0, committed.size);
-      const own = fresh.find((one) => isOwn(one.entry))?.entry;
+      const own = fresh.find((record) => isOwn(record.entry))?.entry;
       if (!own) return null;
       // An earlier copy can be committed before the one that was followed.
       const followed = { ...request, entry: { leader: entry.leader, index: own.index, term: own.term } };
@@ -141,6 +177,7 @@ function progressAfter(request: RequestProgress, event: Event, { before, world }
   }
 }
 
+/** Returns the request with its step `copy` done, or null unless its entry has just reached a majority. */
 function withCopy(request: RequestProgress, event: Event, world: World): RequestProgress | null {
   const { entry, done } = request;
   const leader = entry && !done.copy ? nodeOf(world, entry.leader) : undefined;

@@ -33,10 +33,11 @@ function assignments({ before, world }: Step): Change[] {
 
 function changesOfGroup(group: GroupId, { before, world, events }: Step): Change[] {
   const [old = {}, held = {}] = [before, world].map(({ ghost }) => ghost.store.furthest[group]?.machine.shards);
-  if (old === held || !events.some((one) => one.type === 'EntryApplied' && isShardOp(one.entry.op))) return [];
+  if (old === held || !events.some((event) => event.type === 'EntryApplied' && isShardOp(event.entry.op))) return [];
   const wasReceived = (shard: ShardId): boolean =>
     events.some(
-      (one) => one.type === 'EntryApplied' && one.entry.op.type === 'installShard' && one.entry.op.shard === shard,
+      (event) =>
+        event.type === 'EntryApplied' && event.entry.op.type === 'installShard' && event.entry.op.shard === shard,
     );
   return Array.from({ length: world.setup.shards }, (_, shard): Change[] => {
     const phase = held[shard]?.phase;

@@ -6,7 +6,7 @@ import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import type { Episode, Story } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
-import { afterCommand, afterIgnoring, episodeOf, withHits } from './actions.ts';
+import { afterCommand, afterIgnoring, currentEpisode, emptyEpisode, recordHits } from './actions.ts';
 import { afterArrival, afterCopying, withoutCopy } from './arrivals.ts';
 import {
   afterCandidacy,
@@ -14,26 +14,32 @@ import {
   afterUnanswered,
   afterVote,
   afterWin,
-  withCrash,
-  withoutLostRounds,
+  closeRounds,
+  markCandidateAsCrashed,
 } from './elections.ts';
+import { followEntry, settleEntries } from './entries.ts';
 import { afterJobEvent } from './jobs.ts';
 import { afterAccepting, afterDeleting, afterHearing, afterInstalling, afterLoss, markAsBehind } from './logs.ts';
 import { afterCommit } from './members.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
-import { afterAnswer, afterProposal, afterRetry, afterSkipping, withProgress, withWaits } from './requests.ts';
+import {
+  afterAnswer,
+  afterProposal,
+  afterRetry,
+  afterSkipping,
+  afterUndelivered,
+  recordWaits,
+  withProgress,
+} from './requests.ts';
 import { withShardChanges } from './shards.ts';
 
 /** The story of a run's start. */
 export function firstStory(world: World): Story {
   return {
-    step: world.step,
-    at: world.now,
-    actions: [],
-    standing: null,
-    outcomes: [],
-    tallies: {},
-    request: null,
+    ...emptyEpisode(world.step, world.now),
+    entries: [],
+    orders: [],
+    lastFaults: {},
     rounds: [],
     behind: [],
     returning: [],
@@ -47,10 +53,13 @@ export function firstStory(world: World): Story {
 /** Returns the story after a step. Most steps add nothing, and then it's the same object. */
 export function nextStory(before: Story, step: Step): Story {
   if (finishesDrawnLogs(step)) return storyOfDrawnLogs(step.world);
-  let story = before;
+  // An episode begins with its step, so a hit comes before the step's outcomes. It follows the
+  // command that has sent its message.
+  const hitsFirst = before.orders.length > 0 && !step.events.some(({ type }) => type === 'CommandPerformed');
+  let story = hitsFirst ? recordHits(before, step) : before;
   for (const event of step.events) story = withProgress(afterEvent(story, event, step), event, step);
-  if (step.before.nextMessages) story = withHits(story, step);
-  if (story.rounds.length > 0) story = withoutLostRounds(story, step);
+  if (before.orders.length > 0 && !hitsFirst) story = recordHits(story, step);
+  if (story.rounds.length > 0) story = closeRounds(story, step);
   return step.world.setup.shards > 0 ? withShardChanges(story, step) : story;
 }
 
@@ -60,7 +69,7 @@ export function nextStory(before: Story, step: Step): Story {
  */
 export function endedEpisode(world: World, story: Story, next: Story): Episode | null {
   const isPreparing = isInHistory(world.director, world.script) && world.director.handStep === null;
-  return next.step === story.step || isPreparing ? null : episodeOf(withWaits(story, world));
+  return next.step === story.step || isPreparing ? null : currentEpisode(recordWaits(story, world));
 }
 
 const finishesDrawnLogs = ({ before, world: { director, script } }: Step): boolean =>
@@ -82,17 +91,18 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       return afterIgnoring(story, event, world);
     case 'BecameCandidate':
     case 'PreVoteStarted':
-      return afterCandidacy(story, event, world);
+      return afterCandidacy(story, event, step);
     case 'VoteGranted':
     case 'VoteRefused':
     case 'PreVoteAnswered':
     case 'CandidateIgnored':
       return afterDecision(story, event);
     case 'ReplyIgnored': {
-      const arrival = event.reason === 'old-sender' && step.events.find((one) => one.type === 'MessageDelivered');
+      const arrival = event.reason === 'old-sender' && step.events.find((other) => other.type === 'MessageDelivered');
       return arrival && 'envelope' in arrival ? afterUnanswered(story, event, arrival.envelope, 'old-term') : story;
     }
     case 'VoteCounted':
+    case 'PreVoteCounted':
       return afterVote(story, event);
     case 'BecameLeader':
       return afterWin(story, event, world);
@@ -101,13 +111,15 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       if (was !== 'leader') return story;
       return withOutcomes(story, outcomeAt(world, event, [node], { kind: 'steppedDown', reason, term, by }));
     }
+    case 'TransferAbandoned':
+      return withOutcomes(story, outcomeAt(world, event, [event.node], { kind: 'transferFailed', to: event.to }));
     case 'WriteFailed':
       if (!event.stops) return story;
       return withOutcomes(story, outcomeAt(world, event, [event.node], { kind: 'stopped', reason: 'disk' }));
     case 'NodeCrashed': {
       const { node, nodeKind, isRemoved, lostEntries: entries } = event;
       if (nodeKind) return afterJobEvent(story, event, step);
-      const next = withCrash(story, node);
+      const next = settleEntries(markCandidateAsCrashed(story, node), event, world);
       if (isRemoved) return withOutcomes(next, outcomeAt(world, event, [node], { kind: 'stopped', reason: 'removed' }));
       return entries ? withOutcomes(next, outcomeAt(world, event, [node], { kind: 'lostUnwritten', entries })) : next;
     }
@@ -119,10 +131,11 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       return afterArrival(story, event, world);
     case 'MessageLost': {
       const { envelope } = event;
-      return afterLoss(afterUnanswered(withoutCopy(story, envelope), event, envelope, 'lost'), envelope, world);
+      const next = afterUndelivered(withoutCopy(story, envelope), event, world);
+      return afterLoss(afterUnanswered(next, event, envelope, 'lost'), envelope, world);
     }
     case 'MessageHeld':
-      return afterLoss(story, event.envelope, world);
+      return afterLoss(afterUndelivered(story, event, world), event.envelope, world);
     case 'AppendRefused':
       return event.reason === 'old-term' ? story : markAsBehind(afterHearing(story, event, world), event.node);
     case 'AppendAccepted':
@@ -134,12 +147,13 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       );
     case 'EntriesTruncated': {
       // The server has heard from its leader by now, although that event comes later in the step.
-      const accepted = step.events.find((one) => one.type === 'AppendAccepted');
+      const accepted = step.events.find((other) => other.type === 'AppendAccepted');
       return afterDeleting(accepted ? afterHearing(story, accepted, world) : story, event, step);
     }
     case 'SnapshotInstalled':
       return afterInstalling(afterHearing(story, event, world), event, step);
     case 'CommitAdvanced':
+      return settleEntries(afterCommit(story, event, step), event, world);
     case 'ClusterRecovered':
       return afterCommit(story, event, step);
     case 'EntryApplied':
@@ -147,7 +161,7 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     case 'InvariantViolated':
       return withOutcomes(story, outcomeAt(world, event, [], { kind: 'broken', invariant: event.violation.invariant }));
     case 'EntryProposed':
-      return afterProposal(story, event);
+      return followEntry(afterProposal(story, event), event, world);
     case 'OperationRetried':
       return afterRetry(story, event, step);
     case 'OperationReturned':

@@ -80,10 +80,10 @@ function leadsToLine(
   switch (message.type) {
     case 'PreVote':
     case 'RequestVote':
-      return isElectionNew && rounds.some(({ candidates }) => candidates.includes(from));
+      return isElectionNew && rounds.some(({ candidates }) => candidates.some((candidate) => candidate.id === from));
     case 'PreVoteReply':
     case 'RequestVoteReply':
-      return isElectionNew && rounds.some(({ candidates }) => candidates.includes(to));
+      return isElectionNew && rounds.some(({ candidates }) => candidates.some((candidate) => candidate.id === to));
     case 'AppendEntries':
       if (message.entries.some(({ op }) => op.type === 'config' || isShardOp(op))) return true;
       return behind.includes(to) || (isLeader && message.term > receiver.raft.currentTerm);

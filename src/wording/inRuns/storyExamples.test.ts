@@ -1,6 +1,6 @@
 // Whole stories of small runs. Each was once told wrongly, or without its reason.
 import { expect, it } from 'vitest';
-import { currentBlock, stageBlock } from '../story/blocks.ts';
+import { actionsBlock, currentBlock, stageBlock } from '../story/blocks.ts';
 import { blockTexts, sourceAt, sourceOf, timelineAt, wholeStory } from './toldStory.fixture.ts';
 
 const LED = 'nodes 5 clerks 2 snapshot 350 seed 1001\ntimeout n1\nawait applied 1 on 5\nby hand';
@@ -227,4 +227,117 @@ it.each([
 ])('says that a server came back before what it %s', (verb, script) => {
   const story = wholeStory(sourceAt(`nodes 3\ntimeout n1; await applied 1 on 3; ${script}`, 2000));
   expect(story.join('\n')).toMatch(new RegExp(`came back.*\n.* ${verb} `));
+});
+
+const THREE = 'nodes 3\ntimeout n1\nawait applied 1 on 3';
+const toldOfThree = (script: string, tick: number) => wholeStory(sourceAt(`${THREE}\n${script}`, tick)).slice(2);
+
+it('says who has committed the entry of a fallen leader, and tells a retry before its copy', () => {
+  expect(told('@300 call c1 put x 1\n@335 crash n1\n@1500 restart n1', 1500).slice(0, 6)).toEqual([
+    'c1 sent “put x 1”.',
+    'You crashed the leader n1.',
+    '- n4 won term 2, with the votes of n2 and n5.',
+    '- n4 committed n1’s entry 2 (put x 1).',
+    '- c1 sent “put x 1” again, and n4 answered: ok.',
+    '- Entry 4, a copy of c1’s request, was skipped.',
+  ]);
+});
+
+it('says that the entry of a fallen leader was lost, and not that the request missed it', () => {
+  const story = toldOfThree('cut n1 > n2, n3; call c1 put x 1; await n1.lastIndex = 2; crash n1; wait 900', 1200);
+  expect(story).toContain('- n1’s entry 2 (put x 1) was lost: a later leader’s log was committed without it.');
+  expect(story.join()).not.toContain('went to n1');
+  expect(told('@300 call c1 put x 1\n@305 crash n1', 1500)).toContain('- “put x 1” went to n1, which had crashed.');
+});
+
+it('gives no voter a veto', () => {
+  const script = '@200 crash n3, n4\n@300 call c1 put x 1\n@600 crash n1, n2\n@600 restart n3, n4\n@600 timeout n3';
+  expect(told(script, 700).at(-1)).toBe(
+    '- n3 lost term 2 with 2 of 3 needed votes: its log was older than that of n5, and no answer came from n1 and n2.',
+  );
+});
+
+it('names the list of voters that fell short', () => {
+  const script = `nodes 3 spares 2 latency 10 election 2000..3000
+    timeout n1; @300 crash n4, n5; @310 replace n2, n3 by n4, n5; @500 timeout n2`;
+  expect(wholeStory(sourceAt(script, 900)).at(-1)).toBe(
+    '- n2 lost term 2 with 1 of 2 needed votes from the new voters: no answer came from n4 and n5.',
+  );
+});
+
+it('counts the candidate’s own vote among those that were given', () => {
+  expect(wholeStory(sourceAt('nodes 3\ncrash n3; cut n2 > n1; timeout n1', 100)).at(-1)).toBe(
+    '- n1 lost term 1: too few of its votes arrived.',
+  );
+});
+
+it('tells why a server that was made to run has lost to a quicker one', () => {
+  const script = 'nodes 3 latency 30\nlink n2 <> n3 latency 5; timeout n1; wait 10; timeout n2';
+  expect(wholeStory(sourceAt(script, 140)).at(-1)).toBe(
+    '- n1 lost term 1 with 1 of 2 needed votes: n2 and n3 had voted for another server.',
+  );
+});
+
+it('counts an isolated server’s defeats under its fault, so that the writes beside it share a row', () => {
+  const writes = [1, 2, 3, 4, 5, 6].map((i) => `@${100 + i * 200} call c1 put x ${i}`);
+  expect(told(`@200 disconnect n3\n${writes.join('\n')}\n@1600 pause n2`, 1600).slice(0, 3)).toEqual([
+    'You disconnected n3.',
+    '- n3 lost 6 elections: it reached no other server.',
+    'c1 sent 6 writes. [all answered]',
+  ]);
+});
+
+it('marks an election that was due before the action above it, but not one that the action made possible', () => {
+  expect(told('@300 crash n1\n@380 cut n2 <> n3', 700)[3]).toMatch(/^- Meanwhile: n5 timed out/);
+  expect(told('@300 crash n1, n2, n3\n@380 restart n2', 900).join()).not.toContain('Meanwhile');
+});
+
+it('tells an answer once', () => {
+  const answers = (story: string[]) => story.filter((row) => /\bok\b/.test(row));
+  for (const tick of [600, 1300]) {
+    expect(answers(told('@300 call c1 put x 1\n@355 crash n4\n@700 restart n4', tick))).toEqual([
+      'c1 sent “put x 1”. [ok]',
+    ]);
+    expect(answers(toldOfThree('@200 crash n3; call c1 put x 1; @900 restart n3', tick))).toHaveLength(1);
+  }
+});
+
+it('moves a `next` fault below the request that it has hit, also in a question’s list', () => {
+  const script = `${THREE}\n@200 drop next answer n1 > c1\n@400 call c1 put x 2`;
+  const actions = (tick: number) =>
+    actionsBlock(sourceAt(script, tick))
+      .actions.map(({ text }) => text)
+      .slice(1);
+  expect(actions(401)).toEqual([expect.stringContaining('chose to drop'), 'c1 sent “put x 2”.']);
+  expect(actions(600)).toEqual(['c1 sent “put x 2”.', 'The scenario dropped n1’s answer to c1.']);
+  expect(wholeStory(sourceAt(script, 600)).slice(2, 4)).toEqual(actions(600));
+});
+
+it.each([
+  ['disconnect n3', 'mend n1 <> n3'],
+  ['crash n3', 'heal'],
+  ['cut n1 > n2', 'connect n2'],
+  ['cut n1 > n2', 'cut n1 > n2'],
+  ['disconnect n3', 'disconnect n3'],
+])('says that after “%s”, “%s” had no effect', (first, second) => {
+  const story = toldOfThree(`@200 ${first}; @260 ${second}`, 260);
+  expect(story.filter((row) => row.startsWith('The scenario'))).toHaveLength(1);
+  expect(story.at(-1)).toMatch(/had no effect\.$/);
+});
+
+it('doesn’t reassure after a failure', () => {
+  expect(told('@300 cut n1 <> n2', 800).join()).not.toContain('kept a majority');
+  expect(told('@300 crash n3\n@400 transfer n3', 1000).at(-1)).toBe('- n1 gave up handing the lead to n3.');
+  expect(toldOfThree('@300 cut n2, n3 > n1', 310).at(-1)).toBe('- Leader n1 could get no answer from another voter.');
+});
+
+it('claims nothing about logs that only holds with Raft’s guarantees', () => {
+  expect(wholeStory(sourceAt(`bug no-log-check\n${LED}\n@300 cut n1 <> n2`, 1300)).join()).not.toContain('uncommitted');
+  const wiped = `call c1 put x 1; await committed x=1 on 3; crash servers; wipe n2 n3; restart n2 n3; await leader
+    call c1 put y 2; await answered; restart n1`;
+  expect(toldOfThree(wiped, 3000).join()).toMatch(/restarted n1(?!.*missed no entry)/);
+});
+
+it('names only the clients that had been sending random requests', () => {
+  expect(told('@200 load c1 every 50\n@400 load off', 400)).toContain('c1 stopped sending random requests.');
 });

@@ -1,13 +1,14 @@
 // Tells a whole run as blocks of rows, oldest first. A block is an episode, or a series of uneventful ones.
 
 import type { StepIndex } from '../../model/base/ids.ts';
-import { toArray } from '../../model/base/list.ts';
+import { at, toArray } from '../../model/base/list.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
 import { isAwaited } from '../../model/kv/requestTrail.ts';
 import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
+import { arrangeAlone, arrangeEpisodes, isLateAnswer } from './arrange.ts';
 import type { ActionContext } from './commandSentences.ts';
 import { actionRows, hasOnlyRequests, outcomeRows, type StoryRow } from './episodeRows.ts';
 import { isOfElection } from './lines.ts';
@@ -21,7 +22,7 @@ export interface StoryBlock {
   readonly rows: readonly StoryRow[];
   /** Null if opening it would show nothing more. */
   readonly isOpen: boolean | null;
-  /** So many episodes before it are left out. */
+  /** The number of earlier actions that aren't shown. */
   readonly skips: number;
 }
 
@@ -42,6 +43,9 @@ const isSmall = ({ op }: Action): boolean => op !== null && isKvOp(op);
 
 const isRandom = ({ actions }: Pick<Episode, 'actions'>): boolean =>
   actions.length > 0 && actions.every(({ by }) => by === 'nemesis');
+
+const isRoutine = ({ outcomes }: Episode): boolean =>
+  outcomes.every((outcome) => weightOf(outcome.kind) === 'minor' && !isLateAnswer(outcome));
 
 const earlierEpisodes = ({ episodes, story }: StorySource): Episode[] =>
   toArray(episodes).filter(({ step }) => step < story.step);
@@ -104,7 +108,8 @@ function withNotes(
   return all;
 }
 
-function openingRows({ actions, step }: Episode, { story }: StorySource): StoryRow[] {
+function openingRows({ actions, step }: Episode, { story, episodes }: StorySource): StoryRow[] {
+  if (step > (at(episodes, 0)?.step ?? step)) return [];
   const text = story.opening ? t`The servers began with the drawn logs.` : t`The run began.`;
   return actions.length > 0 ? [] : [{ key: 'start', kind: 'action', text, step }];
 }
@@ -122,12 +127,12 @@ function randomRow(series: readonly [Pick<Episode, 'step' | 'actions'>, ...Pick<
  */
 export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex>, limit: number): StoryBlock[] {
   const { story, world, notes } = source;
-  const episodes = earlierEpisodes(source);
+  const episodes = arrangeEpisodes([...earlierEpisodes(source), story]).slice(0, -1);
   const answerTo = answersIn([...episodes, story]);
   const context = actionContext(source, answerTo);
   const isPlain = (episode: Episode): boolean =>
     hasOnlyRequests(episode) &&
-    episode.outcomes.every(({ kind }) => weightOf(kind) === 'minor') &&
+    isRoutine(episode) &&
     (episode.request?.clerk === null
       ? episode.request.done.commit !== undefined
       : episode.actions.every((one) => isSmall(one) && answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
@@ -136,27 +141,30 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
 
   // A series of random faults shows no lines.
   const isToldLater = (answer: Answer | undefined): boolean =>
-    answer?.kind === 'retried' &&
-    answer.isEarlier &&
+    answer !== undefined &&
+    isLateAnswer(answer) &&
     !episodes.some((one) => isRandom(one) && one.outcomes.includes(answer));
 
-  /** Says what has become of the requests of one sentence. */
-  function remarkOf(actions: readonly Action[]): string {
+  /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
+  function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {
     const [answer, ...others] = actions.map(answerTo);
     if (actions.some(({ op }) => isClientOp(op) && isAwaited(world, op))) return t`no answer yet`;
     if (!answer || others.includes(undefined)) return '';
     if ([answer, ...others].some(isToldLater)) return t`answered below`;
+    const hasLine = (told: Answer | undefined): boolean =>
+      told !== undefined && !isLateAnswer(told) && (hasAllLines || told.kind === 'retried');
+    if ([answer, ...others].every(hasLine)) return '';
     return others.length > 0 ? t`all answered` : answerText(answer.op, answer.result);
   }
 
-  function headingOf(series: Series): StoryRow[] {
+  function headingOf(series: Series, hasAllLines = false): StoryRow[] {
     const [first] = series;
     if (series.length > 1 && isRandom(first)) return [randomRow(series)];
     const actions = series.flatMap((one) => one.actions);
     const rows = actionRows({ step: first.step, actions }, context).map((row, i, all) => {
       const own = actions.filter(({ ref }) => ref.step > (all[i - 1]?.step ?? 0) && ref.step <= (row.step ?? 0));
       const isCommitted = first.request?.clerk === null && isPlain(first);
-      return { ...row, remark: isCommitted ? t`committed [as remark]` : remarkOf(own) };
+      return { ...row, remark: isCommitted ? t`committed [as remark]` : remarkOf(own, hasAllLines) };
     });
     return [...openingRows(first, source), ...rows];
   }
@@ -169,12 +177,13 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     // The remark has the answer.
     const isAnswered = hasOnlyRequests(first) && first.actions.every(answerTo);
     const rows = outcomeRows(first, world, 'brief');
-    const isRoutine = first.outcomes.every(({ kind }) => weightOf(kind) === 'minor');
-    return isPlain(first) || (isAnswered && isRoutine) ? [] : rows;
+    return isPlain(first) || (isAnswered && isRoutine(first)) ? [] : rows;
   }
 
-  const hasNews = ({ actions, outcomes }: Episode, i: number): boolean =>
-    actions.length + outcomes.length > 0 || story.opening !== null || hasNote(0, (episodes[i + 1] ?? story).step);
+  const hasNews = ({ step, actions, outcomes }: Episode, i: number): boolean =>
+    actions.length + outcomes.length > 0 ||
+    (i === 0 && story.opening !== null) ||
+    hasNote(i === 0 ? 0 : step, (episodes[i + 1] ?? story).step);
   const hasNote = (from: StepIndex, to: StepIndex): boolean => notes.some(({ step }) => step >= from && step < to);
   const all = seriesOf(episodes.filter(hasNews), kindOf, notes);
   let skips = 0;
@@ -188,7 +197,12 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     const isOpen = opened.has(step);
     const rows = bodyOf(series, isOpen);
     const hasMore = isOpen || series.length > 1 || bodyOf(series, true).length > rows.length;
-    const block = { step, actions: headingOf(series), rows: withNotes(rows, notes, step, end), skips };
+    const block = {
+      step,
+      actions: headingOf(series, isOpen && series.length === 1),
+      rows: withNotes(rows, notes, step, end),
+      skips,
+    };
     skips = 0;
     return { ...block, isOpen: hasMore ? isOpen : null };
   });
@@ -196,11 +210,16 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
 
 /** Returns the block of the last action, told in full. `notes` must end at the moment shown. */
 export function currentBlock(source: StorySource): StoryBlock {
+  const [episode = source.story] = arrangeEpisodes([source.story]);
+  return fullBlock(episode, source);
+}
+
+function fullBlock(episode: Episode, source: StorySource): StoryBlock {
   const { story, world, notes } = source;
-  const rows = withNotes(outcomeRows(story, world, 'full'), notes, story.step, Number.POSITIVE_INFINITY);
+  const rows = withNotes(outcomeRows(episode, world, 'full'), notes, story.step, Number.POSITIVE_INFINITY);
   // A cluster that has only just been made needs no word about that.
   const opening = rows.length > 0 || story.opening ? openingRows(story, source) : [];
-  const actions = [...opening, ...actionRows(story, actionContext(source, answersIn([story])))];
+  const actions = [...opening, ...actionRows(episode, actionContext(source, answersIn([story])))];
   return { step: story.step, actions, rows, isOpen: null, skips: 0 };
 }
 
@@ -212,8 +231,9 @@ const MAX_STAGE_ACTIONS = 2;
 
 /** Shortens the current block for the stage. A fault stays named there while requests follow it during its election. */
 export function stageBlock(source: StorySource, isStuck: boolean): StoryBlock {
-  const { story, world } = source;
-  const block = currentBlock({ ...source, notes: [] });
+  const { world } = source;
+  const story = arrangeAlone(source.story);
+  const block = fullBlock(story, { ...source, notes: [] });
   const needsFault = hasOnlyRequests(story) && story.outcomes.some(isOfElection);
   const fault = needsFault ? earlierEpisodes(source).findLast((one) => !hasOnlyRequests(one)) : undefined;
   const actions = [...(fault ? actionRows(fault, source).slice(-1) : []), ...block.actions].slice(-MAX_STAGE_ACTIONS);
@@ -227,8 +247,8 @@ export function stageBlock(source: StorySource, isStuck: boolean): StoryBlock {
 /** Returns the first `limit` actions and notes after `step`, as far as the run has been played. `notes` must begin there. */
 export function laterRows(source: StorySource, step: StepIndex, limit: number): StoryRow[] {
   const { episodes, lastEpisode, story, notes } = source;
-  const later = (lastEpisode ? [...toArray(episodes), lastEpisode] : [])
-    .filter((one) => one.step >= story.step)
+  const played = lastEpisode ? [...toArray(episodes), lastEpisode] : [];
+  const later = arrangeEpisodes(played.filter((episode) => episode.step >= story.step))
     .map((one) => ({ step: one.step, actions: one.actions.filter(({ ref }) => ref.step > step) }))
     .filter(({ actions }) => actions.length > 0);
   const rows = seriesOf(later, kindOfActions, notes)
@@ -242,7 +262,7 @@ const NAMED_REQUESTS = 3;
 
 /** Returns all actions so far as one block, without anything that has followed them. */
 export function actionsBlock(source: StorySource): Pick<StoryBlock, 'actions' | 'rows'> {
-  const episodes = [...earlierEpisodes(source), source.story];
+  const episodes = arrangeEpisodes([...earlierEpisodes(source), source.story]);
   const context = actionContext(source, answersIn(episodes));
   const acted = episodes.filter(({ actions }) => actions.length > 0);
   const rows = seriesOf(acted, kindOfActions, []).flatMap((series) => {

@@ -55,7 +55,8 @@ const JOINED: readonly CommandType[] = [
 export function actionSentences(actions: readonly Action[], context: ActionContext = {}): ActionSentence[] {
   const { isFromSender, hasLeftQueue, bugTitle = String } = context;
   const actorOf = (action: Action): string => {
-    if (action.by === 'hand') return isFromSender?.(action) ? t`The sender [as actor]` : t`You [as actor]`;
+    if (action.by === 'hand')
+      return isFromSender?.(action.order ?? action) ? t`The sender [as actor]` : t`You [as actor]`;
     return action.by === 'script' ? t`The scenario [as actor]` : t`A random fault [as actor]`;
   };
   const isQueued = (action: Action): boolean => action.isQueued && !hasLeftQueue?.(action);

@@ -3,10 +3,11 @@
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
-import type { Episode, RequestProgress } from '../../model/story.ts';
+import type { Episode, Outcome, RequestProgress } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { opTextInQuotes } from '../text/op.ts';
+import { arrangeAlone } from './arrange.ts';
 import { type ActionContext, actionSentences } from './commandSentences.ts';
 import { isOfElection, type StoryLine, storyLines } from './lines.ts';
 import { standingText } from './reasons.ts';
@@ -47,18 +48,26 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
   const { request, standing, actions, step } = episode;
   const all = storyLines(episode, world);
   const rowsOf = (lines: readonly StoryLine[]): StoryRow[] => {
-    // A request causes no election, so one that stands below it says so.
-    const aside =
-      hasOnlyRequests(episode) && world.setup.shards === 0 ? lines.find(({ last }) => isOfElection(last)) : undefined;
+    const aside = lines.find(({ last }) => isAside(last, episode, world));
     return lines.map((line) => lineRow(step, line, line === aside));
   };
   if (request && detail === 'full') return withSteps(request, all, world, rowsOf);
   const major = all.filter(({ matters }) => matters);
-  const lines = detail !== 'brief' ? all : major.length > 0 ? major : all.slice(-1);
+  // In brief, a plain answer is a remark on its request.
+  const minor = all.filter(({ last }) => last.kind !== 'answered');
+  const lines = detail !== 'brief' ? all : major.length > 0 ? major : minor.slice(-1);
   if (lines.length > 0 || !standing) return rowsOf(lines);
   const text = request?.done.commit ? committedText(request) : standingText(standing);
   const ref = request?.done.commit ?? actions.at(-1)?.ref;
   return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }];
+}
+
+/** Whether the outcome belongs to an election that the episode's actions haven't caused. A request causes none. */
+function isAside(outcome: Outcome, episode: Episode, { setup }: World): boolean {
+  if (!isOfElection(outcome)) return false;
+  const isForced = 'isForced' in outcome && outcome.isForced;
+  const wasDue = !isForced && outcome.nodes.every((id) => episode.dueCandidates.includes(id));
+  return wasDue || (hasOnlyRequests(episode) && setup.shards === 0);
 }
 
 const committedText = ({ op }: RequestProgress): string => t`“${opTextInQuotes(op)}” was committed.`;
@@ -85,25 +94,25 @@ function withSteps(
 
 function stepRows(steps: readonly RequestStep[]): StoryRow[] {
   const next = steps.at(-1)?.ref ? undefined : steps.find(({ ref }) => ref === null);
-  return steps.map((one, i) => ({
-    key: `step ${one.kind}`,
+  return steps.map((step, i) => ({
+    key: `step ${step.kind}`,
     kind: 'step',
-    text: one.obstacle ? t`${one.text}. ${one.obstacle}` : one.text,
-    step: one.ref?.step ?? null,
-    ...(one.ref && { why: one.ref }),
+    text: step.obstacle ? t`${step.text}. ${step.obstacle}` : step.text,
+    step: step.ref?.step ?? null,
+    ...(step.ref && { why: step.ref }),
     number: i + 1,
-    isNext: one === next,
+    isNext: step === next,
   }));
 }
 
 export const hasOnlyRequests = ({ actions }: Pick<Episode, 'actions'>): boolean =>
   actions.length > 0 && actions.every(({ op }) => op !== null);
 
-function lineRow(episode: StepIndex, { key, text, last }: StoryLine, isAside: boolean): StoryRow {
+function lineRow(episode: StepIndex, { key, text, last }: StoryLine, isMeanwhile: boolean): StoryRow {
   return {
     key: `${episode} ${key}`,
     kind: 'line',
-    text: isAside ? t`Meanwhile: ${text}` : text,
+    text: isMeanwhile ? t`Meanwhile: ${text}` : text,
     step: last.ref.step,
     why: last.cause ?? last.ref,
   };
@@ -112,7 +121,7 @@ function lineRow(episode: StepIndex, { key, text, last }: StoryLine, isAside: bo
 /** Returns the newest news of an episode, in words that make sense alone. Null if nothing has followed its action. */
 export function newestText(episode: Episode, world: World): string | null {
   const { request } = episode;
-  const lines = storyLines(episode, world);
+  const lines = storyLines(arrangeAlone(episode), world);
   const line = lines.toSorted((a, b) => a.last.ref.step - b.last.ref.step).at(-1);
   if (!request || request.done.answer) return line?.text ?? null;
   const steps = stepRows(requestSteps(request, world));

@@ -2,10 +2,11 @@
 
 import type { EventRef } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { countOutcomes, type Episode, type Outcome } from '../../model/story.ts';
+import { countOutcomes, type Defeat, type Episode, type Outcome } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { capitalGroupName } from '../shards/groupNames.ts';
+import { isLateAnswer } from './arrange.ts';
 import { likenessOf, outcomesText, topicOf, weightOf } from './outcomeTexts.ts';
 
 export interface StoryLine {
@@ -28,26 +29,44 @@ export function storyLines(
   { setup }: Pick<World, 'setup'>,
 ): StoryLine[] {
   const hasRepeatedRounds = countOutcomes(episode, 'failed') > 1 || 'campaigned' in episode.tallies;
-  // After two failed elections, only a successful one gets a line for its beginning.
-  const isTold = (one: Outcome): boolean =>
-    one.kind !== 'campaigned' ||
-    !hasRepeatedRounds ||
-    (!episode.tallies.campaigned && episode.outcomes.some((won) => won.kind === 'elected' && won.round === one.round));
-  const outcomes = episode.outcomes.filter(isTold);
-  const keys = outcomes.map((one, i) => keyOf(one, outcomes.slice(0, i)));
+  const outcomes = episode.outcomes.filter((outcome) => isTold(outcome, episode, hasRepeatedRounds));
+  const keys = outcomes.map((outcome, i) => keyOf(outcome, outcomes.slice(0, i)));
   const lines = new Map<string, Outcome[]>();
   const keysOfKind = new Map<string, Set<string | undefined>>();
   for (const [i, { kind }] of outcomes.entries())
     keysOfKind.set(kind, (keysOfKind.get(kind) ?? new Set()).add(keys[i]));
-  for (const [i, one] of outcomes.entries()) {
-    const isCounted = one.kind in episode.tallies || (keysOfKind.get(one.kind)?.size ?? 0) > MAX_LINES_PER_KIND;
-    const key = (!isCounted && keys[i]) || one.kind;
-    lines.set(key, [...(lines.get(key) ?? []), one]);
+  for (const [i, outcome] of outcomes.entries()) {
+    const isCounted = outcome.kind in episode.tallies || (keysOfKind.get(outcome.kind)?.size ?? 0) > MAX_LINES_PER_KIND;
+    const key = (!isCounted && keys[i]) || outcome.kind;
+    lines.set(key, [...(lines.get(key) ?? []), outcome]);
   }
   return [...(lines as Map<string, [Outcome, ...Outcome[]]>)]
     .map(([key, own]) => ({ line: lineOf(key, own, episode, setup.shards > 0), place: placeOf(own[0], episode) }))
     .sort((a, b) => a.place - b.place)
     .map(({ line }) => line);
+}
+
+/** Whether an outcome gets a line. Later outcomes can make it needless. */
+function isTold(
+  outcome: Outcome,
+  { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>,
+  hasRepeatedRounds: boolean,
+): boolean {
+  const isOwn = ({ nodes }: Pick<Outcome, 'nodes'>): boolean => nodes.some((id) => outcome.nodes.includes(id));
+  if (outcome.kind === 'keptMajority')
+    return !outcomes.some(
+      ({ kind, group }) => (kind === 'steppedDown' || kind === 'elected') && group === outcome.group,
+    );
+  if (outcome.kind === 'waited' && outcome.obstacle.kind === 'leader-gone')
+    return !outcomes.some((other) => 'entry' in other && isEqual(other.entry.op, outcome.op));
+  if (outcome.kind !== 'campaigned') return true;
+  const results = outcomes.filter(
+    (other) => other.kind !== 'campaigned' && 'round' in other && other.round === outcome.round,
+  );
+  // The action has said that the server timed out, so its result is enough.
+  if (outcome.trigger === 'command' && results.some(isOwn)) return false;
+  // After two failed elections, only a successful one gets a line for its beginning.
+  return !hasRepeatedRounds || (!tallies.campaigned && results.some(({ kind }) => kind === 'elected'));
 }
 
 export const isOfElection = ({ kind }: Outcome): boolean =>
@@ -58,6 +77,10 @@ export const isOfElection = ({ kind }: Outcome): boolean =>
  * the lines of its followers' repair, so it steps down above them: a leader never deletes its entries.
  */
 function placeOf(first: Outcome, { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>): number {
+  // A retry is told with its answer, which comes after the copy that it has caused.
+  const copy =
+    first.kind === 'retried' && outcomes.find((other) => other.kind === 'skipped' && isEqual(other.op, first.op));
+  if (copy && copy.ref.step < first.ref.step) return copy.ref.step - 0.5;
   const earlier = first.kind === 'steppedDown' ? outcomes.slice(0, outcomes.indexOf(first)) : [];
   const repair = earlier
     .slice(earlier.findLastIndex(isOfElection) + 1)
@@ -70,11 +93,11 @@ function keyOf(outcome: Outcome, earlier: readonly Outcome[]): string {
   const { kind, group, nodes } = outcome;
   const key = `${kind} ${group} ${likenessOf(outcome)}`;
   if (kind !== 'caughtUp') return key;
-  const deletions = earlier.filter((one) => one.kind === 'deleted');
-  const own = deletions.findLast((one) => isEqual(one.nodes, nodes));
+  const deletions = earlier.filter((other) => other.kind === 'deleted');
+  const own = deletions.findLast((other) => isEqual(other.nodes, nodes));
   if (!own) return key;
-  const line = earlier.findIndex((one) => one.kind === 'deleted' && likenessOf(one) === likenessOf(own));
-  const isAbove = earlier.slice(0, line).some((one) => one.kind === kind);
+  const line = earlier.findIndex((other) => other.kind === 'deleted' && likenessOf(other) === likenessOf(own));
+  const isAbove = earlier.slice(0, line).some((other) => other.kind === kind);
   return isAbove ? `${key} ${likenessOf(own)}` : key;
 }
 
@@ -88,25 +111,28 @@ function lineOf(
   const { kind, group } = first;
   const tally = tallies[kind];
   const text = outcomesText(own, tally);
-  const isOfOneGroup = isSharded && group !== null && own.every((one) => one.group === group);
+  const isOfOneGroup = isSharded && group !== null && own.every((outcome) => outcome.group === group);
   const namesGroup = isOfOneGroup && !tally && topicOf(kind) === 'raft';
-  // That a request was sent again matters beside a deletion, or far from its action.
-  const isRoutineRetry =
-    first.kind === 'retried' && !first.isEarlier && !outcomes.some((one) => one.kind === 'deleted');
   return {
     key,
     text: namesGroup ? t`${capitalGroupName(group)}: ${text}` : text,
     last: own.at(-1) ?? first,
     ref: tally?.ref ?? first.ref,
-    matters: weightOf(kind) === 'major' && !isRoutineRetry && !isRoutineDefeat(own, outcomes),
+    matters: (weightOf(kind) === 'major' || own.some(isLateAnswer)) && !isRoutineDefeat(own, outcomes),
   };
 }
 
 /** Candidates that only got in each other's way are no news once their group has a leader. */
 function isRoutineDefeat(own: readonly Outcome[], all: readonly Outcome[]): boolean {
-  const isRoutine = (one: Outcome): boolean =>
-    one.kind === 'failed' &&
-    ['split', 'already-voted', 'yielded', 'timed-out'].includes(one.defeat) &&
-    all.some((won) => won.kind === 'elected' && won.group === one.group && won.term >= one.term);
+  const isRoutine = (outcome: Outcome): boolean =>
+    outcome.kind === 'failed' &&
+    !outcome.isForced &&
+    isByRival(outcome.defeat) &&
+    all.some((won) => won.kind === 'elected' && won.group === outcome.group && won.term >= outcome.term);
   return own.every(isRoutine);
 }
+
+const isByRival = (defeat: Defeat): boolean =>
+  defeat.reason === 'short'
+    ? defeat.missing[0]?.why === 'already-voted'
+    : ['split', 'yielded', 'timed-out'].includes(defeat.reason);

@@ -1,7 +1,7 @@
 // The sentences of a story, in the past tense. They say what followed an action, and claim no cause that the events don't have.
 
 import { taskName } from '../../model/jobs/mapreduce.ts';
-import type { Outcome, OutcomeKind, OutcomeOf, Tally } from '../../model/story.ts';
+import { type Outcome, type OutcomeKind, type OutcomeOf, type Tally, totalTimes } from '../../model/story.ts';
 import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { reactionSentence } from '../events/arrival.ts';
@@ -11,9 +11,10 @@ import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
 import { andList, plural, sentences, toPlainText } from '../text/richText.ts';
+import { isLateAnswer } from './arrange.ts';
 import { sentMessageText } from './commandSentences.ts';
 import { waitedText } from './obstacleText.ts';
-import { defeatText, deletionText, memberText } from './reasons.ts';
+import { defeatText, deletionText, memberText, voteCountText } from './reasons.ts';
 import { answerText } from './requestSteps.ts';
 import { type Subject, subjectOf } from './subject.ts';
 
@@ -41,25 +42,26 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   campaigned: {
     topic: 'raft',
     weight: 'minor',
-    likeness: ({ round, isTransfer }) => [round, isTransfer],
-    alike: ({ term, isTransfer }, { who }) =>
-      isTransfer
+    likeness: ({ round, trigger }) => [round, trigger],
+    alike: ({ term, trigger }, { who }) => {
+      if (trigger === 'command') return t`${who} ran for leader in term ${term}.`;
+      return trigger === 'transfer'
         ? t`${who} was told to take over, and ran for leader in term ${term}.`
-        : t`${who} timed out, and ran for leader in term ${term}.`,
+        : t`${who} timed out, and ran for leader in term ${term}.`;
+    },
     mixed: ({ who }) => t`${who} ran for leader.`,
   },
   failed: {
     topic: 'raft',
     weight: 'major',
-    likeness: ({ defeat, nodes, voters, round }) => [defeat, nodes, voters, defeat === 'split' && round],
-    alike: (first, { who }, all) =>
-      all.length > 1 ? t`${who} lost ${all.length} elections: ${defeatText(first)}` : failureText(first),
+    likeness: ({ defeat, nodes, round }) => [defeat, nodes, defeat.reason === 'split' && round],
+    alike: (first, _, all) => (totalTimes(all) > 1 ? repeatedFailureText(first, totalTimes(all)) : failureText(first)),
     mixed: ({ who }, times, all) => sentences(t`${who} lost ${times} elections.`, ...all.slice(-1).map(failureText)),
   },
   failedPreVote: {
     topic: 'raft',
     weight: 'major',
-    likeness: ({ defeat, nodes, voters }) => [defeat, nodes, voters],
+    likeness: ({ defeat, nodes }) => [defeat, nodes],
     alike: preVoteText,
     mixed: ({ who, size }, _, all) =>
       size > 1
@@ -124,7 +126,14 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   deleted: {
     topic: 'raft',
     weight: 'major',
-    likeness: ({ from, ops, committed, leader, isBySnapshot }) => [from, ops, committed, leader, isBySnapshot],
+    likeness: ({ from, ops, committed, isWithinCommitIndex, leader, isBySnapshot }) => [
+      from,
+      ops,
+      committed,
+      isWithinCommitIndex,
+      leader,
+      isBySnapshot,
+    ],
     alike: deletionText,
     mixed: ({ who }) => t`${who} deleted entries.`,
   },
@@ -182,7 +191,7 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
         ? t`${who} got its answer to “${truncatedOpText(op)}” from ${server}, without an entry: ${answerText(op, result)}.`
         : t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
     mixed: ({ who }, times, all) => {
-      const earlier = all.filter(({ isEarlier }) => isEarlier).length;
+      const earlier = all.filter(isLateAnswer).length;
       return earlier > 0
         ? t`${who} got ${times} answers, ${earlier} of them to earlier requests.`
         : t`${who} got ${times} answers.`;
@@ -213,12 +222,30 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
     alike: ({ command }) => t`“${commandText(command)}” had no effect.`,
     mixed: (_, times) => t`${times} commands had no effect.`,
   },
-  hit: {
-    topic: 'commands',
+  transferFailed: {
+    topic: 'raft',
     weight: 'major',
-    likeness: ({ ref }) => ref,
-    alike: hitText,
-    mixed: (_, times) => t`Earlier commands hit ${times} messages.`,
+    likeness: ({ to }) => to,
+    alike: ({ to }, { who }) => t`${who} gave up handing the lead to ${to}.`,
+    mixed: ({ who }) => t`${who} gave up handing over the lead.`,
+  },
+  inherited: {
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ entry }) => entry,
+    alike: ({ entry: { leader, index, term, op } }, { who }) =>
+      who === leader
+        ? t`${who} committed its entry ${index} (${truncatedOpText(op)}) from term ${term}.`
+        : t`${who} committed ${leader}’s entry ${index} (${truncatedOpText(op)}).`,
+    mixed: ({ who }) => t`${who} committed entries from earlier terms.`,
+  },
+  entryLost: {
+    topic: 'raft',
+    weight: 'major',
+    likeness: ({ entry }) => entry,
+    alike: ({ entry: { leader, index, op } }) =>
+      t`${leader}’s entry ${index} (${truncatedOpText(op)}) was lost: a later leader’s log was committed without it.`,
+    mixed: ({ who }) => t`Uncommitted entries of ${who} were lost.`,
   },
   arrived: {
     topic: 'commands',
@@ -340,20 +367,30 @@ export function outcomesText(outcomes: readonly Outcome[], tally?: Tally): strin
   const subject = subjectOf([...(tally?.nodes ?? []), ...outcomes.flatMap(({ nodes }) => nodes)]);
   const areAlike = !tally && outcomes.every((one) => likenessOf(one) === likenessOf(first));
   return mixed && !areAlike
-    ? mixed(subject, outcomes.length + (tally?.count ?? 0), outcomes)
+    ? mixed(subject, totalTimes(outcomes) + (tally?.count ?? 0), outcomes)
     : alike(first, subject, outcomes);
 }
 
-function failureText(outcome: OutcomeOf<'failed'>): string {
-  const { term, defeat, nodes } = outcome;
+function failureText({ term, defeat, nodes }: OutcomeOf<'failed'>): string {
   const { who } = subjectOf(nodes);
-  if (defeat === 'split') return t`The vote in term ${term} was split between ${who}.`;
-  return t`${who} lost term ${term}: ${defeatText(outcome)}`;
+  if (defeat.reason === 'split') return t`The vote in term ${term} was split between ${who}.`;
+  if (defeat.reason !== 'short') return t`${who} lost term ${term}: ${defeatText(defeat)}`;
+  const votes = voteCountText(defeat);
+  return t`${who} lost term ${term} with ${votes}: ${defeatText(defeat)}`;
 }
 
-function preVoteText(outcome: OutcomeOf<'failedPreVote'>): string {
-  const { who } = subjectOf(outcome.nodes);
-  return t`${who} got too few pre-votes: ${defeatText(outcome)}`;
+function repeatedFailureText({ defeat, nodes }: OutcomeOf<'failed'>, times: number): string {
+  const { who } = subjectOf(nodes);
+  if (defeat.reason !== 'short') return t`${who} lost ${times} elections: ${defeatText(defeat)}`;
+  const votes = voteCountText(defeat);
+  return t`${who} lost ${times} elections with ${votes}: ${defeatText(defeat)}`;
+}
+
+function preVoteText({ defeat, nodes }: OutcomeOf<'failedPreVote'>): string {
+  const { who } = subjectOf(nodes);
+  if (defeat.reason !== 'short') return t`${who} got too few pre-votes: ${defeatText(defeat)}`;
+  const votes = voteCountText(defeat);
+  return t`${who} lost its pre-vote with ${votes}: ${defeatText(defeat)}`;
 }
 
 /** Events has the message's fields and the receiver's reasons too, for which a phone's story has no room. */
@@ -365,11 +402,4 @@ function arrivedText({ envelope, reaction }: OutcomeOf<'arrived'>): string {
     copy > 0 ? t`A copy of ${message} arrived.` : t`${message} arrived ${delayedBy} ms late.`,
     made.trimEnd(),
   );
-}
-
-function hitText({ command, envelope }: OutcomeOf<'hit'>): string {
-  const message = sentMessageText(envelope);
-  if (command.type === 'delay') return t`${message} was delayed by ${command.by} ms.`;
-  if (command.type === 'drop') return t`${message} was dropped.`;
-  return command.type === 'duplicate' ? t`${message} was duplicated.` : t`${message} arrived at once.`;
 }

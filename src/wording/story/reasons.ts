@@ -1,28 +1,51 @@
 // The sentences of a story that give a reason, or say what held after an action.
 
 import { majority } from '../../model/raft/quorum.ts';
-import type { OutcomeOf, Standing } from '../../model/story.ts';
+import type { Defeat, OutcomeOf, Shortfall, Standing } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
 import { truncatedOpText } from '../text/op.ts';
 import { andList, plural, sentences } from '../text/richText.ts';
 import { type Subject, subjectOf } from './subject.ts';
 
-/** Returns a sentence that begins in lower case, to follow a colon. */
-export function defeatText({ defeat, voters: ids }: OutcomeOf<'failed' | 'failedPreVote'>): string {
+/** Returns `2 of 3 needed votes`. */
+export function voteCountText({ votes, needed, list }: Shortfall): string {
+  if (list === null) return t`${votes} of ${needed} needed votes`;
+  return list === 'new'
+    ? t`${votes} of ${needed} needed votes from the new voters`
+    : t`${votes} of ${needed} needed votes from the old voters`;
+}
+
+function missingVotesText({ why, voters: ids }: Shortfall['missing'][number]): string {
   const { who: voters, size } = subjectOf(ids);
-  switch (defeat) {
+  switch (why) {
     case 'log-behind':
-      return plural(size, t`its log was older than that of ${voters}.`, t`its log was older than those of ${voters}.`);
+      return plural(size, t`its log was older than that of ${voters}`, t`its log was older than those of ${voters}`);
     case 'already-voted':
-      return t`${voters} had voted for another server.`;
+      return t`${voters} had voted for another server`;
     case 'has-leader':
-      return t`${voters} still had a leader.`;
+      return t`${voters} still had a leader`;
     case 'old-term':
-      return t`${voters} knew of a later term.`;
+      return t`${voters} knew of a later term`;
     case 'own-rule':
-      return t`${voters} refused, by a replaced rule.`;
-    case 'lost':
+      return t`${voters} refused, by a replaced rule`;
+    case 'silent':
+      return t`no answer came from ${voters}`;
+  }
+}
+
+/** Returns a sentence that begins in lower case, to follow a colon. */
+export function defeatText(defeat: Defeat): string {
+  switch (defeat.reason) {
+    case 'short': {
+      const reasons = defeat.missing
+        .map(missingVotesText)
+        .reduce((first, second) => t`${first}, and ${second} [as reasons]`);
+      return t`${reasons}. [as reasons]`;
+    }
+    case 'lost': {
+      const { who: voters, size } = subjectOf(defeat.reached);
       return size === 0 ? t`it reached no other server.` : t`it reached only ${voters}.`;
+    }
     case 'split':
       return t`the vote was split.`;
     case 'unanswered':
@@ -49,6 +72,10 @@ export function deletionText(
   const areCopies = ops.length === 1 && first.to > from && ops.every((op) => 'clientId' in op);
   const entries = areCopies ? t`${range} (copies of ${names})` : names ? t`${range} (${names})` : range;
   if (committed !== null) return t`${who} deleted ${entries}, although entry ${committed} was committed.`;
+  if (first.isWithinCommitIndex)
+    return leader === null || isBySnapshot
+      ? t`${who} deleted ${entries}.`
+      : t`${who} deleted ${entries}, because ${leader} had a different entry ${from}.`;
   const again =
     copy &&
     (copy.index < from
@@ -97,6 +124,10 @@ export function standingText(standing: Standing): string {
   if (extent === 'paused') return t`Leader ${leader} could send nothing.`;
   if (extent === 'all') return t`Leader ${leader} reached every voter.`;
   if (extent === 'majority') return t`Leader ${leader} reached a majority, with ${reached}.`;
+  if (standing.isOneWay)
+    return size === 0
+      ? t`Leader ${leader} could get no answer from another voter.`
+      : t`Leader ${leader} could get answers only from ${reached}, and so had no majority.`;
   return size === 0
     ? t`Leader ${leader} reached no other voter.`
     : t`Leader ${leader} reached only ${reached}, and so no majority.`;

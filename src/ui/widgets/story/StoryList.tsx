@@ -2,6 +2,7 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo, type ReactNode, useMemo, useState } from 'react';
 import type { StepIndex } from '../../../model/base/ids.ts';
+import { totalTimes } from '../../../model/story.ts';
 import { t } from '../../../translations/translate.ts';
 import {
   actionsBlock,
@@ -40,14 +41,14 @@ export function StoryList(props: Props): ReactNode {
   const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set(openAtFirst));
   const [limit, setLimit] = useState(LISTED_BLOCKS);
   const { story, episodes, notes, isFromSender, bugTitle } = source;
-  const answers = story.outcomes.filter(({ kind }) => kind === 'answered' || kind === 'retried').length;
+  const news = totalTimes(story.outcomes.filter((outcome) => 'home' in outcome || 'isEarlier' in outcome));
   // A further request changes no earlier block, and a script can send thousands.
   const otherActions = story.actions.filter(({ op }) => op === null).length;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only such an action or an answer changes an earlier block
+  // biome-ignore lint/correctness/useExhaustiveDependencies: of all that happens, only such an action, an answer or a moved outcome changes an earlier block
   const earlier = useMemo(
     () => (hasOnlyActions ? [] : earlierBlocks(source, opened, limit)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, story.step, otherActions, answers, notes, isFromSender, bugTitle, opened, limit, hasOnlyActions],
+    [episodes, story.step, otherActions, news, notes, isFromSender, bugTitle, opened, limit, hasOnlyActions],
   );
   const current = useMemo(() => (hasOnlyActions ? actionsBlock : currentBlock)(source), [source, hasOnlyActions]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];

@@ -17,7 +17,16 @@ export function setupRemarks(setup: Setup, bugTitle: (bug: BugId) => string): st
 }
 
 /** The picture shows these, or they change no rule. */
-const PLAIN_FIELDS: readonly SetupField[] = ['seed', 'servers', 'clerks', 'spares', 'groups', 'shards', 'controllers'];
+const PLAIN_FIELDS: readonly SetupField[] = [
+  'seed',
+  'servers',
+  'clerks',
+  'spares',
+  'hiddenSpares',
+  'groups',
+  'shards',
+  'controllers',
+];
 
 /** Returns the options that a new cluster doesn't have, as a script has them. */
 function unusualSettings(setup: Setup): string[] {
