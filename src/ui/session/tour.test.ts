@@ -51,18 +51,17 @@ it('tells what the commands really did, up to the shared moment', async () => {
       "- n1 won term 1, with the votes of n3 and n5.",
       "The sender crashed n4.",
       "- “Crash n4” had no effect.",
-      "The sender chose to drop the next answer from all servers to c1.",
-      "- Leader n1 reached a majority, with n2, n3 and n5.",
-      "c1 sent “put x 1”. [ok]",
-      "- n1’s answer to c1 was dropped.",
+      "c1 sent “put x 1”.",
+      "The sender dropped n1’s answer to c1.",
+      "- c1 sent “put x 1” again, and n1 answered: ok.",
       "- Entry 3, a copy of c1’s request, was skipped.",
       "c1 sent 2 writes. [all answered]",
       "The sender cut the link from n1 to n2.",
       "The sender crashed n1 and n2.",
-      "- No server led.",
-      "The sender chose to drop the next heartbeat from n1 to n2.",
       "- n5 lost 4 elections: it reached only n3.",
       "- n3 lost term 6: it reached only n5.",
+      "The sender chose to drop the next heartbeat from n1 to n2.",
+      "- No server led.",
     ]
   `);
 });

@@ -44,6 +44,7 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
       "You restarted n4.",
       "- n1 heard of term 5 from n5, and stepped down.",
       "- n5 won term 6, with the votes of n2 and n4.",
+      "- n1’s entry 2 (put x 2) was lost: a later leader’s log was committed without it.",
       "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put x 2), because n5 had a different entry 2.",
       "- c1 sent “put x 2” again, and n5 answered: ok.",
       "You paused n2.",
@@ -75,9 +76,8 @@ it('says that a candidate’s log was too old', () => {
       "c1 sent “put seat alice”. [ok]",
       "You restarted n3.",
       "You made n3 time out.",
-      "- n3 timed out, and ran for leader in term 2.",
       "- n1 heard of term 2 from n3, and stepped down.",
-      "- n3 lost term 2: its log was older than those of n1, n2, n4 and n5.",
+      "- n3 lost term 2 with 1 of 3 needed votes: its log was older than those of n1, n2, n4 and n5.",
       "- n5 timed out, and ran for leader in term 3.",
       "- n5 won term 3, with the votes of n1 and n2.",
       "- n3 caught up with n5’s log.",
@@ -90,14 +90,13 @@ it('names the server that has deposed a leader, and leads from a lost election t
   expect(told(script, 2000)).toMatchInlineSnapshot(`
     [
       "You disconnected n3.",
-      "- n1 kept a majority: 4 of 5 voters.",
+      "- n3 lost 4 elections: it reached no other server.",
       "c1 sent “put seat alice”. [ok]",
-      "- Meanwhile: n3 lost 4 elections: it reached no other server.",
       "You reconnected n3.",
       "- n1 heard of term 5 from n3, and stepped down.",
       "- n4 lost term 2: it became a follower before it had enough votes.",
       "- n1 and n2 timed out, and ran for leader in term 7.",
-      "- n3 lost term 6: its log was older than those of n1, n2, n4 and n5.",
+      "- n3 lost term 6 with 1 of 3 needed votes: its log was older than those of n1, n2, n4 and n5.",
       "- n2 won term 7, with the votes of n4 and n5.",
       "- n3 caught up with n2’s log.",
     ]
@@ -339,5 +338,5 @@ it('claims nothing about logs that only holds with Raft’s guarantees', () => {
 });
 
 it('names only the clients that had been sending random requests', () => {
-  expect(told('@200 load c1 every 50\n@400 load off', 400)).toContain('c1 stopped sending random requests.');
+  expect(told('@200 workload c1\n@400 workload off', 400)).toContain('c1 stopped sending random requests.');
 });
