@@ -81,6 +81,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 40 }))
           'no-leader': leaders.length === 0,
           'no-majority': 'leader' in advice && leaders.includes(advice.leader) && isAlone(advice.leader),
           'fixed-timeout': false,
+          request: false,
         }[advice.code];
         expect(isTrue, advice.code).toBe(true);
         seen.add(advice.code);

@@ -298,7 +298,7 @@ export function linkRule(
   return unplugged.includes(from) || unplugged.includes(to) ? { ...rule, cut: true } : rule;
 }
 
-/** Whether the link between two processes is cut, in one direction or both. */
+/** Whether the link between two processes is cut, in one direction or both. For what gets through, see `canReach`. */
 export function isCut(world: Parameters<typeof linkRule>[0], a: NodeId, b: NodeId): boolean {
   return linkRule(world, a, b).cut || linkRule(world, b, a).cut;
 }

@@ -3,6 +3,8 @@
 import type { LogIndex, NodeId, StepIndex, Tick } from '../model/base/ids.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
+import type { ClientOp } from '../model/kv/kv.ts';
+import type { LastingObstacle } from '../model/kv/requestObstacle.ts';
 import type { Miss } from '../model/measure/measurement.ts';
 import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
@@ -43,6 +45,13 @@ export interface ServerLag {
 export type LineAdvice =
   | { readonly code: 'wait' | 'paused' | 'cut' | 'no-leader' }
   | { readonly code: 'no-majority'; readonly leader: NodeId }
+  /** `reachesOnly` is there if the client exchanges messages with only some of the servers. */
+  | {
+      readonly code: 'request';
+      readonly op: ClientOp;
+      readonly obstacle: LastingObstacle;
+      readonly reachesOnly?: readonly NodeId[];
+    }
   | { readonly code: 'fixed-timeout'; readonly timeout: Tick };
 
 /** One execution of a statement, or of a line after `by hand`. An `always` has a further visit at the moment when it fails. */

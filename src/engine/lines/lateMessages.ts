@@ -1,24 +1,18 @@
 // Finds the messages that outlast a fault. The network decides a message's fate when it's due, so one that was sent into a cut, or
 // to a crashed server, arrives if the fault ends before that.
+
 import type { NodeId } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';
 import { type Envelope, messageId } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';
-import { linkRule, nodeOf, type World } from '../../model/world.ts';
+import { canReach } from '../../model/network/reach.ts';
+import { nodeOf, type World } from '../../model/world.ts';
 import type { LateMessages } from '../../wire/lines.ts';
-
-/** A link's loss is in thousandths. */
-export const TOTAL_LOSS = 1000;
-
-function isLinkDead(world: World, { from, to }: Envelope): boolean {
-  const { cut, loss } = linkRule(world, from, to);
-  return cut || loss === TOTAL_LOSS;
-}
 
 const isDown = (world: World, id: NodeId): boolean => nodeOf(world, id)?.health === 'down';
 
 const isBlocked = (world: World, envelope: Envelope): boolean =>
-  isLinkDead(world, envelope) || isDown(world, envelope.to);
+  !canReach(world, envelope.from, envelope.to) || isDown(world, envelope.to);
 
 interface LateMessageWatch {
   onStep(events: readonly Event[], world: World): void;
@@ -44,7 +38,11 @@ export function watchLateMessages(): LateMessageWatch {
         if (event.type === 'MessageSent') {
           const { envelope } = event;
           if (isBlocked(world, envelope) && scriptMessageKind(envelope.message) !== 'heartbeat')
-            inFlight.set(messageId(envelope), { envelope, wasCut: isLinkDead(world, envelope), line: null });
+            inFlight.set(messageId(envelope), {
+              envelope,
+              wasCut: !canReach(world, envelope.from, envelope.to),
+              line: null,
+            });
         } else if (inFlight.size > 0 && (event.type === 'MessageDelivered' || event.type === 'MessageLost')) {
           const id = messageId(event.envelope);
           const { line, wasCut } = inFlight.get(id) ?? {};

@@ -1,9 +1,11 @@
 // Follows the messages that `next` commands have hit, until they arrive or are lost.
+
 import type { Tick } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
+import { canArrive } from '../../model/network/reach.ts';
 import type { MessageFate } from '../../model/scenario/messageHit.ts';
-import { linkRule, nodeOf, type World } from '../../model/world.ts';
+import { isLostAtCut, nodeOf, type World } from '../../model/world.ts';
 
 interface FateWatch {
   /** Call it before `onEvent` gets the event of the hit, which may be the message's end too. */
@@ -26,10 +28,11 @@ function isResend(later: Envelope, first: Envelope): boolean {
   return isAlike && later.cause.step > first.cause.step && contentOf(later) === contentOf(first);
 }
 
-/** The labs' network checks a link only when a message is sent. */
-function barrierOf(world: World, { from, to }: Envelope): MessageFate['barrier'] {
-  if (nodeOf(world, to)?.health === 'down') return 'down';
-  return !world.labrpc && linkRule(world, from, to).cut ? 'cut' : undefined;
+/** Returns what would stop a message that is due now. */
+function findBarrier(world: World, envelope: Envelope): MessageFate['barrier'] {
+  if (nodeOf(world, envelope.to)?.health === 'down') return 'down';
+  if (canArrive(world, envelope)) return undefined;
+  return isLostAtCut(world, envelope) ? 'cut' : 'loss';
 }
 
 export function watchMessageFates(): FateWatch {
@@ -45,7 +48,7 @@ export function watchMessageFates(): FateWatch {
     onTime(world, now) {
       for (const envelope of dropped) {
         if (envelope.deliverAt >= now) continue;
-        const barrier = barrierOf(world, envelope);
+        const barrier = findBarrier(world, envelope);
         if (barrier) note(sendingKey(envelope), { barrier });
         dropped.delete(envelope);
       }

@@ -1,15 +1,18 @@
 // Reads from a world what keeps a check from passing.
-import type { GroupId } from '../../model/base/ids.ts';
+
+import type { GroupId, NodeId } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import { toArray } from '../../model/base/list.ts';
 import { machineData } from '../../model/kv/kv.ts';
+import { isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { groupStores, valueOfKey } from '../../model/kv/stores.ts';
+import { canExchange } from '../../model/network/reach.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
-import { actingLeaders, reachesMajority } from '../../model/raft/group.ts';
+import { actingLeaders, reachesMajority, serversInGroup } from '../../model/raft/group.ts';
 import type { ScriptFailure } from '../../model/scenario/director.ts';
 import type { Condition, ScriptAction } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
-import { isCut, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import type { LineAdvice, ServerLag } from '../../wire/lines.ts';
 import { entryAt } from '../raft/log.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
@@ -30,15 +33,32 @@ export function failedCheckObstacle(condition: Condition, shown: World, end: Wor
   if (behind?.health === 'paused') return nodeOf(shown, behind.id)?.health === 'paused' ? { code: 'paused' } : null;
   if (behind && isCutFromLeader(end, behind)) return isCutFromLeader(shown, behind) ? { code: 'cut' } : null;
   const group = behind?.group ?? (end.setup.shards === 0 ? MAIN_GROUP : null);
-  if (group === null || !NEED_LEADER.includes(condition.kind)) return null;
+  const advice = group !== null && NEED_LEADER.includes(condition.kind) ? leaderAdvice(group, shown, end) : null;
+  return advice ?? (mismatch.code === 'still-waiting' ? requestAdvice(mismatch.node, shown, end) : null);
+}
+
+function leaderAdvice(group: GroupId, shown: World, end: World): LineAdvice | null {
   const [leader, lastLeader] = [runningLeader(shown, group), runningLeader(end, group)];
   if (lastLeader && reachesMajority(end, lastLeader)) return null;
   if (leader) return reachesMajority(shown, leader) ? null : { code: 'no-majority', leader: leader.id };
   return lastLeader ? null : (fixedTimeout(end, group) ?? { code: 'no-leader' });
 }
 
+/** Returns what holds up a client's request at both moments. */
+function requestAdvice(client: NodeId, shown: World, end: World): LineAdvice | null {
+  const clerk = nodeOf(shown, client);
+  if (clerk?.kind !== 'clerk' || !clerk.pending) return null;
+  const { op, group } = clerk.pending;
+  const obstacle = requestObstacle(shown, op, null);
+  if (!obstacle || !isLasting(obstacle) || requestObstacle(end, op, null)?.kind !== obstacle.kind) return null;
+  const servers = serversInGroup(shown, group).map(({ id }) => id);
+  const reached = servers.filter((id) => canExchange(shown, client, id));
+  const isConfined = reached.length > 0 && reached.length < servers.length;
+  return { code: 'request', op, obstacle, ...(isConfined && { reachesOnly: reached }) };
+}
+
 const isCutFromLeader = (world: World, server: ServerNode): boolean =>
-  actingLeaders(world, server.group).some(({ id }) => id !== server.id && isCut(world, id, server.id));
+  actingLeaders(world, server.group).some(({ id }) => id !== server.id && !canExchange(world, id, server.id));
 
 /** The timeout is only blamed if a majority of servers are candidates in one term, and can reach each other. */
 function fixedTimeout(world: World, group: GroupId): LineAdvice | null {
@@ -49,7 +69,7 @@ function fixedTimeout(world: World, group: GroupId): LineAdvice | null {
     ({ id, health, raft }) => health === 'up' && raft.role.kind === 'candidate' && !world.unplugged.includes(id),
   );
   const areRivals = (a: ServerNode, b: ServerNode): boolean =>
-    a.raft.currentTerm === b.raft.currentTerm && !isCut(world, a.id, b.id) && !isCut(world, b.id, a.id);
+    a.raft.currentTerm === b.raft.currentTerm && canExchange(world, a.id, b.id);
   const isSplit = candidates.some((a) => candidates.filter((b) => areRivals(a, b)).length > servers.length / 2);
   return isSplit ? { code: 'fixed-timeout', timeout } : null;
 }

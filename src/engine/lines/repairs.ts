@@ -1,9 +1,10 @@
 // Finds the command that was meant, when `heal`, `mend` or `connect` has changed nothing and another kind of fault remains.
+
 import type { NodeId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
+import { TOTAL_LOSS } from '../../model/network/reach.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
 import { cutLinkIds, nodeOf, type World } from '../../model/world.ts';
-import { TOTAL_LOSS } from './lateMessages.ts';
 
 type Repair = Pick<EventOf<'CommandPerformed'>, 'command' | 'nodes'>;
 

@@ -1,9 +1,11 @@
 // Finds the request that playback follows: the one that the user has just sent, if it's alone and nothing is in its way.
+
 import type { NodeId, Tick } from '../base/ids.ts';
 import { at } from '../base/list.ts';
+import { canExchange } from '../network/reach.ts';
 import { actingLeaders, reachesMajority } from '../raft/group.ts';
 import type { Milestone } from '../timeline.ts';
-import { type ClerkNode, clerksOf, hasActiveWorkload, isCut, nodeOf, type ServerNode, type World } from '../world.ts';
+import { type ClerkNode, clerksOf, hasActiveWorkload, nodeOf, type ServerNode, type World } from '../world.ts';
 import { isStoreOperation, type StoreOperation } from './operation.ts';
 
 export interface FollowedRequest {
@@ -45,10 +47,11 @@ function leaderBehind(world: World, clerk: ClerkNode, askedId: NodeId): ServerNo
   const asked = nodeOf(world, askedId);
   if (asked?.kind !== 'server') return null;
   const [leader] = actingLeaders(world, asked.group);
-  if (leader?.health !== 'up' || isCut(world, clerk.id, asked.id) || isCut(world, clerk.id, leader.id)) return null;
+  if (leader?.health !== 'up' || !canExchange(world, clerk.id, asked.id) || !canExchange(world, clerk.id, leader.id))
+    return null;
   const mayAnswer = asked === leader || (world.setup.followerReads && clerk.pending?.op.type === 'get');
   if (!mayAnswer && (clerk.pending?.via || asked.raft.role.kind === 'leader')) return null;
   // The asked server may be a learner, so `reachedVoters` needn't have it.
-  const hearsLeader = asked === leader || (asked.health === 'up' && !isCut(world, leader.id, asked.id));
+  const hearsLeader = asked === leader || (asked.health === 'up' && canExchange(world, leader.id, asked.id));
   return hearsLeader && reachesMajority(world, leader) ? leader : null;
 }

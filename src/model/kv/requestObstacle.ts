@@ -4,18 +4,18 @@ import type { GroupId, LogIndex, NodeId, Term } from '../base/ids.ts';
 import { at, last } from '../base/list.ts';
 import { committedAt } from '../ghost.ts';
 import type { ClerkReply } from '../network/message.ts';
-import { actingLeaders, formQuorum, reachedVoters, reachesMajority, serversInGroup } from '../raft/group.ts';
-import { votingLists } from '../raft/members.ts';
+import { canArrive, canExchange, canReach } from '../network/reach.ts';
 import {
-  type ClerkNode,
-  isCut,
-  isLostAtCut,
-  linkRule,
-  nodeOf,
-  type PendingOp,
-  type ServerNode,
-  type World,
-} from '../world.ts';
+  actingLeaders,
+  formQuorum,
+  reachedVoters,
+  reachesMajority,
+  serversInGroup,
+  unheardVoters,
+} from '../raft/group.ts';
+import { votingLists } from '../raft/members.ts';
+import { type ClerkNode, nodeOf, type PendingOp, type ServerNode, type World } from '../world.ts';
+import { findHeldReads } from './heldRead.ts';
 import { type ClientOp, isKvOp, type Op } from './kv.ts';
 import { isKvRead } from './opTraits.ts';
 import { holdersOf, isSameRequest } from './requestTrail.ts';
@@ -25,8 +25,17 @@ type Uncommitted = { readonly leader: NodeId; readonly holders: readonly NodeId[
 
 export type LastingObstacle =
   | { readonly kind: 'client-down' | 'client-paused' | 'queued' | 'given-up'; readonly client: NodeId }
-  /** `reached` are the other voters that the entry's leader exchanges messages with. */
-  | ({ readonly kind: 'minority'; readonly reached: readonly NodeId[] } & Uncommitted)
+  /**
+   * `reached` are the other voters that the entry's leader exchanges messages with.
+   * `unheard` get its messages, but can't answer.
+   */
+  | ({
+      readonly kind: 'minority';
+      readonly reached: readonly NodeId[];
+      readonly unheard: readonly NodeId[];
+    } & Uncommitted)
+  /** A read that skips the log waits at a leader that no majority can answer. */
+  | { readonly kind: 'unconfirmed'; readonly leader: NodeId }
   | ({ readonly kind: 'leader-gone'; readonly how: 'down' | 'paused' | 'deposed' } & Uncommitted)
   | { readonly kind: 'replaced'; readonly index: number }
   | { readonly kind: 'deleted' }
@@ -73,7 +82,9 @@ export function requestObstacle(world: World, op: Op, entry: RequestEntry | null
   const replies = arrivingReplies(world, clerk);
   if (replies.some(({ result }) => result && !result.refusal)) return null;
   const own = entry ?? uncommittedEntry(world, pending.group, op);
-  const lasting = (own && proposerObstacle(world, own)) ?? leaderObstacle(world, client, pending, own !== null);
+  const lasting =
+    (own ? proposerObstacle(world, own) : readObstacle(world, pending)) ??
+    leaderObstacle(world, client, pending, own !== null);
   const why = replies.length === 0 ? attemptFailure(world, client, pending) : null;
   if (!why) return lasting;
   const attempt: FailedAttempt = { kind: 'attempt', why, client, server: pending.server, isOnly: pending.via !== null };
@@ -84,7 +95,7 @@ function arrivingReplies(world: World, { id, pending }: ClerkNode): ClerkReply[]
   return world.bus.flatMap((sent) => {
     const { to, message } = sent;
     const isReply = to === id && message.type === 'ClerkReply' && message.requestId === pending?.op.requestId;
-    return isReply && !isLostAtCut(world, sent) ? message : [];
+    return isReply && canArrive(world, sent) ? message : [];
   });
 }
 
@@ -144,7 +155,18 @@ function proposerObstacle(world: World, entry: RequestEntry): LastingObstacle | 
   if (health !== 'up' || !leads)
     return { kind: 'leader-gone', leader, holders, how: health === 'up' ? 'deposed' : health };
   const reached = reachedVoters(world, proposer).flatMap(({ id }) => (id === leader ? [] : id));
-  return { kind: 'minority', leader, holders, reached };
+  const unheard = unheardVoters(world, proposer).map(({ id }) => id);
+  return { kind: 'minority', leader, holders, reached, unheard };
+}
+
+/** Looks at the server that the client asks, and at the leader, which keeps a read while the client tries others. */
+function readObstacle(world: World, { op, group, server: asked }: PendingOp): LastingObstacle | null {
+  if (!isKvRead(op)) return null;
+  const stuck = [asked, ...actingLeaders(world, group).map(({ id }) => id)]
+    .flatMap((id) => findHeldReads(world, op, id))
+    .filter(({ read }) => read.waitsFor === 'round' || read.waitsFor === 'own-entry')
+    .find(({ server }) => server.health === 'up' && !reachesMajority(world, server));
+  return stuck ? { kind: 'unconfirmed', leader: stuck.server.id } : null;
 }
 
 function leaderObstacle(world: World, client: NodeId, pending: PendingOp, hasEntry: boolean): LastingObstacle | null {
@@ -155,7 +177,7 @@ function leaderObstacle(world: World, client: NodeId, pending: PendingOp, hasEnt
   // A follower may answer this read.
   if (world.setup.followerReads && isKvRead(op)) return null;
   if (via !== null && via !== leader.id) return hasEntry ? null : { kind: 'only-for', server: via };
-  return isCut(world, client, leader.id) ? { kind: 'cut-off', client, leader: leader.id } : null;
+  return canExchange(world, client, leader.id) ? null : { kind: 'cut-off', client, leader: leader.id };
 }
 
 function attemptFailure(world: World, client: NodeId, pending: PendingOp): FailedAttempt['why'] | null {
@@ -163,8 +185,8 @@ function attemptFailure(world: World, client: NodeId, pending: PendingOp): Faile
   if (backingOff) return backingOff;
   const server = nodeOf(world, asked);
   if (server && server.health !== 'up') return server.health;
-  if (linkRule(world, client, asked).cut) return 'request-cut';
-  if (linkRule(world, asked, client).cut) return 'answer-cut';
+  if (!canReach(world, client, asked)) return 'request-cut';
+  if (!canReach(world, asked, client)) return 'answer-cut';
   const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;
   return via !== null && attempts > 1 && isFollower ? 'follower' : null;
 }

@@ -1,8 +1,10 @@
 // Queries on a Raft group in a world: its leader, servers, state machine and configuration.
+
 import type { GroupId, NodeId } from '../base/ids.ts';
 import type { MachineState } from '../kv/kv.ts';
+import { canExchange, canReach, type Network } from '../network/reach.ts';
 import { MAIN_GROUP } from '../scenario/setup.ts';
-import { isCut, newestMachine, type ServerNode, serversOf, type World } from '../world.ts';
+import { newestMachine, type ServerNode, serversOf, type World } from '../world.ts';
 import { allVoters, type MemberKind, type Members, memberKindOf, type VotingLists, votingLists } from './members.ts';
 import { hasMajority } from './quorum.ts';
 import { isLogNewer } from './raft.ts';
@@ -93,23 +95,32 @@ export function formQuorum(lists: VotingLists, servers: readonly ServerNode[]): 
   return hasMajority(lists, (id) => servers.some((server) => server.id === id));
 }
 
-type Network = Pick<World, 'nodes' | 'link' | 'links' | 'unplugged'>;
+type Cluster = Network & Pick<World, 'nodes'>;
 
 /** A server goes by its own configuration, which can differ from the leader's. A recording may lack it. */
-function ownVotingLists(world: Network, { group, raft: { members } }: ServerNode): VotingLists {
+function ownVotingLists(world: Cluster, { group, raft: { members } }: ServerNode): VotingLists {
   return allVoters(members).length === 0 ? groupVotingLists(world, group) : votingLists(members);
 }
 
 /** Returns the server's running voters that exchange messages with it, and the server itself if it is a voter. */
-export function reachedVoters(world: Network, server: ServerNode): ServerNode[] {
+export function reachedVoters(world: Cluster, server: ServerNode): ServerNode[] {
   const voters = ownVotingLists(world, server).flat();
   return serversInGroup(world, server.group).filter(
-    ({ id, health }) => voters.includes(id) && (id === server.id || (health === 'up' && !isCut(world, server.id, id))),
+    ({ id, health }) =>
+      voters.includes(id) && (id === server.id || (health === 'up' && canExchange(world, server.id, id))),
   );
 }
 
+/** Returns the server's running voters that get its messages, but whose answers can't reach it. */
+export function unheardVoters(world: Cluster, server: ServerNode): ServerNode[] {
+  const voters = ownVotingLists(world, server).flat();
+  return serversInGroup(world, server.group)
+    .filter(({ id, health }) => voters.includes(id) && health === 'up')
+    .filter(({ id }) => canReach(world, server.id, id) && !canReach(world, id, server.id));
+}
+
 /** Whether `reachedVoters` are a majority. The server's own health is ignored. */
-export function reachesMajority(world: Network, server: ServerNode): boolean {
+export function reachesMajority(world: Cluster, server: ServerNode): boolean {
   return formQuorum(ownVotingLists(world, server), reachedVoters(world, server));
 }
 

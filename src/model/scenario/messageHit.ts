@@ -9,7 +9,7 @@ export interface MessageFate {
   readonly arrived?: RunMoment & { readonly reaction?: Reaction };
   readonly lost?: RunMoment & { readonly reason: LossReason };
   /** A command dropped it, but this would have stopped it when it was due. */
-  readonly barrier?: 'cut' | 'down';
+  readonly barrier?: 'cut' | 'loss' | 'down';
   /** It reached a paused process. */
   readonly held?: RunMoment;
   /** A later message with the same content arrived while this one was on its way. */

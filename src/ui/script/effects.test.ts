@@ -85,6 +85,17 @@ it('the line during which a guarantee broke says so', () => {
   expect(noteOf(check, line)).toContain(`Broken during this line, at ${(violation!.at / 1000).toFixed(3)} s`);
 });
 
+it.each([
+  [
+    'partition n1 c1 | n2 n3',
+    'c1 can exchange messages only with n1. n1 couldn’t commit “put x 1”: it reached no other voter.',
+  ],
+  ['link c1 > servers loss 100%', '“put x 1” waited, because c1 was cut off from n1.'],
+  ['link n2, n3 > n1 loss 100%', 'the leader n1 can’t exchange messages with a majority.'],
+])('after %s, a failed check says why the client waits', (fault, reason) => {
+  expect(noteOf(checked(`${LED} / ${fault} / call c1 put x 1 / wait 1s / expect answered`), 8)).toContain(reason);
+});
+
 const STALE_VOTE =
   'raft 1 / nodes 3 / bug stale-votes / cut n1 > n3 / delay next RequestVoteReply n2 > n1 100ms / timeout n1 / await n2.votedFor = n1 / cut n2 > n1 / timeout n2 / await leader = n2 / timeout n1 / wait 200ms / expect no violation';
 
@@ -118,6 +129,11 @@ it.each([
     /^It hits .* In 4 of 5 tries/,
   ],
   ['drop next RequestVote n2 > n3 / timeout n2', 'after-checks', 'after the last check'],
+  [
+    'drop next RequestVote n2 > n3 / link n2 > n3 loss 100% / timeout n2 / await leader = n2',
+    'lost-anyway',
+    'loses every message',
+  ],
   ['drop next RequestVote n2 > n3 / crash n3 / timeout n2 / await leader = n2', 'lost-anyway', 'n3 isn’t running'],
   ['drop next RequestVote n2 > n3 / cut n2 > n3 / timeout n2 / await leader = n2', 'lost-anyway', 'the link is cut'],
   [

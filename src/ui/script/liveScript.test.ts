@@ -152,7 +152,9 @@ it('suggests waiting only if the expected value is committed, and waiting then h
   const notesOf = async (lines: string) => lineNotes((await editorWith(start + lines)).check()).map(({ text }) => text);
   expect(await notesOf('expect value x=1 on n3')).toEqual([expect.stringMatching(/applied 0 of 2 entries.*await/)]);
   for (const fault of ['partition n3 | rest', 'disconnect n3'])
-    expect(await notesOf(`${fault}; expect value x=1 on n3`)).toEqual([expect.stringMatching(/leader is cut\.$/)]);
+    expect(await notesOf(`${fault}; expect value x=1 on n3`)).toEqual([
+      expect.stringMatching(/can’t exchange messages with the leader\.$/),
+    ]);
   // n3 can still send, so it forces an election, and the next leader reaches it.
   expect(await notesOf('cut leader > n3; expect value x=1 on n3')).toEqual([expect.stringMatching(/this line passes/)]);
   expect(await notesOf('pause n3; expect value x=1 on n3')).toEqual([expect.stringMatching(/paused\.$/)]);

@@ -1,4 +1,5 @@
 // Turns the check of a script into what the editor shows: a mark beside each line, notes below some, and the verdict.
+
 import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
@@ -21,7 +22,8 @@ import { scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
 import { missText, neededRepairText } from '../../wording/scenario/fateText.ts';
-import { count, plural, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
+import { waitedText } from '../../wording/story/obstacleText.ts';
+import { andList, count, plural, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
 import type { FinishedCheck, ScriptCheck } from './checker.ts';
 import { breachText, hitsText } from './effectText.ts';
 import { fateMoment, hasFailed } from './visits.ts';
@@ -178,11 +180,18 @@ function adviceText(advice: LineAdvice, isByHand: boolean): string {
     case 'paused':
       return t`It can’t catch up while it’s paused.`;
     case 'cut':
-      return t`Its link to the leader is cut.`;
+      return t`It can’t exchange messages with the leader.`;
     case 'no-leader':
       return t`Waiting doesn’t help, because there is no leader.`;
     case 'no-majority':
-      return t`Waiting doesn’t help, because the leader ${advice.leader} can’t reach a majority.`;
+      return t`Waiting doesn’t help, because the leader ${advice.leader} can’t exchange messages with a majority.`;
+    case 'request': {
+      const { op, obstacle, reachesOnly } = advice;
+      return sentences(
+        reachesOnly && t`${op.clientId} can exchange messages only with ${andList(reachesOnly)}.`,
+        waitedText(op, obstacle),
+      );
+    }
     case 'fixed-timeout': {
       const { timeout } = advice;
       return t`The election timeout is fixed at ${timeout} ms, so the servers time out together and split the vote.`;

@@ -1,6 +1,7 @@
 // Builds a caption from the state of the world. The page shows it above the cluster while the scenario has no caption.
 
 import { NEVER, type NodeId, type Tick } from '../../model/base/ids.ts';
+import { canArrive } from '../../model/network/reach.ts';
 import { actingLeaders, clusterMembers, formQuorum, memberKindsOf, reachesMajority } from '../../model/raft/group.ts';
 import { brokenRules, sortBySeverity } from '../../model/raft/invariants.ts';
 import { whyNotCampaign } from '../../model/raft/members.ts';
@@ -8,7 +9,7 @@ import { majority } from '../../model/raft/quorum.ts';
 import { currentBlock, type Director, failuresBeforeUserCommand, isAsWritten } from '../../model/scenario/director.ts';
 import type { ScriptAction, Statement } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
-import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
 import { violationText } from '../breaches/violation.ts';
@@ -285,9 +286,7 @@ function noLeaderCaption(summary: ClusterSummary, at: Tick): CaptionText {
   const { world, servers, stale } = summary;
   const next = nextTimeoutText(world, at);
   const [old] = stale;
-  const takeover = world.bus.find(
-    ({ from, to, message }) => message.type === 'TimeoutNow' && !linkRule(world, from, to).cut,
-  );
+  const takeover = world.bus.find((sent) => sent.message.type === 'TimeoutNow' && canArrive(world, sent));
   if (takeover) return { title: t`No leader: ${takeover.from} has asked ${takeover.to} to take over.`, detail: '' };
   if (old) return { title: stillThinks(old), detail: sentences(laterTermText(summary, old), next) };
   const hasTimers = servers.some(

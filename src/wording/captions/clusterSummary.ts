@@ -2,6 +2,7 @@
 
 import type { GroupId, LogIndex, NodeId, Term } from '../../model/base/ids.ts';
 import { at, last } from '../../model/base/list.ts';
+import { canArrive, canExchange, canReach } from '../../model/network/reach.ts';
 import {
   actingLeaders,
   formQuorum,
@@ -22,7 +23,7 @@ import { countVoters, majority, voteResult } from '../../model/raft/quorum.ts';
 import { isLogNewer } from '../../model/raft/raft.ts';
 import { hasCheckQuorum } from '../../model/raft/reads.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
-import { isCut, isLostAtCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { andList, count, plural, sentences } from '../text/richText.ts';
 
@@ -116,7 +117,7 @@ export function canElectLeader(world: World, without: ServerNode | null = null, 
         lists,
         voters.filter(
           (voter) =>
-            (voter === one || canReach(world, one, voter.id)) &&
+            (voter === one || canGetAnswer(world, one, voter.id)) &&
             mayVote(voter, one) &&
             answersInTime(world, one, voter),
         ),
@@ -287,7 +288,7 @@ export function missingVotesText(world: World, candidate: ServerNode): string {
   const silent = silentVoters(world, candidate);
   const voters = allVoters(members);
   // A candidate asks only once, so a voter that missed the request won't answer, even after it returns.
-  const away = silent.filter((id) => !canReach(world, candidate, id));
+  const away = silent.filter((id) => !canGetAnswer(world, candidate, id));
   if (away.length > 0 && away.length === voters.length - 1) return t`No other voter can answer it.`;
   const elsewhere: Record<NodeId, NodeId[]> = {};
   const others: NodeId[] = [];
@@ -317,7 +318,7 @@ function silenceText(world: World, candidate: NodeId, silent: readonly NodeId[],
   if (silent.length === 0) return '';
   if (away.length < silent.length)
     return t`${candidate} got no answer from ${andList(silent)}, and won’t ask again until it times out.`;
-  const cut = away.filter((id) => nodeOf(world, id)?.health === 'up');
+  const cut = away.filter((id) => nodeOf(world, id)?.health === 'up' && isCut(world, candidate, id));
   return sentences(
     t`It can’t get an answer from ${andList(away)}.`,
     cut.length > 0 &&
@@ -326,8 +327,8 @@ function silenceText(world: World, candidate: NodeId, silent: readonly NodeId[],
 }
 
 /** Whether the server `id` is running and can exchange messages with `from`. */
-function canReach(world: World, from: ServerNode, id: NodeId): boolean {
-  return nodeOf(world, id)?.health === 'up' && !isCut(world, from.id, id);
+function canGetAnswer(world: World, from: ServerNode, id: NodeId): boolean {
+  return nodeOf(world, id)?.health === 'up' && canExchange(world, from.id, id);
 }
 
 /** Whether an election message of this type and term, addressed to `to`, waits for a disk write. */
@@ -350,8 +351,7 @@ function silentVoters(world: World, candidate: ServerNode): NodeId[] {
     ? ['PreVote', 'PreVoteReply']
     : ['RequestVote', 'RequestVoteReply'];
   if (role.kind !== 'candidate') return [];
-  const isOpen = (from: NodeId, to: NodeId) => !linkRule(world, from, to).cut;
-  const arriving = world.bus.filter((sent) => !isLostAtCut(world, sent));
+  const arriving = world.bus.filter((sent) => canArrive(world, sent));
   const mayAnswer = (voter: NodeId) => {
     if (voter === id) return true;
     const answers = arriving.some(
@@ -363,16 +363,16 @@ function silentVoters(world: World, candidate: ServerNode): NodeId[] {
         message.electionTerm === wanted,
     );
     const server = nodeOf(world, voter);
-    if (answers || server?.kind !== 'server' || server.health !== 'up' || !isOpen(voter, id)) return answers;
+    if (answers || server?.kind !== 'server' || server.health !== 'up' || !canReach(world, voter, id)) return answers;
     // A recorded server has no timer here. It sends and answers in separate steps, and may ask again.
-    if (candidate.electionTimer === null) return isOpen(id, voter);
+    if (candidate.electionTimer === null) return canReach(world, id, voter);
     const asked = arriving.some(
       ({ from, to, message }) =>
         from === id && to === voter && message.type === request && 'term' in message && message.term === wanted,
     );
     // Requests and replies are sent only after their state is on disk.
     if (isHeldByDisk(server.disk, id, reply, wanted)) return true;
-    return asked || (isOpen(id, voter) && isHeldByDisk(disk, voter, request, wanted));
+    return asked || (canReach(world, id, voter) && isHeldByDisk(disk, voter, request, wanted));
   };
   return allVoters(members).filter((voter) => !(voter in role.votes) && !mayAnswer(voter));
 }

@@ -1,9 +1,10 @@
 // The caption while a server leads: who follows the leader, and what stops it from committing.
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
-import { reachedVoters, reachesMajority } from '../../model/raft/group.ts';
+import { canReach } from '../../model/network/reach.ts';
+import { reachedVoters, reachesMajority, unheardVoters } from '../../model/raft/group.ts';
 import { memberKindOf, votingLists } from '../../model/raft/members.ts';
-import { linkRule, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { plural, sentences } from '../text/richText.ts';
 import type { CaptionText } from './captionText.ts';
@@ -85,8 +86,7 @@ function withoutMajority(summary: ClusterSummary, leader: ServerNode, reach: rea
   const { id } = leader;
   const others = reach.filter((s) => s !== leader);
   const allVote = serversOf(world).every((s) => s.group !== leader.group || servers.includes(s));
-  // These servers receive the leader's entries, but their replies are lost.
-  const unheard = servers.filter((s) => !reach.includes(s) && s.health === 'up' && !linkRule(world, id, s.id).cut);
+  const unheard = unheardVoters(world, leader);
   if (unheard.length > 0) {
     const alone = allVote
       ? t`${id} leads term ${currentTermOf(leader)}, but no other server can answer it.`
@@ -147,7 +147,7 @@ const PEER_STATUS_TEXTS = {
 function peerStatus(world: World, leader: ServerNode, server: ServerNode): keyof typeof PEER_STATUS_TEXTS {
   const { role, currentTerm } = server.raft;
   if (server.health !== 'up') return server.health;
-  const [hears, isHeard] = [!linkRule(world, leader.id, server.id).cut, !linkRule(world, server.id, leader.id).cut];
+  const [hears, isHeard] = [canReach(world, leader.id, server.id), canReach(world, server.id, leader.id)];
   if (!hears && !isHeard) return isIsolated(world, server) ? 'alone' : 'cut';
   if (!hears) return 'deaf';
   if (!isHeard) return 'unheard';
@@ -174,10 +174,9 @@ function followersText({ world, servers }: ClusterSummary, leader: ServerNode): 
   );
 }
 
-/** Whether the server's links to all other servers are cut in both directions. */
+/** Whether no message gets from the server to any other server, or back. */
 function isIsolated(world: World, server: ServerNode): boolean {
   return serversOf(world).every(
-    (other) =>
-      other === server || (linkRule(world, other.id, server.id).cut && linkRule(world, server.id, other.id).cut),
+    (other) => other === server || (!canReach(world, other.id, server.id) && !canReach(world, server.id, other.id)),
   );
 }

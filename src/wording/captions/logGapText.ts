@@ -1,7 +1,9 @@
 // Says why a follower needs the leader's snapshot.
+
 import type { NodeId } from '../../model/base/ids.ts';
+import { canArrive } from '../../model/network/reach.ts';
 import { type LogGap, logGap } from '../../model/raft/logGap.ts';
-import { isLostAtCut, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 
 export function logGapText(leader: NodeId, follower: NodeId, { needed, base, hasEntries, differs }: LogGap): string {
@@ -27,7 +29,7 @@ export function snapshotNeed(world: World, leader: ServerNode): SnapshotNeed | u
     const gap = logGap(leader.raft, id, raft.log);
     if (!gap?.needed) return [];
     const arriving = world.bus
-      .filter((one) => health === 'up' && one.from === leader.id && one.to === id && !isLostAtCut(world, one))
+      .filter((one) => health === 'up' && one.from === leader.id && one.to === id && canArrive(world, one))
       .map(({ message }) => message);
     const isReceiving = raft.role.kind === 'follower' && raft.role.receiving !== undefined;
     const isSent =

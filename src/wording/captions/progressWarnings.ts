@@ -4,12 +4,13 @@ import type { GroupId, LogIndex, NodeId } from '../../model/base/ids.ts';
 import { at, emptyList, last } from '../../model/base/list.ts';
 import { type GroupGhost, voteOf } from '../../model/ghost.ts';
 import type { Envelope } from '../../model/network/message.ts';
+import { canExchange } from '../../model/network/reach.ts';
 import { actingLeaders, leaderOf, reachedVoters, reachesMajority, shownMembers } from '../../model/raft/group.ts';
 import { allVoters, votingLists } from '../../model/raft/members.ts';
 import { committedIndex, majority } from '../../model/raft/quorum.ts';
 import { followerProgress } from '../../model/raft/raft.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
-import { clerksOf, isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { clerksOf, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { andList, plural } from '../text/richText.ts';
 import { ownEntryWaitText } from './waiting.ts';
@@ -123,7 +124,7 @@ function reachableFollower(world: World, leader: ServerNode, id: NodeId): Server
   if (server?.kind !== 'server' || server.health !== 'up' || server.disk.writing !== null) return null;
   const { currentTerm, role } = server.raft;
   const follows = currentTerm === leader.raft.currentTerm && role.kind === 'follower' && role.leaderId === leader.id;
-  return follows && !isCut(world, leader.id, id) ? server : null;
+  return follows && canExchange(world, leader.id, id) ? server : null;
 }
 
 /** Whether a message carries entries beyond the follower's matchIndex, or the reply to such entries. */

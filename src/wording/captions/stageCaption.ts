@@ -2,10 +2,11 @@
 // The headline and its reason say only what lasts through a whole election or request, so they stand still while the run plays.
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
-import { formQuorum, reachesMajority } from '../../model/raft/group.ts';
+import { canExchange } from '../../model/network/reach.ts';
+import { formQuorum, reachedVoters, reachesMajority, unheardVoters } from '../../model/raft/group.ts';
 import { majority } from '../../model/raft/quorum.ts';
 import type { Milestone } from '../../model/timeline.ts';
-import { isCut, linkRule, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { faultTexts, shardFaults } from '../shards/shardFaults.ts';
@@ -119,8 +120,9 @@ function noLeaderTitle(world: World, id: NodeId | null): string {
   return nodeOf(world, id)?.health === 'down' ? t`The last leader, ${id}, has crashed.` : t`${id} no longer leads.`;
 }
 
-function minorityTitle({ world, servers, lists }: ClusterSummary, { id }: ServerNode): string {
-  const hearing = servers.filter((one) => one.id === id || (one.health === 'up' && !linkRule(world, id, one.id).cut));
+function minorityTitle({ world, lists }: ClusterSummary, leader: ServerNode): string {
+  const { id } = leader;
+  const hearing = [...reachedVoters(world, leader), ...unheardVoters(world, leader)];
   return formQuorum(lists, hearing) ? t`No majority can answer leader ${id}.` : t`Leader ${id} can’t reach a majority.`;
 }
 
@@ -139,7 +141,7 @@ function leaderReason(
   if (leader.raft.members.outgoing)
     return { text: t`The members are changing, so every decision needs two majorities.` };
   // Any other old leader steps down at the next heartbeat.
-  const old = stale.find(({ id, health }) => health === 'paused' || isCut(world, leader.id, id));
+  const old = stale.find(({ id, health }) => health === 'paused' || !canExchange(world, leader.id, id));
   if (old) return { text: stillThinks(old), server: old.id };
   const obstacle = timeoutWait(world);
   if (obstacle) return obstacle;

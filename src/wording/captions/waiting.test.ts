@@ -111,7 +111,7 @@ describe('a standstill explains itself:', () => {
     callNow(run, 'c1', 'get', 'x');
     runToTick(run, 300);
     expect(wait(run)).toBe(
-      'n1 can’t answer yet. A majority has to answer round 1 of its heartbeats. So far, n1 counts 1 of 3 servers, itself included.',
+      'n1 can’t answer yet. A majority has to answer round 1 of its heartbeats. So far, n1 counts 1 of 3 servers, itself included. No majority can confirm that n1 still leads.',
     );
   });
 
@@ -171,7 +171,7 @@ describe('a standstill explains itself:', () => {
       /^The request went to n1, which is paused\. Without an answer, c1 tries/,
     );
     expect(asking((run) => performNow(run, { type: 'disconnect', nodes: idSelectors('n1') }))).toMatch(
-      /^c1 can’t reach n1, because the link is cut\. Without an answer, c1 tries/,
+      /^c1 can’t reach n1\. Without an answer, c1 tries/,
     );
   });
 });

@@ -2,6 +2,7 @@
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import { last, slice } from '../../model/base/list.ts';
+import { findHeldReads, type HeldRead } from '../../model/kv/heldRead.ts';
 import { isSessionWrite } from '../../model/kv/opTraits.ts';
 import { isLasting, type Obstacle, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { leadersOf } from '../../model/raft/group.ts';
@@ -163,25 +164,14 @@ export function readWaitText(
   }
 }
 
-/**
- * Says why a read that skips the log has no answer yet. `from` is the client or a forwarding follower. Null if `server` doesn't
- * hold the read.
- */
-function heldReadText(world: World, server: ServerNode, client: NodeId, from: NodeId): string | null {
-  const read = server.reads?.find(({ op, from: asker }) => op.clientId === client && asker === from);
-  if (!read) return null;
+/** Says how far a server has got with a read that skips the log. */
+function readProgressText({ server, read }: HeldRead): string {
   const { role, members } = server.raft;
   const { id } = server;
   const why = sentences(
-    from === client ? t`${id} can’t answer yet.` : t`${id} can’t give the read index yet.`,
+    read.from === read.op.clientId ? t`${id} can’t answer yet.` : t`${id} can’t give the read index yet.`,
     readWaitText(read.waitsFor, read),
   );
-  if (read.waitsFor === 'leader') {
-    const leader = serversOf(world).find(
-      (other) => other !== server && heldReadText(world, other, client, id) !== null,
-    );
-    return sentences(why, leader && heldReadText(world, leader, client, id));
-  }
   if (read.waitsFor !== 'round' || role.kind !== 'leader' || role.rounds?.round !== read.round) return why;
   const { answered } = role.rounds;
   const voters = allVoters(members);
@@ -202,8 +192,8 @@ export function requestWaitText(world: World, clerk: ClerkNode, at: Tick): strin
   const cause = obstacle && causeText(obstacle);
   const retry = retryText(world, clerk, at);
   if (stuck) return sentences(obstacleText(stuck), clerk.health === 'up' && cause, retry);
-  const read = server?.kind === 'server' ? heldReadText(world, server, id, id) : null;
-  if (read) return read;
+  const reads = findHeldReads(world, pending.op, pending.server);
+  if (reads.length > 0) return sentences(...reads.map(readProgressText), cause);
   if (!waiter) return sentences(t`${id} is waiting for an answer from ${pending.server}.`, cause, retry);
   return sentences(
     t`${pending.server} has added the request as entry ${waiter.index}, but hasn’t applied it yet.`,

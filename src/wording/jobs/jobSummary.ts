@@ -3,9 +3,10 @@
 import type { NodeId } from '../../model/base/ids.ts';
 import type { WorkerNode } from '../../model/jobs/jobNodes.ts';
 import { jobTable, runningAttempts } from '../../model/jobs/jobTable.ts';
+import { canExchange, canReach } from '../../model/network/reach.ts';
 import { leaderOf, reachesMajority } from '../../model/raft/group.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
-import { coordinatorOf, isCut, linkRule, serversOf, storeOf, type World, workersOf } from '../../model/world.ts';
+import { coordinatorOf, serversOf, storeOf, type World, workersOf } from '../../model/world.ts';
 import { canElectLeader } from '../captions/clusterSummary.ts';
 
 /** Whether the coordinator is replicated by Raft and has no running leader that reaches a majority. */
@@ -16,8 +17,8 @@ export function isCoordinatorLeaderless(world: World): boolean {
 }
 
 /**
- * Returns the process that a worker needs now, if their link is cut, or else null. `isSilent`: the worker's own messages are
- * lost.
+ * Returns the process that a worker needs now, if they can't exchange messages, or else null. `isSilent`: the worker's
+ * own messages are lost.
  */
 export function blockingCutOf(
   world: World,
@@ -26,7 +27,9 @@ export function blockingCutOf(
   if (phase === 'running') return null;
   const usesFiles = phase === 'reading' || phase === 'writing' || phase === 'renaming';
   const needed = usesFiles ? storeOf(world) : (coordinatorOf(world) ?? leaderOf(world, MAIN_GROUP));
-  return needed && isCut(world, id, needed.id) ? { to: needed.id, isSilent: linkRule(world, id, needed.id).cut } : null;
+  return needed && !canExchange(world, id, needed.id)
+    ? { to: needed.id, isSilent: !canReach(world, id, needed.id) }
+    : null;
 }
 
 /** Whether a worker can't make progress. A reporting worker is not blocked if only the coordinator's reply is lost. */
@@ -47,7 +50,7 @@ export function canJobContinue(world: World, without?: WorkerNode): boolean {
     (worker) =>
       worker !== without &&
       worker.health === 'up' &&
-      needed.every((node) => node.health === 'up' && !isCut(world, worker.id, node.id)),
+      needed.every((node) => node.health === 'up' && canExchange(world, worker.id, node.id)),
   );
 }
 

@@ -21,6 +21,7 @@ export function fateText(hit: MessageHit): string {
 function barrierText({ envelope: { to, deliverAt }, fate: { barrier } }: MessageHit): string {
   if (!barrier) return '';
   const time = secondsText(deliverAt);
+  if (barrier === 'loss') return t`It would be lost anyway: at ${time} s, the link loses every message.`;
   return barrier === 'cut'
     ? t`It would be lost anyway: at ${time} s, the link is cut.`
     : t`It would be lost anyway: at ${time} s, ${to} isn’t running.`;

@@ -15,6 +15,7 @@ import {
 } from '../../model/kv/shard.ts';
 import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import { announcedConfig, groupConfig, shardConfigsOf } from '../../model/kv/worldShardConfigs.ts';
+import type { Network } from '../../model/network/reach.ts';
 import {
   actingLeaders,
   groupMachine,
@@ -36,7 +37,7 @@ export interface StoredShard {
 }
 
 type ShardWorld = Pick<World, 'processes' | 'nodes' | 'ghost' | 'setup'>;
-export type LinkedWorld = ShardWorld & Pick<World, 'link' | 'links' | 'unplugged'>;
+export type LinkedWorld = ShardWorld & Network;
 
 /** With a bug on only some servers, their states differ. The leader's decides, unless it lags. */
 function shardStateOf(world: ShardWorld, gid: GroupId): ShardKvState | undefined {

@@ -21,6 +21,8 @@ export function obstacleText(obstacle: Obstacle): string {
     case 'minority':
     case 'leader-gone':
       return obstacle.holders ? holdersText(obstacle.holders) : t`${obstacle.leader} can’t commit it now.`;
+    case 'unconfirmed':
+      return t`No majority can confirm that ${obstacle.leader} still leads.`;
     case 'replaced':
       return t`Another entry was committed at index ${obstacle.index}.`;
     case 'deleted':
@@ -60,7 +62,7 @@ function attemptText({ why, client, server, isOnly }: FailedAttempt): string {
     case 'paused':
       return t`The request went to ${server}, which is paused.`;
     case 'request-cut':
-      return t`${client} can’t reach ${server}, because the link is cut.`;
+      return t`${client} can’t reach ${server}.`;
     case 'answer-cut':
       return t`Answers from ${server} don’t get through to ${client}.`;
     case 'follower':
@@ -82,7 +84,13 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
       return t`“${request}” waited, because an earlier request of ${obstacle.client} had no answer yet.`;
     case 'given-up':
       return t`“${request}” got no answer, because ${obstacle.client} had stopped waiting.`;
+    case 'unconfirmed':
+      return t`“${request}” waited, because no majority could confirm that ${obstacle.leader} still led.`;
     case 'minority':
+      if (obstacle.unheard.length > 0)
+        return obstacle.reached.length === 0
+          ? t`${obstacle.leader} couldn’t commit “${request}”: no voter’s answer could reach it.`
+          : t`${obstacle.leader} couldn’t commit “${request}”: only the answers of ${andList(obstacle.reached)} could reach it.`;
       return obstacle.reached.length === 0
         ? t`${obstacle.leader} couldn’t commit “${request}”: it reached no other voter.`
         : t`${obstacle.leader} couldn’t commit “${request}”: it could reach only ${andList(obstacle.reached)}.`;

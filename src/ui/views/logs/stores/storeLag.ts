@@ -1,10 +1,8 @@
 // Tells a store that is really behind from one that only waits for the next heartbeat.
-import { linkRule, type ServerNode, type World } from '../../../../model/world.ts';
+import { canReach } from '../../../../model/network/reach.ts';
+import type { ServerNode, World } from '../../../../model/world.ts';
 import { lastIndexOf } from '../axis/columns.ts';
 import { entryAt } from '../cells.ts';
-
-/** A link’s loss is in thousandths. */
-const ALL_LOST = 1000;
 
 const termAt = (server: ServerNode, index: number): number | undefined =>
   index === server.raft.log.base ? server.raft.log.baseTerm : entryAt(server, index)?.term;
@@ -13,13 +11,17 @@ const termAt = (server: ServerNode, index: number): number | undefined =>
 export function awaitsHeartbeat(world: World, server: ServerNode, leader: ServerNode | undefined): boolean {
   const { raft } = server;
   if (leader?.health !== 'up' || server.health !== 'up' || raft.currentTerm > leader.raft.currentTerm) return false;
-  const { cut, loss } = linkRule(world, leader.id, server.id);
   const { commitIndex } = leader.raft;
   // A new leader may not know yet what is committed, and a heartbeat doesn't help a server that applies slowly.
   const isKnown = commitIndex >= (world.ghost.groups[server.group]?.committed.size ?? 0);
-  if (cut || loss >= ALL_LOST || !isKnown || raft.lastApplied < raft.commitIndex || raft.commitIndex >= commitIndex)
+  if (
+    !canReach(world, leader.id, server.id) ||
+    !isKnown ||
+    raft.lastApplied < raft.commitIndex ||
+    raft.commitIndex >= commitIndex
+  )
     return false;
   const shared = Math.min(commitIndex, lastIndexOf(server));
-  if (shared < commitIndex && linkRule(world, server.id, leader.id).cut) return false;
+  if (shared < commitIndex && !canReach(world, server.id, leader.id)) return false;
   return termAt(server, shared) === termAt(leader, shared) && commitIndex - shared <= world.setup.batch;
 }
