@@ -47,7 +47,6 @@ export function Dialog(props: {
           <X aria-hidden />
         </Button>
       </header>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
       <div className="dialog-body more-below" tabIndex={isForm ? -1 : 0}>
         {children}
       </div>

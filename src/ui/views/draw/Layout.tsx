@@ -44,8 +44,7 @@ export function Layout({ title, tools, foot, board, buttons, isInLearn, isHidden
         {board}
         {foot && <div className="drawn-foot">{foot}</div>}
       </div>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the same */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
       <section className="drawn-text more-below" aria-label={t`About these logs`} tabIndex={0}>
         {children}
       </section>

@@ -63,8 +63,7 @@ export function GradesView({ grades, onRemove }: Props) {
 function Table({ grades, onRemove }: Props) {
   const { tasks } = grades;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the same
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <section className="grade-table" aria-label={t`Grades`} tabIndex={0}>
       <table>
         <thead>

@@ -71,11 +71,10 @@ export function OutputTable({ files }: { readonly files: JobFileCounts }) {
         </label>
         <p className="muted number">{status}</p>
       </div>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
       <div
         className="job-rows"
         ref={scroll}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the same
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
         tabIndex={0}
         onScroll={({ currentTarget }) => setScrolled(Math.floor(currentTarget.scrollTop / row) * row)}
       >

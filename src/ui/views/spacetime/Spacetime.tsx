@@ -147,7 +147,6 @@ function DiagramView({ width, height }: { readonly width: number; readonly heigh
         <div className="spacetime-ruler">
           <Ruler marks={rulerMarks(window, length, 90 * unit)} />
         </div>
-        {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/no-noninteractive-element-interactions -- the same */}
         <div
           ref={surface}
           className="spacetime-surface"

@@ -81,8 +81,7 @@ export function Diagram({ picture, beside, below, onLose, stepping, stressed }: 
               if (!(target as Element).closest('.why-message, .text-button')) stepping?.goTo(main.step);
             };
             return (
-              // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the keyboard clicks the row's number
-              // biome-ignore lint/a11y/useKeyWithClickEvents: the same
+              // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard clicks the row's number
               <li key={number} className={rowClass(classes)} style={markColors(mark)} onClick={goThere}>
                 <time className="why-time number">{secondsText(main.at)}</time>
                 <div className="why-drawn">

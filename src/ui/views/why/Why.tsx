@@ -159,8 +159,7 @@ const MORE_BELOW_PX = 24;
 
 function Scrolling({ children, opensAtTop }: { readonly children: ReactNode; readonly opensAtTop?: boolean }) {
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the same
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <div className="why-body more-below" tabIndex={0} ref={opensAtTop ? null : scrollToAnswer}>
       {children}
     </div>

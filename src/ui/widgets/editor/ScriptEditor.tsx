@@ -152,8 +152,7 @@ function keepTyping(press: MouseEvent<HTMLElement>): void {
 
 function Reference(): ReactNode {
   return (
-    // oxlint-disable jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the same
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <section className="script-reference" aria-label={t`Scenario language`} tabIndex={0}>
       {[...essentialReference(), ...scenarioReference()].map(({ title, lines }) => (
         <div key={title}>
