@@ -64,12 +64,8 @@ export function evaluateCondition(world: World, condition: Condition): Condition
         areSomeDisconnected: world.unplugged.length > 0,
       });
     }
-    case 'committed': {
-      const holders = serversOf(world).filter((s) => hasCommitted(world, s, condition.key, condition.value));
-      return holders.length >= condition.servers
-        ? CONDITION_MET
-        : conditionUnmet({ code: 'committed-by', servers: holders.map(({ id }) => id) });
-    }
+    case 'committed':
+      return judgeCommitted(world, condition);
     case 'value':
       return judgeValue(world, holdersOf(world, scope, condition.nodes), condition.key, condition.value);
     case 'field':
@@ -235,6 +231,22 @@ function judgeClients(world: World): ConditionResult {
     case 'unknown':
       return conditionUnmet({ code: 'too-many-orders', key: history.key, budget: history.budget });
   }
+}
+
+function judgeCommitted(
+  world: World,
+  { key, value, servers }: Extract<Condition, { kind: 'committed' }>,
+): ConditionResult {
+  const holders = serversOf(world).filter((server) => hasCommitted(world, server, key, value));
+  if (holders.length >= servers) return CONDITION_MET;
+  if (holders.length === 0 && key !== null && value !== null) {
+    // Several appends can make a value that none of them writes.
+    const store = serversOf(world).find(
+      ({ health, machine }) => health !== 'down' && machineData(machine)[key] === value,
+    );
+    if (store) return conditionUnmet({ code: 'no-single-write', node: store.id });
+  }
+  return conditionUnmet({ code: 'committed-by', servers: holders.map(({ id }) => id) });
 }
 
 /**

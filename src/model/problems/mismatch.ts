@@ -20,6 +20,8 @@ export type ClusterMismatch = CodedUnion<{
   /** `areSomeDisconnected`: some servers were ignored because they are disconnected. */
   leads: AtNode & { term: Term; areSomeDisconnected: boolean };
   'committed-by': { servers: readonly NodeId[] };
+  /** The store of `node` has the value, but none of its committed entries writes it. */
+  'no-single-write': { node: NodeId };
   'applied-by': { count: number; wanted: number; index: LogIndex };
   'not-applied-in-time': { index: LogIndex; servers: number; within: Tick };
   'not-applied': NoValues;

@@ -28,6 +28,8 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
           t`Only ${andList(servers)} has committed it.`,
           t`Only ${andList(servers)} have committed it.`,
         ),
+  'no-single-write': ({ node }) =>
+    t`${node} has this value, but no single entry that it has committed writes it. To check a store, use “value”.`,
   'applied-by'({ count, wanted, index }) {
     if (count === 0) return t`No servers have applied entry ${index}.`;
     return count < wanted
