@@ -51,6 +51,7 @@ const ENGINE = [
   ['check', 'story'],
   ['timeline', 'lines'],
   ['trial', 'compare', 'replayToStop', 'reviewPuzzle', 'lineAdvice', 'flattenRun'],
+  ['arrivalAdvice'],
   ['search', 'drawing', 'findMoment', 'findClip', 'measurement', 'lineRun'],
 ];
 

@@ -99,6 +99,7 @@ async function plansOf(
     until: args.until,
     codeNotRun,
     output,
+    triesAdvice: !args.isRange && args.until === null && link === null,
   }));
 }
 

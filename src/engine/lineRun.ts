@@ -18,6 +18,7 @@ import { solveLines } from '../scenario/solveLines.ts';
 import { userCommandLines } from '../scenario/sourceText.ts';
 import type { LineBreach, LineHits, LineOutcome, LinesProgress, LineVisit } from '../wire/lines.ts';
 import type { LinesReply } from '../wire/protocol.ts';
+import { type ArrivalAdviser, createArrivalAdviser } from './arrivalAdvice.ts';
 import { createAdviser } from './lineAdvice.ts';
 import { breachIn, runningLine } from './lines/breaches.ts';
 import { isNextCommand, type NextCommand } from './lines/commandEffects.ts';
@@ -79,7 +80,8 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   let before: RunPosition = { world: trial.start, done: 0 };
   /** The director leaves a `wait` as soon as it begins, but for the reader it lasts until `at`. */
   let wait: { readonly statement: Statement; readonly at: Tick } | null = null;
-  let isOver = false;
+  /** Null until the trial is over. */
+  let arrivalAdviser: ArrivalAdviser | null = null;
 
   function advise(failure: ScriptFailure, action: ScriptAction | undefined, isByHand: boolean): void {
     adviser.add({ failure, action, isByHand, before, userCommands: () => trial.result().userCommands });
@@ -173,8 +175,8 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   }
 
   return (hasTime) => {
-    isOver ||= trial.run(hasTime);
-    if (!isOver || !adviser.run(hasTime)) {
+    if (!arrivalAdviser && trial.run(hasTime)) arrivalAdviser = createArrivalAdviser(scenario, trial.result(), data);
+    if (!arrivalAdviser?.run(hasTime) || !adviser.run(hasTime)) {
       const { step, now, director } = before.world;
       return { type: 'linesProgress', step, at: now, line: wait?.statement.line ?? waitingLine(director, script, now) };
     }
@@ -193,9 +195,11 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     const lines = results.lines.map((one) => {
       const late = lateMessages.byLine.get(one.line);
       const [hits, miss, breach] = [hitsByLine.get(one.line), misses.get(one.line), breaches.get(one.line)];
+      const arrivalAdvice = arrivalAdviser?.byLine.get(one.line);
       const effects = {
         ...(hits && { hits }),
         ...(miss && { miss }),
+        ...(arrivalAdvice && { arrivalAdvice }),
         ...(breach && { breach }),
         ...(withoutEffect.has(one.line) && { hadNoEffect: true as const }),
       };

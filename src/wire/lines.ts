@@ -10,7 +10,7 @@ import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { Command } from '../model/scenario/command.ts';
-import type { MessageHit } from '../model/scenario/messageHit.ts';
+import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 
 /** Each request works for about `budgetMs`. Send `moreLines` to the same worker until the run is over, or just stop asking. */
@@ -26,8 +26,8 @@ export type LineOutcome =
   /** A `note` of the script that the page doesn't show, because a command by hand came before it. */
   | { readonly kind: 'silenced' }
   /** A command that did nothing. This doesn't fail the run. `refusal` is null for a `next` that met no message, and for a repair.
-   * `needed` is the command that would have repaired something. */
-  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: Command }
+   * `needed` are the commands that would have repaired something. */
+  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: readonly Command[] }
   /** `nodes`: who led when a check of `leader` passed. */
   | { readonly kind: 'passed'; readonly nodes?: readonly NodeId[] }
   /** `spoiled`: a check of the script failed after a command by hand. Both kinds fail the run. `problem` has the actual value. */
@@ -81,6 +81,7 @@ export interface LineResult {
   readonly late?: LateMessages;
   readonly hits?: LineHits;
   readonly miss?: Miss;
+  readonly arrivalAdvice?: ArrivalAdvice;
   readonly breach?: LineBreach;
   /** The line has one of the trial's `commandsWithoutEffect`. */
   readonly hadNoEffect?: true;

@@ -101,7 +101,8 @@ it('warns of a message that never arrived, and merge sums up the seeds as one ma
   enterFolder({ 'd.raft': 'raft 1\ndelay next RequestVote n1 > n2 50\ntimeout n1\ncut n1 > n2\nawait leader\n' });
   const { stdout, status } = await call('scenario', 'd.raft --seeds 1..4');
   expect(status).toBe(0);
-  expect(stdout).toContain('add “mend n1 > n2” and then “deliver next RequestVote n1 > n2”');
+  expect(stdout).toContain('warning: line 2: The message never arrives');
+  expect((await call('scenario', 'd.raft --seed 2')).stdout).toContain('add “mend n1 > n2” above line 5');
   const summary = 'd.raft\n  In 4 seeds, the message of line 2 never arrived. See seed 1.\n4 passed, 0 failed\n';
   expect(stdout).toContain(summary);
   for (const part of [1, 2]) await call('scenario', `d.raft --seeds 1..4 --shard ${part}/2 --report ${part}.json`);

@@ -40,6 +40,8 @@ export interface RunPlan {
   readonly codeNotRun: readonly string[];
   /** `table` prints nothing about a single run. */
   readonly output: 'text' | 'json' | 'table';
+  /** Advice on a lost message takes several more runs to the script's end, so only a single, whole run gets it. */
+  readonly triesAdvice?: boolean;
 }
 
 export interface RunOutput extends SeedRun {
@@ -101,14 +103,18 @@ function runOnce(
   return { outcome: withLinearizability(scenario, data, { ...trial, ok: dot.ok }), dot };
 }
 
-function resultLines({ name, preset, row, scenario }: RunPlan, outcome: HeadlessResult, dot: Dot | null): string[] {
+function resultLines(
+  { name, preset, row, scenario, triesAdvice = false }: RunPlan,
+  outcome: HeadlessResult,
+  dot: Dot | null,
+): string[] {
   const missing = outcome.world.job?.missing;
   return [
     scenarioSummaryLine(row ? `${name}  ${row}` : name, outcome),
     ...(dot ? measuredLines(dot, measuresOf(scenario)) : []),
     ...(missing ? [`  The job can’t run, because ${missingInputLine(missing)}.`] : []),
     ...withoutEffectLines(outcome),
-    ...warningLines(outcome),
+    ...warningLines(outcome, triesAdvice),
     ...noteLines(outcome),
     ...firstFailureLines(outcome, preset),
     ...nonLinearizableLines(outcome),

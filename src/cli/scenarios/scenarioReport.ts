@@ -1,8 +1,8 @@
 // Formats the result of a scenario: as text for people, and as JSON for programs.
 
+import { createArrivalAdviser } from '../../engine/arrivalAdvice.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
-import type { CommandOrigin } from '../../engine/lines/commandEffects.ts';
-import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
+import { createLineFinder } from '../../engine/lines/linesWithoutEffect.ts';
 import type { Counterexample } from '../../engine/search/findBugs.ts';
 import { counterexampleToScenario, failureTitle } from '../../export/foundScenario.ts';
 import { printable, printableLines } from '../../files/printable.ts';
@@ -16,7 +16,7 @@ import { print } from '../../scenario/print.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { eventLine } from '../../wording/line.ts';
 import { missingInputLine, scriptProblemLine } from '../../wording/problemLine.ts';
-import { fateText, neededRepairText, wayOutText } from '../../wording/scenario/fateText.ts';
+import { fateText, missAdviceText, neededRepairText } from '../../wording/scenario/fateText.ts';
 import { opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
@@ -85,22 +85,21 @@ export function withoutEffectLines({ linesWithoutEffect: lines }: HeadlessResult
   return [`  ${start} ${lines.join(', ')}`];
 }
 
-/** Explains the repairs without effect and the faults that missed, each with its way out. */
-export function warningLines(outcome: HeadlessResult): string[] {
-  const { scenario, idleRepairs, nextCommands, missedFaults } = outcome;
-  const isOn =
-    (line: number) =>
-    ({ origin }: { readonly origin: CommandOrigin }) =>
-      linesWithoutEffect(scenario, [origin])[0] === line;
+/** Explains the repairs without effect and the faults that missed. `triesAdvice` allows further runs to find advice. */
+export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): string[] {
+  const { scenario, data, idleRepairs, nextCommands, missedFaults } = outcome;
+  const findLine = createLineFinder(scenario);
+  const adviser = createArrivalAdviser(scenario, outcome, data);
+  if (triesAdvice) adviser.run();
   const repairs = outcome.linesWithoutEffect.flatMap((line) => {
-    const repair = idleRepairs.find(isOn(line));
+    const repair = idleRepairs.find(({ origin }) => findLine(origin) === line);
     return repair ? `  warning: line ${line}: ${neededRepairText(repair.needed)}` : [];
   });
   const faults = missedFaults.flatMap(({ line, miss }) => {
-    const hit = nextCommands.filter((command) => command.hit).find(isOn(line))?.hit;
+    const hit = nextCommands.find((command) => command.hit && findLine(command.origin) === line)?.hit;
     if (!hit) return [];
     const what = fateText(hit) || `The message is dropped at ${secondsText(hit.at)} s.`;
-    return `  warning: line ${line}: ${sentences(what, wayOutText(miss, hit))}`;
+    return `  warning: line ${line}: ${sentences(what, missAdviceText(miss, hit, adviser.byLine.get(line)))}`;
   });
   return [...repairs, ...faults];
 }

@@ -1,4 +1,5 @@
 // Finds out which commands of a scenario had an effect. A `next` command may wait for its message, so only the end of a run tells.
+
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import type { Command, MessageCommand } from '../../model/scenario/command.ts';
@@ -7,8 +8,9 @@ import type { MessageHit } from '../../model/scenario/messageHit.ts';
 import type { Scenario, Statement } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { World } from '../../model/world.ts';
+import { type Faults, lastingFaults, listFaults } from './faults.ts';
 import { watchMessageFates } from './messageFates.ts';
-import { neededRepair, repairsNothing } from './repairs.ts';
+import { neededRepairs, type RepairScope, repairsNothing } from './repairs.ts';
 
 /** A statement of the script, or the index of a command by hand. */
 export type CommandOrigin = Statement | number;
@@ -20,11 +22,11 @@ export interface NextCommand {
   readonly hit: MessageHit | null;
 }
 
-/** A repair that changed nothing, although a fault remained. `needed` is the command that would end that fault. */
+/** A repair that changed nothing, although a fault remained. `needed` are the commands that would end it. */
 export interface IdleRepair {
   readonly step: StepIndex;
   readonly origin: CommandOrigin;
-  readonly needed: Command;
+  readonly needed: readonly Command[];
 }
 
 interface CommandEffects {
@@ -42,17 +44,36 @@ interface CommandEffects {
 export const isNextCommand = (command: Command): command is MessageCommand =>
   'message' in command && typeof command.message !== 'string';
 
+/** A command with the world after it. `idleScope` is null unless it's a repair that changed nothing. */
+interface PerformedCommand {
+  readonly origin: CommandOrigin;
+  readonly world: World;
+  readonly idleScope: RepairScope | null;
+}
+
+/**
+ * Works out what each idle repair of one ms has left undone. A fault counts only if it lasts from the repair to `end`,
+ * because the next lines may end it, or begin a new one.
+ */
+function judgeRepairs(commands: readonly PerformedCommand[], end: World): IdleRepair[] {
+  const repairs: IdleRepair[] = [];
+  let faults: Faults | undefined;
+  for (const { origin, world, idleScope } of commands.toReversed()) {
+    faults = lastingFaults(listFaults(world), faults ?? listFaults(end));
+    if (idleScope) repairs.push({ origin, step: world.step, needed: neededRepairs(idleScope, faults) });
+  }
+  return repairs.toReversed();
+}
+
 export function watchCommandEffects(scenario: Scenario): CommandEffects {
   const hadEffect = new Map<CommandOrigin, boolean>();
   /** The `next` commands that haven't met a message yet, by their events. */
   const waiting = new Map<string, { readonly origin: CommandOrigin; readonly verb: MessageHit['verb'] }>();
   const hits = new Map<StepIndex, { readonly origin: CommandOrigin; readonly hit: Omit<MessageHit, 'fate'> | null }>();
   const fates = watchMessageFates();
-  /** Repairs that changed nothing. They are judged when time moves on, because the next line may end the other fault. */
-  let repairs: { readonly origin: CommandOrigin; readonly event: EventOf<'CommandPerformed'> }[] = [];
-  const judged: (Omit<IdleRepair, 'needed'> & { readonly needed: Command | null })[] = [];
-  const judge = (world: World): typeof judged =>
-    repairs.map(({ origin, event }) => ({ origin, step: event.step, needed: neededRepair(event, world) }));
+  /** The commands of this ms, from its first repair that changed nothing. They are judged when time moves on. */
+  let unjudged: PerformedCommand[] = [];
+  const judged: IdleRepair[] = [];
   const keyOf = ({ step, n }: EventRef): string => `${step}.${n}`;
 
   function originOf(line: number, { director }: World, done: number): CommandOrigin | undefined {
@@ -72,8 +93,12 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
     if (isNextCommand(event.command)) {
       waiting.set(keyOf(event), { origin, verb: event.command.type });
       hits.set(event.step, { origin, hit: null });
-    } else if (repairsNothing(event, before, after)) repairs.push({ origin, event });
-    else hadEffect.set(origin, true);
+    } else if (repairsNothing(event, before, after)) {
+      unjudged.push({ origin, world: after, idleScope: { type: event.command.type, nodes: event.nodes } });
+    } else {
+      hadEffect.set(origin, true);
+      if (unjudged.length > 0) unjudged.push({ origin, world: after, idleScope: null });
+    }
   }
 
   function onMessage({ cause, envelope, step, at }: Event & Pick<MessageHit, 'envelope'>): void {
@@ -87,9 +112,9 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
 
   return {
     onStep(events, before, done, after) {
-      if (repairs.length > 0 && after.now > before.now) {
-        for (const one of judge(before)) judged.push(one);
-        repairs = [];
+      if (unjudged.length > 0 && after.now > before.now) {
+        for (const repair of judgeRepairs(unjudged, before)) judged.push(repair);
+        unjudged = [];
       }
       fates.onTime(before, after.now);
       for (const event of events) {
@@ -103,9 +128,9 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
       }
     },
     results(world) {
-      const all = [...judged, ...judge(world)];
+      const all = [...judged, ...judgeRepairs(unjudged, world)];
       // Scripts repair as a precaution, so a repair with nothing to repair isn't reported.
-      const harmless = new Set(all.flatMap(({ origin, needed }) => (needed === null ? [origin] : [])));
+      const harmless = new Set(all.filter(({ needed }) => needed.length === 0).map(({ origin }) => origin));
       return {
         commandsWithoutEffect: [...hadEffect].flatMap(([origin, had]) => (had || harmless.has(origin) ? [] : origin)),
         nextCommands: [...hits].map(([step, { origin, hit }]) => ({
@@ -113,7 +138,7 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
           origin,
           hit: hit && { ...hit, fate: fates.fateOf(hit.envelope) },
         })),
-        idleRepairs: all.flatMap(({ needed, ...repair }) => (needed === null ? [] : { ...repair, needed })),
+        idleRepairs: all.filter(({ needed }) => needed.length > 0),
       };
     },
   };

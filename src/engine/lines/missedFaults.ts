@@ -6,7 +6,7 @@ import type { Annotation, Scenario } from '../../model/scenario/scenario.ts';
 import { allActions } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
 import type { NextCommand } from './commandEffects.ts';
-import { linesWithoutEffect } from './linesWithoutEffect.ts';
+import { createLineFinder } from './linesWithoutEffect.ts';
 
 interface Played {
   readonly world: World;
@@ -19,13 +19,12 @@ interface Played {
 /** A line counts only if it missed with every message that it hit. It gets the reason of the first. */
 export function missedFaults(scenario: Scenario, trial: Played): MissedFault[] {
   const byLine = new Map<number, Miss | null>();
-  const lineOf = new Map<unknown, number | undefined>();
+  const findLine = createLineFinder(scenario);
   const lastCheck = lastCheckOf(scenario, trial);
   const lastBreach = trial.world.ghost.violations.at(-1)?.step ?? -1;
   for (const { origin, hit } of trial.nextCommands) {
     if (!hit) continue;
-    if (!lineOf.has(origin)) lineOf.set(origin, linesWithoutEffect(scenario, [origin])[0]);
-    const line = lineOf.get(origin);
+    const line = findLine(origin);
     if (line === undefined) continue;
     const miss = missOf(hit, lastCheck, lastBreach);
     if (miss === null || !byLine.has(line)) byLine.set(line, miss);
@@ -48,7 +47,8 @@ function missOf({ verb, step, fate }: MessageHit, lastCheck: StepIndex, lastBrea
   const endStep = fate.arrived?.step ?? step;
   // The guarantees are checked in every step, so a fault before a breach may be its cause.
   if (verb === 'deliver' || lastBreach >= (verb === 'delay' ? step : endStep)) return null;
-  if (verb === 'delay' && fate.resend) return 'overtaken';
+  // A stale message that arrives before a check has been tested.
+  if (verb === 'delay' && fate.resend && endStep > lastCheck) return 'overtaken';
   // A delay acts from the hit on, but a copy only when it arrives.
   return (verb === 'duplicate' ? endStep : step) > lastCheck ? 'after-checks' : null;
 }

@@ -2,7 +2,7 @@
 import type { Reaction } from '../event.ts';
 import type { RunMoment } from '../measure/measurement.ts';
 import type { Envelope, LossReason } from '../network/message.ts';
-import type { MessageCommand } from './command.ts';
+import type { Command, MessageCommand } from './command.ts';
 
 /** What became of a message. With neither `arrived` nor `lost`, the run has ended first. */
 export interface MessageFate {
@@ -21,4 +21,10 @@ export interface MessageHit extends RunMoment {
   readonly verb: MessageCommand['type'];
   readonly envelope: Envelope;
   readonly fate: MessageFate;
+}
+
+/** A message that never arrived does so if these commands are added above the line `above`. */
+export interface ArrivalAdvice {
+  readonly commands: readonly Command[];
+  readonly above: number;
 }

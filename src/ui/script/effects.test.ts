@@ -1,4 +1,5 @@
 // Each line says what it did: the message that it hit, that it had no effect, or the guarantee that broke meanwhile.
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../../scripts/suites.ts';
@@ -8,33 +9,19 @@ import { builtInScenario } from '../../content/builtInScenario.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
-import { startLineRun } from '../../engine/lineRun.ts';
 import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
 import { runTrial } from '../../engine/trial.ts';
 import type { Event } from '../../model/event.ts';
 import { messageId } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';
+import { checked, LED, noteOf } from './checked.fixture.ts';
 import type { FinishedCheck } from './checker.ts';
 import { lineMarks, lineNotes, verdictOf } from './marks.ts';
 import { visitOfLine } from './visits.ts';
 
-/** ` / ` separates lines. */
-function checked(lines: string): FinishedCheck {
-  const text = lines.replaceAll(' / ', '\n');
-  const scenario = builtInScenario(text);
-  const run = startLineRun(scenario)();
-  if (run.type !== 'lineResults') throw new Error('The run has not finished.');
-  return { kind: 'ran', text, scenario, run };
-}
-
 const START = 'raft 1 / nodes 3 / await leader';
-const LED = 'raft 1 / nodes 3 / timeout n1 / await applied 1 on 3';
 const markOf = (check: FinishedCheck, line: number, isClicked = false) =>
   lineMarks(check, isClicked ? visitOfLine(check, line) : undefined).find((mark) => mark.line === line)?.text;
-const noteOf = (check: FinishedCheck, line: number) =>
-  lineNotes(check)
-    .find((note) => note.line === line)
-    ?.text.replace(/\s/g, ' ');
 
 it('a passing script says which message a fault hit, and which fault missed', () => {
   const check = checked(
@@ -141,7 +128,11 @@ it.each([
     undefined,
     /^It hits (?!.*anyway)/,
   ],
-  ['duplicate next RequestVote n2 > n3 / pause n3 / timeout n2', 'never-arrived', 'add “resume n3”'],
+  [
+    'duplicate next RequestVote n2 > n3 / pause n3 / timeout n2 / await leader = n2',
+    'never-arrived',
+    'add “resume n3”',
+  ],
   ['delay next RequestVote n2 > n3 5s / timeout n2', 'never-arrived', 'before the run ends'],
 ])('the fate in %s', (lines, miss, note) => {
   const check = checked(`${LED} / ${lines}`);

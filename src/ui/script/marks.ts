@@ -124,12 +124,7 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
     // The text of the hits counts the tries that found no message.
     const isCounted = hits && visit?.outcome.kind === 'ignored' && !visit.outcome.refusal && !visit.outcome.needed;
     const reason = visit && !isCounted && reasonText(check, visit);
-    const text = sentences(
-      reason,
-      hitsText(result, check.run.visits),
-      late && lateText(late),
-      breach && breachText(breach),
-    );
+    const text = sentences(reason, hitsText(result), late && lateText(late), breach && breachText(breach));
     const tone = visit && reason ? TONES[visit.outcome.kind] : miss || isCounted ? 'warning' : 'plain';
     // A guarantee that the script expects to break is no failure.
     const isFault = breach !== undefined && breach.at === check.run.trial.fault?.at;

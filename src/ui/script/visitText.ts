@@ -17,7 +17,7 @@ export function visitText(check: FinishedCheck, visit: LineVisit): string {
     resultText(visit),
     valueText(visit, written),
     reasonText(check, visit),
-    result && (round?.nth ?? 1) === 1 && hitsText(result, check.run.visits),
+    result && (round?.nth ?? 1) === 1 && hitsText(result),
     late && lateText(late),
     breach && breachText(breach),
   );

@@ -66,7 +66,7 @@ export function visitsToShow(check: FinishedCheck): readonly LineVisit[] {
 /** Returns the moment that decides what became of a line's first message. */
 export function fateMoment({ first }: LineHits): RunMoment {
   const { resend, arrived, lost, held } = first.fate;
-  return lost ?? (first.verb === 'delay' ? resend : undefined) ?? arrived ?? held ?? first;
+  return lost ?? arrived ?? (first.verb === 'delay' ? resend : undefined) ?? held ?? first;
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Miss } from '../../model/measure/measurement.ts';
 import type { Envelope, LossReason } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import type { MessageHit } from '../../model/scenario/messageHit.ts';
+import type { ArrivalAdvice, MessageHit } from '../../model/scenario/messageHit.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
 import { t } from '../../translations/translate.ts';
 import { reactionSentence } from '../events/arrival.ts';
@@ -54,23 +54,19 @@ function lossText(subject: string, reason: LossReason, to: string, time: string)
   return t`${subject} never arrives: at ${time} s, the network loses it.`;
 }
 
-/** `above` is the line during which the message was lost, if it was in flight when that line began. */
-export function wayOutText(miss: Miss, { envelope, fate: { lost, held } }: MessageHit, above?: number): string {
-  const { from, to, message } = envelope;
-  const link = `${from} > ${to}`;
-  if (miss === 'after-checks') return t`The fault comes after the last check. Add a “wait” and a check below.`;
-  if (miss === 'lost-anyway') return t`To drop a message that would arrive, end that fault above this line.`;
-  if (miss === 'overtaken')
-    return t`If ${to} should have to wait, add “cut ${link}”, and “mend ${link}” before the message is due.`;
-  if (lost?.reason === 'dropped') return '';
-  const deliver = `deliver next ${scriptMessageKind(message)} ${link}`;
-  const repair = lost?.reason === 'cut' ? `mend ${link}` : lost?.reason === 'down' ? `restart ${to}` : null;
-  const single = !lost && held ? `resume ${to}` : deliver;
-  const commands = repair ? t`“${repair}” and then “${deliver}”` : t`“${single}”`;
-  if (!lost) return t`To let it arrive, add ${commands}.`;
-  return above === undefined
-    ? t`To let it arrive, add ${commands} before that time.`
-    : t`To let it arrive, add ${commands} above line ${above}.`;
+/** Says how to get the situation that a line has missed. Empty if no way is known to work. */
+export function missAdviceText(miss: Miss, { at, fate }: MessageHit, arrival: ArrivalAdvice | undefined): string {
+  if (arrival) return t`To let it arrive, add ${commandsText(arrival.commands)} above line ${arrival.above}.`;
+  if (miss !== 'after-checks' && miss !== 'overtaken') return '';
+  const time = secondsText(fate.arrived?.at ?? at);
+  return t`That comes after the last check. Add a check that runs after ${time} s.`;
+}
+
+function commandsText(commands: readonly Command[]): string {
+  return commands
+    .map((command) => printCommand(command))
+    .map((command) => t`“${command}”`)
+    .reduce((first, second) => t`${first} and then ${second}`);
 }
 
 /** A part of a verdict. */
@@ -81,7 +77,7 @@ export function missText(miss: Miss, line: number): string {
   return t`the fault of line ${line} came after the last check`;
 }
 
-export function neededRepairText(needed: Command): string {
-  const command = printCommand(needed);
-  return t`This repairs nothing. The fault that remains needs “${command}”.`;
+export function neededRepairText(needed: readonly Command[]): string {
+  const commands = commandsText(needed);
+  return t`This repairs nothing. The fault that remains needs ${commands}.`;
 }
