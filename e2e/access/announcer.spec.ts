@@ -163,8 +163,10 @@ test('Play says a request, its answer, a crash, the new leader and a copied link
   await hears(page, /got its answer.*get color.*red/);
   await hears(page, 'n1 won term 1');
   await playground.command('crash n1');
-  await hears(page, 'n1 crashes.');
+  await hears(page, 'You crashed the leader n1.');
   await hears(page, /n[23] won term/);
+  await playground.command('bug no-log-check');
+  await hears(page, /^You added the bug “[A-Z]/);
   await press(page, 'Share this moment');
   await press(page, 'Copy link');
   await hears(page, 'Copied');
@@ -180,7 +182,7 @@ test('Play says a request, its answer, a crash, the new leader and a copied link
       await expect(page.getByRole('button', { name })).toBeFocused();
     }
   });
-  expect((await spoken(page)).join()).not.toMatch(/heartbeat/i);
+  expect((await spoken(page)).join()).not.toMatch(/heartbeat|leads term|By hand/i);
   await expectNothingTwice(page);
 });
 

@@ -53,7 +53,7 @@ test('the results of one action share an element, in their order', async ({ play
   await playground.open('raft 1\n');
   await expect(page.locator('.announcer')).not.toBeEmpty();
   await playground.command('crash n2');
-  await expect(page.locator('.announcer > :last-child')).toHaveText(/n2.crashes\..*nothing.more.happens.yet\./s);
+  await expect(page.locator('.announcer > :last-child')).toHaveText(/You.crashed.n2\..*nothing.more.happens.yet\./s);
   await page.keyboard.press('ControlOrMeta+k');
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await page.locator('.announcer > *').count(), 'old texts that closing the dialog would repeat').toBe(0);

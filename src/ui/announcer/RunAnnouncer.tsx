@@ -20,6 +20,11 @@ function watchRun(): () => void {
     teller = await import('./storyNews.ts').catch(() => null);
     if (teller && isWatching) lookSoon();
   }
+  async function addBugTitles(loaded: StoryTeller): Promise<void> {
+    const source = await import('../widgets/story/useStorySource.ts').catch(() => null);
+    teller = { ...loaded, bugTitle: (await source?.loadBugTitles()) ?? String };
+    if (isWatching) lookSoon();
+  }
   function lookSoon(): void {
     clearTimeout(timer);
     timer = window.setTimeout(look, LOOK_AFTER_MS);
@@ -30,6 +35,8 @@ function watchRun(): () => void {
     // While an area opens, the store still has the run of the last area.
     if (pendingNavigation() || (!state.playing && session.settled())) return lookSoon();
     if (!teller && hasStory(state)) return void loadTeller();
+    const namesBug = state.story?.actions.some(({ command }) => command.type === 'bug');
+    if (teller && !teller.bugTitle && namesBug) return void addBugTitles(teller);
     const news = nextNews(heard, state, performance.now(), teller);
     heard = news.heard;
     // The editor announces the line that the reader has stepped to.

@@ -111,6 +111,47 @@ describe('the news of a run', () => {
     expect(said.slice(200).join('')).toBe('');
   });
 
+  /** Gives each command to a cluster that n1 leads, plays for so many ms, and returns all that is said. */
+  function heardAfter(...commands: [string, number][]): string[] {
+    const page = listenTo('raft 1\nnodes 5\nclerks 2\ntimeout n1', { playing: true });
+    page.run(200);
+    page.look();
+    return commands.flatMap(([command, ms]) => {
+      page.act(command);
+      const said = [...page.look()];
+      for (let played = 0; played < ms; played += 100) said.push(...(page.run(100) && page.look()));
+      return [...said, ...page.look({ playing: false })].filter((text) => !/^(Playing|Paused)/.test(text));
+    });
+  }
+
+  it('says the story’s sentences, and no headline that repeats a win', () => {
+    expect(heardAfter(['crash n1', 600], ['heal', 0])).toMatchInlineSnapshot(`
+      [
+        "You crashed the leader n1.",
+        "No server leads.",
+        "n5 timed out, and ran for leader in term 2.",
+        "n5 won term 2, with the votes of n3 and n4.",
+        "“Repair the network” had no effect.",
+      ]
+    `);
+  });
+
+  it.each([0, 600])('says an isolated server’s defeats once, beside writes that begin after %i ms', (ms) => {
+    const said = heardAfter(['disconnect n3', ms + 100], ['call c1 put x 1', 600], ['call c1 put x 2', 600]);
+    expect(said.filter((text) => text.startsWith('n3 lost'))).toHaveLength(1);
+    expect(said.filter((text) => text.includes('got its answer'))).toHaveLength(2);
+  });
+
+  it('says the hit of a `next` command, also in the step of another command', () => {
+    expect(heardAfter(['drop next message c1 > n1', 100], ['call c1 put x 1', 100])).toMatchInlineSnapshot(`
+      [
+        "You chose to drop the next message from c1 to n1.",
+        "c1 sent “put x 1”.",
+        "You dropped c1’s ClientRequest to n1.",
+      ]
+    `);
+  });
+
   it('says once that a request keeps waiting, and later its answer', () => {
     const page = listenTo('raft 1\nnodes 3\ntimeout n1\nawait leader\ncrash n2, n3', { playing: true });
     const playFor = (ms: number) =>
@@ -120,7 +161,7 @@ describe('the news of a run', () => {
         .join();
     playFor(200);
     page.act('call c1 put x 1');
-    expect(playFor(0)).toContain('c1 sends request 1');
+    expect(playFor(0)).toContain('c1 sent “put x 1”.');
     expect(playFor(400)).toContain('c1 has no answer yet. Only n1 has the entry.');
     expect(playFor(400)).toBe('');
     page.act('restart n2');
@@ -131,7 +172,7 @@ describe('the news of a run', () => {
     const page = listenTo('raft 1');
     page.look();
     page.act('crash n2');
-    expect(page.look().join()).toMatch(/^n2 crashes.*is paused/);
+    expect(page.look().join()).toMatch(/^You crashed n2\..*is paused/);
     page.ask({ type: 'undo' });
     expect(page.look()[0]).toBe('Undone: Crash n2');
     expect(page.look()).toEqual([]);
@@ -146,7 +187,9 @@ describe('the news of a run', () => {
     goOn();
     expect(page.look()).toEqual(['Your turn: Elect n2.']);
     page.act('crash n3');
-    expect(page.look().join()).toMatch(/^n3 crashes/);
+    expect(page.look().join()).toBe('You crashed n3.');
+    page.act('heal');
+    expect(page.look().join()).toMatch(/had no effect\.$/);
     page.act('timeout n2');
     goOn();
     goOn();

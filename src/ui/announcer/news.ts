@@ -5,6 +5,7 @@ import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
 import { scriptCaption } from '../../wording/captions/caption.ts';
 import { commandText } from '../../wording/scenario/commandText.ts';
+import type { ActionContext } from '../../wording/story/commandSentences.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
 import { isLiveGoal } from '../lessons/oneClick.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
@@ -14,12 +15,12 @@ import { notesAtMoment, selectCommandsJson } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
 import { lessonTexts } from './lessonTexts.ts';
 import { type OwnRequest, requestNews, requestsOf } from './requestNews.ts';
-import { actionText, firstViolationText, hasRoleChange, headline, isByHand, leaderTexts } from './runTexts.ts';
+import { commandTexts, firstViolationText, hasRoleChange, headline, isByHand, leaderTexts } from './runTexts.ts';
 import { stepText } from './stepText.ts';
 import type * as stories from './storyNews.ts';
 
 /** Lessons and answers have no story, so its code is loaded only in Play. */
-export type StoryTeller = typeof stories;
+export type StoryTeller = typeof stories & Pick<ActionContext, 'bugTitle'>;
 
 type RunState = PageState & { readonly world: World };
 
@@ -84,12 +85,17 @@ export function nextNews(heard: Heard | null, page: PageState, nowMs: number, te
   const isInStepText = isMove && state.shownAt === state.world.now && hasRoleChange(events, state.step);
   const leaders = !isStory && isDue && isTold && isForward && !isInStepText ? leaderTexts(told.world, state.world) : [];
   const shown = isDue ? newShownTexts(told, state) : [];
-  const own = commands.map((command) => ({ step: command.step, text: actionText(command, events) }));
   const untold = heard.untold ?? teller?.nothingUntold(seen);
   const story =
     isStory && teller && untold
-      ? teller.storyNews(teller.untoldAt(untold, state, { isForward, isMove }, nowMs), state, own, nowMs)
-      : { texts: own.map(({ text }) => text), untold: null };
+      ? teller.storyNews(
+          teller.untoldAt(untold, state, { isForward, isMove }, nowMs),
+          state,
+          commands,
+          nowMs,
+          teller.bugTitle,
+        )
+      : { texts: commandTexts(commands, state), untold: null };
   const results = [
     ...story.texts,
     isUndo && !isInLesson(state) ? undoText(seen, state) : '',

@@ -1,10 +1,13 @@
 // What a screen reader hears of a run: the reader's commands, the headline, and changes of leader where no story tells them.
+import { toArray } from '../../model/base/list.ts';
 import type { Event, EventOf, EventType } from '../../model/event.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import { type Node, nodeOf, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { worldCaption } from '../../wording/captions/caption.ts';
 import { stageCaption } from '../../wording/captions/stageCaption.ts';
+import { commandText } from '../../wording/scenario/commandText.ts';
+import { actionSentences } from '../../wording/story/commandSentences.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import { hasStory } from '../store/freePlay.ts';
 import type { PageState } from '../store/store.ts';
@@ -13,25 +16,24 @@ import { eventText } from './stepText.ts';
 export const isByHand = (event: Event): event is EventOf<'CommandPerformed'> =>
   event.type === 'CommandPerformed' && event.line === USER_LINE;
 
-/** Each of these says all that its command does. */
-const DIRECT_EFFECTS: readonly EventType[] = [
-  'NodeCrashed',
-  'NodeRestarted',
-  'NodePaused',
-  'NodeResumed',
-  'OperationCalled',
-  'BecameCandidate',
-  'PreVoteStarted',
-];
+/** Tells the reader's commands in the story's words, where no story is shown. */
+export function commandTexts(commands: readonly EventOf<'CommandPerformed'>[], state: PageState): string[] {
+  const { episodes, story, events } = state;
+  if (!story || commands.length === 0) return [];
+  const actions = [...toArray(episodes), story].flatMap((episode) => episode.actions);
+  return commands.map((event) => {
+    const { step, command } = event;
+    const action = actions.find(({ ref }) => ref.step === step);
+    if (!action) return t`“${commandText(command)}” had no effect.`;
+    return sentences(actionSentences([action])[0]?.text ?? '', decisionText(event, events));
+  });
+}
 
-/** The receiver's decision, after a message is delivered by hand. */
-const isDecision = (event: Event): boolean => 'rule' in event;
-
-export function actionText(command: EventOf<'CommandPerformed'>, events: readonly Event[]): string {
-  const here = events.filter(({ step }) => step === command.step);
-  const [effect, another] = here.filter(({ type }) => DIRECT_EFFECTS.includes(type));
-  if (effect && !another) return eventText(effect);
-  return sentences(...[command, ...(effect ? [] : here.filter(isDecision).slice(0, 2))].map(eventText));
+/** Returns what the receiver has decided, if the command has delivered a message. The story has no line for that. */
+export function decisionText({ command, step }: EventOf<'CommandPerformed'>, events: readonly Event[]): string {
+  if (command.type !== 'deliver') return '';
+  const decisions = events.filter((event) => event.step === step && 'rule' in event);
+  return sentences(...decisions.slice(0, 2).map(eventText));
 }
 
 /** Empty for a broken guarantee, which has its own alert. */

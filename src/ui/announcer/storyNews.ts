@@ -1,26 +1,31 @@
 // What a screen reader hears of Play's story: each outcome once, and never faster than it can be spoken. What happens meanwhile
 // waits, and shares lines as it does on the stage.
-import type { StepIndex } from '../../model/base/ids.ts';
+import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import type { Action, Outcome, OutcomeKind, Story } from '../../model/story.ts';
+import type { EventOf } from '../../model/event.ts';
+import { type Action, isDefeat, type Outcome, type OutcomeKind, type Story } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
 import { scriptCaption } from '../../wording/captions/caption.ts';
 import { progressWarnings } from '../../wording/captions/progressWarnings.ts';
 import { stageCaption } from '../../wording/captions/stageCaption.ts';
-import { actionSentences } from '../../wording/story/commandSentences.ts';
+import { type ActionContext, actionSentences } from '../../wording/story/commandSentences.ts';
 import { type StoryLine, storyLines } from '../../wording/story/lines.ts';
+import { outcomesText } from '../../wording/story/outcomeTexts.ts';
 import { requestSteps } from '../../wording/story/requestSteps.ts';
 import { count, sentences } from '../../wording/text/richText.ts';
 import { widthInLetters } from '../figures/textWidth.ts';
 import { hasStory, type StoryState } from '../store/freePlay.ts';
 import { createIsFromSender, selectShared } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
+import { decisionText } from './runTexts.ts';
 
 /** What has happened up to `step`, and hasn't been said. It outlasts the story that it came from. */
 export interface Untold {
   readonly step: StepIndex;
   readonly actions: readonly Action[];
   readonly outcomes: readonly Outcome[];
+  /** For each server, the step of the episode under which the story has its latest defeat. */
+  readonly losers: Readonly<Record<NodeId, StepIndex>>;
   /** The texts about the present state that the reader knows, without their counts. */
   readonly known: readonly string[];
   /** Playback says nothing before this real time. */
@@ -40,7 +45,20 @@ const GATHER_MS = 400;
 /** For a moment that the reader has gone to, and needs no news of. */
 export function nothingUntold(state: PageState): Untold {
   const known = hasStory(state) ? presentTexts(state).map(withoutCounts) : [];
-  return { step: state.step, actions: [], outcomes: [], known, dueMs: 0 };
+  return {
+    step: state.step,
+    actions: [],
+    outcomes: [],
+    losers: state.story ? findLosers(state.story) : {},
+    known,
+    dueMs: 0,
+  };
+}
+
+function findLosers({ outcomes, step }: Story): Untold['losers'] {
+  return Object.fromEntries(
+    outcomes.filter(isDefeat).flatMap(({ nodes, home = step }) => nodes.map((id) => [id, home])),
+  );
 }
 
 /** Adds what has happened since the last call. */
@@ -50,13 +68,19 @@ export function withNewEvents(untold: Untold, { story, step }: StoryState, nowMs
   // A broken guarantee has its own alert. What holds up the followed request is said as soon as it does.
   const isSaid = (one: Outcome): boolean =>
     one.kind === 'broken' || (one.kind === 'waited' && isEqual(one.op, story.request?.op));
-  const added = story.outcomes.filter((one) => isNew(one) && !isRepeat(story, one) && !isSaid(one));
+  // A line under an earlier fault counts on for ever, so it's said only when it appears.
+  const countsOn = ({ home, nodes }: Outcome): boolean =>
+    home !== undefined && nodes.every((id) => untold.losers[id] === home);
+  const added = story.outcomes.filter(
+    (outcome) => isNew(outcome) && !countsOn(outcome) && !isRepeat(story, outcome) && !isSaid(outcome),
+  );
   const isFirst = untold.outcomes.length === 0 && added.length > 0;
   return {
     ...untold,
     step,
     actions: [...untold.actions, ...story.actions.filter(isNew)],
     outcomes: [...untold.outcomes, ...added],
+    losers: { ...untold.losers, ...findLosers(story) },
     dueMs: isFirst ? Math.max(untold.dueMs, nowMs + GATHER_MS) : untold.dueMs,
   };
 }
@@ -74,30 +98,49 @@ function isRepeat({ outcomes }: Story, outcome: Outcome): boolean {
   return outcome.nodes.every((id) => same.filter(({ nodes }) => nodes.includes(id)).length >= MAX_REPEATS);
 }
 
-/** `own` has the responses to the reader's new commands. They and a pause bring out all that has waited. */
+/** `commands` are the reader's new ones. They and a pause bring out all that has waited. */
 export function storyNews(
   untold: Untold,
   state: StoryState,
-  own: readonly StepText[],
+  commands: readonly EventOf<'CommandPerformed'>[],
   nowMs: number,
+  bugTitle: ActionContext['bugTitle'] = String,
 ): { readonly texts: readonly string[]; readonly untold: Untold } {
-  if (state.playing && own.length === 0 && nowMs < untold.dueMs) return { texts: [], untold };
-  const others = untold.actions.filter(({ ref }) => !own.some(({ step }) => step === ref.step));
-  const past = [...own, ...actionTexts(others, state), ...outcomeTexts(untold.outcomes, state)];
+  if (state.playing && commands.length === 0 && nowMs < untold.dueMs) return { texts: [], untold };
+  const isFromSender = createIsFromSender(state.shared, selectShared(state) !== null);
+  const past = [
+    ...actionTexts(untold.actions, { isFromSender, bugTitle }),
+    ...commands.map((command) => ({ step: command.step, text: decisionText(command, state.events) })),
+    ...outcomeTexts(untold.outcomes, state),
+  ]
+    .sort((a, b) => a.step - b.step)
+    .map(({ text }) => text);
   const present = presentTexts(state);
-  const texts = [
-    ...past.sort((a, b) => a.step - b.step).map(({ text }) => text),
-    ...present.filter((text) => !untold.known.includes(withoutCounts(text))),
-  ];
+  const known = [...untold.known, withoutCounts(winnersHeadline(untold.outcomes, past))];
+  const texts = [...past, ...present.filter((text) => !known.includes(withoutCounts(text)))].filter(Boolean);
   const dueMs = nowMs + MS_PER_LETTER * widthInLetters(texts.join(' '));
-  return { texts, untold: { step: untold.step, actions: [], outcomes: [], known: present.map(withoutCounts), dueMs } };
+  return { texts, untold: { ...untold, actions: [], outcomes: [], known: present.map(withoutCounts), dueMs } };
+}
+
+/** Returns the headline that would only repeat the last win, if that has its own sentence in `spoken`. */
+function winnersHeadline(outcomes: readonly Outcome[], spoken: readonly string[]): string {
+  const win = outcomes.findLast((outcome) => outcome.kind === 'elected');
+  if (!win || !spoken.includes(outcomesText([win]))) return '';
+  const [id = ''] = win.nodes;
+  const { term: currentTerm } = win;
+  return t`${id} leads term ${currentTerm}.`;
 }
 
 /** Only the last few sentences are said, so that the speech keeps up with the run. */
 const MAX_ACTION_SENTENCES = 4;
 
-function actionTexts(all: readonly Action[], state: StoryState): StepText[] {
-  const told = actionSentences(all, { isFromSender: createIsFromSender(state.shared, selectShared(state) !== null) });
+function actionTexts(all: readonly Action[], context: ActionContext): StepText[] {
+  // A hit is told in place of its `next` command, unless that has been said already.
+  const fulfilled = new Set(all.map(({ order }) => order?.ref.step));
+  const told = actionSentences(
+    all.filter(({ ref, order }) => order || !fulfilled.has(ref.step)),
+    context,
+  );
   const [first] = told;
   const omitted = told.slice(0, -MAX_ACTION_SENTENCES).flatMap(({ actions }) => actions).length;
   return [
@@ -144,5 +187,9 @@ export function untoldAt(
   const all = withNewEvents(untold, state, nowMs);
   if (!isMove) return all;
   const isAtStep = state.shownAt === state.world.now;
-  return { ...nothingUntold(state), outcomes: all.outcomes.filter(({ ref }) => !isAtStep || ref.step < state.step) };
+  return {
+    ...nothingUntold(state),
+    losers: all.losers,
+    outcomes: all.outcomes.filter(({ ref }) => !isAtStep || ref.step < state.step),
+  };
 }
