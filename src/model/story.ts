@@ -37,8 +37,11 @@ export interface Action {
   readonly order?: Action;
 }
 
-/** Why a voter didn't vote for a candidate. `lost`: the request never arrived. */
-export type Refusal = Exclude<EventOf<'VoteRefused'>['reason'], 'leading'> | 'lost';
+/**
+ * Why a voter didn't vote for a candidate. `lost`: the request never arrived. `awaits-leader`: it knows no leader, but
+ * one may still hold a lease, as after the voter's restart.
+ */
+export type Refusal = Exclude<EventOf<'VoteRefused'>['reason'], 'leading'> | 'lost' | 'awaits-leader';
 
 /** A candidate's votes in the list of voters in which it fell short, and why the others are missing. */
 export interface Shortfall {
@@ -227,8 +230,8 @@ export interface Candidate {
   /** The servers whose votes it has counted. */
   readonly votes: readonly NodeId[];
   readonly ballots: readonly Ballot[];
-  /** It may be running again already. */
-  readonly hasCrashed: boolean;
+  /** What has ended its candidacy. Its round can stay open for a rival, long after that. */
+  readonly ended: 'crashed' | 'yielded' | 'timed-out' | null;
   /** A command has made it time out. */
   readonly isForced: boolean;
 }

@@ -2,8 +2,7 @@
 
 import type { EventRef, NodeId } from '../../model/base/ids.ts';
 import { countVoters, majority } from '../../model/raft/quorum.ts';
-import type { Ballot, Candidate, Defeat, Refusal, Round, Shortfall } from '../../model/story.ts';
-import { nodeOf, type World } from '../../model/world.ts';
+import type { Ballot, Candidate, Defeat, Refusal, Shortfall } from '../../model/story.ts';
 
 interface Explanation {
   readonly defeat: Defeat;
@@ -12,7 +11,7 @@ interface Explanation {
 }
 
 /** The reasons for a refusal, in the order in which they are told. */
-const REFUSALS = ['log-behind', 'has-leader', 'already-voted', 'old-term', 'own-rule'] as const;
+const REFUSALS = ['log-behind', 'has-leader', 'awaits-leader', 'already-voted', 'old-term', 'own-rule'] as const;
 
 /** The votes that a candidate needs from one of its lists of voters. */
 const neededVotes = ({ lists, needed }: Candidate, list: number): number =>
@@ -24,22 +23,8 @@ export function findShortList(candidate: Candidate, passes: (voter: NodeId) => b
   return candidate.lists.findIndex((voters, list) => countVoters(voters, counts) < neededVotes(candidate, list));
 }
 
-/** Returns what has ended a server's candidacy in this round, or null if it still stands. */
-export function interruption(
-  round: Round,
-  candidate: Candidate,
-  world: World,
-): 'crashed' | 'yielded' | 'timed-out' | null {
-  const server = nodeOf(world, candidate.id);
-  if (server?.kind !== 'server' || candidate.hasCrashed) return 'crashed';
-  const { role, currentTerm } = server.raft;
-  if (role.kind !== 'candidate') return 'yielded';
-  const isInRound = currentTerm + Number(round.isPreVote) === round.term && Boolean(role.asksFirst) === round.isPreVote;
-  return isInRound ? null : 'timed-out';
-}
-
-export function explainDefeat(round: Round, candidate: Candidate, world: World): Explanation {
-  const { ballots, lists } = candidate;
+export function explainDefeat(candidate: Candidate): Explanation {
+  const { ballots, lists, ended } = candidate;
   const lastWith = (refusal: Refusal | null): EventRef | undefined =>
     ballots.findLast((ballot) => ballot.refusal === refusal)?.ref;
   const ballotBy = (voter: NodeId): Ballot | undefined => ballots.find((ballot) => ballot.voter === voter);
@@ -51,7 +36,6 @@ export function explainDefeat(round: Round, candidate: Candidate, world: World):
   if (refusingList >= 0) return explainShortfall(candidate, refusingList, false);
   const shortList = findShortList(candidate, hasGranted);
   const hasReachedEnough = findShortList(candidate, wasReached) < 0;
-  const ended = interruption(round, candidate, world);
   if (shortList >= 0 && hasReachedEnough && ended !== 'crashed') return explainShortfall(candidate, shortList, true);
   if (ended) return { defeat: { reason: ended }, cause: ended === 'yielded' ? lastWith('old-term') : undefined };
   if (shortList < 0) return { defeat: { reason: 'unanswered' }, cause: lastWith(null) };

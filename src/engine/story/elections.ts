@@ -8,7 +8,7 @@ import { votingLists } from '../../model/raft/members.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
 import type { Ballot, Candidate, Defeat, Outcome, Refusal, Round, Story } from '../../model/story.ts';
 import { nodeOf, serversOf, type World } from '../../model/world.ts';
-import { explainDefeat, findShortList, interruption } from './defeat.ts';
+import { explainDefeat, findShortList } from './defeat.ts';
 import { findEarlierFault } from './faults.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
@@ -29,7 +29,7 @@ export function afterCandidacy(
     events.some((other) => other.type === 'CommandPerformed' && other.command.type === 'timeout') ||
     (!isPreVote && ofTerm.some((round) => findCandidate(round, id)?.isForced));
   const lists = votingLists(server.raft.members);
-  const candidate: Candidate = { id, lists, needed, votes: [], ballots: [], hasCrashed: false, isForced };
+  const candidate: Candidate = { id, lists, needed, votes: [], ballots: [], ended: null, isForced };
   const rivals = open?.candidates.filter((rival) => rival.id !== id) ?? [];
   const joined: Round = { step, group, term, isPreVote, ...open, candidates: [...rivals, candidate] };
   // A PreVote that has led to an election hasn't failed.
@@ -74,17 +74,21 @@ export function afterVote(
 type Decision = EventOf<'VoteGranted' | 'VoteRefused' | 'PreVoteAnswered' | 'CandidateIgnored'>;
 
 /** Records how a voter has answered a candidate. */
-export function afterDecision(story: Story, event: Decision): Story {
+export function afterDecision(story: Story, event: Decision, { events }: Step): Story {
   const { node: voter, candidate } = event;
   const term = event.type === 'VoteGranted' ? event.term : event.electionTerm;
   const ballot = { voter, refusal: refusalOf(event), ref: refOf(event) };
-  return recordBallot(story, candidate, term, event.type === 'PreVoteAnswered', ballot);
+  // A server that has a leader can ignore either kind of request.
+  const arrival = events.findLast(({ type, n }) => type === 'MessageDelivered' && n < event.n);
+  const isPreVote = arrival !== undefined && 'envelope' in arrival && arrival.envelope.message.type === 'PreVote';
+  return recordBallot(story, candidate, term, isPreVote, ballot);
 }
 
 function refusalOf(event: Decision): Refusal | null {
   if (event.type === 'VoteRefused') return event.reason === 'leading' ? 'has-leader' : event.reason;
-  if (event.type === 'PreVoteAnswered') return event.refusal;
-  return event.type === 'CandidateIgnored' ? 'has-leader' : null;
+  if (event.type === 'VoteGranted') return null;
+  if (event.type === 'PreVoteAnswered' && event.refusal !== 'has-leader') return event.refusal;
+  return event.leader === null ? 'awaits-leader' : 'has-leader';
 }
 
 /** Notes a request for a vote that was lost, or that etcd's rules have ignored for its old term. */
@@ -100,12 +104,17 @@ export function afterUnanswered(
 }
 
 export function markCandidateAsCrashed(story: Story, id: NodeId): Story {
-  return story.rounds.reduce((next, round) => updateCandidate(next, round, id, () => ({ hasCrashed: true })), story);
+  return story.rounds.reduce(
+    (next, round) => updateCandidate(next, round, id, ({ ended }) => ({ ended: ended ?? 'crashed' })),
+    story,
+  );
 }
 
 /** Records what became of a request for a vote. A copy of the request changes nothing, unless the first was lost. */
 function recordBallot(story: Story, id: NodeId, term: Term, isPreVote: boolean, ballot: Ballot): Story {
-  return updateCandidate(story, findRound(story, id, term, isPreVote), id, ({ ballots }) => {
+  return updateCandidate(story, findRound(story, id, term, isPreVote), id, ({ ballots, ended }) => {
+    // What comes after the end of a candidacy is no reason for it.
+    if (ended) return {};
     const known = ballots.find(({ voter }) => voter === ballot.voter);
     return known && known.refusal !== 'lost'
       ? {}
@@ -130,11 +139,30 @@ export function afterWin(story: Story, event: EventOf<'BecameLeader'>, world: Wo
   );
 }
 
+/** Returns what has just ended a server's candidacy in this round, or null if it still stands. */
+function findEnding(round: Round, id: NodeId, world: World): Candidate['ended'] {
+  const server = nodeOf(world, id);
+  if (server?.kind !== 'server' || server.health === 'down') return 'crashed';
+  const { role, currentTerm } = server.raft;
+  if (role.kind !== 'candidate') return 'yielded';
+  const isInRound = currentTerm + Number(round.isPreVote) === round.term && Boolean(role.asksFirst) === round.isPreVote;
+  return isInRound ? null : 'timed-out';
+}
+
+function recordEndings(story: Story, world: World): Story {
+  let next = story;
+  for (const [i, round] of story.rounds.entries())
+    for (const candidate of round.candidates) {
+      const ended = candidate.ended ? null : findEnding(round, candidate.id, world);
+      if (ended) next = updateCandidate(next, next.rounds[i], candidate.id, () => ({ ended }));
+    }
+  return next;
+}
+
 /** Ends the rounds that are over after this step, and tells why their candidates have lost. */
-export function closeRounds(story: Story, { world, events }: Step): Story {
-  const over = story.rounds.filter(
-    (round) => !round.candidates.some((candidate) => awaitsVotes(world, round, candidate)),
-  );
+export function closeRounds(last: Story, { world, events }: Step): Story {
+  const story = recordEndings(last, world);
+  const over = story.rounds.filter((round) => !round.candidates.some((candidate) => awaitsVotes(world, candidate)));
   const event = events.find(({ type }) => type === 'VoteCounted' || type === 'PreVoteCounted') ?? events[0];
   if (over.length === 0 || !event) return story;
   // A candidate that times out again ends its old election before it begins the next one.
@@ -142,8 +170,14 @@ export function closeRounds(story: Story, { world, events }: Step): Story {
   const newer = next < 0 ? [] : story.outcomes.slice(next);
   const outcomes = story.outcomes.filter((outcome) => !newer.includes(outcome));
   const rounds = story.rounds.filter((round) => !over.includes(round));
-  const defeats = over.flatMap((round) => defeatOutcomes(story, round, world, event));
-  return withOutcomes({ ...story, outcomes, rounds }, ...defeats, ...newer);
+  const defeats = (ended: readonly Round[]): Outcome[] =>
+    ended.flatMap((round) => defeatOutcomes(story, round, world, event));
+  // On the labs' network, an election can be lost in the step in which it begins.
+  const begun = over.filter(({ term }) =>
+    newer.some((outcome) => outcome.kind === 'campaigned' && outcome.term === term),
+  );
+  const older = over.filter((round) => !begun.includes(round));
+  return withOutcomes({ ...story, outcomes, rounds }, ...defeats(older), ...newer, ...defeats(begun));
 }
 
 function findWinner({ ghost }: World, { group, term, isPreVote }: Round): NodeId | null {
@@ -158,7 +192,7 @@ function defeatOutcomes(story: Story, round: Round, world: World, event: EventRe
   const { step, term, isPreVote, candidates } = round;
   const body = { kind: isPreVote ? 'failedPreVote' : 'failed', term, round: step } as const;
   const hasWinner = findWinner(world, round) !== null;
-  const losers = candidates.map((candidate) => ({ ...candidate, ...explainDefeat(round, candidate, world) }));
+  const losers = candidates.map((candidate) => ({ ...candidate, ...explainDefeat(candidate) }));
   const allVotes = candidates.flatMap(({ votes }) => votes);
   const isSplit =
     !isPreVote &&
@@ -192,10 +226,10 @@ function defeatOutcomes(story: Story, round: Round, world: World, event: EventRe
  * Whether a vote can still reach the candidate. It asks only once, so it has lost when none of its requests and no
  * reply to it is left, whatever rules the voters follow. A newer term on another server proves nothing.
  */
-function awaitsVotes(world: World, round: Round, candidate: Candidate): boolean {
+function awaitsVotes(world: World, candidate: Candidate): boolean {
   const { id } = candidate;
   const server = nodeOf(world, id);
-  if (server?.kind !== 'server' || server.health === 'down' || interruption(round, candidate, world)) return false;
+  if (server?.kind !== 'server' || candidate.ended) return false;
   // Its own vote counts, and its requests leave, when its disk is done.
   if (server.disk.writing || server.disk.unheard) return true;
   const counts = ({ from, to, message: { type } }: { from?: NodeId; to: NodeId; message: Message }): boolean =>

@@ -50,8 +50,9 @@ export function settleEntries(story: Story, event: EventOf<'CommitAdvanced' | 'N
   let next = withOutcomes(
     { ...story, entries: open.filter((entry) => !lost.includes(entry) && !hasCommittedCopy(entry)) },
     ...inherited.map((entry) => outcomeAt(world, event, [event.node], { kind: 'inherited', entry })),
+    // Once a guarantee is broken, any entry may still be committed.
     ...lost
-      .filter(({ wasDeleted }) => !wasDeleted)
+      .filter(({ wasDeleted }) => !wasDeleted && world.ghost.violations.length === 0)
       .map((entry) => outcomeAt(world, event, [entry.leader], { kind: 'entryLost', entry })),
   );
   for (const { op } of committed) next = updateRequest(next, op, { isCommitted: true });

@@ -53,6 +53,9 @@ export function afterAccepting(story: Story, event: EventOf<'AppendAccepted'>, w
   const group = groupOfProcess(world.processes, node) ?? 0;
   const [current] = actingLeaders(world, group);
   if (current?.id !== leader || matchIndex < (world.ghost.groups[group]?.committed.size ?? 0)) return story;
+  // The message can be from an earlier term of the same leader.
+  const server = nodeOf(world, node);
+  if (server?.kind !== 'server' || server.raft.currentTerm !== current.raft.currentTerm) return story;
   const { base, entries } = current.raft.log;
   if (added === 0 && matchIndex < base + entries.size) return story;
   const next = { ...story, behind: story.behind.filter((id) => id !== node) };

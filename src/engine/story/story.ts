@@ -96,7 +96,7 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
     case 'VoteRefused':
     case 'PreVoteAnswered':
     case 'CandidateIgnored':
-      return afterDecision(story, event);
+      return afterDecision(story, event, step);
     case 'ReplyIgnored': {
       const arrival = event.reason === 'old-sender' && step.events.find((other) => other.type === 'MessageDelivered');
       return arrival && 'envelope' in arrival ? afterUnanswered(story, event, arrival.envelope, 'old-term') : story;

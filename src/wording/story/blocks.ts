@@ -139,11 +139,12 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   const kindOf = (one: Episode): string | null =>
     isRandom(one) ? 'random' : isPlain(one) ? (one.actions[0]?.command.type ?? null) : null;
 
-  // A series of random faults shows no lines.
+  // A series of random faults shows no lines until it's opened.
+  const isFolded = (series: Series): boolean => series.length > 1 && isRandom(series[0]) && !opened.has(series[0].step);
   const isToldLater = (answer: Answer | undefined): boolean =>
     answer !== undefined &&
     isLateAnswer(answer) &&
-    !episodes.some((one) => isRandom(one) && one.outcomes.includes(answer));
+    !all.some((series) => isFolded(series) && series.some(({ outcomes }) => outcomes.includes(answer)));
 
   /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
   function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {

@@ -2,7 +2,7 @@
 
 import type { EventRef } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { countOutcomes, type Defeat, type Episode, type Outcome } from '../../model/story.ts';
+import { countOutcomes, type Defeat, type Episode, isDefeat, type Outcome } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { capitalGroupName } from '../shards/groupNames.ts';
@@ -77,6 +77,8 @@ export const isOfElection = ({ kind }: Outcome): boolean =>
  * the lines of its followers' repair, so it steps down above them: a leader never deletes its entries.
  */
 function placeOf(first: Outcome, { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>): number {
+  // The step of a defeat that counts on keeps changing, and its line must stand still.
+  if (first.home !== undefined && isDefeat(first)) return Number.MAX_SAFE_INTEGER;
   // A retry is told with its answer, which comes after the copy that it has caused.
   const copy =
     first.kind === 'retried' && outcomes.find((other) => other.kind === 'skipped' && isEqual(other.op, first.op));
@@ -110,13 +112,15 @@ function lineOf(
   const [first] = own;
   const { kind, group } = first;
   const tally = tallies[kind];
-  const text = outcomesText(own, tally);
+  // A defeat that counts on keeps its place in the list.
+  const byTime = own.toSorted((a, b) => a.ref.step - b.ref.step);
+  const text = outcomesText(byTime, tally);
   const isOfOneGroup = isSharded && group !== null && own.every((outcome) => outcome.group === group);
   const namesGroup = isOfOneGroup && !tally && topicOf(kind) === 'raft';
   return {
     key,
     text: namesGroup ? t`${capitalGroupName(group)}: ${text}` : text,
-    last: own.at(-1) ?? first,
+    last: byTime.at(-1) ?? first,
     ref: tally?.ref ?? first.ref,
     matters: (weightOf(kind) === 'major' || own.some(isLateAnswer)) && !isRoutineDefeat(own, outcomes),
   };

@@ -24,6 +24,8 @@ function missingVotesText({ why, voters: ids }: Shortfall['missing'][number]): s
       return t`${voters} had voted for another server`;
     case 'has-leader':
       return t`${voters} still had a leader`;
+    case 'awaits-leader':
+      return t`${voters} still waited to hear from a leader`;
     case 'old-term':
       return t`${voters} knew of a later term`;
     case 'own-rule':
@@ -67,7 +69,7 @@ export function deletionText(
 ): string {
   const { from, ops, committed, leader, isBySnapshot, copy } = first;
   const range = all.every(({ to }) => to === first.to) ? rangeText(first) : t`entries from ${from} on`;
-  const names = andList(ops.map((op) => truncatedOpText(op)));
+  const names = andList([...new Set(ops.map((op) => truncatedOpText(op)))]);
   // A client's retries fill a leader's log that can't commit.
   const areCopies = ops.length === 1 && first.to > from && ops.every((op) => 'clientId' in op);
   const entries = areCopies ? t`${range} (copies of ${names})` : names ? t`${range} (${names})` : range;
