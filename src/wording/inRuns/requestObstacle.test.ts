@@ -1,4 +1,4 @@
-// Each obstacle is true. It's judged by the English of its past tense, and by the servers, links and logs of random runs.
+// Each obstacle is true. It's judged by the English of its past tense, and by the servers, logs and probes of random runs.
 import { expect, it } from 'vitest';
 import { longUnless } from '../../../scripts/suites.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
@@ -7,33 +7,25 @@ import { isEqual } from '../../model/base/isEqual.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { ClientOp } from '../../model/kv/kv.ts';
 import { isLasting, type Obstacle, requestObstacle } from '../../model/kv/requestObstacle.ts';
-import {
-  type ClerkNode,
-  clerksOf,
-  linkRule,
-  nodeOf,
-  type ServerNode,
-  serversOf,
-  type World,
-} from '../../model/world.ts';
+import { type ClerkNode, clerksOf, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { read } from '../../ui/session/page.fixture.ts';
 import { waitedText } from '../story/obstacleText.ts';
 import { randomMoments } from './randomMoments.fixture.ts';
-import { isWaitTrue, leadersAmong } from './storyReasons.fixture.ts';
+import { leads } from './storyFacts.fixture.ts';
+import { carries } from './storyProbe.fixture.ts';
+import { isWaitTrue } from './storyReasons.fixture.ts';
+import { faultyRun } from './storyRuns.fixture.ts';
 
 function isTrue(world: World, clerk: ClerkNode, op: ClientOp, obstacle: Obstacle): boolean {
   const { pending } = clerk;
-  const servers = serversOf(world).filter(({ group }) => group === pending?.group);
   const health = (id: string) => nodeOf(world, id)?.health;
-  const isCut = (from: string, to: string) => linkRule(world, from, to).cut;
-  const leaders = leadersAmong(servers);
   if (!isLasting(obstacle)) {
     const { why, server } = obstacle;
     if (server !== pending?.server) return false;
     if (why === 'down' || why === 'paused') return health(server) === why;
-    if (why === 'request-cut') return isCut(clerk.id, server);
-    if (why === 'answer-cut') return isCut(server, clerk.id);
-    return why === 'follower' ? !leaders.some(({ id }) => id === server) : pending.backingOff === why;
+    if (why === 'request-cut') return !carries(world, clerk.id, server);
+    if (why === 'answer-cut') return !carries(world, server, clerk.id);
+    return why === 'follower' ? !leads(nodeOf(world, server) as ServerNode) : pending.backingOff === why;
   }
   if (obstacle.attempt && !isTrue(world, clerk, op, obstacle.attempt)) return false;
   const holds = (id: string) =>
@@ -46,12 +38,12 @@ const USUAL = ['no-leader', 'attempt'];
 
 for (const [first, last, kinds] of [
   [2, 7, USUAL],
-  [8, 150, [...USUAL, 'minority', 'leader-gone', 'leader-paused', 'cut-off', 'only-for', 'queued']],
+  [8, 150, [...USUAL, 'minority', 'leader-gone', 'leader-paused', 'cut-off', 'only-for', 'queued', 'unconfirmed']],
 ] as const)
   it(`each obstacle is true (seeds ${first} to ${last})`, { ...longUnless(first === 2), timeout: 120_000 }, () => {
     const seen = new Set<string>();
     for (let seed = first; seed <= last; seed++)
-      for (const { world } of randomMoments(seed))
+      for (const { world } of [...randomMoments(seed), ...(first === 2 || seed > 60 ? [] : faultyRun(seed, 400).steps)])
         for (const clerk of clerksOf(world))
           for (const { op } of [clerk.pending ?? [], clerk.queue.slice(0, 1)].flat()) {
             const obstacle = requestObstacle(world, op, null);

@@ -1,41 +1,32 @@
 // A story is true and complete, and doesn't depend on how the user got to its moment.
 import { expect, it } from 'vitest';
 import { LONG, longUnless } from '../../../scripts/suites.ts';
-import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
+import { type RandomInt, randomCommand } from '../../engine/tests/randomCommand.fixture.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
-import { createTimeline, seek, stepCursor, type Timeline } from '../../engine/timeline/timeline.ts';
+import { createTimeline, seek, type Timeline } from '../../engine/timeline/timeline.ts';
 import { performUserCommand, undo } from '../../engine/timeline/userCommands.ts';
-import { NEVER } from '../../model/base/ids.ts';
 import type { Story } from '../../model/story.ts';
+import type { World } from '../../model/world.ts';
 import { read } from '../../ui/session/page.fixture.ts';
 import { currentBlock } from '../story/blocks.ts';
 import { randomRun } from './randomMoments.fixture.ts';
 import { storyProblems } from './storyCheck.fixture.ts';
 import type { ToldStep } from './storyFacts.fixture.ts';
-import { blockTexts, sourceAt, sourceOf, toldStep, wholeStory } from './toldStory.fixture.ts';
+import { ALL_HAZARDS, faultyRun, findHazards, play } from './storyRuns.fixture.ts';
+import { blockTexts, sourceAt, sourceOf, wholeStory } from './toldStory.fixture.ts';
 
 const open = (text: string) => createTimeline(simulatedSource(read(text)));
 
-function play(text: string, seed: number, length: number, commandEvery?: number) {
-  const timeline = open(text);
-  const steps: ToldStep[] = [];
-  for (let n = 0; n < length; n++) {
-    const { world } = timeline.place;
-    steps[world.step] = toldStep(timeline);
-    const draw = seededRandomInt(`user ${seed}`, n);
-    if (commandEvery && draw('when', commandEvery) === 0)
-      performUserCommand(timeline, randomCommand(world, draw), world.now);
-    else if (timeline.source.nextAt(world) !== NEVER) stepCursor(timeline);
-  }
-  return { timeline, steps };
-}
+/** A user who gives a random command once in so many steps, on average. */
+const clicksEvery = (steps?: number) => (world: World, draw: RandomInt) =>
+  steps && draw('when', steps) === 0 ? [randomCommand(world, draw)] : [];
 
 const BUSY = ['', 'prevote on  check-quorum on', 'disk 5..30', 'bug no-log-check', 'election 150..160'];
 
 function runOf(seed: number) {
   if (seed % 2 === 0) {
     const { text, commandEvery } = randomRun(seed / 2);
-    return { text, ...play(text, seed, 800, commandEvery && 4 * commandEvery) };
+    return play(text, seed, 800, clicksEvery(commandEvery && 4 * commandEvery));
   }
   const text = `raft 1\nnodes 5  spares 1  clerks 2  snapshot 250  seed ${seed}  ${BUSY[seed % BUSY.length]}
 repeat 6 {
@@ -55,7 +46,7 @@ wait 300
 remove n6
 wait 300
 }`;
-  return { text, ...play(text, seed, 1000, seed % 4 === 1 ? 150 : undefined) };
+  return play(text, seed, 1000, clicksEvery(seed % 4 === 1 ? 150 : undefined));
 }
 
 const USUAL = ['campaigned', 'elected', 'deposed', 'deleted', 'caughtUp', 'member', 'removed', 'commit', 'answer'];
@@ -64,24 +55,58 @@ const REASONS = ['standing', 'waited', 'retried', 'committedCopy', 'cameBack', '
 const REMARKS = ['ok', 'no answer yet', 'answered below', 'all answered'];
 const OF_WORK = ['shardAssigned', 'shardFrozen', 'shardServed', 'task', 'taskRepeated'];
 
-for (const [first, last, kinds] of [
-  [1, 3, USUAL],
-  [4, 44, [...USUAL, ...RARE, ...REASONS, ...REMARKS, ...OF_WORK]],
+const OF_FAULTS = [
+  'inherited',
+  'entryLost',
+  'wentTo',
+  'failedByVotes',
+  'failedInJoint',
+  'transferFailed',
+  'ignored',
+  'moved',
+];
+
+const RUNS = {
+  'random runs': runOf,
+  'faults during writes and elections': (seed: number) => faultyRun(seed, 700),
+  'a crash 5 to 65 ms after a write': (seed: number) =>
+    play(
+      `raft 1\nnodes 5  clerks 2  seed ${seed}\ntimeout n1\n@300 call c1 put x 1\n@${305 + (seed % 61)} crash n1\nawait answered\nwait 100\npause n2`,
+      seed,
+      300,
+    ),
+};
+
+for (const [name, first, last, isQuick, kinds] of [
+  ['random runs', 1, 44, false, [...USUAL, ...RARE, ...REASONS, ...REMARKS, ...OF_WORK]],
+  ['faults during writes and elections', 1, 2, true, [...ALL_HAZARDS, ...USUAL]],
+  ['faults during writes and elections', 3, 84, false, [...ALL_HAZARDS, ...OF_FAULTS]],
+  ['a crash 5 to 65 ms after a write', 1, 100, false, ['inherited', 'wentTo', 'retried']],
 ] as const)
-  it(`each line is true, and none is missing (seeds ${first} to ${last})`, {
-    ...longUnless(first === 1),
+  it(`each line is true, and none is missing: ${name} (seeds ${first} to ${last})`, {
+    ...longUnless(isQuick),
     timeout: 120_000,
   }, () => {
     const seen = new Set<string>();
     const problems: string[] = [];
-    for (let seed = first; seed <= last; seed++)
-      problems.push(
-        ...storyProblems(runOf(seed).steps, seen)
-          .slice(0, 1)
-          .map((one) => `seed ${seed}, ${one}`),
-      );
+    for (let seed = first; seed <= last; seed++) {
+      const { steps } = RUNS[name](seed);
+      for (const hazard of findHazards(steps)) seen.add(hazard);
+      const [problem] = storyProblems(steps, seen);
+      if (problem) problems.push(`seed ${seed}, ${problem}`);
+    }
     expect([...problems, ...kinds.filter((kind) => !seen.has(kind))].join('\n')).toBe('');
   });
+
+it.each([
+  ['a leader’s message from its earlier term', () => faultyRun(237, 450)],
+  ['a crash long after a candidacy', () => faultyRun(307, 300)],
+  ['a refusal after a candidacy', () => faultyRun(668, 30)],
+  ['an ignored PreVote', () => runOf(90)],
+  ['a restarted voter that knows no leader', () => runOf(310)],
+])('tells the truth about %s', LONG, (_, run) => {
+  expect(storyProblems(run().steps, new Set())).toEqual([]);
+});
 
 for (const seed of [1, 2, 3, 4, 5, 6])
   it(`tells late and copied messages, but not the network's own copies (seed ${seed})`, longUnless(seed === 1), () => {

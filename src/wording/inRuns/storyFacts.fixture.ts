@@ -29,8 +29,15 @@ export const isAnswerTrue = (text: string, result: OpResult | null | undefined):
 
 export const endOf = ({ base, entries }: Log): number => base + entries.size;
 export const leads = ({ health, raft }: ServerNode): boolean => health !== 'down' && raft.role.kind === 'leader';
-const isCandidate = ({ health, raft: { role } }: ServerNode, asksFirst: boolean): boolean =>
+export const isCandidate = ({ health, raft: { role } }: ServerNode, asksFirst: boolean): boolean =>
   health !== 'down' && role.kind === 'candidate' && Boolean(role.asksFirst) === asksFirst;
+
+export const serverAt = (steps: readonly ToldStep[], step: number, id: string): ServerNode =>
+  nodeOf(steps[step]!.world, id) as ServerNode;
+
+export const voterLists = ({ raft: { members } }: ServerNode) => [members.voters, members.outgoing ?? members.voters];
+export const isQuorum = (server: ServerNode, ids: readonly string[]): boolean =>
+  voterLists(server).every((list) => 2 * list.filter((id) => ids.includes(id)).length > list.length);
 
 /** `isRestart`: a process has crashed or started in this step, which the worlds don't show if it did both. */
 export function factsOf(before: World, world: World, isRestart: boolean): string[] {
@@ -55,8 +62,6 @@ function roleFacts(old: ServerNode, now: ServerNode, isRestart: boolean): (strin
   const wins = leads(now) && (isNewTerm || !leads(old));
   return [
     isNewTerm && (isCandidate(now, false) || wins) && `campaigned ${term}`,
-    isCandidate(old, false) && !wins && (isNewTerm || !isCandidate(now, false)) && `lost ${old.raft.currentTerm}`,
-    isCandidate(now, true) && 'polled',
     wins && `won ${term}`,
     votedFor !== null && (isNewTerm || votedFor !== old.raft.votedFor) && `voted ${term} ${votedFor}`,
     leads(old) && !leads(now) && !isRestart && `steppedDown ${term}`,
@@ -66,7 +71,13 @@ function roleFacts(old: ServerNode, now: ServerNode, isRestart: boolean): (strin
 
 function logFacts(before: World, world: World, old: ServerNode, now: ServerNode, isRestart: boolean): string[] {
   const { log } = now.raft;
-  if (isRestart) return endOf(log) < endOf(old.raft.log) ? [`forgot ${endOf(old.raft.log) - endOf(log)}`] : [];
+  if (isRestart) {
+    const forgotten = toArray(old.raft.log.entries).filter(
+      ({ index, term }) => index > log.base && at(log.entries, index - log.base - 1)?.term !== term,
+    );
+    const count = forgotten.length + Math.max(0, old.raft.log.base - endOf(log));
+    return count > 0 ? [`forgot ${count}`] : [];
+  }
   if (log === old.raft.log) return [];
   const compacted = snapshotEnd(now.raft) > snapshotEnd(old.raft) ? [`compacted ${snapshotEnd(now.raft)}`] : [];
   const waiting = [...world.bus, ...now.inbox];
