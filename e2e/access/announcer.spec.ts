@@ -165,7 +165,7 @@ test('Play says a request, its answer, a crash, the new leader and a copied link
   await playground.command('crash n1');
   await hears(page, 'You crashed the leader n1.');
   await hears(page, /n[23] won term/);
-  await playground.command('bug no-log-check');
+  await playground.command('bug on vote-twice');
   await hears(page, /^You added the bug “[A-Z]/);
   await press(page, 'Share this moment');
   await press(page, 'Copy link');

@@ -71,7 +71,7 @@ const RUNS = {
   'faults during writes and elections': (seed: number) => faultyRun(seed, 700),
   'a crash 5 to 65 ms after a write': (seed: number) =>
     play(
-      `raft 1\nnodes 5  clerks 2  seed ${seed}\ntimeout n1\n@300 call c1 put x 1\n@${305 + (seed % 61)} crash n1\nawait answered\nwait 100\npause n2`,
+      `raft 1\nnodes 5  clerks 2  seed ${seed}\ntimeout n1\n@300 call c1 put x 1 to n1\n@${305 + (seed % 61)} crash n1\nawait answered\nwait 100\npause n2`,
       seed,
       300,
     ),
