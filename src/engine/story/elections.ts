@@ -194,20 +194,19 @@ function defeatOutcomes(story: Story, round: Round, world: World, event: EventRe
   const hasWinner = findWinner(world, round) !== null;
   const losers = candidates.map((candidate) => ({ ...candidate, ...explainDefeat(candidate) }));
   const allVotes = candidates.flatMap(({ votes }) => votes);
+  const cause = candidates
+    .flatMap(({ ballots }) => ballots)
+    .findLast(({ refusal }) => refusal === 'already-voted')?.ref;
   const isSplit =
+    cause !== undefined &&
     !isPreVote &&
     !hasWinner &&
     losers.length > 1 &&
     losers.every((loser) => !isForOldLog(loser.defeat) && findShortList(loser, (id) => allVotes.includes(id)) < 0);
   if (isSplit) {
-    const cause = candidates
-      .flatMap(({ ballots }) => ballots)
-      .findLast(({ refusal }) => refusal === 'already-voted')?.ref;
     const ids = candidates.map(({ id }) => id);
     const isForced = candidates.some((candidate) => candidate.isForced);
-    return [
-      { ...outcomeAt(world, event, ids, { ...body, defeat: { reason: 'split' }, isForced }), ...(cause && { cause }) },
-    ];
+    return [{ ...outcomeAt(world, event, ids, { ...body, defeat: { reason: 'split' }, isForced }), cause }];
   }
   // That a rival was quicker needs no line, unless somebody has made this server run.
   return losers

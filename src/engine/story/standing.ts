@@ -2,13 +2,12 @@
 
 import type { GroupId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
-import { canReach } from '../../model/network/reach.ts';
-import { actingLeaders, reachedVoters, reachesMajority } from '../../model/raft/group.ts';
+import { actingLeaders, reachedVoters, reachesMajority, unheardVoters } from '../../model/raft/group.ts';
 import { allVoters } from '../../model/raft/members.ts';
 import { isLogNewer } from '../../model/raft/raft.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import type { Outcome, Standing, Story } from '../../model/story.ts';
-import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
+import type { ServerNode, World } from '../../model/world.ts';
 import { outcomeAt, type Step, withOutcomes } from './outcomes.ts';
 
 export function recordStanding(story: Story, event: EventOf<'CommandPerformed'>, step: Step): Story {
@@ -31,10 +30,7 @@ function findStanding(world: World, groups: readonly GroupId[]): Standing {
   const isWhole = voters.length === allVoters(leader.raft.members).length;
   const extent = leader.health === 'paused' ? 'paused' : isWhole ? 'all' : working > 0 ? 'majority' : 'minority';
   const reached = voters.map(({ id }) => id).filter((id) => id !== leader.id);
-  const isOneWay = allVoters(leader.raft.members).some(
-    (id) =>
-      id !== leader.id && nodeOf(world, id)?.health === 'up' && canReach(world, leader.id, id) && !reached.includes(id),
-  );
+  const isOneWay = unheardVoters(world, leader).length > 0;
   return { of: 'leader', leader: leader.id, reached, isOneWay, extent };
 }
 

@@ -43,7 +43,8 @@ export type LastingObstacle =
   /** `group` is null without shards. */
   | { readonly kind: 'no-leader'; readonly group: GroupId | null }
   | { readonly kind: 'leader-paused'; readonly leader: NodeId }
-  | { readonly kind: 'cut-off'; readonly client: NodeId; readonly leader: NodeId }
+  /** `answers-cut`: the client's requests get through. */
+  | { readonly kind: 'cut-off' | 'answers-cut'; readonly client: NodeId; readonly leader: NodeId }
   | { readonly kind: 'only-for'; readonly server: NodeId };
 
 /** What is wrong with the client's latest attempt. A client that looks for the leader asks another server every few ms. */
@@ -177,7 +178,8 @@ function leaderObstacle(world: World, client: NodeId, pending: PendingOp, hasEnt
   // A follower may answer this read.
   if (world.setup.followerReads && isKvRead(op)) return null;
   if (via !== null && via !== leader.id) return hasEntry ? null : { kind: 'only-for', server: via };
-  return canExchange(world, client, leader.id) ? null : { kind: 'cut-off', client, leader: leader.id };
+  if (canExchange(world, client, leader.id)) return null;
+  return { kind: canReach(world, client, leader.id) ? 'answers-cut' : 'cut-off', client, leader: leader.id };
 }
 
 function attemptFailure(world: World, client: NodeId, pending: PendingOp): FailedAttempt['why'] | null {

@@ -107,7 +107,7 @@ describe('the news of a run', () => {
     const page = listenTo('raft 1\nnodes 3\ntimeout n1\nawait leader\nwait 100\ndisconnect n2', { playing: true });
     page.look();
     const said = Array.from({ length: 300 }, () => page.run(30) && page.look().join(' '));
-    expect(said.join(' ')).toMatch(/The scenario disconnected n2\..*n2 lost 2 elections: it reached no other server\./);
+    expect(said.join(' ')).toMatch(/The scenario disconnected n2\..*n2 lost 2 elections: it reached no other voter\./);
     expect(said.slice(200).join('')).toBe('');
   });
 

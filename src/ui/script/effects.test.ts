@@ -75,7 +75,7 @@ it('the line during which a guarantee broke says so', () => {
 it.each([
   [
     'partition n1 c1 | n2 n3',
-    'c1 can exchange messages only with n1. n1 couldn’t commit “put x 1”: it reached no other voter.',
+    'c1 can exchange messages only with n1. n1 couldn’t commit “put x 1”: it could reach no other voter.',
   ],
   ['link c1 > servers loss 100%', '“put x 1” waited, because c1 was cut off from n1.'],
   ['link n2, n3 > n1 loss 100%', 'the leader n1 can’t exchange messages with a majority.'],

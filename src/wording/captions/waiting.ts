@@ -204,7 +204,8 @@ export function requestWaitText(world: World, clerk: ClerkNode, at: Tick): strin
 /** Returns '' if the text of the attempt, or that of the retry, tells the lasting obstacle already. */
 function causeText(obstacle: Obstacle): string {
   if (!isLasting(obstacle) || obstacle.kind === 'only-for') return '';
-  const isOfLeader = obstacle.kind === 'cut-off' || obstacle.kind === 'leader-paused';
+  const isOfLeader =
+    obstacle.kind === 'cut-off' || obstacle.kind === 'answers-cut' || obstacle.kind === 'leader-paused';
   const isTold = isOfLeader && obstacle.attempt?.server === obstacle.leader && obstacle.attempt.why !== 'not-leader';
   return isTold ? '' : obstacleText(obstacle);
 }

@@ -24,7 +24,7 @@ function after(options: string, script: string) {
 
 const PUT = 'call c1 put x 1';
 const UNHEARD = 'n1 couldn’t commit “put x 1”: no voter’s answer could reach it.';
-const ALONE = 'n1 couldn’t commit “put x 1”: it reached no other voter.';
+const ALONE = 'n1 couldn’t commit “put x 1”: it could reach no other voter.';
 
 it.each([
   ['', 'cut n2, n3 > n1', 'No majority can answer leader n1.', UNHEARD],

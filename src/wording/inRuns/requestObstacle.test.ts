@@ -60,10 +60,11 @@ const START = 'start n1 a';
 
 it.each([
   [`crash n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it could reach only n2.'],
-  [`crash n2, n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it reached no other voter.'],
+  [`crash n2, n3, n4, n5; ${PUT}`, 'n1 couldn’t commit “put x 1”: it could reach no other voter.'],
   [`crash n1; ${PUT}`, '“put x 1” waited, because no server led.'],
   [`pause n1; ${PUT}`, '“put x 1” waited, because leader n1 was paused.'],
   [`cut c1 > n1; ${PUT}`, '“put x 1” waited, because c1 was cut off from n1.'],
+  [`cut n1 > c1; ${PUT}`, '“put x 1” waited, because n1’s answers couldn’t reach c1.'],
   [`${PUT} via n2`, '“put x 1” waited, because it was only for n2, and another server led.'],
   [`${PUT}; pause c1`, '“put x 1” waited, because c1 was paused.'],
   // A client that crashes or gives up forgets its request, so the random runs can't ask about it.

@@ -227,7 +227,7 @@ it('stays short after a hundred failed elections', () => {
   const script = 'nodes 3\ncrash n2, n3';
   expect(told(script, 25_000)).toEqual([
     expect.any(String),
-    expect.stringMatching(/^- n1 lost 1\d\d elections\. n1 lost term 1\d\d: it reached no other server\.$/),
+    expect.stringMatching(/^- n1 lost 1\d\d elections\. n1 lost term 1\d\d: it reached no other voter\.$/),
   ]);
   const timeline = open(`raft 1\n${script}`);
   const [early = 0, late] = [25_000, 100_000].map((tick) => {

@@ -44,7 +44,6 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
       "You restarted n4.",
       "- n1 heard of term 5 from n5, and stepped down.",
       "- n5 won term 6, with the votes of n2 and n4.",
-      "- n1’s entry 2 (put x 2) was lost: a later leader’s log was committed without it.",
       "- n1 and n2 deleted the uncommitted entries 2 to 4 (copies of put x 2), because n5 had a different entry 2.",
       "- c1 sent “put x 2” again, and n5 answered: ok.",
       "You paused n2.",
@@ -90,7 +89,7 @@ it('names the server that has deposed a leader, and leads from a lost election t
   expect(told(script, 2000)).toMatchInlineSnapshot(`
     [
       "You disconnected n3.",
-      "- n3 lost 4 elections: it reached no other server.",
+      "- n3 lost 4 elections: it reached no other voter.",
       "c1 sent “put seat alice”. [ok]",
       "You reconnected n3.",
       "- n1 heard of term 5 from n3, and stepped down.",
@@ -281,7 +280,7 @@ it('counts an isolated server’s defeats under its fault, so that the writes be
   const writes = [1, 2, 3, 4, 5, 6].map((i) => `@${100 + i * 200} call c1 put x ${i}`);
   expect(told(`@200 disconnect n3\n${writes.join('\n')}\n@1600 pause n2`, 1600).slice(0, 3)).toEqual([
     'You disconnected n3.',
-    '- n3 lost 6 elections: it reached no other server.',
+    '- n3 lost 6 elections: it reached no other voter.',
     'c1 sent 6 writes. [all answered]',
   ]);
 });
@@ -339,4 +338,11 @@ it('claims nothing about logs that only holds with Raft’s guarantees', () => {
 
 it('names only the clients that had been sending random requests', () => {
   expect(told('@200 workload c1\n@400 workload off', 400)).toContain('c1 stopped sending random requests.');
+});
+
+it('calls no vote split if no request has arrived', () => {
+  expect(wholeStory(sourceAt('nodes 3 loss 100%\ntimeout n1, n2', 100)).slice(1)).toEqual([
+    '- n1 lost term 1: it reached no other voter.',
+    '- n2 lost term 1: it reached no other voter.',
+  ]);
 });

@@ -105,6 +105,8 @@ export function isWaitTrue(world: World, op: Op, sentence: string): boolean {
   if (text.includes('an earlier request')) return Boolean(isLater);
   if (text.includes('stopped waiting')) return !isLater && !isEqual(pending?.op, op);
   if (/no server led|had no leader/.test(text)) return leaders.length === 0;
+  const [, answerer = '', asker = ''] = /because (\w+)’s answers couldn’t reach (\w+)/.exec(text) ?? [];
+  if (answerer) return carries(world, asker, answerer) && !carries(world, answerer, asker);
   if (text.includes('cut off'))
     return leaders.some(({ id }) => id === others[0] && !(carries(world, first, id) && carries(world, id, first)));
   return text.includes('only for') && pending?.via === first && leaders.some(({ id }) => id !== first);

@@ -59,6 +59,11 @@ function isTold(
     );
   if (outcome.kind === 'waited' && outcome.obstacle.kind === 'leader-gone')
     return !outcomes.some((other) => 'entry' in other && isEqual(other.entry.op, outcome.op));
+  if (outcome.kind === 'entryLost') {
+    const { index, op } = outcome.entry;
+    const deletions = outcomes.filter((other) => other.kind === 'deleted').filter(isOwn);
+    return !deletions.some(({ from, to, ops }) => from <= index && index <= to && ops.some((own) => isEqual(own, op)));
+  }
   if (outcome.kind !== 'campaigned') return true;
   const results = outcomes.filter(
     (other) => other.kind !== 'campaigned' && 'round' in other && other.round === outcome.round,

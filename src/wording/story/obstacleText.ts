@@ -37,6 +37,10 @@ export function obstacleText(obstacle: Obstacle): string {
       return t`Leader ${obstacle.leader} is paused.`;
     case 'cut-off':
       return t`${obstacle.client} is cut off from ${obstacle.leader}.`;
+    case 'answers-cut': {
+      const { client, leader: server } = obstacle;
+      return t`Answers from ${server} don’t get through to ${client}.`;
+    }
     case 'only-for':
       return t`The request is only for ${obstacle.server}.`;
     case 'attempt':
@@ -92,7 +96,7 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
           ? t`${obstacle.leader} couldn’t commit “${request}”: no voter’s answer could reach it.`
           : t`${obstacle.leader} couldn’t commit “${request}”: only the answers of ${andList(obstacle.reached)} could reach it.`;
       return obstacle.reached.length === 0
-        ? t`${obstacle.leader} couldn’t commit “${request}”: it reached no other voter.`
+        ? t`${obstacle.leader} couldn’t commit “${request}”: it could reach no other voter.`
         : t`${obstacle.leader} couldn’t commit “${request}”: it could reach only ${andList(obstacle.reached)}.`;
     case 'leader-gone':
       if (obstacle.how === 'deposed') return t`${obstacle.leader} couldn’t commit “${request}”: it no longer led.`;
@@ -113,6 +117,8 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
       return t`“${request}” waited, because leader ${obstacle.leader} was paused.`;
     case 'cut-off':
       return t`“${request}” waited, because ${obstacle.client} was cut off from ${obstacle.leader}.`;
+    case 'answers-cut':
+      return t`“${request}” waited, because ${obstacle.leader}’s answers couldn’t reach ${obstacle.client}.`;
     case 'only-for':
       return t`“${request}” waited, because it was only for ${obstacle.server}, and another server led.`;
   }

@@ -46,7 +46,7 @@ export function defeatText(defeat: Defeat): string {
     }
     case 'lost': {
       const { who: voters, size } = subjectOf(defeat.reached);
-      return size === 0 ? t`it reached no other server.` : t`it reached only ${voters}.`;
+      return size === 0 ? t`it reached no other voter.` : t`it reached only ${voters}.`;
     }
     case 'split':
       return t`the vote was split.`;
