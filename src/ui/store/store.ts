@@ -194,8 +194,6 @@ export interface PageState extends RunStory {
   readonly tab: TabId;
   /** The open tab of a wide page's side column. */
   readonly sideTab: TabId;
-  /** The tab of the story shows all of the current action, so the stage needn't. */
-  readonly isStoryInSight: boolean;
   /** On a wide page, the panel of the step is open beside the view `tab`. */
   readonly isStepOpen: boolean;
   /** The user has asked for the view `tab`, so an upright phone shows it below the cluster. */
@@ -282,7 +280,6 @@ export const createPageStore = () =>
         drawing: null,
         tab: 'logs',
         sideTab: 'story',
-        isStoryInSight: false,
         isStepOpen: false,
         wantsDetails: false,
         large: null,

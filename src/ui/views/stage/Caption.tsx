@@ -11,6 +11,7 @@ import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
 import { Notes, useNotes } from '../../widgets/story/Notes.tsx';
+import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { Alarm, Alarms, RuleChanges } from './Alarms.tsx';
 import { StoryView } from './story/StoryView.tsx';
 import { useHeadline } from './useHeadline.ts';
@@ -30,8 +31,10 @@ export const Caption = memo(function Caption(props: Props): ReactNode {
 function CaptionOf({ world, verdictListRef }: Props & { readonly world: World }): ReactNode {
   const { title, detail, violation, stuck } = useHeadline(world);
   const notes = useNotes();
-  // A large stage hides the column, which keeps its place.
-  const isInColumn = usePage(({ isStoryInSight, large }) => isStoryInSight && large !== 'stage');
+  const hasColumn = !useMedia(ONE_PANEL_QUERY);
+  const isInColumn = usePage(
+    ({ sideTab, selection, large }) => hasColumn && sideTab === 'story' && !selection && large !== 'stage',
+  );
   const [wantsOpen, setOpen] = useState(false);
   const isOpen = wantsOpen && !isInColumn;
   const cell = useRef<HTMLElement>(null);

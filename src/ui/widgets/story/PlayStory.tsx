@@ -6,7 +6,7 @@ import { stageCaption } from '../../../wording/captions/stageCaption.ts';
 import { laterRows } from '../../../wording/story/blocks.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { selectHeadTick, selectScenario } from '../../store/selectors.ts';
-import { type PageState, pageStore, usePage } from '../../store/store.ts';
+import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { BackButton, ReplayButton } from './BlockView.tsx';
 import { jumpToRow, rowJumpStore } from './rowJump.ts';
@@ -14,18 +14,13 @@ import { LISTED_BLOCKS, StoryList } from './StoryList.tsx';
 import { setupRemarks } from './setupRemarks.ts';
 import { type ShownStory, usePlacedNotes, useStorySource } from './useStorySource.ts';
 
-function tellSight(isStoryInSight: boolean): void {
-  pageStore.setState({ isStoryInSight });
-}
-
 export default function StoryTab(): ReactNode {
   const scenario = usePage(selectScenario);
   // What the reader has opened, and where they have scrolled, belongs to one run.
-  return <PlayStory key={`${scenario.title} ${scenario.setup.seed}`} onSight={tellSight} />;
+  return <PlayStory key={`${scenario.title} ${scenario.setup.seed}`} />;
 }
 
 interface Props {
-  readonly onSight?: (isWhole: boolean) => void;
   /** The reader has chosen a moment to look at. */
   readonly onLeave?: () => void;
 }
@@ -35,7 +30,7 @@ export function PlayStory(props: Props): ReactNode {
   return source && <Told source={source} {...props} />;
 }
 
-function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStory }): ReactNode {
+function Told({ source, onLeave }: Props & { readonly source: ShownStory }): ReactNode {
   const jump = useStore(rowJumpStore);
   const { story, world, episodes, lastEpisode, laterNotes, bugTitle, isFromSender } = source;
   const { setup } = usePage(selectScenario);
@@ -61,7 +56,7 @@ function Told({ source, onSight, onLeave }: Props & { readonly source: ShownStor
   );
   const origin = jump?.origin.shownAt ?? headTick;
   return (
-    <StoryList {...{ source, remarks, stuck, later, onSight, onJump }} chosen={jump?.row}>
+    <StoryList {...{ source, remarks, stuck, later, onJump }} chosen={jump?.row}>
       {story.actions.length > 0 && !jump && <ReplayButton from={story.step} onClick={onLeave} />}
       {origin !== null && <BackButton to={origin} />}
     </StoryList>

@@ -30,14 +30,12 @@ interface Props extends RowControls {
   readonly hasOnlyActions?: boolean;
   /** The steps of the earlier blocks that are open at first. */
   readonly openAtFirst?: readonly StepIndex[];
-  /** Told whether all of the current action is in sight. */
-  readonly onSight?: ((isWhole: boolean) => void) | undefined;
   /** The buttons below the list. */
   readonly children: ReactNode;
 }
 
 export function StoryList(props: Props): ReactNode {
-  const { source, remarks, stuck, later, hasOnlyActions, openAtFirst, onSight, children, ...controls } = props;
+  const { source, remarks, stuck, later, hasOnlyActions, openAtFirst, children, ...controls } = props;
   const [opened, setOpened] = useState<ReadonlySet<StepIndex>>(new Set(openAtFirst));
   const [limit, setLimit] = useState(LISTED_BLOCKS);
   const { story, episodes, notes, isFromSender, bugTitle } = source;
@@ -52,7 +50,7 @@ export function StoryList(props: Props): ReactNode {
   );
   const current = useMemo(() => (hasOnlyActions ? actionsBlock : currentBlock)(source), [source, hasOnlyActions]);
   const words = [story.step, earlier.length, stuck, ...[...current.actions, ...current.rows].map(({ text }) => text)];
-  const { list, end, foot, onScroll, stopFollowing } = useFollowedEnd(words.join(), onSight);
+  const { list, end, onScroll, stopFollowing } = useFollowedEnd(words.join());
   const folds = useMemo(
     (): Folds => ({
       onToggle(step) {
@@ -88,9 +86,7 @@ export function StoryList(props: Props): ReactNode {
           </section>
         )}
       </section>
-      <div className="story-buttons" ref={foot}>
-        {children}
-      </div>
+      <div className="story-buttons">{children}</div>
     </div>
   );
 }

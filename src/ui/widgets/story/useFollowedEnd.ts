@@ -5,8 +5,6 @@ interface FollowedEnd {
   readonly list: RefObject<HTMLElement | null>;
   /** The current action. The list must be its offset parent. */
   readonly end: RefObject<HTMLDivElement | null>;
-  /** The buttons below the list. A low panel hides them, and then it doesn't have all of the current action. */
-  readonly foot: RefObject<HTMLDivElement | null>;
   readonly onScroll: () => void;
   /** For a change that the reader has made further up. */
   readonly stopFollowing: () => void;
@@ -22,11 +20,10 @@ function scrollToEnd(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement
   list.scrollTop = Math.max(lowest, Math.min(offsetTop, lowest + LATER_SHARE * list.clientHeight));
 }
 
-/** `content` changes whenever the end may have moved. `onSight` is told whether all of it is in sight. */
-export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => void): FollowedEnd {
+/** `content` changes whenever the end may have moved. */
+export function useFollowedEnd(content: string): FollowedEnd {
   const list = useRef<HTMLElement>(null);
   const end = useRef<HTMLDivElement>(null);
-  const foot = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);
   // The event of our own scrolling comes a frame later, when the list may have another size.
   const ownTop = useRef<number | null>(null);
@@ -38,27 +35,11 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `content`
   useLayoutEffect(follow, [follow, content]);
   useLayoutEffect(() => {
-    if (!list.current || !end.current || !foot.current) return;
-    const cut = new Set<Element>();
-    const onChange = (entries: IntersectionObserverEntry[]): void => {
-      for (const { target, isIntersecting, intersectionRatio } of entries)
-        if (isIntersecting && intersectionRatio >= 0.98) cut.delete(target);
-        else cut.add(target);
-      isFollowing.current ||= cut.size === 0;
-      onSight?.(cut.size === 0);
-    };
-    const [sight, size] = [new IntersectionObserver(onChange, { threshold: [0, 0.98] }), new ResizeObserver(follow)];
-    sight.observe(end.current);
-    sight.observe(foot.current);
+    if (!list.current) return;
+    const size = new ResizeObserver(follow);
     size.observe(list.current);
-    // It mostly is, and the observer answers only after the first paint.
-    onSight?.(true);
-    return () => {
-      sight.disconnect();
-      size.disconnect();
-      onSight?.(false);
-    };
-  }, [follow, onSight]);
+    return () => size.disconnect();
+  }, [follow]);
   function onScroll(): void {
     if (!list.current || !end.current || list.current.scrollTop === ownTop.current) return;
     ownTop.current = null;
@@ -68,5 +49,5 @@ export function useFollowedEnd(content: string, onSight?: (isWhole: boolean) => 
   const stopFollowing = useCallback((): void => {
     isFollowing.current = false;
   }, []);
-  return { list, end, foot, onScroll, stopFollowing };
+  return { list, end, onScroll, stopFollowing };
 }
