@@ -10,13 +10,21 @@ import {
   type ScriptFailure,
   waitingLine,
 } from '../model/scenario/director.ts';
+import type { PlacedNote } from '../model/scenario/moment.ts';
 import type { Scenario, ScriptAction, Statement } from '../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../model/scenario/setup.ts';
 import { statementLines } from '../model/scenario/walkScript.ts';
 import type { World } from '../model/world.ts';
 import { solveLines } from '../scenario/solveLines.ts';
 import { userCommandLines } from '../scenario/sourceText.ts';
-import type { LineBreach, LineHits, LineOutcome, LinesProgress, LineVisit } from '../wire/lines.ts';
+import {
+  type LineBreach,
+  type LineHits,
+  type LineOutcome,
+  type LinesProgress,
+  type LineVisit,
+  MAX_VISITS,
+} from '../wire/lines.ts';
 import type { LinesReply } from '../wire/protocol.ts';
 import { type ArrivalAdviser, createArrivalAdviser } from './arrivalAdvice.ts';
 import { createAdviser } from './lineAdvice.ts';
@@ -51,6 +59,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   const breaches = new Map<number, LineBreach>();
   /** The visits of `next` commands and repairs, by their steps. Only the end of the run tells what they did. */
   const openVisits = new Map<StepIndex, { readonly visit: LineVisit; readonly statement: Statement | undefined }>();
+  const captions: PlacedNote[] = [];
   let lastLine = 0;
   const adviser = createAdviser();
   const trial = startTrial(scenario, {
@@ -65,6 +74,8 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       // Only a goal, or an `await` of a violation, can finish in a command's own step.
       const mayHaveRun = !isByHand || events.some(({ type }) => type === 'GoalReached' || type === 'AwaitEnded');
       if (mayHaveRun && world.director !== before.world.director) visitScript(world, events);
+      const text = events.find((event) => event.type === 'NoteShown')?.text;
+      if (text && captions.length < MAX_VISITS) captions.push({ step: world.step, tick: world.now, text });
       lateMessages.onStep(events, world);
       before = { world, done };
     },
@@ -206,7 +217,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       const advice = adviser.byLine.get(one.line);
       return { ...one, ...effects, ...(late && { late }), ...(advice && { advice }) };
     });
-    return { type: 'lineResults', ...results, lines, trial: trialReply(result) };
+    return { type: 'lineResults', ...results, lines, captions, trial: trialReply(result) };
   };
 }
 

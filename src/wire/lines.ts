@@ -11,6 +11,7 @@ import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { Command } from '../model/scenario/command.ts';
 import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
+import type { PlacedNote } from '../model/scenario/moment.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 
 /** Each request works for about `budgetMs`. Send `moreLines` to the same worker until the run is over, or just stop asking. */
@@ -121,6 +122,8 @@ export interface LateMessages {
 export const MAX_VISITS = 10_000;
 
 export interface LineResults {
+  /** The captions that the run has shown, at most `MAX_VISITS`. */
+  readonly captions: readonly PlacedNote[];
   /** One result for each line on which a statement or a line by hand begins, in the order of the text. */
   readonly lines: readonly LineResult[];
   /** The first `MAX_VISITS` visits, in the order in which they finished. `visitCount` counts all. */

@@ -48,7 +48,7 @@ interface VisitLog {
   add(visit: LineVisit, statement?: Statement): void;
   /** Gives a visit that was `done` a more telling outcome. */
   revise(visit: LineVisit, outcome: LineOutcome, statement?: Statement): void;
-  results(): LineResults;
+  results(): Omit<LineResults, 'captions'>;
 }
 
 /** Visits of other lines than these are left out, such as the commands that solve a goal. */

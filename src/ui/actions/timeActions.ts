@@ -6,6 +6,7 @@ import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { KEY_EVENTS } from '../session/playbackStops.ts';
 import { revealStep } from '../session/revealStep.ts';
 import { nextSpeed } from '../session/speed.ts';
+import { outlineStore } from '../store/outline.ts';
 import { selectCanRedo, selectCanUndo, selectIsRecording } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import type { Action } from './action.ts';
@@ -123,8 +124,8 @@ export const TIME_ACTIONS: readonly Action[] = [
     group: 'time',
     label: later`Jump to the latest moment`,
     keys: ['End'],
-    unavailable: ({ step, headStep }) => (step < headStep ? null : t`this is the latest moment`),
-    run: (session, { headStep }) => void session.seek({ step: headStep }),
+    unavailable: (state) => (state.step < lastKnownStep(state) ? null : t`this is the latest moment`),
+    run: (session, state) => void session.seek({ step: lastKnownStep(state) }),
   },
   {
     id: 'faster',
@@ -145,3 +146,8 @@ export const TIME_ACTIONS: readonly Action[] = [
   UNDO_ACTION,
   REDO_ACTION,
 ];
+
+/** The step of the script's end or of the latest moment, whichever is later. */
+function lastKnownStep({ headStep }: PageState): number {
+  return Math.max(headStep, outlineStore.getState()?.end.step ?? 0);
+}

@@ -26,7 +26,7 @@ export type FinishedCheck = Extract<ScriptCheck, { kind: 'ran' }>;
 /** A string result is an error message, and null means that the run was dropped. */
 export type RunLines = (
   scenario: Scenario,
-  options: { signal: AbortSignal; onProgress: (progress: Pick<LinesProgress, 'at' | 'line'>) => void },
+  options: { signal: AbortSignal; onProgress: (progress: Pick<LinesProgress, 'step' | 'at' | 'line'>) => void },
 ) => Promise<LinesReply | string | null>;
 
 export interface Checker {

@@ -78,7 +78,7 @@ function dueActions(steps: readonly ToldStep[]): Performed[] {
     .sort((a, b) => a.step - b.step || a.n - b.n);
 }
 
-const ANSWER = /got its answer| again, and \w+ answered|^Answer /;
+const ANSWER = /got its answer| again, and \w+ answered|^(“.*”: )?Answer /;
 const COUNTED_ANSWERS = /got (\d+|their) answers/;
 
 /** Whether one of the rows gives the answer to a request. With `mayCount`, a line that counts answers will do. */

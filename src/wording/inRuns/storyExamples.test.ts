@@ -346,3 +346,15 @@ it('calls no vote split if no request has arrived', () => {
     '- n2 lost term 1: it reached no other voter.',
   ]);
 });
+
+it('lets older lines give way to a note on the stage', () => {
+  const script = `${THREE}; delay next AppendEntries n1 > n2 1s; call c1 put x 1; await answered
+    timeout n3; await leader n3; timeout n1`;
+  const rows = (notes: string[]) => stageBlock(sourceAt(script, 1300), false, notes).rows.map(({ text }) => text);
+  expect(rows([]).length).toBeGreaterThan(1);
+  expect(rows(['Look at this. '.repeat(9)])).toEqual([expect.stringContaining('arrived 1000 ms late')]);
+});
+
+it('names the request whose steps stand below another action', () => {
+  expect(told('@300 call c1 put x 1\n@310 crash n5', 311)).toContain('… “put x 1”: Reach the leader');
+});

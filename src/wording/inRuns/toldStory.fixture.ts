@@ -36,7 +36,7 @@ export function toldStep(timeline: Timeline): ToldStep {
 }
 
 function rowText({ kind, text, remark, step }: StoryRow): string {
-  const mark = { action: '', line: '- ', note: '> ', step: step === null ? '… ' : '✓ ' }[kind];
+  const mark = { caption: '# ', action: '', line: '- ', note: '> ', step: step === null ? '… ' : '✓ ' }[kind];
   return `${mark}${text}${remark ? ` [${remark}]` : ''}`;
 }
 

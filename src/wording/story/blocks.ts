@@ -30,6 +30,8 @@ export interface StorySource extends Omit<RunStory, 'story'>, Omit<ActionContext
   readonly story: Story;
   readonly world: World;
   readonly notes: readonly PlacedNote[];
+  /** It's an excerpt that begins after the run's start. */
+  readonly lacksStart?: boolean;
 }
 
 type Answer = OutcomeOf<'answered' | 'retried'>;
@@ -85,7 +87,7 @@ function answersIn(episodes: readonly Episode[]): (action: Action) => Answer | u
   return ({ op }) => (isClientOp(op) ? answers.get(idOf(op)) : undefined);
 }
 
-const noteRow = ({ step, tick, text }: PlacedNote): StoryRow => ({
+export const noteRow = ({ step, tick, text }: PlacedNote): StoryRow => ({
   key: `note ${step} ${tick} ${text}`,
   kind: 'note',
   text,
@@ -108,8 +110,8 @@ function withNotes(
   return all;
 }
 
-function openingRows({ actions, step }: Episode, { story, episodes }: StorySource): StoryRow[] {
-  if (step > (at(episodes, 0)?.step ?? step)) return [];
+function openingRows({ actions, step }: Episode, { story, episodes, lacksStart }: StorySource): StoryRow[] {
+  if (lacksStart || step > (at(episodes, 0)?.step ?? step)) return [];
   const text = story.opening ? t`The servers began with the drawn logs.` : t`The run began.`;
   return actions.length > 0 ? [] : [{ key: 'start', kind: 'action', text, step }];
 }
@@ -183,7 +185,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
 
   const hasNews = ({ step, actions, outcomes }: Episode, i: number): boolean =>
     actions.length + outcomes.length > 0 ||
-    (i === 0 && story.opening !== null) ||
+    (i === 0 && story.opening !== null && !source.lacksStart) ||
     hasNote(i === 0 ? 0 : step, (episodes[i + 1] ?? story).step);
   const hasNote = (from: StepIndex, to: StepIndex): boolean => notes.some(({ step }) => step >= from && step < to);
   const all = seriesOf(episodes.filter(hasNews), kindOf, notes);
@@ -230,19 +232,28 @@ const LETTERS_PER_LINE = 40;
 const LINES_OF_STUCK = 3;
 const MAX_STAGE_ACTIONS = 2;
 
-/** Shortens the current block for the stage. A fault stays named there while requests follow it during its election. */
-export function stageBlock(source: StorySource, isStuck: boolean): StoryBlock {
+const countLines = (texts: readonly string[]): number =>
+  texts.reduce((sum, text) => sum + Math.ceil(text.length / LETTERS_PER_LINE), 0);
+
+/**
+ * Shortens the current block for the stage, below the notes or the author's caption in `above`. Minor lines give way
+ * first, and then older ones. A fault stays named there while requests follow it during its election.
+ */
+export function stageBlock(source: StorySource, isStuck: boolean, above: readonly string[] = []): StoryBlock {
   const { world } = source;
   const story = arrangeAlone(source.story);
   const block = fullBlock(story, { ...source, notes: [] });
   const needsFault = hasOnlyRequests(story) && story.outcomes.some(isOfElection);
   const fault = needsFault ? earlierEpisodes(source).findLast((one) => !hasOnlyRequests(one)) : undefined;
   const actions = [...(fault ? actionRows(fault, source).slice(-1) : []), ...block.actions].slice(-MAX_STAGE_ACTIONS);
-  const lines = block.rows.reduce((sum, { text }) => sum + Math.ceil(text.length / LETTERS_PER_LINE), 0);
-  if (lines <= STAGE_LINES - (isStuck ? LINES_OF_STUCK : 0)) return { ...block, actions };
+  const linesLeft = (rows: readonly StoryRow[]): number =>
+    STAGE_LINES - countLines([...above, ...rows.map(({ text }) => text)]);
+  if (linesLeft(block.rows) >= (isStuck ? LINES_OF_STUCK : 0)) return { ...block, actions };
   const major = new Set(outcomeRows(story, world, 'brief').map(({ key }) => key));
   const hasLines = block.rows.some(({ kind }) => kind === 'line');
-  return { ...block, actions, rows: block.rows.filter(({ key, isNext }) => !hasLines || isNext || major.has(key)) };
+  if (!hasLines) return { ...block, actions };
+  const rows = block.rows.filter(({ key, isNext }) => isNext || major.has(key));
+  return { ...block, actions, rows: rows.filter((_, i) => i === rows.length - 1 || linesLeft(rows.slice(i)) >= 0) };
 }
 
 /** Returns the first `limit` actions and notes after `step`, as far as the run has been played. `notes` must begin there. */

@@ -15,10 +15,12 @@ import { type RequestStep, requestSteps } from './requestSteps.ts';
 
 export interface StoryRow {
   readonly key: string;
-  readonly kind: 'action' | 'line' | 'step' | 'note';
+  readonly kind: 'caption' | 'action' | 'line' | 'step' | 'note';
   readonly text: string;
   /** The step from which on it's true. Null for a request's step that is still to come. */
   readonly step: StepIndex | null;
+  /** The step that a click shows, if that is an earlier one. */
+  readonly target?: StepIndex;
   /** A note's moment can lie between two steps. */
   readonly tick?: Moment['tick'];
   /** The event whose causes explain it. */
@@ -51,7 +53,14 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
     const aside = lines.find(({ last }) => isAside(last, episode, world));
     return lines.map((line) => lineRow(step, line, line === aside));
   };
-  if (request && detail === 'full') return withSteps(request, all, world, rowsOf);
+  if (request && detail === 'full') {
+    const rows = withSteps(request, all, world, rowsOf);
+    // Below another action, a client's first step says which request it's about.
+    const isApart = request.clerk !== null && actions.at(-1)?.op === null;
+    return rows.map((row) =>
+      isApart && row.number === 1 ? { ...row, text: t`“${opTextInQuotes(request.op)}”: ${row.text}` } : row,
+    );
+  }
   const major = all.filter(({ matters }) => matters);
   // In brief, a plain answer is a remark on its request.
   const minor = all.filter(({ last }) => last.kind !== 'answered');
@@ -108,13 +117,15 @@ function stepRows(steps: readonly RequestStep[]): StoryRow[] {
 export const hasOnlyRequests = ({ actions }: Pick<Episode, 'actions'>): boolean =>
   actions.length > 0 && actions.every(({ op }) => op !== null);
 
-function lineRow(episode: StepIndex, { key, text, last }: StoryLine, isMeanwhile: boolean): StoryRow {
+function lineRow(episode: StepIndex, { key, text, last, ref }: StoryLine, isMeanwhile: boolean): StoryRow {
   return {
     key: `${episode} ${key}`,
     kind: 'line',
     text: isMeanwhile ? t`Meanwhile: ${text}` : text,
     step: last.ref.step,
     why: last.cause ?? last.ref,
+    // After a deletion, the logs no longer show what differed.
+    ...(last.kind === 'deleted' && { target: ref.step - 1 }),
   };
 }
 

@@ -59,6 +59,7 @@ function isTold(
     );
   if (outcome.kind === 'waited' && outcome.obstacle.kind === 'leader-gone')
     return !outcomes.some((other) => 'entry' in other && isEqual(other.entry.op, outcome.op));
+  if (outcome.kind === 'broken') return outcomes.find(({ kind }) => kind === 'broken')?.ref.step === outcome.ref.step;
   if (outcome.kind === 'entryLost') {
     const { index, op } = outcome.entry;
     const deletions = outcomes.filter((other) => other.kind === 'deleted').filter(isOwn);

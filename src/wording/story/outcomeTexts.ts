@@ -1,6 +1,7 @@
 // The sentences of a story, in the past tense. They say what followed an action, and claim no cause that the events don't have.
 
 import { taskName } from '../../model/jobs/mapreduce.ts';
+import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { type Outcome, type OutcomeKind, type OutcomeOf, type Tally, totalTimes } from '../../model/story.ts';
 import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
@@ -10,7 +11,7 @@ import { invariantName } from '../rules/invariants.ts';
 import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
-import { andList, plural, sentences, toPlainText } from '../text/richText.ts';
+import { plural, sentences, toPlainText } from '../text/richText.ts';
 import { isLateAnswer } from './arrange.ts';
 import { sentMessageText } from './commandSentences.ts';
 import { waitedText } from './obstacleText.ts';
@@ -208,11 +209,11 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   broken: {
     topic: 'commands',
     weight: 'major',
-    likeness: ({ invariant }) => invariant,
-    alike: ({ invariant }) => t`The guarantee “${invariantName(invariant)}” was broken.`,
-    mixed: (_, __, all) => {
-      const names = [...new Set(all.map(({ invariant }) => `“${invariantName(invariant)}”`))];
-      return t`Guarantees were broken: ${andList(names)}.`;
+    likeness: SAME,
+    // One fault breaks many guarantees. Like the alarm, this names the most serious of those that broke first.
+    alike: (first, _, all) => {
+      const [{ invariant } = first] = sortBySeverity(all.filter(({ ref }) => ref.step === first.ref.step));
+      return t`The guarantee “${invariantName(invariant)}” was broken.`;
     },
   },
   ignored: {

@@ -1,10 +1,13 @@
 // The time shown, as a line on the track and as a slider for the keyboard.
+
 import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { t } from '../../../translations/translate.ts';
 import { milestoneText } from '../../../wording/events/milestoneText.ts';
 import { secondsText } from '../../../wording/text/richText.ts';
 import { type TimeWindow, timeScale } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
+import { outlineStore } from '../../store/outline.ts';
 import { selectHeadTick, selectMilestones } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -73,6 +76,7 @@ export function Playhead(props: {
 export function Scrubber() {
   const headTick = useThrottled('timeline', selectHeadTick);
   const milestones = useThrottled('timeline', selectMilestones);
+  const scriptEnd = useStore(outlineStore)?.end.tick ?? 0;
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // Updates the DOM directly, to avoid rendering an invisible slider 60 times a second.
@@ -99,7 +103,7 @@ export function Scrubber() {
       type="range"
       aria-label={t`Time in the run, in milliseconds`}
       min={0}
-      max={Math.max(1, headTick)}
+      max={Math.max(1, headTick, scriptEnd)}
       step={1}
       defaultValue={0}
       onChange={(change) => void session.seek({ tick: Number(change.target.value) })}

@@ -1,14 +1,15 @@
 // The timeline at the bottom of the page: playback controls and the current time at the left, and the track at the right.
 
 import { GitBranch, Pause, Play, Square, StepBack, StepForward } from 'lucide-react';
-import { useId } from 'react';
+import { useEffect, useId } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { count, secondsText } from '../../../wording/text/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { PLAY_ACTION, STEP_ACTION, STEP_BACK_ACTION } from '../../actions/timeActions.ts';
-import { session } from '../../session/pageSession.ts';
+import { watchOutline } from '../../script/lookAhead.ts';
+import { backgroundEngine, session } from '../../session/pageSession.ts';
 import { selectBranch, selectBranches, selectPlaying, selectSearching } from '../../store/selectors.ts';
-import { usePage } from '../../store/store.ts';
+import { pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button, ButtonGroup } from '../../widgets/Button.tsx';
 import { branchText, otherBranches } from './branches.ts';
@@ -18,6 +19,7 @@ import { Track } from './Track.tsx';
 import './timeline.css';
 
 export default function Timeline() {
+  useEffect(() => watchOutline(pageStore, backgroundEngine.runLines), []);
   return (
     <section className="timeline" aria-label={t`Timeline`}>
       <div className="timeline-controls">

@@ -1,9 +1,12 @@
 // The timeline's track. The user drags to scrub, turns the wheel or pinches to zoom, and clicks a mark or branch to jump to it.
+
 import { type PointerEvent as ReactPointerEvent, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { t } from '../../../translations/translate.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { rulerMarks, timeScale } from '../../figures/timeWindow.ts';
 import { session } from '../../session/pageSession.ts';
+import { outlineStore } from '../../store/outline.ts';
 import {
   selectBranch,
   selectBranches,
@@ -21,6 +24,7 @@ import { branchNear, branchText, layoutBranches, type OtherBranch, otherBranches
 import {
   layoutTrackMarks,
   markNear,
+  pendingCaptionMilestones,
   pendingCommandMilestones,
   type TrackMark,
   verticalLinePositions,
@@ -70,15 +74,20 @@ export function Track() {
   const userCommands = useThrottled('timeline', selectUserCommands);
   const headTick = useThrottled('timeline', selectHeadTick);
   const coming = useThrottled('timeline', selectPendingCommandCount);
+  const captions = useStore(outlineStore)?.captions;
   const marks = useMemo(
     () =>
       layoutTrackMarks(
-        [...milestonesInLanes(lanes, milestones, setup), ...pendingCommandMilestones(userCommands, coming)],
+        [
+          ...milestonesInLanes(lanes, milestones, setup),
+          ...pendingCommandMilestones(userCommands, coming),
+          ...pendingCaptionMilestones(captions ?? [], milestones),
+        ],
         window,
         width,
         headTick,
       ),
-    [lanes, milestones, setup, userCommands, coming, window, width, headTick],
+    [lanes, milestones, setup, userCommands, coming, captions, window, width, headTick],
   );
   const lines = useMemo(() => verticalLinePositions(marks), [marks]);
   const ruler = useMemo(() => rulerMarks(window, width), [window, width]);

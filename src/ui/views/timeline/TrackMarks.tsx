@@ -55,7 +55,7 @@ function MarkSymbol({ mark }: { readonly mark: TrackMark }) {
     case 'snapshot':
       return <rect className="track-snapshot" x={x - 2.5} y={TRACK_ROWS.writes - 2.5} width={5} height={5} />;
     case 'note':
-      return <circle className="track-note" cx={x} cy={BOTTOM} r={2} />;
+      return <circle className="track-note" cx={x} cy={BOTTOM} r={3} />;
     case 'end':
     case 'failure':
       return <path className="track-stroke" d={`M${x} ${TOP - 3}v${TRACK_ROWS.trackHeight + 6}`} />;

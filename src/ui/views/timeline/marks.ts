@@ -2,6 +2,7 @@
 
 import type { StepIndex, Tick } from '../../../model/base/ids.ts';
 import { sortBySeverity } from '../../../model/raft/invariants.ts';
+import type { PlacedNote } from '../../../model/scenario/moment.ts';
 import type { UserCommand } from '../../../model/scenario/scenario.ts';
 import type { Milestone, MilestoneKind } from '../../../model/timeline.ts';
 import { t } from '../../../translations/translate.ts';
@@ -75,6 +76,13 @@ export function pendingCommandMilestones(userCommands: readonly UserCommand[], c
     const text = t`${commandEventText(command)} (to come)`;
     return { kind: 'fault', step: -1 - i, at, node: null, term: 0, text, by: 'hand' };
   });
+}
+
+/** Turns a script's captions into milestones, except those that the run has reached. */
+export function pendingCaptionMilestones(captions: readonly PlacedNote[], reached: readonly Milestone[]): Milestone[] {
+  return captions
+    .filter(({ step }) => step > (reached.at(-1)?.step ?? 0))
+    .map(({ step, tick: at, text }) => ({ kind: 'note', step, at, node: null, term: 0, text, by: 'script' }));
 }
 
 /**

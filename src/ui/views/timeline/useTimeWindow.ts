@@ -1,17 +1,21 @@
 // The time window of the timeline: the whole run, or the part that the user has zoomed into.
+
 import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { fittedRunWindow, panWindow, scrollToTime, type TimeWindow, zoomWindow } from '../../figures/timeWindow.ts';
+import { outlineStore } from '../../store/outline.ts';
 import { selectHeadTick, selectUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 
-/** Selects the end of the unzoomed timeline, which is after the end of the run and after all pending commands. */
-export const selectTimelineEnd = (state: PageState): number =>
-  fittedRunWindow(Math.max(selectHeadTick(state), selectUserCommands(state).at(-1)?.tick ?? 0)).to;
+/** Selects the end of the unzoomed timeline, which is after the run, its pending commands and its script. */
+export const selectTimelineEnd = (state: PageState, scriptEnd = 0): number =>
+  fittedRunWindow(Math.max(selectHeadTick(state), scriptEnd, selectUserCommands(state).at(-1)?.tick ?? 0)).to;
 
 /** Returns the visible time window and functions to zoom and pan it. A zoomed window follows the playhead. */
 export function useTimeWindow() {
-  const to = useThrottled('timeline', selectTimelineEnd);
+  const scriptEnd = useStore(outlineStore)?.end.tick ?? 0;
+  const to = useThrottled('timeline', (state) => selectTimelineEnd(state, scriptEnd));
   const whole = useMemo((): TimeWindow => ({ from: 0, to }), [to]);
   const [zoomedWindow, setZoomedWindow] = useState<TimeWindow | null>(null);
 

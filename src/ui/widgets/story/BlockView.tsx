@@ -62,6 +62,7 @@ function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: Story
       ) : (
         <button
           type="button"
+          tabIndex={-1}
           title={t`Go to this moment`}
           aria-current={chosen?.key === key || undefined}
           onClick={() => onJump(row)}
@@ -69,15 +70,21 @@ function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: Story
           {words}
         </button>
       )}
-      {chosen?.key === key && !isWhyApart && <WhyButton row={row} />}
+      {chosen?.key === key && !isWhyApart && <WhyButton row={row} tabIndex={-1} />}
     </Tag>
   );
 }
 
-export function WhyButton({ row: { why } }: { readonly row: StoryRow }): ReactNode {
+export function WhyButton({
+  row: { why },
+  tabIndex,
+}: {
+  readonly row: StoryRow;
+  readonly tabIndex?: number;
+}): ReactNode {
   return (
     why && (
-      <button type="button" className="story-why" onClick={() => explainEvent(why)}>
+      <button type="button" className="story-why" tabIndex={tabIndex} onClick={() => explainEvent(why)}>
         {t`Why?`}
       </button>
     )

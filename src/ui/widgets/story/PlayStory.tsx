@@ -3,8 +3,15 @@ import { type ReactNode, useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { scriptCaption } from '../../../wording/captions/caption.ts';
 import { stageCaption } from '../../../wording/captions/stageCaption.ts';
-import { laterRows } from '../../../wording/story/blocks.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
+import {
+  findHeadings,
+  type Headings,
+  hasHeadings,
+  laterSections,
+  NO_HEADINGS,
+} from '../../../wording/story/headings.ts';
+import { outlineStore } from '../../store/outline.ts';
 import { selectHeadTick, selectScenario } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -34,17 +41,18 @@ function Told({ source, onLeave }: Props & { readonly source: ShownStory }): Rea
   const jump = useStore(rowJumpStore);
   const { story, world, episodes, lastEpisode, laterNotes, bugTitle, isFromSender } = source;
   const { setup } = usePage(selectScenario);
+  const headings = useHeadings();
   const pausedAt = useThrottled('caption', (live) => pausedTick(jump?.origin ?? live));
   const headTick = useThrottled('caption', (state) => (state.step < state.headStep ? selectHeadTick(state) : null));
   const stuck = useMemo(() => {
     if (pausedAt === null || scriptCaption(world) !== null) return '';
     return stageCaption({ world, milestones: [], at: pausedAt, isPaused: true }).stuck;
   }, [world, pausedAt]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only passing an action changes what comes later
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only passing an action or a caption changes what comes later
   const later = useMemo(
-    () => laterRows({ ...source, notes: laterNotes }, world.step, LISTED_BLOCKS),
+    () => laterSections({ ...source, notes: laterNotes }, headings, LISTED_BLOCKS),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the same
-    [episodes, lastEpisode, story.actions, laterNotes, bugTitle, isFromSender],
+    [episodes, lastEpisode, story.actions, world.director.captionStep, headings, laterNotes, bugTitle, isFromSender],
   );
   const remarks = useMemo(() => setupRemarks(setup, bugTitle), [setup, bugTitle]);
   const onJump = useCallback(
@@ -56,7 +64,7 @@ function Told({ source, onLeave }: Props & { readonly source: ShownStory }): Rea
   );
   const origin = jump?.origin.shownAt ?? headTick;
   return (
-    <StoryList {...{ source, remarks, stuck, later, onJump }} chosen={jump?.row}>
+    <StoryList {...{ source, headings, remarks, stuck, later, onJump }} chosen={jump?.row}>
       {story.actions.length > 0 && !jump && <ReplayButton from={story.step} onClick={onLeave} />}
       {origin !== null && <BackButton to={origin} />}
     </StoryList>
@@ -64,3 +72,11 @@ function Told({ source, onLeave }: Props & { readonly source: ShownStory }): Rea
 }
 
 const pausedTick = ({ playing, shownAt }: PageState): number | null => (playing ? null : Math.floor(shownAt));
+
+function useHeadings(): Headings {
+  const { script } = usePage(selectScenario);
+  const isHeaded = useMemo(() => hasHeadings(script), [script]);
+  const milestones = useThrottled('caption', (state) => (isHeaded ? state.milestones : null));
+  const foreseen = useStore(outlineStore)?.captions;
+  return useMemo(() => (milestones ? findHeadings(milestones, foreseen) : NO_HEADINGS), [milestones, foreseen]);
+}

@@ -22,18 +22,20 @@ export const rowJumpStore = createStore<RowJump | null>(() => null);
 pageStore.subscribe(({ scenario, branches, step, playing }) => {
   const jump = rowJumpStore.getState();
   if (!jump) return;
-  const hasLeft = jump.hasArrived && (playing || step !== jump.row.step);
+  const hasLeft = jump.hasArrived && (playing || step !== (jump.row.target ?? jump.row.step));
   if (hasLeft || scenario !== jump.origin.scenario || branches !== jump.origin.branches)
     rowJumpStore.setState(null, true);
 });
 
 export async function jumpToRow(row: StoryRow): Promise<void> {
-  const { step, tick, why = null } = row;
+  const { tick, why = null } = row;
+  const step = row.target ?? row.step;
   if (step === null) return;
   const jump = { origin: rowJumpStore.getState()?.origin ?? pageStore.getState(), row, hasArrived: false };
   session.pause();
   if (pageStore.getState().selection?.kind === 'event') leaveWhy();
-  rowJumpStore.setState(jump, true);
+  // A caption unfolds when its moment is shown, so there the story follows.
+  rowJumpStore.setState(row.kind === 'caption' ? null : jump, true);
   pageStore.setState({ markedEvent: why });
   await (tick === undefined ? session.seek({ step }) : showMoment(session, { step, tick }));
   if (rowJumpStore.getState() === jump) rowJumpStore.setState({ ...jump, hasArrived: true }, true);

@@ -8,6 +8,7 @@ interface FollowedEnd {
   readonly onScroll: () => void;
   /** For a change that the reader has made further up. */
   readonly stopFollowing: () => void;
+  readonly startFollowing: () => void;
 }
 
 /** Of the list's height, so much goes to the later actions, if the current one leaves it. */
@@ -20,6 +21,11 @@ function scrollToEnd(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement
   list.scrollTop = Math.max(lowest, Math.min(offsetTop, lowest + LATER_SHARE * list.clientHeight));
 }
 
+function isEndInSight(list: HTMLElement, end: HTMLElement): boolean {
+  const below = end.offsetTop + end.offsetHeight - list.scrollTop;
+  return below > 0 && below <= list.clientHeight + SLACK_PX;
+}
+
 /** `content` changes whenever the end may have moved. */
 export function useFollowedEnd(content: string): FollowedEnd {
   const list = useRef<HTMLElement>(null);
@@ -28,7 +34,9 @@ export function useFollowedEnd(content: string): FollowedEnd {
   // The event of our own scrolling comes a frame later, when the list may have another size.
   const ownTop = useRef<number | null>(null);
   const follow = useCallback((): void => {
-    if (!isFollowing.current || !list.current || !end.current) return;
+    if (!list.current || !end.current) return;
+    isFollowing.current ||= isEndInSight(list.current, end.current);
+    if (!isFollowing.current) return;
     scrollToEnd(list.current, end.current);
     ownTop.current = list.current.scrollTop;
   }, []);
@@ -43,11 +51,13 @@ export function useFollowedEnd(content: string): FollowedEnd {
   function onScroll(): void {
     if (!list.current || !end.current || list.current.scrollTop === ownTop.current) return;
     ownTop.current = null;
-    const below = end.current.offsetTop + end.current.offsetHeight - list.current.scrollTop;
-    isFollowing.current = below > 0 && below <= list.current.clientHeight + SLACK_PX;
+    isFollowing.current = isEndInSight(list.current, end.current);
   }
   const stopFollowing = useCallback((): void => {
     isFollowing.current = false;
   }, []);
-  return { list, end, onScroll, stopFollowing };
+  const startFollowing = useCallback((): void => {
+    isFollowing.current = true;
+  }, []);
+  return { list, end, onScroll, stopFollowing, startFollowing };
 }

@@ -23,10 +23,12 @@ export default function LessonStory({ isOpen }: { readonly isOpen: boolean }): R
   const source = useStorySource(notes, left?.page);
   const { setup, title } = usePage(selectScenario);
   const [clicked, setClicked] = useState<StoryRow>();
-  const chosen = usePage((page) => (left?.isByStory && page.step === clicked?.step ? clicked : undefined));
+  const chosen = usePage((page) =>
+    left?.isByStory && page.step === (clicked?.target ?? clicked?.step) ? clicked : undefined,
+  );
   const onJump = useCallback((row: StoryRow): void => {
     setClicked(row);
-    if (row.step !== null) void rewindToStep(session, row.step);
+    if (row.step !== null) void rewindToStep(session, row.target ?? row.step);
   }, []);
   const frame = useRef<HTMLDivElement>(null);
   const isAnswered = question !== null && question.right !== null;
