@@ -106,17 +106,18 @@ test('the story follows its end, unless the reader has scrolled away', async ({ 
   await page.mouse.wheel(0, -5000);
   await expect.poll(() => scrollOf(story)).toBe(0);
   await playground.command('pause n5');
-  await expect(onStage).toContainText('You paused n5.');
+  await expect(current).toContainText('You paused n5.');
+  await expect(onStage).toHaveCount(0);
   expect(await scrollOf(story)).toBe(0);
 
   await page.mouse.wheel(0, 5000);
-  await expect(onStage).toHaveCount(0);
+  await expect(current).toBeInViewport(WHOLE);
   await playground.tool('Heal').click();
   await expect(current).toContainText('You restarted n4.');
   await expect(current).toBeInViewport(WHOLE);
 });
 
-test('the stage tells the action whenever the column can’t', async ({ playground, page }) => {
+test('the stage tells the action whenever Story isn’t shown', async ({ playground, page }) => {
   await playground.open(HEALED.link);
   const caption = page.locator('.caption');
   const deletion = caption.getByRole('button', { name: DELETION });

@@ -10,8 +10,10 @@ export function watchScrollHintClicks(): void {
 }
 
 function scrollIfOnArrow(click: MouseEvent): void {
-  const box = click.target instanceof Element ? click.target.closest('.more-below') : null;
-  if (!box) return;
+  const target = click.target instanceof Element ? click.target : null;
+  const box = target?.closest('.more-below');
+  // A phone's line of the story opens all of it, which shows more than scrolling would.
+  if (!box || target?.closest('.story-newest')) return;
   const { opacity, fontSize } = getComputedStyle(box, '::after');
   const { left, bottom } = box.getBoundingClientRect();
   const distance = Math.hypot(click.clientX - left - box.clientWidth / 2, click.clientY - bottom);

@@ -22,7 +22,9 @@ export const rowJumpStore = createStore<RowJump | null>(() => null);
 pageStore.subscribe(({ scenario, branches, step, playing }) => {
   const jump = rowJumpStore.getState();
   if (!jump) return;
-  const hasLeft = jump.hasArrived && (playing || step !== (jump.row.target ?? jump.row.step));
+  const { row } = jump;
+  const isAtRow = step >= (row.target ?? row.step ?? 0) && step <= (row.step ?? 0);
+  const hasLeft = jump.hasArrived && (playing || !isAtRow);
   if (hasLeft || scenario !== jump.origin.scenario || branches !== jump.origin.branches)
     rowJumpStore.setState(null, true);
 });
