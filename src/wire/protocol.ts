@@ -38,6 +38,7 @@ import type { StopReplay } from '../model/scenario/stopReplay.ts';
 import type { BranchInfo, Milestone, MilestoneKind, UndoneCommand } from '../model/timeline.ts';
 import type { Delta } from './delta.ts';
 import type { LineResults, LinesProgress, LinesRequest } from './lines.ts';
+import type { MessageEnd, MessageEndRequest } from './messageEnd.ts';
 import type { RunSegment, SegmentRequest } from './segment.ts';
 import type { WhyReply, WhyRequest } from './why.ts';
 
@@ -131,6 +132,7 @@ export type EngineRequest =
   /** Asks for the world before the step that led to the cursor. */
   | { readonly type: 'before' }
   | WhyRequest
+  | MessageEndRequest
   /** What the lines by hand have done up to a moment. */
   | { readonly type: 'notes'; readonly shownAt: number }
   /** Asks where a key of the MapReduce job is at the cursor. With null, the engine chooses a frequent key. */
@@ -375,6 +377,7 @@ export type EngineReply =
   /** `delta` turns the world at the cursor into the world one step earlier. */
   | { readonly type: 'before'; readonly delta: Delta }
   | WhyReply
+  | { readonly type: 'messageEnd'; readonly end: MessageEnd }
   | { readonly type: 'notes'; readonly notes: readonly PlacedNote[] }
   | { readonly type: 'taskSizes'; readonly sizes: TaskSizes }
   | { readonly type: 'keyTrail'; readonly trail: KeyTrail | null }

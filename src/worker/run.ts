@@ -65,6 +65,7 @@ const TOOL_REQUESTS = [
   'why',
   'whatIf',
   'followKey',
+  'messageEnd',
   'taskSizes',
 ] as const;
 

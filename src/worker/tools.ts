@@ -10,6 +10,7 @@ import { dotDetails, runDot } from '../engine/measurement.ts';
 import { replayToStop } from '../engine/replayToStop.ts';
 import { reviewPuzzle } from '../engine/reviewPuzzle.ts';
 import { followKey } from '../engine/timeline/followKey.ts';
+import { findMessageEnd } from '../engine/timeline/messageEnd.ts';
 import { loseMessage } from '../engine/timeline/whatIf.ts';
 import { explain, originOf } from '../engine/timeline/why.ts';
 import { reportTrial } from '../engine/trial.ts';
@@ -92,6 +93,11 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
       case 'followKey': {
         const timeline = run.timeline();
         return { type: 'keyTrail', trail: timeline && followKey(timeline, request.key) };
+      }
+      case 'messageEnd': {
+        const timeline = run.timeline();
+        if (!timeline) return failedReply({ code: 'no-scenario' });
+        return { type: 'messageEnd', end: findMessageEnd(timeline, request.message, request.horizon) };
       }
       case 'taskSizes':
         return { type: 'taskSizes', sizes: largestTasks(request.job, request.data) };

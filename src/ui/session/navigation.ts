@@ -5,6 +5,7 @@ import type { Cursor } from '../../model/scenario/scenario.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
+import type { MessageEnd, SentMessage } from '../../wire/messageEnd.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import { requestProblemText } from '../../wording/problems/requestProblem.ts';
 import type { Figure2LineId } from '../../wording/rules/figure2.ts';
@@ -25,6 +26,7 @@ export interface Navigation {
   fingerprint(): Promise<string | null>;
   jump(kinds: readonly MilestoneKind[], forward: boolean): Promise<void>;
   jumpToLine(line: Figure2LineId): Promise<void>;
+  seekMessageEnd(message: SentMessage): Promise<MessageEnd | null>;
   runToBreakpoint(forward: boolean, only?: string): Promise<void>;
   stepProcess(id: NodeId, forward: boolean): Promise<void>;
   switchBranch(branch: number, cursor?: Cursor): Promise<void>;
@@ -93,6 +95,21 @@ export function createNavigation(
     };
     let isDone = false;
     while (!isDone && requests.isLatest(id)) isDone = await ask(() => request, receive);
+  }
+
+  /** Moves to a message's arrival or loss, if there is one. Returns null if the request has failed or was cancelled. */
+  async function seekMessageEnd(message: SentMessage): Promise<MessageEnd | null> {
+    pause();
+    const id = requests.begin();
+    const end = await ask(
+      () => ({ type: 'messageEnd', message, horizon: SEARCH_HORIZON_MS }),
+      (reply) => {
+        requests.refuse(reply, t`Couldn’t go to that moment`);
+        return reply.type === 'messageEnd' ? reply.end : null;
+      },
+    );
+    if (end?.kind === 'step') await requests.seekTo(() => ({ step: end.step }), id);
+    return requests.isLatest(id) ? end : null;
   }
 
   /** Moves to the next (or previous) step that hits a breakpoint. With `only`, just the breakpoint with that text counts. */
@@ -182,7 +199,7 @@ export function createNavigation(
     if (!isReached) await requests.seekTo(() => target, id);
   }
 
-  return { seek, step, stepBack, fingerprint, jump, jumpToLine, runToBreakpoint, stepProcess, switchBranch };
+  return { seek, step, stepBack, fingerprint, jump, jumpToLine, seekMessageEnd, runToBreakpoint, stepProcess, switchBranch };
 }
 
 const searchLimit = (state: PageState): Tick =>

@@ -23,6 +23,7 @@ import { rich } from '../../widgets/Rich.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, PanelHeader, PanelSection } from './Facts.tsx';
+import { MessageEnds } from './MessageEnds.tsx';
 import { yesOrNo } from './phrases.ts';
 import { SnapshotContents } from './SnapshotPanel.tsx';
 import { configWriteFacts, shardDataFacts } from './shardFacts.ts';
@@ -57,6 +58,7 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
           isHeartbeat(message) ? (isReply(message) ? t`reply to a heartbeat` : t`a heartbeat [as kind of message]`) : ''
         }
       />
+      <MessageEnds envelope={envelope} />
       <ActionRow target={{ kind: 'message', id }} ids={['deliver', 'delay', 'duplicate', 'drop']} />
       {message.type === 'InstallSnapshot' ? (
         <div className="long-names">
@@ -122,8 +124,11 @@ function MessageRoute({
 }) {
   const now = useThrottled('inspector', selectShownTick);
   const { from, to, sentAt } = envelope;
+  // A crash of the paused receiver loses the message without an event.
+  const isDiscarded =
+    ended?.type === 'MessageHeld' && !nodeOf(world, to)?.inbox.some(({ seq }) => seq === envelope.seq);
   const [fate, when] = ended
-    ? [t(ENDINGS[ended.type] ?? later`last seen`), `${secondsText(ended.at)} s`]
+    ? [t((!isDiscarded && ENDINGS[ended.type]) || later`last seen`), `${secondsText(ended.at)} s`]
     : predictDelivery(world, envelope, now);
   const sender = <MentionButton target={{ kind: 'node', id: from }}>{from}</MentionButton>;
   const receiver = <MentionButton target={{ kind: 'node', id: to }}>{to}</MentionButton>;

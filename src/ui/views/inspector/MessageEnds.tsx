@@ -1,0 +1,77 @@
+// The buttons that lead from a message to its two ends: the step that sent it, and the step of its arrival or loss.
+import { ArrowLeftToLine, ArrowRightToLine } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Envelope } from '../../../model/network/message.ts';
+import { countStops } from '../../../model/scenario/director.ts';
+import { t } from '../../../translations/translate.ts';
+import type { MessageEnd } from '../../../wire/messageEnd.ts';
+import { secondsText } from '../../../wording/text/richText.ts';
+import { notify } from '../../session/notices.ts';
+import { session } from '../../session/pageSession.ts';
+import { revealStep } from '../../session/revealStep.ts';
+import { selectHasPanels } from '../../store/selectors.ts';
+import { type PageState, pageStore, usePage } from '../../store/store.ts';
+import { chooseTab, setSelection } from '../../store/view.ts';
+import { Button } from '../../widgets/Button.tsx';
+import { restFocusOn } from '../../widgets/keepFocus.ts';
+import { pendingViews } from '../../widgets/lazyView.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../../widgets/useMedia.ts';
+
+/** A jump would pass the stops of a lesson, question or puzzle, and give their answers away. */
+const selectOffersEnds = (state: PageState): boolean =>
+  selectHasPanels(state) && countStops(state.scenario.script) === 0;
+
+export function MessageEnds({ envelope }: { readonly envelope: Envelope }): ReactNode {
+  if (!usePage(selectOffersEnds)) return null;
+  return (
+    <div className="action-row">
+      <Button className="small" title={t`Go to the step that sent it`} onClick={() => void goToSending(envelope)}>
+        <ArrowLeftToLine aria-hidden />
+        {t`To sending`}
+      </Button>
+      <Button
+        className="small"
+        title={t`Go to the step in which it arrives or is lost`}
+        onClick={() => void goToEnd(envelope)}
+      >
+        {t`To arrival or loss`}
+        <ArrowRightToLine aria-hidden />
+      </Button>
+    </div>
+  );
+}
+
+/** A duplicate leads to the sending of its original. */
+async function goToSending({ cause: { step } }: Envelope): Promise<void> {
+  await session.seek({ step });
+  if (pageStore.getState().step === step) await showStep();
+}
+
+async function goToEnd({ to, cause, copy }: Envelope): Promise<void> {
+  const end = await session.seekMessageEnd({ to, cause, copy });
+  if (end?.kind === 'step') await showStep();
+  else if (end)
+    notify(pageStore, { tone: 'info', title: t`Nothing more found`, detail: notFoundText(end, to), action: null });
+}
+
+function notFoundText(end: Exclude<MessageEnd, { kind: 'step' }>, receiver: string): string {
+  if (end.kind === 'untold') return t`The recording doesn’t say whether this message arrived.`;
+  const time = secondsText(end.until);
+  return end.kind === 'held'
+    ? t`The search ended at ${time} s, with ${receiver} still paused. Resume it, so that it handles this message.`
+    : t`The search ended at ${time} s, with this message still in flight.`;
+}
+
+const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+
+/** Shows the step in place of the message, and gives it the focus, so that Tab leads on to the step's messages. */
+async function showStep(): Promise<void> {
+  setSelection(null);
+  if (matchesMedia(ONE_PANEL_QUERY)) chooseTab('step');
+  else revealStep();
+  // The step's panel may have to load and render first.
+  await nextFrame();
+  await Promise.all(pendingViews);
+  await nextFrame();
+  restFocusOn(document.querySelector<HTMLElement>('.step-panel'));
+}
