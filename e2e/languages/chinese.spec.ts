@@ -101,7 +101,7 @@ for (const [place, link, tag] of [
     await playground.showDetails();
     await playground.page.locator('[data-node]').first().dispatchEvent('click');
     await lookAtViews(playground, place);
-    await playground.open(`${link}&tab=overview`);
+    await playground.open(`${link}&tab=step`);
     await expect(playground.page.locator('.step-panel')).toBeVisible();
     await look(playground, `${place}-step`);
   });

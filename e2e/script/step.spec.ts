@@ -20,7 +20,7 @@ test('one panel follows the steps in both directions, with the logs in view', { 
   await playground.open(FORGETS);
   if (isMobile) await playground.show('This step');
   const panel = page.getByRole('region', { name: 'This step' });
-  const votedFor = panel.locator('.fact', { hasText: 'votedFor' });
+  const votedFor = panel.locator('.step-change', { hasText: 'votedFor' });
   for (let step = 1; step <= 5; step++) await playground.transport('One step forward').click();
   await expect(panel.getByRole('heading', { name: 'Step 5' })).toBeVisible();
   await playground.transport('One step back').click();
@@ -29,8 +29,9 @@ test('one panel follows the steps in both directions, with the logs in view', { 
   await expect(panel).toContainText('n2 restarts without its vote.');
   await expect(panel).toContainText('Not followed: Before you answer');
   await panel.getByRole('button', { name: 'Breakpoint: n2.votedFor changes' }).click();
-  await expect(panel.getByRole('checkbox')).toHaveCount(1);
-  await panel.getByRole('button', { name: 'Previous breakpoint' }).click();
+  await panel.getByRole('button', { name: 'Breakpoints', exact: true }).click();
+  await expect(page.getByRole('dialog').getByRole('checkbox')).toHaveCount(1);
+  await page.getByRole('dialog').getByRole('button', { name: 'Previous breakpoint' }).click();
   await expect(votedFor).toContainText(/was nobody→ is now n1/);
   if (isMobile) return;
   await expect(playground.view('Logs')).toBeVisible();
@@ -38,13 +39,124 @@ test('one panel follows the steps in both directions, with the logs in view', { 
   await expect(panel).toBeHidden();
 });
 
-test('links to Figure 2 and the overview open them in the panel', async ({ playground }) => {
-  const panel = playground.page.getByRole('region', { name: 'This step' });
-  await playground.open('#v=1&p=first-election&at=9.202&tab=figure2');
-  await expect(panel.getByRole('heading', { name: 'Leaders' })).toBeVisible();
-  await playground.open('#v=1&p=first-election&at=9.202&tab=overview');
-  await expect(panel.getByText('seed', { exact: true })).toBeInViewport();
+/** n3 refuses an AppendEntries in step 145. */
+const figure8 = (step: number, rest = '') => `#v=1&e=9&p=figure-8&at=${step}.660${rest}`;
+
+test('links open the step, Figure 2, the overview and a selection', async ({ playground, page }) => {
+  const card = page.getByRole('region', { name: 'This step' });
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  const script = playground.view('Script');
+  for (const [fields, ...shown] of [
+    ['tab=figure2', playground.view('Figure 2').getByRole('heading', { name: 'Leaders' }), playground.story],
+    ['tab=step&open=details', card, playground.view('Logs'), playground.story],
+    ['tab=overview', playground.view('Overview').getByText('seed', { exact: true }), playground.story],
+    ['tab=step&open=script', card, script],
+    ['tab=spacetime&open=step,script', card, script, playground.view('Space-time')],
+    ['tab=story&sel=n3', inspector],
+    ['tab=step&open=script&sel=n3', inspector, script],
+  ] as const) {
+    await playground.open(figure8(145, `&${fields}`));
+    for (const part of [...shown, card, inspector, script, playground.story])
+      await expect(part, fields).toBeVisible({ visible: shown.includes(part) });
+  }
 });
+
+test('a step leads to its messages and its rule', { tag: '@phone' }, async ({ playground, page, isMobile }) => {
+  const card = page.getByRole('region', { name: 'This step' });
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  await playground.open(figure8(145, '&tab=step'));
+  await expect(card.getByRole('term')).toHaveText(['got', 'changed', 'sent', 'rule']);
+  await expect(card).toContainText('AppendEntries from n1 term 4 prevLogIndex 2 prevLogTerm 2');
+  await card.getByRole('button', { name: 'AppendEntriesReply' }).click();
+  await expect(inspector).toContainText('conflictIndex');
+
+  // The reply stays selected until it arrives.
+  await playground.transport('One step forward').click();
+  await playground.atStep(146);
+  await expect(inspector).toBeVisible();
+  for (const step of [147, 148, 149]) {
+    await playground.transport('One step forward').click();
+    await playground.atStep(step);
+  }
+  await expect(card.locator('[data-row=got]')).toContainText('AppendEntriesReply from n3 term 4 success false');
+  await expect(card.locator('[data-row=changed]')).toContainText(/nextIndex\[n3\] was 3→ is now 2/);
+  await expect(card.locator('[data-row=sent]')).toContainText('AppendEntries to n3 term 4 prevLogIndex 1');
+
+  // This step deletes an entry and then appends two, so two lines of Figure 2 apply.
+  await playground.open('#v=1&e=9&p=figure-8&at=222.1030&tab=step');
+  await expect(card.locator('[data-row=rule]')).toContainText('delete it and everything after it');
+  await card.getByRole('button', { name: 'rule', exact: true }).click();
+  await expect(playground.view('Figure 2').locator('[aria-current]')).toContainText(
+    'delete it and everything after it',
+  );
+  await expect(card).toBeVisible({ visible: !isMobile });
+  await expect(page.locator('.caption .story')).toHaveCount(isMobile ? 1 : 0);
+  await playground.show('Story');
+  await expect(page.locator('.caption .story')).toHaveCount(0);
+});
+
+test('the step, a server, Story and Script share the column by fixed rules', async ({ playground, page }) => {
+  const card = page.getByRole('region', { name: 'This step' });
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  await page.setViewportSize({ width: 1366, height: 640 });
+  await playground.open(figure8(144, '&sel=n3'));
+  await playground.transport('One step forward').click();
+  await playground.atStep(145);
+  await inspector.getByRole('button', { name: 'Breakpoint: n3.log changes' }).click();
+  await expect(inspector.getByRole('button', { pressed: true })).toHaveCount(1);
+  await expect(page.locator('.caption .story')).toBeVisible();
+  await expect(playground.story).toBeHidden();
+  await expect(card).toBeHidden();
+
+  await playground.show('Story');
+  await expect(inspector).toBeHidden();
+  await card.getByRole('button', { name: 'Next step of n3' }).click();
+  await expect(card).toContainText('log added entry 2');
+  await expect(card.getByRole('button', { name: 'Next step of n3' })).toBeFocused();
+
+  await playground.show('Script');
+  await expect(card).toBeHidden();
+  await playground.transport('One step forward').click();
+  await expect(card.getByRole('term')).toHaveText(['line 46']);
+  const rows = (scroller: Element) => scroller.clientHeight / Number.parseFloat(getComputedStyle(scroller).lineHeight);
+  await expect.poll(() => page.locator('.cm-scroller').evaluate(rows)).toBeGreaterThanOrEqual(8);
+});
+
+const SPLIT = `raft 1
+nodes 5  clerks 2  seed 1001
+timeout n1
+by hand
+@200 partition n1, n2 | n3, n4, n5
+@300 call c1 put x 1
+@600 heal
+`;
+
+for (const [name, link] of [
+  ['a scenario', figure8(144, '&tab=step')],
+  ['free play', `#v=1&t=${encodeURIComponent(SPLIT)}&at=60.1&tab=step`],
+])
+  test(`over 100 steps of ${name}, the tabs don’t move and no line stands twice`, async ({ playground, page }) => {
+    await page.setViewportSize({ width: 1366, height: 640 });
+    await playground.open(link);
+    const first = await playground.step();
+    const tabs = page.getByRole('tablist', { name: 'The side column' });
+    const place = await tabs.boundingBox();
+    for (let step = first + 1; step <= first + 100; step++) {
+      await page.keyboard.press('ArrowRight');
+      await page.waitForFunction(
+        (title) => document.querySelector('.step-head h2')?.textContent === title,
+        `Step ${step}`,
+      );
+      expect(await tabs.boundingBox()).toEqual(place);
+      const parts = await page.locator('.caption, .step-event, [data-side-view]').allInnerTexts();
+      const caption = await page.locator('.caption-text.authored > :is(h2, .reason, .lead)').allInnerTexts();
+      const lines = parts
+        .flatMap((text) => [...new Set(text.split(/\s*(?:\n|Why\?)\s*/))])
+        .filter((line) => line !== '' && !caption.join(' ').includes(line));
+      expect(parts).toHaveLength(3);
+      expect(lines, `step ${step}`).toEqual([...new Set(lines)]);
+    }
+  });
 
 test('the address bar is a link to what is shown, and adds nothing to the history', async ({ playground, context }) => {
   const { page } = playground;
@@ -92,7 +204,7 @@ for (const [name, text, steps] of [
     for (let step = 1; step <= steps; step++) {
       await playground.transport('One step forward').click();
       await expect(panel.getByRole('heading', { name: `Step ${step}` })).toBeInViewport();
-      await expect(panel.getByText('Breakpoints', { exact: true })).toBeInViewport({ ratio: 0.99 });
+      await expect(panel.getByRole('definition').last()).toBeInViewport({ ratio: 0.99 });
     }
   });
 }

@@ -5,6 +5,8 @@ import type { RuleId } from './raft/rule.ts';
 export interface RecordedRun {
   readonly endsAt: Tick;
   readonly untold: readonly MissingData[];
+  /** The program's field for each of the paper's, such as `server.commitIndex`; null if none was found. */
+  readonly fields: readonly { readonly key: string; readonly field: string | null }[];
   /** The servers' logs were reconstructed from their messages. */
   readonly hasImpliedLogs: boolean;
   readonly hasFailedTest: boolean;

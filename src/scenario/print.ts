@@ -72,7 +72,7 @@ function printWhen(when: StatementTime): string {
 }
 
 /** Prints an action as lines, without its time. */
-function printAction(action: ScriptAction): string[] {
+export function printAction(action: ScriptAction): string[] {
   switch (action.do) {
     case 'command':
       return printCommand(action.command).split('\n');

@@ -10,7 +10,7 @@ export type View = ComponentType<object>;
 
 export const Stage = lazyView(() => import('./views/stage/Stage.tsx'));
 export const Inspector = lazyView(() => import('./views/inspector/Inspector.tsx'));
-export const StepPanel = lazyView(() => import('./views/inspector/StepPanel.tsx'));
+export const StepPanel = lazyView(() => import('./views/inspector/step/StepPanel.tsx'));
 export const Events = lazyView(() => import('./views/events/Events.tsx'));
 
 export const Logs = lazyView(() => import('./views/logs/Logs.tsx'));

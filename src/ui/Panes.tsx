@@ -7,7 +7,7 @@ import { inEnglish, t } from '../translations/translate.ts';
 import { runAction } from './actions/action.ts';
 import { DRAW_LOGS_ACTION, ENLARGE_ACTIONS, showChartOfRun } from './actions/pageActions.ts';
 import { DEBUG_PARTS } from './debugParts.ts';
-import { Events, Inspector, Logs, StepPanel, type View, ViewSlot } from './LazyViews.tsx';
+import { Events, Figure2, Inspector, Logs, StepPanel, type View, ViewSlot } from './LazyViews.tsx';
 import { selectAnsweredQuestion, selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
 import { selectShared } from './store/shared.ts';
 import { type PageState, type PanelId, usePage } from './store/store.ts';
@@ -39,8 +39,8 @@ export const VIEWS: Readonly<Record<TabId, View | undefined>> = {
   mapreduce: lazyView(() => import('./views/mapreduce/MapReduce.tsx')),
   history: lazyView(() => import('./views/history/HistoryTab.tsx')),
   step: StepPanel,
-  overview: StepPanel,
-  figure2: StepPanel,
+  overview: lazyView(() => import('./views/inspector/Overview.tsx')),
+  figure2: Figure2,
   checks: lazyView(() => import('./views/checks/Checks.tsx')),
   scenario: lazyView(() => import('./views/editor/ScenarioTab.tsx')),
 };

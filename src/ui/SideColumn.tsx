@@ -7,6 +7,7 @@ import { selectHasProblem } from './store/problem.ts';
 import { selectIsAskingWhy, selectIsStepOpen, selectScenario } from './store/selectors.ts';
 import { selectShared } from './store/shared.ts';
 import { type PageState, usePage } from './store/store.ts';
+import { selectIsStoryCovered } from './store/storyPlace.ts';
 import { sideTabs, type TabId } from './store/tabs.ts';
 import { openTab } from './store/view.ts';
 import { focusSource } from './widgets/focusSource.ts';
@@ -19,6 +20,7 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   const hasSelection = usePage(selectHasSelection);
   const hasProblem = usePage(selectHasProblem);
   const isStepOpen = usePage(selectIsStepOpen);
+  const isStoryCovered = usePage(selectIsStoryCovered);
   const shared = usePage(selectShared);
   const wanted = usePage(selectSideTab);
   const tabs = sideTabs(usePage(selectScenario).setup);
@@ -51,7 +53,7 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
           {hasProblem && <ProblemPanel />}
           {!hasProblem && isStepOpen && <Step isHidden={hasSelection} />}
           {!hasProblem && open && (
-            <Tabs name={t`The side column`} tabs={tabs} open={open.id} onOpen={openTab}>
+            <Tabs name={t`The side column`} tabs={tabs} open={open.id} isCovered={isStoryCovered} onOpen={openTab}>
               <div className="panel" data-side-view={inEnglish(() => t(open.label))}>
                 <ViewSlot name={t`The view "${t(open.label)}"`} view={VIEWS[open.id]} />
               </div>
@@ -63,11 +65,11 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   );
 }
 
-/** While it's hidden, the panel keeps its open sections. The picture of causes has a panel of its own. */
+/** A selection only hides the card, so that the focus can return to it. The picture of causes has a card of its own. */
 function Step({ isHidden }: { readonly isHidden: boolean }): ReactNode {
   if (usePage(selectIsAskingWhy)) return null;
   return (
-    <div className="side-details" hidden={isHidden}>
+    <div className="side-step" hidden={isHidden}>
       <ViewSlot name={t`The step`} view={StepPanel} />
     </div>
   );

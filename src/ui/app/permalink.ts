@@ -258,7 +258,7 @@ function showView(store: PageStore, { cursor, view, breakpoints = [] }: Link): v
     ...(cursor && cursor.tick > shownAt && cursor.tick < nextAt && { shownAt: cursor.tick }),
     sideTab: view.open?.includes('script') ? 'scenario' : 'story',
     ...(tab && withTab(store.getState(), tab)),
-    ...(view.open?.includes('step') && { isStepOpen: true }),
+    isStepOpen: view.open?.includes('step') ?? false,
     wantsDetails: view.open?.includes('details') ?? false,
     ...(view.open?.includes('compare') && { dialog: 'compare' }),
     ...(view.speed !== null && { speed: view.speed }),

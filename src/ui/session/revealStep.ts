@@ -1,12 +1,19 @@
 // What the page does when the user steps, or a run stops at a breakpoint.
-import { selectArea, selectIsStepOpen } from '../store/selectors.ts';
+import { messageId } from '../../model/network/message.ts';
+import { selectArea } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
-import { setStepOpen } from '../store/view.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 
-/** Opens the panel of the step, as a debugger does when it stops. A phone keeps its view, because it has room for only one. */
+/**
+ * Opens the step's card, as a debugger does when it stops. A selected message gives way to the card once it's no longer
+ * on its way. A phone has room for only one view, so there the card replaces nothing but an empty inspector.
+ */
 export function revealStep(): void {
   const state = pageStore.getState();
-  if (state.sideTab === 'scenario' && !state.recording) return; // the script keeps its room
-  if (selectArea(state) !== 'learn' && !selectIsStepOpen(state) && !matchesMedia(ONE_PANEL_QUERY)) setStepOpen(true);
+  const { selection, world, tab } = state;
+  if (selectArea(state) === 'learn') return;
+  const isOver = selection?.kind === 'message' && !world?.bus.some((envelope) => messageId(envelope) === selection.id);
+  if (isOver) pageStore.setState({ selection: null });
+  if (!matchesMedia(ONE_PANEL_QUERY)) pageStore.setState({ isStepOpen: true });
+  else if (tab === 'inspector' && (isOver || !selection)) pageStore.setState({ tab: 'step' });
 }

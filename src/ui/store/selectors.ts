@@ -13,7 +13,6 @@ import type { AreaId } from './areas.ts';
 import type { Screen } from './screen.ts';
 import { areaOfScreen, withoutPresentation } from './screen.ts';
 import type { PageState } from './store.ts';
-import { isStepTab } from './tabs.ts';
 
 const NO_USER_COMMANDS: readonly UserCommand[] = [];
 
@@ -75,7 +74,7 @@ export function selectOpenSheet({ screen }: PageState): Sheet | null {
 export const selectIsSheetOpen = (state: PageState) => selectOpenSheet(state) !== null;
 export const selectTab = (state: PageState) => state.tab;
 /** Whether a wide page shows the panel of the step. A link opens it by its tab. */
-export const selectIsStepOpen = ({ isStepOpen, tab }: PageState): boolean => isStepOpen || isStepTab(tab);
+export const selectIsStepOpen = ({ isStepOpen, tab }: PageState): boolean => isStepOpen || tab === 'step';
 export const selectEnlargedPanel = (state: PageState) => state.large;
 export const selectNotices = (state: PageState) => state.notices;
 export const selectFatalError = (state: PageState) => state.fault;

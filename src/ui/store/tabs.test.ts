@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
 import { DEFAULT_SETUP, defaultSetupFor, type Setup } from '../../model/scenario/setup.ts';
-import { availableTabs, isStepTab, type TabId, tabForNewRun, VIEW_TABS } from './tabs.ts';
+import { availableTabs, type TabId, tabForNewRun } from './tabs.ts';
 
 it('shows what is wrong in a recording only with the recording, not with what our own Raft makes of it', () => {
   const recorded = { ...DEFAULT_SETUP, isRecorded: true as const };
@@ -16,11 +16,14 @@ it('shows nothing of the servers’ state where a recording has none', () => {
 
 it('shows no empty logs for a recording that doesn’t have them', () => {
   const run = { ...DEFAULT_SETUP, isRecorded: true as const, untold: ['logs'] as const };
-  expect(availableTabs(false, run).map(({ id }) => id)).toEqual(['findings', 'prints', 'spacetime', 'checks']);
-});
-
-it('opens the panel of the step for its sections', () => {
-  expect(VIEW_TABS.map(({ id }) => id).filter(isStepTab)).toEqual(['step', 'overview', 'figure2']);
+  expect(availableTabs(false, run).map(({ id }) => id)).toEqual([
+    'findings',
+    'prints',
+    'spacetime',
+    'overview',
+    'checks',
+    'figure2',
+  ]);
 });
 
 describe('the tab with which a run begins', () => {

@@ -19,8 +19,6 @@ export interface ViewTab {
   readonly about: Untranslated;
   /** On a wide page, this view is in the side column instead of a tab. */
   readonly isPanel?: true;
-  /** This is a section of the step's panel, and not in the menu. Opening it opens that panel. */
-  readonly isInStep?: true;
   readonly hasContent: (run: Run) => boolean;
 }
 
@@ -68,7 +66,7 @@ export const VIEW_TABS = [
     id: 'step',
     label: later`This step`,
     command: later`Show this step`,
-    about: later`What it changed, and breakpoints`,
+    about: later`What came, changed and was sent`,
     isPanel: true,
     hasContent: always,
   },
@@ -128,7 +126,6 @@ export const VIEW_TABS = [
     label: later`Overview`,
     command: later`Show Overview`,
     about: later`This moment in figures`,
-    isInStep: true,
     hasContent: (run) => isRecordedData(run, 'state'),
   },
   {
@@ -143,7 +140,6 @@ export const VIEW_TABS = [
     label: later`Figure 2`,
     command: later`Show Figure 2`,
     about: later`Raft’s rules, from the paper`,
-    isInStep: true,
     hasContent: withState,
   },
   {
@@ -161,7 +157,7 @@ export type TabId = (typeof VIEW_TABS)[number]['id'];
 
 /** The tabs of a wide page, or of a phone, that have something to show of this run. */
 export function availableTabs(phone: boolean, run: Run): readonly (ViewTab & { readonly id: TabId })[] {
-  return VIEW_TABS.filter((tab) => (phone || !('isPanel' in tab)) && !('isInStep' in tab) && tab.hasContent(run));
+  return VIEW_TABS.filter((tab) => (phone || !('isPanel' in tab)) && tab.hasContent(run));
 }
 
 const SIDE_TABS: readonly TabId[] = ['story', 'events', 'messages', 'scenario'];
@@ -173,10 +169,6 @@ export const isSideTab = (id: TabId): boolean => SIDE_TABS.includes(id);
 export function sideTabs(run: Run): readonly (ViewTab & { readonly id: TabId })[] {
   return VIEW_TABS.filter((tab) => isSideTab(tab.id) && tab.hasContent(run));
 }
-
-/** Whether a tab is the step's panel or one of its sections. */
-export const isStepTab = (id: TabId): boolean =>
-  id === 'step' || VIEW_TABS.some((tab) => tab.id === id && 'isInStep' in tab);
 
 export const isTab = (word: string | null): word is TabId => VIEW_TABS.some(({ id }) => id === word);
 

@@ -7,7 +7,6 @@ import { createStore } from 'zustand/vanilla';
 import type { Node } from '../../model/world.ts';
 import { selectIsTooFast } from './selectors.ts';
 import { type PageState, pageStore } from './store.ts';
-import { isStepTab } from './tabs.ts';
 
 /** A part of the page that is updated as a whole. `tab` is whichever bottom tab is open. */
 export type ThrottledView = 'caption' | 'tab' | 'inspector' | 'events' | 'timeline';
@@ -77,7 +76,7 @@ function hasNewRows({ world }: PageState, { world: old }: PageState): boolean {
   return world.nodes.some((node, i) => node !== old?.nodes[i] && !shallow(rowValues(node), rowValues(old?.nodes[i])));
 }
 
-const showsLogs = ({ tab }: PageState): boolean => tab === 'logs' || isStepTab(tab);
+const showsLogs = ({ tab }: PageState): boolean => tab === 'logs' || tab === 'step';
 
 /** The caption must not contradict the picture after a change of roles or links, or of the story. */
 function hasNewCaption(state: PageState, before: PageState): boolean {

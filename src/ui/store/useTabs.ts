@@ -8,7 +8,7 @@ import {
   selectTab,
 } from './selectors.ts';
 import { usePage } from './store.ts';
-import { availableTabs, isStepTab, type TabId, tabForNewRun, type ViewTab } from './tabs.ts';
+import { availableTabs, type TabId, tabForNewRun, type ViewTab } from './tabs.ts';
 
 type OfferedTab = ViewTab & { readonly id: TabId };
 
@@ -21,8 +21,7 @@ export function useTabs(phone: boolean): {
   const isContinued = usePage(selectContinuedFrom) !== null;
   const untold = usePage(selectMissingData);
   const hasImpliedLogs = usePage(selectHasImpliedLogs);
-  const tab = usePage(selectTab);
-  const wanted = isStepTab(tab) ? 'step' : tab;
+  const wanted = usePage(selectTab);
   const problem = usePage(selectProblem);
   const hasProblem = usePage(selectHasProblem);
   const run = { ...setup, isContinued, untold, hasImpliedLogs };

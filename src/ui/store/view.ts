@@ -24,7 +24,7 @@ import {
   pageStore,
   type Selection,
 } from './store.ts';
-import { isSideTab, isStepTab, type TabId } from './tabs.ts';
+import { isSideTab, type TabId } from './tabs.ts';
 import { nextHistory } from './texts.ts';
 
 export function setSelection(selection: Selection | null): void {
@@ -75,13 +75,18 @@ function applyPresentation(isOn: boolean): void {
 
 /** Returns the changes that bring a tab into sight: in the side column if the page has it there, or else below the cluster. */
 export function withTab(state: PageState, tab: TabId): Partial<PageState> {
-  const isAtSide = isSideTab(tab) && !matchesMedia(ONE_PANEL_QUERY) && !selectHasProblem(state);
+  const hasColumn = !matchesMedia(ONE_PANEL_QUERY) && !selectHasProblem(state);
+  const isAtSide = hasColumn && isSideTab(tab);
   const panel = isAtSide ? 'side' : 'view';
   return {
+    // A step that was opened by its tab stays open beside the next view.
+    ...(hasColumn && state.tab === 'step' && { isStepOpen: true, tab: 'logs' }),
     ...(!isAtSide && { tab }),
     ...(isSideTab(tab) && { sideTab: tab }),
     // The script needs the height of the column.
-    ...(isAtSide && tab === 'scenario' && { isStepOpen: false, tab: isStepTab(state.tab) ? 'logs' : state.tab }),
+    ...(isAtSide && tab === 'scenario' && { isStepOpen: false }),
+    // A selection would cover the story.
+    ...(isAtSide && tab === 'story' && { selection: null }),
     large: state.large === panel ? panel : null,
   };
 }
@@ -111,7 +116,7 @@ function screenWithTab(state: PageState, tab: TabId): Screen {
 
 /** Opens or closes the panel of the step on a wide page. The view below the cluster stays. */
 export function setStepOpen(isStepOpen: boolean): void {
-  pageStore.setState(({ tab }) => ({ isStepOpen, tab: isStepTab(tab) ? 'logs' : tab }));
+  pageStore.setState(({ tab }) => ({ isStepOpen, tab: tab === 'step' ? 'logs' : tab }));
 }
 
 /** Shows a sheet in place of the run, or changes the one that is shown. */

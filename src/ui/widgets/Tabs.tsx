@@ -13,10 +13,12 @@ export function Tabs<Id extends string>(props: {
   readonly name: string;
   readonly tabs: readonly TabItem<Id>[];
   readonly open: Id;
+  /** Something else has the panel's room, so no tab is marked as selected. */
+  readonly isCovered?: boolean;
   readonly onOpen: (id: Id) => void;
   readonly children: ReactNode;
 }) {
-  const { name, tabs, open, onOpen, children } = props;
+  const { name, tabs, open, isCovered, onOpen, children } = props;
 
   const move = (key: ReactKeyboardEvent<HTMLDivElement>) => {
     if (key.shiftKey || key.ctrlKey || key.altKey || key.metaKey) return;
@@ -50,7 +52,7 @@ export function Tabs<Id extends string>(props: {
               type="button"
               role="tab"
               className="tab"
-              aria-selected={tab.id === open}
+              aria-selected={tab.id === open && !isCovered}
               aria-controls={`panel-${tab.id}`}
               tabIndex={tab.id === open ? 0 : -1}
               onClick={() => onOpen(tab.id)}
@@ -62,7 +64,7 @@ export function Tabs<Id extends string>(props: {
       </div>
       {/* The key remounts the panel for each tab, which resets its scroll position. */}
       <div key={open} className="tab-panel" role="tabpanel" id={`panel-${open}`} aria-labelledby={`tab-${open}`}>
-        {children}
+        {!isCovered && children}
       </div>
     </section>
   );

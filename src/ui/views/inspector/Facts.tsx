@@ -24,8 +24,8 @@ export function FactList({
   if (facts.length === 0) return null;
   return (
     <dl className="facts">
-      {withPreviousValues(facts, before).map(({ label, parts, about, isShort = SHORT_FIELDS.includes(label) }) => (
-        <div key={label} className={isShort ? 'fact short' : 'fact'}>
+      {withPreviousValues(facts, before).map(({ label, parts, about }) => (
+        <div key={label} className={SHORT_FIELDS.includes(label) ? 'fact short' : 'fact'}>
           <dt translate={translateAttribute(label)} title={about ?? undefined}>
             {markOf?.(label)}
             {label}
@@ -41,7 +41,7 @@ export function FactList({
   );
 }
 
-function PartValue({ part: { name, text, was } }: { readonly part: FactValue }) {
+export function PartValue({ part: { name, text, was } }: { readonly part: FactValue }) {
   return (
     <span className="part" translate={translateAttribute(text)}>
       {name === null ? null : <span className="part-name">{name} </span>}
@@ -120,8 +120,6 @@ export interface Fact {
   readonly parts: readonly FactValue[];
   /** The tooltip that explains the field. */
   readonly about: string | null;
-  /** Whether the fact takes only half a line. */
-  readonly isShort?: boolean;
 }
 
 /** Creates an inspector row with a label, one value and an optional tooltip. */

@@ -20,7 +20,7 @@ export function JobPanel({ node, world, before }: Props) {
   const { id, health } = node;
   const old = before && before !== world ? nodeOf(before, id) : undefined;
   const previousFacts =
-    before && old && old !== node && old.kind === node.kind ? factsOf(old as JobNode, before) : null;
+    before && old && old !== node && old.kind === node.kind ? jobNodeFacts(old as JobNode, before) : null;
   const bugs = node.kind === 'store' ? [] : node.bugs;
   return (
     <>
@@ -34,14 +34,14 @@ export function JobPanel({ node, world, before }: Props) {
           'isolate',
         ]}
       />
-      <FactList facts={factsOf(node, world)} before={previousFacts} />
+      <FactList facts={jobNodeFacts(node, world)} before={previousFacts} />
       <Countdowns node={node} />
       <BugList bugs={bugs} />
     </>
   );
 }
 
-function factsOf(node: JobNode, world: World): Fact[] {
+export function jobNodeFacts(node: JobNode, world: World): Fact[] {
   switch (node.kind) {
     case 'coordinator':
       return node.health === 'down' && !node.ended ? [] : coordinatorFacts(node, world);

@@ -7,21 +7,25 @@ import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { FactList, fact, PanelSection } from './Facts.tsx';
 import { overviewFacts, overviewTitle } from './overviewFacts.ts';
+import './inspector.css';
+import './overview.css';
 
-export function Overview() {
+export default function Overview() {
   const world = useThrottled('inspector', selectWorld);
   const before = useThrottled('inspector', selectPreviousWorld);
   const isPlaying = usePage(selectPlaying);
   const isRecording = usePage(selectIsRecording);
   if (!world) return null;
-  const step = { ...fact(t`step [as label]`, countText(world.step)), isShort: true };
-  const seed = { ...fact(t`seed`, world.setup.seed, t`The seed decides all random choices in the run`), isShort: true };
+  const step = fact(t`step [as label]`, countText(world.step));
+  const seed = fact(t`seed`, world.setup.seed, t`The seed decides all random choices in the run`);
   return (
-    <PanelSection title={overviewTitle(world)}>
-      <FactList
-        facts={[step, ...(isRecording ? [] : [seed]), ...overviewFacts(world, isPlaying)]}
-        before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
-      />
-    </PanelSection>
+    <div className="overview">
+      <PanelSection title={overviewTitle(world)}>
+        <FactList
+          facts={[step, ...(isRecording ? [] : [seed]), ...overviewFacts(world, isPlaying)]}
+          before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
+        />
+      </PanelSection>
+    </div>
   );
 }

@@ -25,10 +25,11 @@ import { groupName } from '../../../wording/shards/groupNames.ts';
 import { exactSizeText, msRangeText } from '../../../wording/text/amounts.ts';
 import { membersText } from '../../../wording/text/op.ts';
 import { count, joinWithCommas } from '../../../wording/text/richText.ts';
-import { selectMilestones, selectMissingData, selectStep } from '../../store/selectors.ts';
+import { selectArea, selectMilestones, selectMissingData, selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { ExpectButton } from '../../widgets/ExpectButton.tsx';
+import { lazyView } from '../../widgets/lazyView.ts';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
 import { ActionRow } from './ActionRow.tsx';
 import { BugList } from './BugList.tsx';
@@ -40,6 +41,12 @@ import { StoreContents } from './StorePanel.tsx';
 import { shardMachineFacts, shardOwnershipFacts } from './shardFacts.ts';
 import { serverStatusText } from './statusText.ts';
 
+/** A shared moment doesn't wait for the dots. If their download fails, the values are still shown. */
+const ChangeDot = lazyView<{ readonly id: string; readonly field: string }>(async () => {
+  const dots = await import('../../widgets/breakpoints/BreakpointDot.tsx').catch(() => null);
+  return { default: dots?.ChangeDot ?? (() => null) };
+});
+
 export function ServerPanel(props: {
   readonly server: ServerNode;
   readonly world: World;
@@ -49,6 +56,7 @@ export function ServerPanel(props: {
   const milestones = useThrottled('inspector', selectMilestones);
   const step = useThrottled('inspector', selectStep);
   const missing = usePage(selectMissingData);
+  const hasDots = usePage(selectArea) !== 'learn';
   const factsOf = (one: ServerNode) =>
     withUnrecordedHidden([...serverFacts(one, world.setup), ...serverProcessFacts(one, world.setup)], missing);
   const target = { kind: 'node', id: server.id } as const;
@@ -75,7 +83,13 @@ export function ServerPanel(props: {
         ids={[down ? 'restart' : 'crash', server.health === 'paused' ? 'resume' : 'pause', 'timeout', 'snapshot']}
       />
       {down ? <p className="secondary">{t`Its memory is lost. This is what’s on its disk:`}</p> : null}
-      <FactList facts={factsOf(server)} before={old && factsOf(old)} />
+      <div className="watched">
+        <FactList
+          facts={factsOf(server)}
+          before={old && factsOf(old)}
+          markOf={(field) => hasDots && <ChangeDot id={server.id} field={field} />}
+        />
+      </div>
       <Countdowns node={server} lease={down ? null : leaseOf(server, world.setup)} />
       <div className="expect-row">
         <ExpectButton label={t`Expect this`} />
@@ -89,7 +103,7 @@ export function ServerPanel(props: {
 const FIELD_NEEDS: Readonly<Record<string, MissingData>> = { votedFor: 'votes', log: 'logs', lastApplied: 'applied' };
 
 /** Shows unrecorded fields as "unknown", because their initial values would look real. */
-export function withUnrecordedHidden(facts: readonly Fact[], missing: readonly MissingData[]): Fact[] {
+function withUnrecordedHidden(facts: readonly Fact[], missing: readonly MissingData[]): Fact[] {
   return facts.map((one) =>
     missing.some((what) => what === FIELD_NEEDS[one.label])
       ? fact(one.label, t`unknown`, t`It isn’t in the recording`)
@@ -134,7 +148,7 @@ export function StateMachineSection(props: {
 }
 
 /** Returns the server as it was before the last step; null if the step didn't change the server. */
-export function serverBefore(server: ServerNode, before: World | null): ServerNode | null {
+function serverBefore(server: ServerNode, before: World | null): ServerNode | null {
   const old = before ? nodeOf(before, server.id) : undefined;
   return old?.kind === 'server' && old !== server ? old : null;
 }

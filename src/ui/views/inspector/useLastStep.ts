@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
 import type { World } from '../../../model/world.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectIsResting } from '../../store/selectors.ts';
+import { selectIsResting, selectPlaying } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 
 export interface LastStep {
@@ -15,11 +15,11 @@ export interface LastStep {
 
 const selectRestingWorld = (state: PageState): World | null => (selectIsResting(state) ? state.world : null);
 
-/** Returns null while the run moves. After a step, the previous result stays until the engine has answered, so nothing flickers. */
+/** Returns null during playback. After a step or a search, the previous result stays until the next, so nothing flickers. */
 export function useLastStep(): LastStep | null {
   const world = usePage(selectRestingWorld);
   const [step, setStep] = useState<LastStep | null>(null);
-  if (world === null && step !== null) setStep(null);
+  if (usePage(selectPlaying) && step !== null) setStep(null);
   useEffect(() => {
     if (world === null) return;
     void session.worldBefore(world).then((before) => {

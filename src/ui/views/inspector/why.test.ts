@@ -6,7 +6,7 @@ import { SAMPLE_EVENTS, wordSampleFinding } from '../../../wording/events/sample
 import { whyQuestion } from '../../../wording/events/whyQuestion.ts';
 import { MESSAGE_FIXTURES } from '../../../wording/text/sampleMessages.fixture.ts';
 import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../sampleWorld.fixture.ts';
-import { eventsOfStep } from './stepFacts.ts';
+import { eventsOfStep } from '../../widgets/figure2/stepFacts.ts';
 import { eventToExplain } from './why.ts';
 
 beforeAll(wordSampleFinding);

@@ -8,6 +8,7 @@ import { scriptCaption } from '../../../wording/captions/caption.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
+import { isStoryShown } from '../../store/storyPlace.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
 import { Notes, useNotes } from '../../widgets/story/Notes.tsx';
@@ -31,12 +32,10 @@ export const Caption = memo(function Caption(props: Props): ReactNode {
 function CaptionOf({ world, verdictListRef }: Props & { readonly world: World }): ReactNode {
   const { title, detail, violation, stuck } = useHeadline(world);
   const notes = useNotes();
-  const hasColumn = !useMedia(ONE_PANEL_QUERY);
-  const isInColumn = usePage(
-    ({ sideTab, selection, large }) => hasColumn && sideTab === 'story' && !selection && large !== 'stage',
-  );
+  const isPhone = useMedia(ONE_PANEL_QUERY);
+  const tellsStory = usePage((state) => !isStoryShown(state, isPhone));
   const [wantsOpen, setOpen] = useState(false);
-  const isOpen = wantsOpen && !isInColumn;
+  const isOpen = wantsOpen && tellsStory;
   const cell = useRef<HTMLElement>(null);
   const isScrolled = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new text is read from its start
@@ -63,8 +62,8 @@ function CaptionOf({ world, verdictListRef }: Props & { readonly world: World })
         {detail && <p className={title ? 'reason' : 'lead'}>{noBreakBeforeUnits(detail)}</p>}
         <RuleChanges processes={world.nodes.filter((node) => 'bugs' in node)} />
         <CaptionsEnded director={world.director} className="replaced-rule" />
-        {!isInColumn && <StoryView isStuck={stuck !== ''} isOpen={isOpen} onOpen={setOpen} />}
-        {stuck && !isInColumn && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
+        {tellsStory && <StoryView isStuck={stuck !== ''} isOpen={isOpen} onOpen={setOpen} />}
+        {stuck && tellsStory && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
         {/* Screen readers get these texts from the drawing. */}
         <ul className="verdict-list" ref={verdictListRef} aria-hidden />
       </div>

@@ -1,8 +1,15 @@
 // A button that sets and removes one breakpoint, beside a value or a message.
+import type { ReactNode } from 'react';
+import type { NodeId } from '../../../model/base/ids.ts';
 import { t } from '../../../translations/translate.ts';
-import { toggleBreakpoint } from '../../store/breakpoints.ts';
+import { changeBreakpoint, toggleBreakpoint } from '../../store/breakpoints.ts';
 import { usePage } from '../../store/store.ts';
 import './breakpoints.css';
+
+/** The dot that stops the run whenever a server's value changes. A value that can't be watched has none. */
+export function ChangeDot({ id, field }: { readonly id: NodeId; readonly field: string }): ReactNode {
+  return <BreakpointDot text={changeBreakpoint(id, field)} />;
+}
 
 interface DotProps {
   /** Without a text, there is no button. */

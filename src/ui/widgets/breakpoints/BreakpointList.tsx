@@ -18,15 +18,14 @@ import { breakpointExamplesFor } from '../condition/examples.ts';
 import { releaseFocus } from '../keepFocus.ts';
 import './breakpoints.css';
 
-/** A dialog passes `onRun`, to close when the run starts. The field then has examples. */
-export function BreakpointList({ onRun }: { readonly onRun?: () => void }) {
+/** `onRun` closes the dialog when the run starts. */
+export function BreakpointList({ onRun }: { readonly onRun: () => void }) {
   const scenario = usePage(selectScenario);
   const breakpoints = usePage(selectBreakpoints);
   const examples = breakpointExamplesFor(scenario.setup);
   const [text, setText] = useState('');
   const [advice, setAdvice] = useState<TriggerAdvice | null>(null);
   const field = useRef<HTMLInputElement>(null);
-  const isInDialog = onRun !== undefined;
 
   /** Returns the new breakpoint's text, or null if it was refused. */
   const add = (typed: string): string | null => {
@@ -42,7 +41,7 @@ export function BreakpointList({ onRun }: { readonly onRun?: () => void }) {
     const added = add(typed);
     if (added === null) return;
     releaseFocus(); // so that the keys are the page's again, and Space stops the search
-    onRun?.();
+    onRun();
     void session.runToBreakpoint(true, added);
   };
   const submit = (event: FormEvent) => {
@@ -81,11 +80,11 @@ export function BreakpointList({ onRun }: { readonly onRun?: () => void }) {
         >
           <span className="breakpoint-buttons">
             <Button onClick={() => add(text)}>{t`Add [as a breakpoint]`}</Button>
-            <Button type="submit" className={isInDialog ? 'solid' : ''}>{t`Run [as verb]`}</Button>
+            <Button type="submit" className="solid">{t`Run [as verb]`}</Button>
           </span>
         </ConditionField>
       </form>
-      {isInDialog && <ConditionExamples examples={examples} onPick={addAndRun} />}
+      <ConditionExamples examples={examples} onPick={addAndRun} />
     </div>
   );
 }

@@ -4,27 +4,31 @@ import { useEffect, useRef } from 'react';
 import type { Event } from '../../../model/event.ts';
 import { t } from '../../../translations/translate.ts';
 import { glossaryDefinition } from '../../../wording/glossary.ts';
-import { FIGURE2_SECTIONS, FIGURE2_STATE, figure2LineOfEvent } from '../../../wording/rules/figure2.ts';
+import { FIGURE2_SECTIONS, FIGURE2_STATE } from '../../../wording/rules/figure2.ts';
 import { secondsText } from '../../../wording/text/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { EDIT_RULE_ACTION } from '../../actions/pageActions.ts';
 import { session } from '../../session/pageSession.ts';
-import { selectArea } from '../../store/selectors.ts';
-import { type PageState, usePage } from '../../store/store.ts';
+import { selectArea, selectEvents } from '../../store/selectors.ts';
+import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { eventsOfStep, mainEventOfStep, ruleOfStep, type StepRule } from './stepFacts.ts';
 import './figure2.css';
 
 /** How many recent events are searched for a Figure 2 line. Heartbeats cause many events that match no line. */
 const LOOKBACK_EVENTS = 200;
 
-/** Returns the latest event that matches a line of Figure 2. */
-const selectLast = ({ events }: PageState): Event | null => {
-  for (let i = events.length - 1; i >= Math.max(0, events.length - LOOKBACK_EVENTS); i--) {
-    const event = events[i];
-    if (event && figure2LineOfEvent(event)) return event;
+/** Returns the latest step that has a line of Figure 2, with the line that the step's card quotes. */
+function findLastRule(events: readonly Event[]): (StepRule & { readonly event: Event }) | null {
+  const steps = new Set(events.slice(-LOOKBACK_EVENTS).map(({ step }) => step));
+  for (const step of [...steps].reverse()) {
+    const ofStep = eventsOfStep(events, step);
+    const event = mainEventOfStep(ofStep);
+    const rule = ruleOfStep(ofStep);
+    if (event && rule) return { ...rule, event };
   }
   return null;
-};
+}
 
 /** Formats the event's server and time: `n3, 0.492 s`. */
 function placeText(event: Event): string {
@@ -33,8 +37,8 @@ function placeText(event: Event): string {
 }
 
 export default function Figure2() {
-  const event = useThrottled('tab', selectLast);
-  const last = event && figure2LineOfEvent(event)?.id;
+  const rule = findLastRule(useThrottled('tab', selectEvents));
+  const last = rule?.line.id;
   const list = useRef<HTMLDivElement>(null);
   const isPlay = usePage(selectArea) === 'play';
   useEffect(() => {
@@ -58,8 +62,9 @@ export default function Figure2() {
                   aria-current={id === last ? 'step' : undefined}
                   onClick={() => void session.jumpToLine(id)}
                 >
+                  {id === last && rule?.isBroken && <b>{t`Not followed:`} </b>}
                   {t(text)}
-                  {event && id === last && <span className="figure2-place"> {placeText(event)}</span>}
+                  {rule && id === last && <span className="figure2-place"> {placeText(rule.event)}</span>}
                 </button>
               </li>
             ))}

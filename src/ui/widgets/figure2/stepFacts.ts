@@ -1,7 +1,5 @@
-// Chooses what the panel of a step shows: its main event, its servers, and its line of Figure 2.
+// Chooses what a step's card is named after: its main event, and its line of Figure 2.
 import type { Event, EventType } from '../../../model/event.ts';
-import { eventProcess } from '../../../model/eventTraits.ts';
-import type { ServerNode, World } from '../../../model/world.ts';
 import { isSentBeforeSaving } from '../../../wording/events/wrongDecision.ts';
 import {
   type Figure2Line,
@@ -62,12 +60,6 @@ export function mainEventOfStep(events: readonly Event[]): Event | undefined {
     events.find((event) => 'gap' in event) ??
     firstOf(MINOR_EVENTS)
   );
-}
-
-/** Returns the servers that act in these events. A broken guarantee names servers that haven't acted. */
-export function serversOfStep(events: readonly Event[], { nodes }: World): readonly ServerNode[] {
-  const ids = events.filter(({ type }) => type !== 'InvariantViolated').map(eventProcess);
-  return nodes.filter((node): node is ServerNode => node.kind === 'server' && ids.includes(node.id));
 }
 
 export interface StepRule {

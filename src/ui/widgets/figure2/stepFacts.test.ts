@@ -4,19 +4,21 @@ import { MARKING_STEPPER, simulatedSource } from '../../../engine/timeline/sourc
 import { createTimeline, stepCursor } from '../../../engine/timeline/timeline.ts';
 import type { Event } from '../../../model/event.ts';
 import { read } from '../../session/page.fixture.ts';
-import { mainEventOfStep, ruleOfStep, serversOfStep } from './stepFacts.ts';
+import { buildStepCard } from '../../views/inspector/step/stepCard.ts';
+import { mainEventOfStep, ruleOfStep } from './stepFacts.ts';
 
 /** What the panel shows of the first step that has such an event. */
 function shown(script: string, isWanted: (event: Event) => boolean) {
   const text = script.startsWith('raft') ? script : `raft 1\nnodes 3  latency 10\n${script}\n`;
   const timeline = createTimeline(simulatedSource(read(text), MARKING_STEPPER));
   for (let step = 0; step < 200; step++) {
+    const before = timeline.place.world;
     const events = stepCursor(timeline);
     if (!events.some(isWanted)) continue;
     const rule = ruleOfStep(events);
     return {
       main: mainEventOfStep(events)?.type,
-      servers: serversOfStep(events, timeline.place.world).map(({ id }) => id),
+      actor: buildStepCard({ before, world: timeline.place.world, events }, null).actor,
       rule: rule && (rule.isBroken ? `not ${rule.line.id}` : rule.line.id),
     };
   }
@@ -31,7 +33,7 @@ it.each([
   ['CommitAdvanced', 'n1', 'commit'],
   ['TimerFired', 'n1', 'heartbeat'],
 ])('names a step after %s, with its server and its rule', (main, server, rule) => {
-  expect(shown('timeout n1', ({ type }) => type === main)).toEqual({ main, servers: [server], rule });
+  expect(shown('timeout n1', ({ type }) => type === main)).toEqual({ main, actor: server, rule });
 });
 
 it.each([
@@ -54,5 +56,5 @@ it.each([
 
 it('shows only the server that acts when a guarantee breaks', () => {
   const isTwoLeaders = (event: Event) => event.type === 'InvariantViolated' && event.violation.nodes.length > 1;
-  expect(shown('bug vote-twice on n3\ntimeout n1 n2', isTwoLeaders).servers).toHaveLength(1);
+  expect(shown('bug vote-twice on n3\ntimeout n1 n2', isTwoLeaders).actor).toBe('n1');
 });
