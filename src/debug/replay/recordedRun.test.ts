@@ -1,6 +1,7 @@
 // A run that was recorded elsewhere goes through the same timeline as a simulated one.
 import { describe, expect, it } from 'vitest';
 import { jumpToNextMilestone, jumpToPreviousMilestone } from '../../engine/timeline/jump.ts';
+import { findMessageEnd } from '../../engine/timeline/messageEnd.ts';
 import { createTimeline, seek } from '../../engine/timeline/timeline.ts';
 import { runToBreakpoint } from '../../engine/timeline/until.ts';
 import { performUserCommand } from '../../engine/timeline/userCommands.ts';
@@ -34,6 +35,25 @@ describe('a recorded run', () => {
     expect(envelope).toMatchObject({ from: 'n0', to: 'n1', message: { type: 'RequestVote', lastLogIndex: 0 } });
     seek(timeline, { tick: envelope?.deliverAt ?? 0 });
     expect(timeline.place.world.bus).not.toContain(envelope);
+  });
+
+  it('leads to a message’s arrival beyond any horizon, and claims none that wasn’t recorded', () => {
+    const args = { Term: 1, CandidateId: 0, LastLogIndex: 0, LastLogTerm: 0 };
+    const trace = smallCorrectTrace().add({ e: 'call', id: 999, from: 0, to: 1, m: 'RequestVote', args });
+    const whole = timelineOf(trace);
+    seek(whole, { tick: 100_000 });
+    const { events } = whole.window;
+    const timeline = timelineOf(trace);
+    const kinds = new Set();
+    for (const sent of events) {
+      if (sent.type !== 'MessageSent') continue;
+      const arrival = events.find((event) => event.type === 'MessageDelivered' && event.envelope === sent.envelope);
+      seek(timeline, { step: sent.step });
+      const end = findMessageEnd(timeline, sent.envelope, 0);
+      expect(end).toEqual(arrival ? { kind: 'step', step: arrival.step } : { kind: 'untold' });
+      kinds.add(end.kind);
+    }
+    expect(kinds).toEqual(new Set(['step', 'untold']));
   });
 
   it('can be jumped through, both ways', () => {

@@ -199,7 +199,18 @@ export function createNavigation(
     if (!isReached) await requests.seekTo(() => target, id);
   }
 
-  return { seek, step, stepBack, fingerprint, jump, jumpToLine, seekMessageEnd, runToBreakpoint, stepProcess, switchBranch };
+  return {
+    seek,
+    step,
+    stepBack,
+    fingerprint,
+    jump,
+    jumpToLine,
+    seekMessageEnd,
+    runToBreakpoint,
+    stepProcess,
+    switchBranch,
+  };
 }
 
 const searchLimit = (state: PageState): Tick =>

@@ -9,6 +9,7 @@ import { secondsText } from '../../../wording/text/richText.ts';
 import { notify } from '../../session/notices.ts';
 import { session } from '../../session/pageSession.ts';
 import { revealStep } from '../../session/revealStep.ts';
+import { selectHasProblem } from '../../store/problem.ts';
 import { selectHasPanels } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { chooseTab, setSelection } from '../../store/view.ts';
@@ -67,7 +68,8 @@ const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
 /** Shows the step in place of the message, and gives it the focus, so that Tab leads on to the step's messages. */
 async function showStep(): Promise<void> {
   setSelection(null);
-  if (matchesMedia(ONE_PANEL_QUERY)) chooseTab('step');
+  // On a phone, and beside a recording's findings, the step is one of the views.
+  if (matchesMedia(ONE_PANEL_QUERY) || selectHasProblem(pageStore.getState())) chooseTab('step');
   else revealStep();
   // The step's panel may have to load and render first.
   await nextFrame();
