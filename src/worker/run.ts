@@ -7,7 +7,7 @@ import { nextStepTick } from '../engine/timeline/advance.ts';
 import { addAnnotation, removeAnnotation } from '../engine/timeline/annotations.ts';
 import { branchInfo, saveBranchHead } from '../engine/timeline/branch.ts';
 import { EVENT_WINDOW_SIZE, latestEvents } from '../engine/timeline/eventWindow.ts';
-import { jumpToEvent, jumpToNextMilestone, jumpToPreviousMilestone } from '../engine/timeline/jump.ts';
+import { jumpToNextMilestone, jumpToPreviousMilestone } from '../engine/timeline/jump.ts';
 import { nextClusterEvent, replayLastStep } from '../engine/timeline/neighbours.ts';
 import { placeNotes } from '../engine/timeline/notes.ts';
 import { restoreBranches } from '../engine/timeline/restoreBranches.ts';
@@ -42,7 +42,6 @@ import { type Milestone, milestoneBetween } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
 import type { EngineReply, EngineRequest, FrameReply } from '../wire/protocol.ts';
-import { figure2LineOfEvent } from '../wording/rules/figure2.ts';
 
 /** The requests that tools.ts handles. Most visits need none of them, so that file is loaded on first use. */
 const TOOL_REQUESTS = [
@@ -66,6 +65,7 @@ const TOOL_REQUESTS = [
   'whatIf',
   'followKey',
   'messageEnd',
+  'jumpToLine',
   'taskSizes',
 ] as const;
 
@@ -207,11 +207,6 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
         const { servers, shards } = timeline.place.world.setup;
         const horizon = timeline === recording ? null : request.horizon;
         return failedReply({ code: 'no-milestone', kinds, forward, horizon, servers, shards });
-      }
-      case 'jumpToLine': {
-        const isWanted = (event: Event) => figure2LineOfEvent(event)?.id === request.line;
-        if (jumpToEvent(timeline, isWanted, request.horizon)) return frame(timeline, true, true);
-        return failedReply({ code: 'line-does-not-apply', horizon: request.horizon });
       }
       case 'until': {
         if (!request.goesOn) goBack = saveCursor(timeline);

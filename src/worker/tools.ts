@@ -10,6 +10,7 @@ import { dotDetails, runDot } from '../engine/measurement.ts';
 import { replayToStop } from '../engine/replayToStop.ts';
 import { reviewPuzzle } from '../engine/reviewPuzzle.ts';
 import { followKey } from '../engine/timeline/followKey.ts';
+import { jumpToEvent } from '../engine/timeline/jump.ts';
 import { findMessageEnd } from '../engine/timeline/messageEnd.ts';
 import { loseMessage } from '../engine/timeline/whatIf.ts';
 import { explain, originOf } from '../engine/timeline/why.ts';
@@ -19,6 +20,7 @@ import { exportRun } from '../export/exportRun.ts';
 import { drawingProblem } from '../model/drawing/drawing.ts';
 import type { EngineReply, EngineRequest } from '../wire/protocol.ts';
 import type { WhyRequest } from '../wire/why.ts';
+import { figure2LineOfEvent } from '../wording/rules/figure2.ts';
 import { clipReply } from './clip.ts';
 import {
   createTimeBudget,
@@ -98,6 +100,15 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
         const timeline = run.timeline();
         if (!timeline) return failedReply({ code: 'no-scenario' });
         return { type: 'messageEnd', end: findMessageEnd(timeline, request.message, request.horizon) };
+      }
+      case 'jumpToLine': {
+        const timeline = run.timeline();
+        if (!timeline) return failedReply({ code: 'no-scenario' });
+        const { line, horizon } = request;
+        if (!jumpToEvent(timeline, (event) => figure2LineOfEvent(event)?.id === line, horizon))
+          return failedReply({ code: 'line-does-not-apply', horizon });
+        // The cursor is there already, so this only builds the frame.
+        return run.handle({ type: 'seek', cursor: { step: timeline.place.world.step }, budgetMs: 0 });
       }
       case 'taskSizes':
         return { type: 'taskSizes', sizes: largestTasks(request.job, request.data) };

@@ -8,6 +8,7 @@ import { parse } from '../../scenario/parse.ts';
 import { t } from '../../translations/translate.ts';
 import { FIGURE2_SECTIONS, type Figure2LineId, figure2LineOfEvent } from '../../wording/rules/figure2.ts';
 import { createRunHandler } from '../../worker/run.ts';
+import { createEngineWithTools } from '../../worker/tools.ts';
 import { runTrial } from '../trial.ts';
 
 const LINES = FIGURE2_SECTIONS.flatMap(({ lines }) => lines);
@@ -33,7 +34,7 @@ describe('Figure 2 in our words', () => {
   });
 
   it('leads to the next moment at which a line applies', () => {
-    const run = createRunHandler();
+    const run = createEngineWithTools(createRunHandler());
     const read = parse('raft 1\nseed 3\n');
     if (read.ok) run.handle({ type: 'load', scenario: read.scenario, cursor: { step: 0 } });
     const jump = (line: Figure2LineId) => run.handle({ type: 'jumpToLine', line, horizon: 2000 });
