@@ -1,5 +1,6 @@
 // Stepping through a run: the panel of a step, and the address bar.
 import { bugScenario } from '../../src/content/bugs/bugScripts.ts';
+import { axeViolations } from '../support/axe.ts';
 import { expect, playgroundOn, test } from '../support/fixtures.ts';
 
 const FORGETS = `raft 1
@@ -120,6 +121,22 @@ test('the step, a server, Story and Script share the column by fixed rules', asy
   await expect(card.getByRole('term')).toHaveText(['line 46']);
   const rows = (scroller: Element) => scroller.clientHeight / Number.parseFloat(getComputedStyle(scroller).lineHeight);
   await expect.poll(() => page.locator('.cm-scroller').evaluate(rows)).toBeGreaterThanOrEqual(8);
+  await page.getByRole('button', { name: /^Next line/ }).click();
+  await expect(card.getByRole('heading')).not.toHaveText('Step 151');
+  await expect(card).toBeVisible();
+});
+
+test('each of several messages opens by keyboard, and Esc returns to it', async ({ playground, page }) => {
+  const card = page.getByRole('region', { name: 'This step' });
+  await playground.open(`#v=1&t=${encodeURIComponent('raft 1\nnodes 11\ntimeout n1')}&at=1.0&tab=step`);
+  await card.getByRole('button', { name: '7 more' }).click();
+  expect(await axeViolations(playground, '.step-panel')).toEqual([]);
+  await card.getByRole('button', { name: 'n10', exact: true }).focus();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('n1 to n11');
+  await page.keyboard.press('Escape');
+  await expect(card.getByRole('button', { name: 'n11', exact: true })).toBeFocused();
 });
 
 const SPLIT = `raft 1

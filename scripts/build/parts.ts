@@ -82,7 +82,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
   // Without the decisions in the logs, which need `learn`.
   verdicts: ['stage/verdicts/Verdicts.tsx', 'announcer/RunAnnouncer.tsx'],
   parse: ['src/scenario/parse.ts', 'src/scenario/sourceText.ts'],
-  permalink: ['app/permalink.ts', 'store/phoneDetails.ts'],
+  permalink: ['app/permalink.ts', 'store/phoneDetails.ts', 'store/storyPlace.ts'],
   // What the page starts once a link is shown.
   visits: ['app/visits.ts', 'lessons/firstTries.ts'],
   // These come last, so that a shared lesson doesn't load them for a module that they share with links.

@@ -19,13 +19,14 @@ export default function Overview() {
   const step = fact(t`step [as label]`, countText(world.step));
   const seed = fact(t`seed`, world.setup.seed, t`The seed decides all random choices in the run`);
   return (
-    <div className="overview">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <section className="overview" aria-label={t`Overview`} tabIndex={0}>
       <PanelSection title={overviewTitle(world)}>
         <FactList
           facts={[step, ...(isRecording ? [] : [seed]), ...overviewFacts(world, isPlaying)]}
           before={before && before !== world && !isPlaying ? overviewFacts(before) : null}
         />
       </PanelSection>
-    </div>
+    </section>
   );
 }

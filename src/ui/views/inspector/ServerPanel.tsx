@@ -25,7 +25,7 @@ import { groupName } from '../../../wording/shards/groupNames.ts';
 import { exactSizeText, msRangeText } from '../../../wording/text/amounts.ts';
 import { membersText } from '../../../wording/text/op.ts';
 import { count, joinWithCommas } from '../../../wording/text/richText.ts';
-import { selectArea, selectMilestones, selectMissingData, selectStep } from '../../store/selectors.ts';
+import { selectHasPanels, selectMilestones, selectMissingData, selectStep } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { ExpectButton } from '../../widgets/ExpectButton.tsx';
@@ -56,7 +56,7 @@ export function ServerPanel(props: {
   const milestones = useThrottled('inspector', selectMilestones);
   const step = useThrottled('inspector', selectStep);
   const missing = usePage(selectMissingData);
-  const hasDots = usePage(selectArea) !== 'learn';
+  const hasDots = usePage(selectHasPanels);
   const factsOf = (one: ServerNode) =>
     withUnrecordedHidden([...serverFacts(one, world.setup), ...serverProcessFacts(one, world.setup)], missing);
   const target = { kind: 'node', id: server.id } as const;
@@ -83,7 +83,7 @@ export function ServerPanel(props: {
         ids={[down ? 'restart' : 'crash', server.health === 'paused' ? 'resume' : 'pause', 'timeout', 'snapshot']}
       />
       {down ? <p className="secondary">{t`Its memory is lost. This is what’s on its disk:`}</p> : null}
-      <div className="watched">
+      <div className={hasDots ? 'watched' : undefined}>
         <FactList
           facts={factsOf(server)}
           before={old && factsOf(old)}

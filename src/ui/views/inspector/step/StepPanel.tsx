@@ -28,13 +28,13 @@ export default function StepPanel(): ReactNode {
   const isPlaying = usePage(selectPlaying);
   const recording = usePage((state) => (selectIsRecording(state) ? state.recording : null));
   const card = useMemo(() => step && buildStepCard(step, recording), [step, recording]);
-  const body = useRef<HTMLDivElement>(null);
+  const panel = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step is read from its start
   useEffect(() => {
-    body.current?.scrollTo(0, 0);
+    panel.current?.scrollTo(0, 0);
   }, [step]);
   return (
-    <section className="step-panel" aria-label={t`This step`}>
+    <section className="step-panel more-below" ref={panel} aria-label={t`This step`}>
       <header className="step-head">
         <h2>{step ? t`Step ${countText(step.world.step)}` : t`This step`}</h2>
         {card?.actor && (
@@ -55,11 +55,9 @@ export default function StepPanel(): ReactNode {
           <X aria-hidden />
         </button>
       </header>
-      <div className="step-body more-below" ref={body}>
-        {isPlaying && <p className="secondary">{t`Pause to see it`}</p>}
-        {step?.world.step === 0 && <p className="step-event">{t`The run starts here.`}</p>}
-        {card && <StepDetails card={card} />}
-      </div>
+      {isPlaying && <p className="secondary">{t`Pause to see it`}</p>}
+      {step?.world.step === 0 && <p className="step-event">{t`The run starts here.`}</p>}
+      {card && <StepDetails card={card} />}
     </section>
   );
 }

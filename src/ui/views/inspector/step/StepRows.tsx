@@ -17,7 +17,7 @@ import { isProgress } from './stepChanges.ts';
 import type { MessageGroup } from './stepMessages.ts';
 
 export function StepRows({ card, rule }: { readonly card: StepCard; readonly rule: StepRule | null }): ReactNode {
-  const { actor, occasion, changed } = card;
+  const { actor, occasion, changed, events } = card;
   const messageRow = (row: 'got' | 'held' | 'sent' | 'lost', label: string): ReactNode =>
     card[row].length > 0 && (
       <Row id={row} label={label}>
@@ -39,10 +39,10 @@ export function StepRows({ card, rule }: { readonly card: StepCard; readonly rul
         <Row id="changed" label={t`changed [as label]`}>
           {changed.map(({ id, facts }) => (
             <p key={id} className="step-changes">
-              {id !== actor && <b translate="no">{id} </b>}
+              {(id !== actor || events.length === 0) && <b translate="no">{id} </b>}
               {facts.map((fact) => (
                 <span key={fact.label} className="step-change">
-                  <ChangeDot id={id} field={fact.label} />
+                  {changed.length === 1 && <ChangeDot id={id} field={fact.label} />}
                   <Field fact={fact} />{' '}
                 </span>
               ))}

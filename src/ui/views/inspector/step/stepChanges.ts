@@ -1,10 +1,11 @@
 // Finds what a step has changed, by comparing the inspector's rows of each process before and after it.
 import type { LogIndex, NodeId } from '../../../../model/base/ids.ts';
 import { at } from '../../../../model/base/list.ts';
-import type { Log } from '../../../../model/raft/raft.ts';
+import { type Log, persistedBytes } from '../../../../model/raft/raft.ts';
 import type { RecordedRun } from '../../../../model/recordedRun.ts';
 import { type Node, nodeOf, type ServerNode, type World } from '../../../../model/world.ts';
 import { later, t } from '../../../../translations/translate.ts';
+import { exactSizeText } from '../../../../wording/text/amounts.ts';
 import { keyOrValueText } from '../../../../wording/text/op.ts';
 import { roleName } from '../../../figures/names.ts';
 import { type Fact, fact, multiValueFact, withPreviousValues } from '../Facts.tsx';
@@ -107,6 +108,9 @@ function joinEqualProgress(row: Fact): Fact {
 
 const currentLog = ({ health, disk, raft }: ServerNode): Log => (health === 'down' ? disk.durable : raft).log;
 
+/** The size is told only with a snapshot, which is taken to reduce it. */
+const sizeFact = (log: Log): Fact => fact(t`log size`, exactSizeText(persistedBytes(log)));
+
 /** Names the entries that went and came. The log's length alone would hide an entry that replaces another. */
 function logChanges(server: ServerNode, oldServer: ServerNode): Fact[] {
   const log = currentLog(server);
@@ -127,7 +131,9 @@ function logChanges(server: ServerNode, oldServer: ServerNode): Fact[] {
   const parts = ranges
     .filter(([, first, last]) => first <= last)
     .map(([name, first, last]) => [name, first === last ? t`entry ${first}` : t`entries ${first} to ${last}`] as const);
-  return parts.length === 0 ? [] : [multiValueFact('log', parts)];
+  if (parts.length === 0) return [];
+  const entries = multiValueFact('log', parts);
+  return log.base > old.base ? [entries, ...changedFacts([sizeFact(log)], [sizeFact(old)])] : [entries];
 }
 
 /** A snapshot or a shard can bring hundreds of keys. */
