@@ -218,3 +218,14 @@ test('Back and Forward tell two documents of one tab apart', async ({ playground
   await page.goForward();
   await expect(page.locator('#root .answer h2')).toContainText('split brain');
 });
+
+test('the first screen doesn’t wait for the descriptions of a cluster', async ({ playground }) => {
+  const { page } = playground;
+  const bring = await delayRequest(page, '**/assets/captions-*.js');
+  await page.goto('./?lang=zh', { waitUntil: 'commit' });
+  await expect(page.locator('#root .lesson-text')).toContainText('服务器');
+  await expect(page.locator('#poster')).toHaveCount(0);
+  await playground.inRole('leader').click();
+  await expect(playground.node('n1')).not.toHaveAttribute('data-role', 'leader');
+  bring();
+});

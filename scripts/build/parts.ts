@@ -6,7 +6,7 @@ import type { PartId } from '../../src/ui/firstVisit/plan.ts';
 /** The modules that start each part, by the ends of their paths. A part also has all that they import statically. */
 export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   screen: ['store/preferences.ts', 'actions/Keys.tsx', 'stage/Stage.tsx'],
-  captions: ['captions/caption.ts', 'captions/failedPreVote.ts'],
+  captions: ['captions/situation.ts'],
   learn: ['learn/Learn.tsx', 'logs/board/LogBoard.tsx'],
   engine: ['src/worker/thread.ts'],
   verdicts: ['stage/verdicts/Verdicts.tsx', 'logs/Decisions.tsx', 'announcer/RunAnnouncer.tsx'],
@@ -69,14 +69,16 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'icons/pause.mjs',
     'icons/play.mjs',
     'icons/rotate-ccw.mjs',
+    'captions/scriptCaption.ts',
     'figures/hiddenVerdicts.ts',
     'figures/sceneStart.ts',
     'lessons/deviceWords.ts',
+    'model/raft/sameEntry.ts',
     'store/throttle.ts',
     'widgets/CaptionsEnded.tsx',
     'widgets/StageNotes.tsx',
   ],
-  // Lessons and Play's controls both need these, but a moment's picture doesn't.
+  // Lessons and Play's controls both need these, but the first screen and a moment's picture don't.
   captions: PARTS.captions,
   learn: PARTS.learn,
   // Without the decisions in the logs, which need `learn`.

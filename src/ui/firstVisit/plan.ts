@@ -70,11 +70,12 @@ export function planVisit({ url, language, isRestored, isPhone, home }: Visitor,
   const isSame = (name: string): boolean => NEUTRAL_FIELDS.includes(name) || `${fields.getAll(name)}` === own.get(name);
   const isOwn = opensOwnLink || (isStaticPage && [...own.keys(), ...fields.keys()].every(isSame));
   const parts = isOwn ? (page?.parts ?? []) : isPlain ? partsOfLink(fields, home, isPhone) : [];
+  const isFirstScreen = opensOwnLink && !isStaticPage && !isRestored;
   return {
     showsPoster: page !== null && isOwn && !isRestored && !query.has('embed'),
     parts: [
       'screen',
-      'captions',
+      ...(isFirstScreen ? [] : (['captions'] as const)),
       'learn',
       'engine',
       ...parts,

@@ -4,10 +4,8 @@ import { countStops } from '../../../model/scenario/director.ts';
 import type { SolutionStep } from '../../../model/scenario/scenario.ts';
 import { serversOf, type World } from '../../../model/world.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
-import { splitSentences } from '../../../translations/spacing.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
-import { scriptCaption, worldCaption } from '../../../wording/captions/caption.ts';
-import { failedPreVoteText } from '../../../wording/captions/failedPreVote.ts';
+import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
@@ -32,7 +30,6 @@ import { session } from '../../session/pageSession.ts';
 import {
   selectIsInPuzzle,
   selectLastLessonCommand,
-  selectMilestones,
   selectPlaying,
   selectScenario,
   selectUserCommands,
@@ -50,6 +47,7 @@ import { LessonSentence } from './LessonSentence.tsx';
 import { PuzzleBody } from './lazyPuzzle.ts';
 import { useLessonEffects } from './useLessonEffects.ts';
 import { useLessonFocus } from './useLessonFocus.ts';
+import { useSituation } from './useSituation.ts';
 import './lesson.css';
 
 const Happened = lazyView(() => import('./CurrentMilestone.tsx'));
@@ -98,8 +96,8 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const isAhead = coming !== null && text === scenarioText(coming.text);
   const isBetween = !playing && coming === null && isBetweenStops(state, world);
   const usesSituationText = isBetween || phase === 'left' || (phase === 'free' && scriptCaption(world) === null);
-  const seen = usesSituationText ? worldCaption(world, world.now) : null;
-  const vain = failedPreVoteText(world, usePageAtStop(selectMilestones), world.now);
+  const describeSituation = useSituation(world);
+  const seen = usesSituationText ? describeSituation() : null;
   const tries = usePageAtStop(selectUserCommands).filter(
     ({ tick }) => tick >= (stop?.at ?? 0) && tick <= world.now,
   ).length;
@@ -177,7 +175,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
         {phase === 'act' && lastTry && stop && world.step > stop.step && (isOffTrack || !isPlainPicture(world)) && (
           <p className="lesson-note">
             {sentences(
-              worldCaption(world, world.now).title,
+              describeSituation().title,
               isOffTrack && t`The task isn’t done yet. You can go on, or take back what you’ve tried:`,
             )}{' '}
             {isOffTrack && (
@@ -190,7 +188,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
           <p className="lesson-note">{t`When you continue, the lesson uses its own solution, so the picture may change.`}</p>
         )}
         {phase === 'free' && <CaptionsEnded director={world.director} className="lesson-note" />}
-        {seen && <Detail text={vain || (playing ? (splitSentences(seen.detail)[0] ?? '') : seen.detail)} />}
+        {seen && <Detail text={seen.detail} />}
         {phase === 'left' && (
           <p className="lesson-note lesson-left">{t`This is your own run now. The lesson waits where you left it.`}</p>
         )}
