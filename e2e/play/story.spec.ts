@@ -41,7 +41,7 @@ test('Write, Split, Write, Write and Heal are all in sight on a laptop', async (
   // The breakpoints have opened the step's panel. The list has followed its end while it shrank.
   await expect(story.getByRole('listitem').last()).toBeInViewport();
   await page
-    .locator('.side-details')
+    .locator('.side-step')
     .getByRole('button', { name: /^(Close|Hide)/ })
     .click();
   const actions = story.locator('.story-action').filter({ hasText: /^(c\d sent|You)/ });

@@ -56,7 +56,7 @@ function isForPage(press: KeyboardEvent): boolean {
   // In a lesson, Space continues the lesson even if a server has the focus. Enter opens the server's menu.
   if (press.key === ' ' && selectArea(pageStore.getState()) === 'learn' && target.closest('.ring')) return true;
   // The button that has led to this area keeps the focus, but Space is for the run.
-  if (press.key === ' ' && target.matches('.area[aria-current]')) return true;
+  if (press.key === ' ' && target.matches(pendingNavigation() ? '.area' : '.area[aria-current]')) return true;
   // Space and Enter press a button that was reached by keyboard, but not one that was clicked.
   const pressing = focusSource() === 'key' ? [' ', 'Enter'] : focusSource() === 'escape' ? ['Enter'] : [];
   return !pressing.includes(press.key) || !target.closest(PRESSABLE);

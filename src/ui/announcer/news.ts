@@ -3,7 +3,7 @@ import { countStops, currentPuzzle, isGoalOpen } from '../../model/scenario/dire
 import type { World } from '../../model/world.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
-import { scriptCaption } from '../../wording/captions/caption.ts';
+import { scriptCaption } from '../../wording/captions/scriptCaption.ts';
 import { commandText } from '../../wording/scenario/commandText.ts';
 import type { ActionContext } from '../../wording/story/commandSentences.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';

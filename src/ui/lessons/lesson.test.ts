@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import type { World } from '../../model/world.ts';
-import { scriptCaption } from '../../wording/captions/caption.ts';
+import { scriptCaption } from '../../wording/captions/scriptCaption.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { forwardButtonLabel, lessonState, presentationPauseKinds, previousMilestoneStep } from './lesson.ts';
 

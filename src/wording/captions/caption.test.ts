@@ -14,7 +14,8 @@ import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { indexCatalogues } from '../../translations/catalogue.ts';
 import { withTranslation } from '../../translations/translate.ts';
-import { scriptCaption, worldCaption } from './caption.ts';
+import { worldCaption } from './caption.ts';
+import { scriptCaption } from './scriptCaption.ts';
 
 /** Title and detail of a run as it stands. */
 function seen({ world }: SampleRun, at = world.now): string {

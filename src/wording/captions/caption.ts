@@ -36,8 +36,6 @@ import { progressWarnings } from './progressWarnings.ts';
 import { remainingLines } from './scriptCaption.ts';
 import { repeatedRequestText, stuckRequestText } from './waiting.ts';
 
-export { scriptCaption } from './scriptCaption.ts';
-
 /** Describes the most important fact about the world at `at` (virtual ms, at least `world.now`). */
 export function worldCaption(world: World, at: Tick): CaptionText {
   const special = specialCaption(world, at);

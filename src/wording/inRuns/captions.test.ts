@@ -1,8 +1,9 @@
 // What stands above the stage agrees with the run below it, whatever the user does and whenever.
 import { describe, expect, it } from 'vitest';
 import { bySuite, LONG } from '../../../scripts/suites.ts';
-import { scriptCaption, worldCaption } from '../captions/caption.ts';
+import { worldCaption } from '../captions/caption.ts';
 import { lostEntriesText } from '../captions/lostEntries.ts';
+import { scriptCaption } from '../captions/scriptCaption.ts';
 import { invariantById } from '../rules/invariants.ts';
 import '../../engine/history/linearizability.ts'; // for `expect linearizable`
 import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';

@@ -6,7 +6,7 @@ import type { EventRef } from '../../../model/base/ids.ts';
 import type { Event } from '../../../model/event.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
-import { scriptCaption } from '../../../wording/captions/caption.ts';
+import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { describeEvent } from '../../../wording/events/sentence.ts';
 import { correctDecisionText } from '../../../wording/events/wrongDecision.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';

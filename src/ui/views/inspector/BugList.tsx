@@ -1,12 +1,10 @@
 // Lists the bugs that are switched on in a process.
 import type { BugId } from '../../../model/scenario/setup.ts';
-import { t } from '../../../translations/translate.ts';
-import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
-import { joinWithSemicolons } from '../../../wording/text/richText.ts';
-import { rich } from '../../widgets/Rich.tsx';
+import { lazyView } from '../../widgets/lazyView.ts';
+
+// The titles come with the descriptions of all bugs, which most runs don't need.
+const BugTitles = lazyView(() => import('./BugTitles.tsx'));
 
 export function BugList({ bugs }: { readonly bugs: readonly BugId[] }) {
-  if (bugs.length === 0) return null;
-  const titles = joinWithSemicolons(bugs.map((bug) => t(BUG_TEXTS[bug].title)));
-  return <p className="secondary">{rich`<b>With a bug:</b> ${titles}.`}</p>;
+  return bugs.length === 0 ? null : <BugTitles bugs={bugs} />;
 }

@@ -4,7 +4,7 @@ import { memo, type ReactNode, type Ref, useLayoutEffect, useRef, useState } fro
 import type { World } from '../../../model/world.ts';
 import { spaceBetween } from '../../../translations/spacing.ts';
 import { t } from '../../../translations/translate.ts';
-import { scriptCaption } from '../../../wording/captions/caption.ts';
+import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

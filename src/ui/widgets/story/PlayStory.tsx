@@ -1,7 +1,7 @@
 // Play's whole story, with the way back. It's the side column's first tab, and what a tap on the stage's line opens.
 import { type ReactNode, useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { scriptCaption } from '../../../wording/captions/caption.ts';
+import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { stageCaption } from '../../../wording/captions/stageCaption.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import {

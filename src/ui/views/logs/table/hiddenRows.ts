@@ -1,7 +1,7 @@
 // Decides which rows stay in sight in a table that scrolls, and finds those that are hidden. Lengths are in rows.
 import type { NodeId } from '../../../../model/base/ids.ts';
 import type { ServerNode, World } from '../../../../model/world.ts';
-import { scriptCaption } from '../../../../wording/captions/caption.ts';
+import { scriptCaption } from '../../../../wording/captions/scriptCaption.ts';
 import { stageCaption } from '../../../../wording/captions/stageCaption.ts';
 import { clamp } from '../../../figures/geometry.ts';
 

@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../translations/translate.ts';
-import { scriptCaption } from '../../../../wording/captions/caption.ts';
+import { scriptCaption } from '../../../../wording/captions/scriptCaption.ts';
 import { stageBlock } from '../../../../wording/story/blocks.ts';
 import { newestText, type StoryRow } from '../../../../wording/story/episodeRows.ts';
 import { outlineStore } from '../../../store/outline.ts';
