@@ -13,7 +13,10 @@ test('starts calm, says its sentence once, and marks indexes on request', async 
   await expect(playground.inRole('leader')).toHaveAccessibleName(/term 1, .*index 1,/); // nothing has happened by itself
 
   await playground.open(`#v=1&p=leader-in-minority&at=119.511`);
-  await expect(page.getByText(await page.locator('.caption h2').innerText())).toHaveCount(1);
+  // Only the story's current heading repeats the caption.
+  const caption = await page.locator('.caption h2').innerText();
+  await expect(page.locator('.story-current .story-caption')).toContainText(caption);
+  await expect(page.getByText(caption)).toHaveCount(2);
   const marks = playground.view('Logs').getByTitle(/matchIndex/);
   await expect(marks).toHaveCount(0);
   await playground.node('n1').click();

@@ -27,7 +27,9 @@ it('a passing script says which message a fault hit, and which fault missed', ()
   const check = checked(
     `${LED} / drop next AppendEntriesReply n2 > n1 / call c1 put x 1 / await answered / duplicate next AppendEntries n1 > n2 / wait 500 / expect n1.matchIndex for n2 = 2`,
   );
-  expect(noteOf(check, 5)).toBe('It hits n2→n1 at 0.118 s: a confirmation of everything up to entry 1 (term 1).');
+  expect(noteOf(check, 5)).toBe(
+    'It hits n2→n1 at 0.118 s: a confirmation of everything up to entry 1 (sent in term 1).',
+  );
   expect(markOf(check, 8)).toBe('no effect 0.206');
   expect(verdictOf(check)).toEqual({ tone: 'warning', line: 8, text: '3 checks pass · 1 line had no effect' });
   const outcome = runHeadless(check.scenario, { until: null });

@@ -222,7 +222,7 @@ const TABLE = `
 @500 n3 receive n2>n3@488 AppendEntries term 1 prev 0(t0) [1(t1) no-op] commit 0
   Delivered n2→n3: entry 1 (sent in term 1, commit index 0).
 @500 n3 receive n2>n3@488 AppendEntriesReply term 3 yes match 7
-  Delivered n2→n3: a confirmation of everything up to entry 7 (term 3).
+  Delivered n2→n3: a confirmation of everything up to entry 7 (sent in term 3).
 @500 n3 receive n2>n3@488 AppendEntriesReply term 3 no prev 9 conflict 4(t0)
   Delivered n2→n3: a refusal (entry 9 is missing, the log ends at entry 3).
 @500 n3 receive n2>n3@488 AppendEntriesReply term 3 no prev 5 conflict 3(t1)
@@ -232,7 +232,7 @@ const TABLE = `
 @500 n3 receive n2>n3@488 InstallSnapshot term 4 through 40(t3) 120 B
   Delivered n2→n3: a snapshot up to entry 40, term 3 (from the leader of term 4).
 @500 n3 receive n2>n3@488 InstallSnapshotReply term 4 match 40
-  Delivered n2→n3: a confirmation of everything up to entry 40 (term 4).
+  Delivered n2→n3: a confirmation of everything up to entry 40 (sent in term 4).
 @500 n3 receive n2>n3@488 InstallSnapshotReply term 5 match 0
   Delivered n2→n3: a refusal (term 5 has started).
 @500 n3 receive n2>n3@488 ClerkRequest #7 cas x none 2
@@ -276,7 +276,7 @@ const TABLE = `
 @500 n4 call n3 failed request down AppendEntries
   n4’s call to n3 failed: the request was lost. n3 had crashed. The message was a heartbeat (term 3, commit index 5).
 @500 n4 call n3 failed reply loss AppendEntriesReply
-  n4’s call to n3 failed: the reply was lost. The unreliable network dropped it. The message was a confirmation of everything up to entry 7 (term 3).
+  n4’s call to n3 failed: the reply was lost. The unreliable network dropped it. The message was a confirmation of everything up to entry 7 (sent in term 3).
 @500 c1 call n3 failed waiting down ClerkRequest
   c1’s call to n3 failed: there will be no reply. n3 had crashed. The message was request 7 (get x).
 @500 n4 timer heartbeat after 50

@@ -108,7 +108,7 @@ it('names the server that has deposed a leader, and leads from a lost election t
 it('says what holds after an action that has no consequence', () => {
   expect(told('@300 cut n2 > n4', 900)).toEqual([
     'You cut the link from n2 to n4.',
-    '- Leader n1 reached every voter.',
+    '- Leader n1 could reach every voter.',
   ]);
   expect(wholeStory(sourceAt('clerks 0  noop off\ntimeout n1\n@200 crash n1\n@900 restart n1', 1200)).at(-1)).toMatch(
     /^- n1 came back, and followed n\d in term 2\.$/,

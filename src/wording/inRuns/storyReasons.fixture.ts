@@ -30,7 +30,7 @@ export function isStandingTrue(world: World, text: string): boolean {
     return voterLists(leader)
       .flat()
       .every((id) => reached.includes(id));
-  if (text.includes('reached a majority')) return names(text, reached) && getsQuorum(world, leader);
+  if (text.includes('reach a majority')) return names(text, reached) && getsQuorum(world, leader);
   return isMinorityTrue(world, leader, text);
 }
 

@@ -124,13 +124,13 @@ export function standingText(standing: Standing): string {
   const { leader, extent } = standing;
   const { who: reached, size } = subjectOf(standing.reached);
   if (extent === 'paused') return t`Leader ${leader} could send nothing.`;
-  if (extent === 'all') return t`Leader ${leader} reached every voter.`;
-  if (extent === 'majority') return t`Leader ${leader} reached a majority, with ${reached}.`;
+  if (extent === 'all') return t`Leader ${leader} could reach every voter.`;
+  if (extent === 'majority') return t`Leader ${leader} could reach a majority, with ${reached}.`;
   if (standing.isOneWay)
     return size === 0
       ? t`Leader ${leader} could get no answer from another voter.`
       : t`Leader ${leader} could get answers only from ${reached}, and so had no majority.`;
   return size === 0
-    ? t`Leader ${leader} reached no other voter.`
-    : t`Leader ${leader} reached only ${reached}, and so no majority.`;
+    ? t`Leader ${leader} could reach no other voter.`
+    : t`Leader ${leader} could reach only ${reached}, and so no majority.`;
 }

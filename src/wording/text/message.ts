@@ -102,7 +102,7 @@ export function messageText(message: Message): MessageText {
       if (matchIndex === 0) return { short: t`snapshot ✗`, detail: withLaterTerm(t`a refusal [as message]`, term) };
       return {
         short: t`snapshot ✓`,
-        detail: t`a confirmation of everything up to entry ${matchIndex} (term ${term})`,
+        detail: t`a confirmation of everything up to entry ${matchIndex} (sent in term ${term})`,
       };
     }
     case 'ClerkRequest':
@@ -174,7 +174,7 @@ function append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }: Appe
 function appendReply(message: AppendEntriesReply): string {
   const { term, success, prevLogIndex, matchIndex, conflictIndex, conflictTerm } = message;
   if (success && matchIndex === 0) return t`a reply to a heartbeat (term ${term})`;
-  if (success) return t`a confirmation of everything up to entry ${matchIndex} (term ${term})`;
+  if (success) return t`a confirmation of everything up to entry ${matchIndex} (sent in term ${term})`;
   if (conflictIndex === 0) return withLaterTerm(t`a refusal [as message]`, term);
   if (message.hasNoHint) return t`a refusal (the logs don’t match at entry ${prevLogIndex})`;
   if (message.isEtcdHint) return t`a refusal (the logs don’t match from entry ${conflictIndex} on)`;

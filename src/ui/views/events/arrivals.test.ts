@@ -24,7 +24,7 @@ const LATE_REPLY =
 
 it('a late reply leaves matchIndex as it is', () => {
   expect(arrivals(LATE_REPLY)).toEqual([
-    'Delivered n2→n1: a confirmation of everything up to entry 2 (term 1), 200 ms late. n1’s matchIndex for n2 stays at 3.',
+    'Delivered n2→n1: a confirmation of everything up to entry 2 (sent in term 1), 200 ms late. n1’s matchIndex for n2 stays at 3.',
   ]);
 });
 

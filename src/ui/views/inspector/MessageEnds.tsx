@@ -72,8 +72,7 @@ async function showStep(): Promise<void> {
   if (matchesMedia(ONE_PANEL_QUERY) || selectHasProblem(pageStore.getState())) chooseTab('step');
   else revealStep();
   // The step's panel may have to load and render first.
-  await nextFrame();
-  await Promise.all(pendingViews);
-  await nextFrame();
+  do await nextFrame();
+  while (pendingViews.size > 0);
   restFocusOn(document.querySelector<HTMLElement>('.step-panel'));
 }
