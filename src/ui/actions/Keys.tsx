@@ -6,7 +6,7 @@ import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import { t } from '../../translations/translate.ts';
 import { announce } from '../announcer/announce.ts';
 import { pendingNavigation } from '../app/navigationQueue.ts';
-import { selectIsGraded } from '../lessons/lessonControl.ts';
+import { selectIsGraded } from '../lessons/lessonHelp.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { session } from '../session/pageSession.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';

@@ -7,8 +7,8 @@ import { scriptCaption } from '../../wording/captions/scriptCaption.ts';
 import { commandText } from '../../wording/scenario/commandText.ts';
 import type { ActionContext } from '../../wording/story/commandSentences.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
-import { isLiveGoal } from '../lessons/oneClick.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
+import { isOneMoveGoal } from '../lessons/solvedGoal.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { selectArea, selectIsRunVisible, selectUserCommands } from '../store/selectors.ts';
 import { notesAtMoment, selectCommandsJson } from '../store/shared.ts';
@@ -167,9 +167,12 @@ function newShownTexts(told: RunState, state: RunState): string[] {
   return hasPassedGoal(told, state) ? [t`Done!`, ...texts] : texts;
 }
 
-/** After a goal of one click, the lesson goes on by itself. */
+/** After a goal of one move, the lesson goes on by itself. */
 const hasPassedGoal = (before: RunState, state: RunState): boolean =>
-  isInLesson(state) && isLiveGoal(before.world.director) && stopNumber(state) === stopNumber(before) + 1;
+  isInLesson(state) &&
+  isGoalOpen(before.world.director) &&
+  isOneMoveGoal(before.world.script, stopNumber(before)) &&
+  stopNumber(state) === stopNumber(before) + 1;
 
 /** Where a lesson's own texts describe the cluster, more could give an answer away. A puzzle tells its own moves. */
 function isClusterTold(seen: RunState, state: RunState): boolean {

@@ -9,6 +9,7 @@ import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { Session } from '../session/session.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
+import { movesSinceStop } from './solvedGoal.ts';
 
 /** Returns the last goal if the reader reached it differently from the official solution; otherwise null. */
 export function goalReachedDifferently(state: PageState): LessonStop | null {
@@ -17,7 +18,7 @@ export function goalReachedDifferently(state: PageState): LessonStop | null {
   const { stop } = director;
   if (stop.action.do !== 'goal') return null;
   if (stop.action.puzzle) return needsPuzzleSolution(state, stop) ? stop : null;
-  const done = selectUserCommands(state).filter(({ tick }) => tick >= stop.at);
+  const done = movesSinceStop(state);
   // No commands means that the goal was reached without the reader, for example by an election timeout.
   if (done.length === 0) return null;
   // The texts after a button can rely on its exact commands, such as the value of a write.

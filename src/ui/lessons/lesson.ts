@@ -32,10 +32,10 @@ export function presentationPauseKinds(
 
 /**
  * free: the run isn't a lesson. intro: before the first stop. read: at a text. ask: at an open question. answered: the answer is
- * shown. act: at an open goal. reached: the goal is reached. left: the reader has changed the run, so the lesson no longer
- * applies.
+ * shown. act: at an open goal. solved: one move has solved the goal, and the run is on its way to the next stop.
+ * reached: any other goal is reached. left: the reader has changed the run, so the lesson no longer applies.
  */
-export type LessonPhase = 'free' | 'intro' | 'read' | 'ask' | 'answered' | 'act' | 'reached' | 'left';
+export type LessonPhase = 'free' | 'intro' | 'read' | 'ask' | 'answered' | 'act' | 'solved' | 'reached' | 'left';
 
 export interface LessonState {
   readonly phase: LessonPhase;
@@ -47,18 +47,20 @@ export interface LessonState {
   readonly isOver: boolean;
 }
 
-export function lessonState({ director }: Pick<World, 'director'>, total: number): LessonState {
+/** `isSolved` comes from `selectIsGoalSolved`, because a world doesn't have the reader's commands. */
+export function lessonState({ director }: Pick<World, 'director'>, total: number, isSolved = false): LessonState {
   const { stop, handStep } = director;
-  const phase = total === 0 ? 'free' : handStep === null ? phaseOf(stop, isGoalOpen(director)) : 'left';
+  const phase = total === 0 ? 'free' : handStep === null ? phaseOf(stop, isGoalOpen(director), isSolved) : 'left';
   const isStopDone = phase === 'read' || phase === 'answered' || phase === 'reached';
   const isOver = phase === 'free' ? director.ended && handStep === null : isStopDone && stop?.number === total;
   return { phase, stop, total, isOver };
 }
 
-function phaseOf(stop: LessonStop | null, isOpen: boolean): LessonPhase {
+function phaseOf(stop: LessonStop | null, isOpen: boolean, isSolved: boolean): LessonPhase {
   if (stop === null) return 'intro';
   if (stop.action.do === 'stop') return 'read';
   if (stop.action.do === 'question') return stop.right === null ? 'ask' : 'answered';
+  if (isSolved) return 'solved';
   return isOpen ? 'act' : 'reached';
 }
 

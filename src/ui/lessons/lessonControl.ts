@@ -22,11 +22,12 @@ import {
   previousMilestoneStep,
 } from './lesson.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
-import { selectHintsPassed, selectIsLecture, selectLessonHelp, updateHelp } from './lessonHelp.ts';
+import { selectHintsPassed, selectIsGraded, selectIsLecture, selectLessonHelp, updateHelp } from './lessonHelp.ts';
 import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
 import { arrivalAtStop, runToLessonStop } from './runToStop.ts';
+import { selectIsGoalSolved } from './solvedGoal.ts';
 
 const { getState, setState } = pageStore;
 
@@ -40,7 +41,7 @@ function startCursor(): Cursor {
 
 function currentLessonState(): LessonState | null {
   const { world, scenario } = getState();
-  return world && lessonState(world, countStops(scenario.script));
+  return world && lessonState(world, countStops(scenario.script), selectIsGoalSolved(getState()));
 }
 
 /** True while the lesson before is being opened. A press meanwhile would act on the lesson that is about to go. */
@@ -51,17 +52,10 @@ const isRewound = (): boolean => getState().rewoundFrom !== null;
 const isInPuzzle = (): boolean =>
   selectIsInPuzzle(getState()) && !(currentLessonState()?.isOver && lessonAttemptOf(getState().scenario.script).ending);
 
-/** Whether the reader's tries count: in homework and tests, but not in a lecture or the editor's preview. */
-export function selectIsGraded(state: PageState): boolean {
-  const { scenario, preset, isPreview } = state;
-  if (isPreview || selectIsLecture(state)) return false;
-  return isForStudents(scenario) || preset === null || preset.startsWith('quiz-');
-}
-
 /** Whether only giving up leads on: at a question or goal that counts, without a choice and with no hint left. */
 export function selectIsHeldBack(state: PageState): boolean {
   if (!state.world || !selectIsGraded(state)) return false;
-  const { phase, stop } = lessonState(state.world, countStops(state.scenario.script));
+  const { phase, stop } = lessonState(state.world, countStops(state.scenario.script), selectIsGoalSolved(state));
   const { choice } = selectLessonHelp(state);
   if (phase === 'ask') return choice === null;
   return (
@@ -98,6 +92,7 @@ export async function goOnOrGiveUp(): Promise<void> {
   if (isInPuzzle() && (await (await import('./puzzleControl.ts')).forwardInPuzzle())) return;
   if (phase === 'left') return returnToLesson();
   if (phase === 'free') return isOver ? session.seek(startCursor()) : playOrJumpTo(eventsToShow(true));
+  if (phase === 'solved') return getState().playing ? session.skipSolvedGoal() : session.playSolvedGoal();
   if (phase === 'act' && stop?.action.do === 'goal' && !hasPendingReplayCommands(getState()))
     return showHelp(stop.action.hints.length, stop.step);
   if (isOver) return goToNextLesson();
@@ -177,6 +172,7 @@ async function goToPreviousLesson(): Promise<void> {
 /** Goes to the lesson stop with this 1-based number, and runs the simulation further if needed. */
 export async function showLessonStop(wanted: number): Promise<void> {
   await arrivalAtStop(session); // or its remaining jumps would start from the stop chosen here
+  await session.skipSolvedGoal(); // so that the goal counts
   // A student can't jump past an open task, because later stops give its answer away.
   const [open] = isForStudents(getState().scenario) ? (await import('./firstTries.ts')).openTasks(getState()) : [];
   const number = Math.min(wanted, open?.stop ?? wanted);
@@ -230,12 +226,11 @@ export function catchUpWithGoal(): Promise<void> | null {
 export function handleGoalClick(id: NodeId): boolean {
   const state = getState();
   if (state.world === null) return false;
+  if (selectIsGoalSolved(state)) return true; // a second move would make the next text false
   const command = commandOfClick(state.world, id);
   const isLive = isLiveGoal(state.world.director);
   if (command) {
-    void session
-      .perform(command)
-      .then(() => (isLive && currentLessonState()?.phase === 'reached' ? goForward() : undefined));
+    void session.perform(command);
     return true;
   }
   // After a click on the wrong server, show the hint instead of a menu.
@@ -248,7 +243,7 @@ export function handleGoalClick(id: NodeId): boolean {
 /** Shows the next hint. After the last hint, rewinds to the goal's start and plays the solution. */
 async function showHelp(count: number, goal: StepIndex): Promise<void> {
   const hints = selectHintsPassed(getState());
-  if (hints > count && getState().playing) return session.jump(['reached'], true);
+  if (hints > count && getState().playing) return skipSolution();
   updateHelp({ hints: hints + 1 });
   if (hints >= count) await playSolution(goal);
 }
@@ -264,7 +259,12 @@ export async function pressGoalButton(): Promise<void> {
 async function playSolution(goal: StepIndex): Promise<void> {
   await session.seek({ step: goal });
   await session.solve();
-  if (prefersReducedMotion() && currentLessonState()?.phase === 'act') await session.jump(['reached'], true);
+  if (prefersReducedMotion() && currentLessonState()?.phase === 'act') await skipSolution();
+}
+
+async function skipSolution(): Promise<void> {
+  await session.jump(['reached'], true);
+  await session.skipSolvedGoal();
 }
 
 /** Undoes all user commands, so that the scenario's captions apply again. */

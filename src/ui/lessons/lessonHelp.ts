@@ -16,6 +16,19 @@ export function updateHelp(change: Partial<LessonHelp>): void {
 export const selectIsLecture = (state: PageState): boolean =>
   isForLecture(state.scenario) || (selectIsPresenting(state) && !isForStudents(state.scenario));
 
+/** Whether the reader's tries count: in homework and tests, but not in a lecture or the editor's preview. */
+export function selectIsGraded(state: PageState): boolean {
+  const { scenario, preset, isPreview } = state;
+  if (isPreview || selectIsLecture(state)) return false;
+  return isForStudents(scenario) || preset === null || preset.startsWith('quiz-');
+}
+
+/** Whether the reader has asked for the solution of a goal that counts. */
+export function selectHasGivenUpGoal(state: PageState): boolean {
+  const goal = state.world?.director.stop?.action;
+  return goal?.do === 'goal' && selectLessonHelp(state).hints > goal.hints.length && selectIsGraded(state);
+}
+
 /**
  * A puzzle skips the hints that are done, and all once it's lost. A presentation skips those about the mouse, which a hall doesn't
  * have. `index` counts the goal's hints from 0.

@@ -27,12 +27,21 @@ export function commandOfClick(world: World, id: NodeId): Command | null {
   const server = nodeOf(world, id);
   if (asked === null || server?.kind !== 'server') return null;
   const hasEffect = (server.health === 'down') === (asked.type === 'restart');
-  const isMeant = asked.nodes.some((selector) => canMean(selector, server, world));
+  const isMeant = asked.nodes.some((selector) => canMean(selector, server, currentStatus(server, world), world));
   return hasEffect && isMeant ? { ...asked, nodes: [{ kind: 'id', id }] } : null;
 }
 
+/** What selectors tell apart. A candidate counts as a follower. */
+export type ServerStatus = 'down' | 'leader' | 'old leader' | 'follower';
+
+function currentStatus(server: ServerNode, world: World): ServerStatus {
+  if (server.health === 'down') return 'down';
+  if (server.raft.role.kind !== 'leader') return 'follower';
+  return leaderOf(world, server.group)?.id === server.id ? 'leader' : 'old leader';
+}
+
 /** Whether a selector can match the server. Returns false for selectors that only the engine can resolve. */
-function canMean(selector: Selector, server: ServerNode, world: World): boolean {
+export function canMean(selector: Selector, server: ServerNode, status: ServerStatus, world: World): boolean {
   switch (selector.kind) {
     case 'id':
       return selector.id === server.id;
@@ -41,16 +50,16 @@ function canMean(selector: Selector, server: ServerNode, world: World): boolean 
       return typeof kept === 'object' && kept.includes(server.id);
     }
     case 'any':
-      return canMean(selector.of, server, world);
+      return canMean(selector.of, server, status, world);
     case 'of':
-      return selector.group === server.group && canMean(selector.of, server, world);
+      return selector.group === server.group && canMean(selector.of, server, status, world);
     case 'leader':
-      return leaderOf(world, server.group)?.id === server.id;
+      return status === 'leader';
     case 'followers':
-      return server.health !== 'down' && server.raft.role.kind !== 'leader';
+      return status === 'follower';
     case 'up':
     case 'down':
-      return (server.health === 'down') === (selector.kind === 'down');
+      return (status === 'down') === (selector.kind === 'down');
     default:
       return selector.kind === 'servers';
   }

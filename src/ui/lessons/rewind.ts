@@ -2,10 +2,12 @@
 // moves: the text, the answer and the progress stay those of the stop.
 import type { StepIndex, Tick } from '../../model/base/ids.ts';
 import type { Milestone } from '../../model/timeline.ts';
+import type { World } from '../../model/world.ts';
 import type { Session } from '../session/session.ts';
 import { selectIsLesson } from '../store/selectors.ts';
 import { type PageState, usePage } from '../store/store.ts';
 import { LESSON_WAIT_KINDS } from './lesson.ts';
+import { isOneMoveGoal } from './solvedGoal.ts';
 
 type Moment = Pick<Milestone, 'step' | 'at'>;
 
@@ -15,13 +17,19 @@ export interface StopSpan {
   readonly to: Moment;
 }
 
-/** Returns the span that ends at this step; null if the lesson doesn't wait there, or no time has passed yet. */
-export function spanEndingAt(milestones: readonly Milestone[], step: number): StopSpan | null {
+/** Returns the span that ends at this world; null if the lesson doesn't wait there, or no time has passed yet. */
+function spanEndingAt(milestones: readonly Milestone[], { step, script, director }: World): StopSpan | null {
   const waits = milestones.filter(({ kind }) => LESSON_WAIT_KINDS.includes(kind));
   const to = waits.find((one) => one.step === step);
   if (!to || to.at === 0) return null;
   // Stops in the same millisecond speak of the same motion.
-  return { from: waits.findLast(({ at }) => at < to.at) ?? { step: 0, at: 0 }, to };
+  const from = waits.findLast(({ at }) => at < to.at) ?? { step: 0, at: 0 };
+  // After a goal of one move, the motion has begun with that move.
+  const goal =
+    isOneMoveGoal(script, (director.stop?.number ?? 0) - 1) &&
+    waits.findLast((wait) => wait.kind === 'goal' && wait.step < step);
+  const move = goal && milestones.find((milestone) => milestone.by === 'hand' && milestone.step > goal.step);
+  return { from: move && move.at < to.at ? move : from, to };
 }
 
 /** Returns the stop that the reader has dragged back from; null if there is none, or the run has gone elsewhere since. */
@@ -29,7 +37,7 @@ export function selectRewoundFrom(state: PageState): PageState['rewoundFrom'] {
   const { rewoundFrom: left, world, playing, branch, milestones, step } = state;
   if (left === null || playing || left.page.branch !== branch || left.world.script !== world?.script) return null;
   if (left.isByStory) return step <= left.world.step ? left : null;
-  const span = spanEndingAt(milestones, left.world.step);
+  const span = spanEndingAt(milestones, left.world);
   return span !== null && step >= span.from.step && step <= span.to.step ? left : null;
 }
 
@@ -45,7 +53,8 @@ export const usePageAtStop = <T>(selector: (state: PageState) => T): T =>
 
 /** Returns the span that the reader can drag through now, or null. */
 export function draggableSpan(state: PageState): StopSpan | null {
-  return state.playing || !selectIsLesson(state) ? null : spanEndingAt(state.milestones, stateAtStop(state).step);
+  const { world } = stateAtStop(state);
+  return !world || state.playing || !selectIsLesson(state) ? null : spanEndingAt(state.milestones, world);
 }
 
 /** Returns a new object each time, so that a move can tell whether it's still the last one. */

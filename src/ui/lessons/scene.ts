@@ -23,12 +23,17 @@ const EVERYTHING: LessonSceneSpec = { shown: 'both', hides: [], named: [], isGue
  * Returns the scene for a moment. After Continue it is already the next stop's scene, so the layout doesn't change during
  * playback.
  */
-export function lessonSceneAt(scenes: readonly LessonSceneSpec[], world: World, isPlaying: boolean): LessonSceneSpec {
+export function lessonSceneAt(
+  scenes: readonly LessonSceneSpec[],
+  world: World,
+  isPlaying: boolean,
+  isSolved = false,
+): LessonSceneSpec {
   const { phase, stop } = lessonState(world, scenes.length);
   const number = stop?.number ?? 0;
   const isWaiting = phase === 'ask' || phase === 'act';
   const isAtStop = stop?.step === world.step && !isPlaying;
-  const isPast = phase === 'intro' || (!isWaiting && (isPlaying || (phase === 'read' && !isAtStop)));
+  const isPast = phase === 'intro' || isSolved || (!isWaiting && (isPlaying || (phase === 'read' && !isAtStop)));
   const planned = (isPast ? scenes[number] : undefined) ?? scenes[number - 1] ?? EVERYTHING;
   // After the reader has changed the run, hide nothing, because the captions may mention anything.
   const scene: LessonSceneSpec =

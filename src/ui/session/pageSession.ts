@@ -26,6 +26,7 @@ export const session = createSession({
   jobData: fetchJobData,
   loadTexts: loadTextsOfScenario,
   mayAutoplay,
+  prefersReducedMotion,
   onBreakpoint: revealStep,
   // Clear the URL's fragment. Otherwise, copying or reloading the URL would open the previous run.
   onNewRun: () => replaceUrlFragment(''),

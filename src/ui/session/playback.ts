@@ -4,6 +4,7 @@ import { NEVER } from '../../model/base/ids.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
+import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectIsRecording, selectUserCommands } from '../store/selectors.ts';
 import { selectShared } from '../store/shared.ts';
@@ -139,7 +140,10 @@ export function createPlayback(
         if (!playing) return;
         const stop = firstStopBetween(getState().milestones, stops, from, reply.step);
         const hit = breakpoints[reply.hit ?? -1];
-        if (stop || hit || reply.nextAt === NEVER) pause();
+        // The lesson plays on past a solved goal. The run arrives there all the same, so that the goal counts.
+        const playsOn = stop?.kind === 'reached' && selectIsGoalSolved(getState());
+        if (playsOn) setState({ hasArrived: true });
+        if ((stop && !playsOn) || hit || reply.nextAt === NEVER) pause();
         if (hit) {
           notices.notifyBreakpointHit(store, hit.text, { label: t`Keep playing`, run: play });
           onBreakpoint();

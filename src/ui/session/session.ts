@@ -5,7 +5,7 @@ import { NEVER, type StepIndex } from '../../model/base/ids.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
 import { type LinesByHand, withoutLinesByHand } from '../../model/scenario/byHand.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import { countStops, isGoalOpen, openPuzzle } from '../../model/scenario/director.ts';
+import { countStops, isGoalOpen, type LessonStop, openPuzzle } from '../../model/scenario/director.ts';
 import type { Annotation, AnnotationAction, Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import { hasAbandonedBranch } from '../../model/timeline.ts';
@@ -13,6 +13,7 @@ import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
+import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { screenWithoutSheet, underlyingArea } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
@@ -41,6 +42,7 @@ export interface SessionOptions {
   readonly loadTexts?: (scenario: Scenario) => Promise<void> | null;
   /** Whether a run may start playing by itself now. */
   readonly mayAutoplay?: () => boolean;
+  readonly prefersReducedMotion?: () => boolean;
   /** Called after loading a run that the page's URL doesn't describe. */
   readonly onNewRun?: () => void;
   /** Called when the run has stopped at a breakpoint, or at a step of one process. */
@@ -89,6 +91,7 @@ export function createSession({
   jobData = () => null,
   loadTexts = () => null,
   mayAutoplay = () => true,
+  prefersReducedMotion = () => false,
   onNewRun = () => {},
   onBreakpoint = () => {},
 }: SessionOptions) {
@@ -232,12 +235,32 @@ export function createSession({
     );
   }
 
-  /** In a lesson, resumes playback after a user command, or pauses if the command reached the goal. */
+  /** In a lesson, resumes playback after a user command, or pauses for the verdict if the command reached the goal. */
   function followLesson({ world, scenario }: PageState): void {
     const now = getState().world;
     if (!world || !now || countStops(scenario.script) === 0) return;
-    if (isGoalOpen(world.director) && !isGoalOpen(now.director)) pause();
+    if (selectIsGoalSolved(getState())) void playSolvedGoal();
+    else if (isGoalOpen(world.director) && !isGoalOpen(now.director)) pause();
     else if (getState().nextAt !== NEVER) play();
+  }
+
+  async function playSolvedGoal(): Promise<void> {
+    if (prefersReducedMotion()) await skipSolvedGoal();
+    else play();
+  }
+
+  /** If a goal is solved, jumps to the next stop. It passes the moment when the goal is reached, so that the goal counts. */
+  async function skipSolvedGoal(): Promise<void> {
+    if (!selectIsGoalSolved(getState())) return;
+    pause();
+    await remote.settled(); // playback or an earlier press may be about to arrive
+    const isSolved = (): boolean => remote.isIdle() && selectIsGoalSolved(getState());
+    const goal = (): LessonStop | null => getState().world?.director.stop ?? null;
+    const isReached = (): boolean => goal()?.isReached === true;
+    if (isSolved() && !isReached()) await navigation.jump(['reached'], true);
+    if (!isSolved()) return;
+    // If the move never reaches the goal, the reader gets another try.
+    await (isReached() ? navigation.jump(['stop', 'end'], true) : seek({ step: goal()?.step ?? 0 }));
   }
 
   /** Gives the run other lines by hand, and keeps its branches. `scenario` is the one that runs, perhaps spelled differently. */
@@ -371,6 +394,8 @@ export function createSession({
     undo,
     redo,
     solve,
+    playSolvedGoal,
+    skipSolvedGoal,
     setLinesByHand,
     connectHistory(move: HistoryMove): void {
       moveInHistory = move;

@@ -51,7 +51,7 @@ export function LessonControls({ state, world, children }: Props) {
       <StopDots total={total} current={stop?.number ?? 0} onPick={(number) => void showLessonStop(number)} />
       <div className="lesson-repairs">
         {phase === 'free' && <BackToScenario world={world} />}
-        <Repair world={world} />
+        {phase !== 'solved' && <Repair world={world} />}
         {children}
       </div>
       <div className="lesson-buttons">

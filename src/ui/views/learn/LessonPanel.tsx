@@ -20,11 +20,12 @@ import {
   lessonText,
 } from '../../lessons/lesson.ts';
 import { useLessonAttempt } from '../../lessons/lessonAttempt.ts';
-import { pressGoalButton, selectIsGraded } from '../../lessons/lessonControl.ts';
-import { selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { pressGoalButton } from '../../lessons/lessonControl.ts';
+import { selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/replay.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
+import { selectIsGoalSolved } from '../../lessons/solvedGoal.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
 import { session } from '../../session/pageSession.ts';
 import {
@@ -64,7 +65,7 @@ const GOAL_GRACE_MS = 600;
 export function LessonPanel({ world }: { readonly world: World }) {
   const { script, title } = usePageAtStop(selectScenario);
   const playing = usePageAtStop(selectPlaying);
-  const state = lessonState(world, countStops(script));
+  const state = lessonState(world, countStops(script), usePageAtStop(selectIsGoalSolved));
   const { phase, stop } = state;
   useLessonEffects(world, state);
   useLessonFocus(state);
@@ -90,7 +91,8 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const isInPuzzle = usePageAtStop(selectIsInPuzzle);
   const next = comingStop(state, script);
   // A pause on the way to a question keeps its text, because a caption of the cluster could answer it.
-  const coming = playing || (next?.do === 'question' && isBetweenStops(state, world)) ? next : null;
+  const coming =
+    playing || phase === 'solved' || (next?.do === 'question' && isBetweenStops(state, world)) ? next : null;
   const text = phase === 'free' ? scriptCaption(world) : scenarioText(lessonText(world.director, coming) ?? title);
   // Playback shows the text of the stop that it leads to. That text isn't true yet, so a label says so.
   const isAhead = coming !== null && text === scenarioText(coming.text);
@@ -219,11 +221,11 @@ function phaseLabel({ phase, isOver, stop }: LessonState, playing: boolean, pick
   // The label gives the verdict, because the user's choice may be scrolled out of view on a small screen.
   if (phase === 'answered' && !playing && picked !== null) return picked === stop?.right ? t`Right!` : t`Not quite`;
   if (playing && phase !== 'left' && phase !== 'act') return '';
-  return phase === 'intro' || phase === 'read' ? '' : t(PHASE_LABELS[phase]);
+  return phase === 'intro' || phase === 'read' || phase === 'solved' ? '' : t(PHASE_LABELS[phase]);
 }
 
 /** The label above the lesson's text in each phase. */
-const PHASE_LABELS: Readonly<Record<Exclude<LessonPhase, 'free' | 'intro' | 'read'>, Untranslated>> = {
+const PHASE_LABELS: Readonly<Record<Exclude<LessonPhase, 'free' | 'intro' | 'read' | 'solved'>, Untranslated>> = {
   ask: later`What do you think?`,
   answered: later`The answer [as to a question]`,
   act: later`Your turn`,

@@ -6,7 +6,7 @@ import type { World } from '../../../model/world.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { PictureText } from '../../LazyViews.tsx';
-import { selectIsGraded } from '../../lessons/lessonControl.ts';
+import { selectIsGraded } from '../../lessons/lessonHelp.ts';
 import { chooseRun, selectNextMove, selectShowsSolution, startPuzzleAgain } from '../../lessons/puzzleControl.ts';
 import { type PuzzleWin, pauseCorrectRun, reviewWin, winAt, winStore } from '../../lessons/puzzleWin.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';

@@ -18,7 +18,7 @@ export function useLessonFocus({ phase, stop }: LessonState): void {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: two stops in a row can have the same phase
   useLayoutEffect(() => {
-    if (phase !== 'free' && phase !== 'left' && mayLead(phase === 'reached')) lead();
+    if (phase !== 'free' && phase !== 'left' && mayLead(phase === 'solved' || phase === 'reached')) lead();
   }, [script, phase, stop?.number]);
 
   // The first Tab skips the top bar and the words of the sentence.
