@@ -1,5 +1,9 @@
 // Learn: the first visit, the first three lessons by keyboard, by finger and in a small frame, and what is kept of them.
 import type { FrameLocator, Locator, Page } from '@playwright/test';
+import { builtInScenario } from '../../src/content/builtInScenario.ts';
+import { LESSONS } from '../../src/content/lessons/lessons.ts';
+import { stopsOf } from '../../src/model/scenario/director.ts';
+import { expectStop, FIRST_STOPS, firstLessonAt, goalWith } from '../support/firstLesson.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 /** The page, or a frame that shows it. */
@@ -30,6 +34,13 @@ const DEEDS: readonly (readonly [said: RegExp, role: string, item?: string])[] =
   [/let a follower’s time run out/, 'follower', 'Time out'],
 ];
 
+/** The texts that a plain stop follows. */
+const LEADS_ON = new Set(
+  LESSONS.slice(0, 3)
+    .map(({ text }) => stopsOf(builtInScenario(text).script))
+    .flatMap((stops) => stops.filter((_, i) => stops[i + 1]?.do === 'stop').map(({ text }) => text)),
+);
+
 const FIRST_LESSONS = ['Raft in ten minutes', 'One server isn’t enough', 'How a leader is elected'];
 
 /** Reads the first three lessons, answers all questions and reaches all goals. */
@@ -47,17 +58,13 @@ async function finishLessons(view: View, { forward, press, choose }: Hand): Prom
       if (label === 'Show the answer') {
         await press(view.getByRole('list', { name: 'Answers' }).getByRole('button').first());
         await expect(view.getByLabel('Right', { exact: true })).toHaveCount(1);
-      } else if (label === 'Show me') {
-        await press(view.locator('.lesson-action'));
-        await expect(view.getByText('Done!', { exact: true })).toBeInViewport();
-      } else if (label === 'Hint') {
+      } else if (label === 'Show me' || label === 'Hint') {
         const [, role, deed] = DEEDS.find(([words]) => words.test(said)) ?? [];
-        if (!role) throw new Error(`What is to be done here? ${said}`);
-        await press(view.locator(`[data-node][data-role="${role}"]`).first());
+        await press(view.locator(role ? `[data-node][data-role="${role}"]` : '.lesson-action').first());
         if (deed) await choose(view.getByRole('menuitem', { name: deed, exact: true }));
-        if (said.includes('the leader to crash it')) {
-          await expect(text).toContainText('The data is still there', inWords);
-          await expect(button).toHaveText('Continue');
+        if (LEADS_ON.has(said.replace(/\s/g, ' ').replace(/\bTap\b/, 'Click'))) {
+          await expect(text).not.toHaveText(said, inWords);
+          await expect(view.locator('.lesson-kind')).toBeEmpty();
           continue;
         }
         await expect(view.getByText('Done!', { exact: true })).toBeInViewport();
@@ -150,7 +157,7 @@ test('at the first visit time runs and one click crashes the leader; Play is a c
   await playground.node('n3').click({ force: true });
   await expect(page.locator('.lesson-hints')).toContainText('The leader is the square one', inWords);
   await playground.node('n1').click({ force: true });
-  await expect(textOf(page)).toContainText('The data is still there', inWords);
+  await expect(textOf(page)).toHaveText(String(FIRST_STOPS[1]?.text), inWords);
   await expect(playground.inRole('leader'), 'the sentence comes with the motion, not after it').toHaveCount(0);
   await page.getByRole('button', { name: 'Skip' }).click();
   await expect(playground.inRole('crashed')).toHaveCount(1);
@@ -167,13 +174,13 @@ test('the first lesson has one row of dots, and ends with the reader’s own clu
   playground,
 }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=crash-the-leader&stop=19');
+  await playground.open(firstLessonAt(goalWith('crash any follower')));
   await expect(textOf(page)).toContainText('a follower to crash it', inWords);
   const rows = (dots: Element[]) => new Set(dots.map((dot) => dot.getBoundingClientRect().top)).size;
   expect(await page.locator('.lesson-dots li').evaluateAll(rows)).toBe(1);
   await playground.inRole('follower').last().click();
-  await expect(page.locator('.lesson-kind')).toHaveText('Done!');
-  await page.getByRole('button', { name: 'Step 23 of 23' }).click();
+  await expectStop(page, goalWith('crash any follower') + 1);
+  await page.locator('.lesson-dots button').last().click();
   await expect(textOf(page)).toContainText('consensus', inWords);
   const [tick, leader] = [await playground.tick(), await playground.inRole('leader').getAttribute('data-node')];
   await forwardOf(page).click();
@@ -182,6 +189,7 @@ test('the first lesson has one row of dots, and ends with the reader’s own clu
   await expect.poll(playground.tick).toBe(tick);
   await expect(playground.inRole('leader')).toHaveAttribute('data-node', String(leader));
   await expect(playground.inRole('follower')).toHaveCount(4);
+  expect((await playground.shared()).text).toMatch(/put x 7.*\nby hand\n.*crash.*partition.*heal.*restart/s);
 });
 
 test('a link names a lesson and a stop, each stop is spoken, and the next visit begins there', async ({
@@ -250,20 +258,21 @@ test('a stop can be dragged back and forth, and keeps its text and answer', { ta
   await slider.press('Home');
   await expect.poll(playground.tick).toBe(end - 100);
   await playground.node('n1').click();
-  await expect(page.locator('.lesson-kind')).toHaveText('Done!');
+  await expectStop(page, 6);
 });
 
 test('a click for a goal counts while the picture still plays to it', async ({ playground }) => {
   const { page } = playground;
-  await playground.open('#v=1&p=crash-the-leader&stop=18&speed=0.001');
-  await expect(textOf(page)).toContainText('has replaced', inWords);
+  const goal = goalWith('crash any follower');
+  await playground.open(`${firstLessonAt(goal - 1)}&speed=0.001`);
+  await expectStop(page, goal - 1);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await forwardOf(page).click();
   await expect(textOf(page)).toContainText('a follower to crash it', inWords);
   await expect(forwardOf(page)).toHaveText('Skip');
   await playground.inRole('follower').first().click({ force: true });
   await expect(playground.inRole('crashed')).toHaveCount(1);
-  await expect(page.locator('.lesson-kind')).toHaveText('Done!');
+  await expect(textOf(page)).toHaveText(String(FIRST_STOPS[goal]?.text), inWords);
 });
 
 test('the first Tab leads to the lesson’s action', async ({ playground }) => {

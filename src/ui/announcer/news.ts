@@ -8,7 +8,7 @@ import { commandText } from '../../wording/scenario/commandText.ts';
 import type { ActionContext } from '../../wording/story/commandSentences.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
-import { isOneMoveGoal } from '../lessons/solvedGoal.ts';
+import { isOneMoveGoal, movesSinceStop, selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { selectArea, selectIsRunVisible, selectUserCommands } from '../store/selectors.ts';
 import { notesAtMoment, selectCommandsJson } from '../store/shared.ts';
@@ -172,6 +172,7 @@ const hasPassedGoal = (before: RunState, state: RunState): boolean =>
   isInLesson(state) &&
   isGoalOpen(before.world.director) &&
   isOneMoveGoal(before.world.script, stopNumber(before)) &&
+  (selectIsGoalSolved(before) || movesSinceStop(before).length === 0) &&
   stopNumber(state) === stopNumber(before) + 1;
 
 /** Where a lesson's own texts describe the cluster, more could give an answer away. A puzzle tells its own moves. */

@@ -1,8 +1,11 @@
 // Restores a run and view that this browser tab has saved.
 import { t } from '../../translations/translate.ts';
+import { markPlayedCommands } from '../lessons/replay.ts';
+import { selectAwaitsResult, selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { notify } from '../session/notices.ts';
-import { session } from '../session/pageSession.ts';
+import { mayAutoplay, session } from '../session/pageSession.ts';
 import { asReplayOf, replayedSheet, screenWithoutSheet } from '../store/screen.ts';
+import { selectIsRunVisible } from '../store/selectors.ts';
 import type { StorageKey } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
@@ -50,5 +53,14 @@ export async function restoreVisit({
   else if ((await openLink(session, link, { futures, shared, texts })) !== null) return false;
   else if (question !== undefined)
     pageStore.setState(({ screen }) => ({ screen: asReplayOf(screen, { kind: 'answer', question }) }));
+  if (area === 'learn') resumeGoal();
   return true;
+}
+
+/** Lets the reader's move at a lesson's goal play on. */
+function resumeGoal(): void {
+  const state = pageStore.getState();
+  if (!selectIsRunVisible(state)) return;
+  markPlayedCommands(state);
+  if (mayAutoplay() && (selectIsGoalSolved(state) || selectAwaitsResult(state))) session.play();
 }

@@ -4,6 +4,7 @@ import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
+import { serversOf } from '../../model/world.ts';
 import { isForStudents } from '../../scenario/forStudents.ts';
 import { mayAutoplay, prefersReducedMotion, session } from '../session/pageSession.ts';
 import { firstStopBetween, isRepeatedViolation } from '../session/playbackStops.ts';
@@ -27,7 +28,7 @@ import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
 import { arrivalAtStop, runToLessonStop } from './runToStop.ts';
-import { selectIsGoalSolved } from './solvedGoal.ts';
+import { movesSinceStop, selectIsGoalSolved } from './solvedGoal.ts';
 
 const { getState, setState } = pageStore;
 
@@ -209,7 +210,9 @@ export async function autoplayLiveGoal(scenario: Scenario): Promise<void> {
   await session.settled();
   const { world, scenario: shown } = getState();
   const isThere = shown === scenario && world !== null && isLiveGoal(world.director);
-  if (isThere && session.settled() === null && mayAutoplay()) session.play();
+  // After Back, the reader's earlier move lies ahead, and playback would repeat it unasked.
+  const hasOwnMove = selectLastLessonCommand(getState()) !== undefined && !hasPendingReplayCommands(getState());
+  if (isThere && !hasOwnMove && session.settled() === null && mayAutoplay()) session.play();
 }
 
 /** Moves to a goal whose text is shown while the picture is still before it. Returns null if there is no such goal. */
@@ -222,22 +225,32 @@ export function catchUpWithGoal(): Promise<void> | null {
   return isComing ? session.jump(LESSON_PAUSE_KINDS, true) : null;
 }
 
-/** Handles a click on a process for a goal that one click solves. Returns false if the goal ignores the click. */
-export function handleGoalClick(id: NodeId): boolean {
+/**
+ * Handles a click in the picture at a goal that a click or a button solves. `id` is null for a link or a message.
+ * Returns false if the click should open a menu.
+ */
+export function handleGoalClick(id: NodeId | null): boolean {
   const state = getState();
-  if (state.world === null) return false;
+  const { world } = state;
+  const stop = world?.director.stop;
   if (selectIsGoalSolved(state)) return true; // a second move would make the next text false
-  const command = commandOfClick(state.world, id);
-  const isLive = isLiveGoal(state.world.director);
+  if (!world || stop?.action.do !== 'goal' || currentLessonState()?.phase !== 'act') return false;
+  const command = id && commandOfClick(world, id);
   if (command) {
     void session.perform(command);
     return true;
   }
-  // After a click on the wrong server, show the hint instead of a menu.
-  const hasHint = state.world.director.stop?.action.do === 'goal' && state.world.director.stop.action.hints.length > 0;
-  const needsHint = isLive && hasHint && selectLastLessonCommand(state) === undefined;
+  // A reader who has taken another way needs the menus.
+  if (movesSinceStop(state).length > 0) return false;
+  if (stop.action.button && id && stop.about?.kind === 'nodes' && stop.about.sets.flat().includes(id)) {
+    void pressGoalButton();
+    return true;
+  }
+  const hasButton = Boolean(stop.action.button);
+  const isOneClick = hasButton || serversOf(world).some((server) => commandOfClick(world, server.id));
+  const needsHint = isOneClick && stop.action.hints.length > 0;
   if (needsHint) updateHelp({ hints: Math.max(1, selectLessonHelp(state).hints) });
-  return needsHint;
+  return needsHint || hasButton;
 }
 
 /** Shows the next hint. After the last hint, rewinds to the goal's start and plays the solution. */

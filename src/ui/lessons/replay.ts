@@ -1,4 +1,5 @@
 // A replay is a link to a lesson that includes somebody's user commands. It opens before the first command.
+import type { Scenario } from '../../model/scenario/scenario.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 
@@ -7,10 +8,18 @@ export function isLessonReplay({ scenario, branches, branch }: PageState): boole
   return branch === branches[0]?.id && /^by hand$/m.test(scenario.source ?? '');
 }
 
+const playedScripts = new WeakSet<Scenario['script']>();
+
+/** A reload loads the reader's own commands as a link does. If they have all run, Back leads to a task, not a replay. */
+export function markPlayedCommands(state: PageState): void {
+  const hasRunAll = selectUserCommands(state).every(({ tick }) => tick < state.headTick);
+  if (hasRunAll || !hasPendingReplayCommands(state)) playedScripts.add(state.scenario.script);
+}
+
 export function hasPendingReplayCommands(state: PageState): boolean {
   const { world } = state;
   const last = selectUserCommands(state).at(-1);
-  if (!world || !last || !isLessonReplay(state)) return false;
+  if (!world || !last || !isLessonReplay(state) || playedScripts.has(state.scenario.script)) return false;
   return last.tick > world.now || (last.tick === world.now && last.after >= world.after);
 }
 

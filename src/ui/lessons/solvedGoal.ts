@@ -3,7 +3,7 @@
 import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import { type LessonStop, stopsOf } from '../../model/scenario/director.ts';
+import { isGoalOpen, type LessonStop, openPuzzle, stopsOf } from '../../model/scenario/director.ts';
 import type { Statement, UserCommand } from '../../model/scenario/scenario.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { Milestone } from '../../model/timeline.ts';
@@ -40,6 +40,12 @@ export function movesSinceStop(state: PageState): readonly UserCommand[] {
   return commandsFromStop(state, world.director.stop).filter(
     ({ tick, after }) => tick < world.now || (tick === world.now && after < world.after),
   );
+}
+
+/** Whether the reader has made a move at a goal that is still open, and time has to pass for it to work. */
+export function selectAwaitsResult(state: PageState): boolean {
+  const director = state.world?.director;
+  return director !== undefined && isGoalOpen(director) && !openPuzzle(director) && movesSinceStop(state).length > 0;
 }
 
 /** True from the move that solves a goal of one move until the next stop. */

@@ -73,6 +73,7 @@ function InteractiveWord({
   const things = referent?.things ?? [];
   const [pointed, setPointed] = useState<HoverTarget | null>(null);
   const anchor = useRef<HTMLButtonElement>(null);
+  const hasMoved = useRef(false);
   const id = useId();
   // Hovering an item in the picture highlights all its mentions. Hovering a mention highlights only that mention.
   const isLit = usePage((state) => {
@@ -97,7 +98,14 @@ function InteractiveWord({
   const shared: HTMLAttributes<HTMLElement> = {
     className: `live-word${meaning === null ? '' : ' term-word'}${things.length > 0 ? ' is-name' : ''}`,
     style: term === null ? undefined : termColors(term),
-    onPointerEnter: ({ pointerType }) => pointerType === 'mouse' && point(),
+    // A resting mouse also enters a word that appears under it, so only its first move on the word points at it.
+    onPointerEnter: () => {
+      hasMoved.current = false;
+    },
+    onPointerMove: ({ pointerType }) => {
+      if (pointerType === 'mouse' && !hasMoved.current) point();
+      hasMoved.current = true;
+    },
     onPointerLeave: ({ pointerType }) => pointerType === 'mouse' && setPointed(null),
   };
   return (
@@ -120,7 +128,12 @@ function InteractiveWord({
         </button>
       ) : (
         // With `onClick`, a screen reader would call the word clickable.
-        <span {...shared} ref={anchor} data-lit={isLit || undefined} onPointerUp={point}>
+        <span
+          {...shared}
+          ref={anchor}
+          data-lit={isLit || undefined}
+          onPointerUp={({ pointerType }) => pointerType !== 'mouse' && point()}
+        >
           {text}
         </span>
       )}

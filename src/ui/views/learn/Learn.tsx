@@ -1,5 +1,6 @@
 // The Learn page: shows a lesson one sentence at a time, beside the cluster.
 
+import type { MouseEvent } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { Inspector, ViewSlot } from '../../LazyViews.tsx';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -21,7 +22,11 @@ export default function Learn() {
   return (
     <main className="page-main learn">
       <div className="learn-grid">
-        <section className="lesson" aria-label={t`Lesson`}>
+        <section
+          className="lesson"
+          aria-label={t`Lesson`}
+          onClickCapture={isInPuzzle ? undefined : countDoubleClickOnce}
+        >
           <LessonHeader />
           {worldAtStop && <LessonPanel world={worldAtStop} />}
           {selection && (
@@ -34,4 +39,9 @@ export default function Learn() {
       </div>
     </main>
   );
+}
+
+/** The second click would skip a text, or show an answer. Further clicks count, for a reader who hurries through. */
+function countDoubleClickOnce(click: MouseEvent): void {
+  if (click.detail === 2) click.stopPropagation();
 }

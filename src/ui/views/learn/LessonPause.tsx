@@ -1,7 +1,9 @@
-// A lesson's pause button. It's there while the run plays, and stays once it has paused the run.
+// A lesson's pause button. It's there while the run plays, once it has paused the run, and while a move waits for its result.
 import { type ReactNode, useState } from 'react';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { goForward } from '../../lessons/lessonControl.ts';
+import { usePageAtStop } from '../../lessons/rewind.ts';
+import { selectAwaitsResult } from '../../lessons/solvedGoal.ts';
 import { session } from '../../session/pageSession.ts';
 import { selectPlaying } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
@@ -9,6 +11,7 @@ import { PauseButton } from './PauseButton.tsx';
 
 export function LessonPause({ state }: { readonly state: LessonState }): ReactNode {
   const playing = usePage(selectPlaying);
+  const awaitsResult = usePageAtStop(selectAwaitsResult);
   const [pausedIn, setPausedIn] = useState<LessonState | null>(null);
   const isPaused = !playing && pausedIn?.phase === state.phase && pausedIn.stop?.action === state.stop?.action;
   if (pausedIn && !isPaused) setPausedIn(null);
@@ -18,5 +21,5 @@ export function LessonPause({ state }: { readonly state: LessonState }): ReactNo
     else session.togglePlay();
     setPausedIn(playing ? state : null);
   }
-  return (playing || isPaused) && <PauseButton isPlaying={playing} onToggle={toggle} />;
+  return (playing || isPaused || awaitsResult) && <PauseButton isPlaying={playing} onToggle={toggle} />;
 }

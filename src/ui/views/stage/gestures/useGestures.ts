@@ -28,7 +28,7 @@ import {
   processesBesideLine,
   processesInLasso,
 } from './gestureCommands.ts';
-import { ignoreStrayClick } from './strayClick.ts';
+import { ignoreSecondClick, ignoreStrayClick } from './strayClick.ts';
 
 const IDLE: Gesture = { kind: 'none' };
 /** A press that moves this far is a drag, not a click. */
@@ -160,6 +160,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
       if (!held || held.pointerId !== event.pointerId || !layout || !network) return;
       ignoreStrayClick(event.nativeEvent);
       if (gesture.kind === 'none' && held.isOnHandle) return;
+      if (gesture.kind === 'none' && held.target && isInLesson()) ignoreSecondClick(event.nativeEvent);
       if (gesture.kind === 'none') return pick(held.target, held.client, processAt(layout, held.start));
       if (gesture.kind === 'shard') {
         setGesture(IDLE);
@@ -189,7 +190,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
     },
     onDoubleClick(event: MouseEvent<SVGSVGElement>) {
       const target = targetUnder(event);
-      if (target) void showMenu(target, menuPlace(event));
+      if (target && !isInLesson()) void showMenu(target, menuPlace(event));
     },
     onKeyDown(event: KeyboardEvent<SVGSVGElement>) {
       const target = selectionFromElement(event.target);
@@ -218,7 +219,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
 function pick(target: Selection | null, at: Point, process: NodeId | null): void {
   const caughtUp = target && isInLesson() ? catchUpWithGoal() : null;
   if (caughtUp) return void caughtUp.then(() => pick(target, at, process));
-  if (process && isInLesson() && handleGoalClick(process)) return;
+  if ((process || target) && isInLesson() && handleGoalClick(process)) return;
   if (target && isInLesson()) void showMenu(target, at);
   else inspectSelection(target);
 }
