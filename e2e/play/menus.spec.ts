@@ -5,7 +5,7 @@ import { delayRequest, expect, test } from '../support/fixtures.ts';
 test('the menu of scenarios opens at the one that is open, by mouse and by key', async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=figure-8');
-  const button = page.getByRole('button', { name: 'Figure 8' });
+  const button = playground.scenarioButton;
   const openNow = page.getByRole('menuitemradio', { name: /^Figure 8 of/ });
   await button.click();
   await expect(openNow).toBeFocused();

@@ -135,5 +135,5 @@ test('says of a sound cluster that its history is linearizable', async ({ playgr
   const get = page.getByRole('button', { name: /^c\d: get (k\d|pet|city|color)/ }).last();
   await get.hover();
   await expect(get).toHaveAttribute('data-ordered', 'true');
-  await expect(page.getByText('1', { exact: true }).first()).toBeAttached();
+  await expect(page.locator('.call-rank').last()).toHaveText(/^\d+$/);
 });

@@ -34,6 +34,7 @@ test('in Plain Raft, the next leader overwrites the entry of one that was cut of
   await expect(page.getByText(/Key\/value store/)).toHaveCount(0);
   await playground.tool('Crash').click();
   await expect(leader).toHaveCount(0);
+  await page.getByRole('tab', { name: 'Story' }).click();
 
   await playUntilElected();
   await line.fill('two words');
