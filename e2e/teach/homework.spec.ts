@@ -121,9 +121,9 @@ async function doLesson({ page, inRole }: Playground, answer: string, givesUp: b
   await expect(page.getByText('has it, too')).toBeVisible();
   await button(page, 'Continue').click();
   await expect(page.getByText('Your turn')).toBeVisible();
-  if (givesUp) for (const name of ['Hint', 'Give up and see a solution (0 points)']) await button(page, name).click();
+  if (givesUp)
+    for (const name of ['Hint', 'Give up and see a solution (0 points)', 'Continue']) await button(page, name).click();
   else await inRole('crashed').click();
-  await button(page, 'Continue').click();
   await button(page, 'Next').click();
 }
 

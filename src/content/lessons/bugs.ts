@@ -104,6 +104,7 @@ goal Break Raft: get a leader elected that doesn’t have x = 1. {
   solve timeout any up without entry 1
 }
 wait 6
+call c1 get x via leader
 
 about c1, leader
 question The client was told that x = 1 is saved. Now it reads x. What does it get? {
@@ -114,12 +115,11 @@ question The client was told that x = 1 is saved. Now it reads x. What does it g
     if answer c1 = none
     because The new leader has never heard of x, and the others copy its log.
 }
-call c1 get x via leader
 await answered
 reveal
 
-show logs, terms, messages
-about entry 1 of up
+show logs, terms
+about log of up
 stop The confirmed change is gone from these logs. Without the bug, n2 and n3 would have refused their votes: their logs were newer.
 
 show servers, terms

@@ -28,7 +28,7 @@ await n2.lastIndex = 2
 await n3.lastIndex = 2
 wait 5
 
-show logs, messages
+show logs
 about entry 2 of n2, n3
 stop n2 and n3 have received the entry x = 1, but only in memory. They don’t answer yet: first, their disks must write it.
 await answered
@@ -222,6 +222,7 @@ await answered c2
 
 about n1, c1 | rest
 stop On the other side, a new leader was elected. Then c2 changed the value to x = 2. n1 still has x = 1.
+call c1 get x
 
 show servers, clients, messages
 about c1, n1
@@ -236,7 +237,6 @@ question c1 asks n1 for x. What does it get? {
     if open of c1 = 1
     because n1 can’t know whether it still leads. Before it answers, a majority has to confirm that.
 }
-call c1 get x
 wait 100
 reveal
 
@@ -270,6 +270,7 @@ await answered c2
 show servers, clients, messages
 about $old | leader
 stop Now these servers take a shortcut: they answer reads from memory. Again the leader and c1 were cut off, and the others elected another.
+call c1 get x via $old
 
 about $old, c1 | leader, c2
 question c2 has just saved x = 3. Now c1 asks the leader that is cut off. What does it read? {
@@ -280,7 +281,6 @@ question c2 has just saved x = 3. Now c1 asks the leader that is cut off. What d
     if answer c1 = 2
     because The old leader tells what it remembers. The client can’t notice that this is out of date.
 }
-call c1 get x via $old
 await answered c1
 expect violation I31
 reveal
@@ -307,6 +307,7 @@ show logs, messages
 about log of servers
 stop Each request adds an entry. Soon there would be millions, and a server would have to apply them all after each restart.
 
+show logs
 about log of servers
 question The data is a single value: x. Do the servers need all these entries to know x? {
   choice Yes

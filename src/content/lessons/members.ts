@@ -107,14 +107,14 @@ await value x=1 on servers
 wait 60
 
 show servers
-about n1, n2, n3 | n1, n4, n5
+about n1, n2, n3 as "old list" | n1, n4, n5 as "new list"
 stop n2 and n3 are old computers. n4 and n5 will replace them. Only n1 is on both the old and the new list.
 
-about n2, n3 | n4, n5
+about n2, n3 as "old majority" | n4, n5 as "new majority"
 stop If n4 and n5 became voters before the others knew, they could elect a leader by the new list, n2 and n3 by the old.
 
 show servers, terms
-about n2, n3 | n4, n5
+about n2, n3 as "old majority" | n4, n5 as "new majority"
 stop Each pair is a majority of its list: two of three. These majorities don’t overlap, so there could be two leaders in one term.
 replace n2, n3 by n4, n5
 await joint

@@ -105,6 +105,7 @@ stop n1 told c2 that x = 2 is saved, and then it crashed. The others have that e
 timeout n2
 await leader n2
 wait 8
+call c1 get x via n2
 
 show servers, clients, messages
 about n2, c1
@@ -119,7 +120,6 @@ question n2 has just been elected. Now c1 asks it for x. What happens first? {
     if open of c1 = 1
     because It can’t know yet which of its entries are committed. So it can’t know either whether x is 1 or 2.
 }
-call c1 get x via n2
 wait 15
 reveal
 
@@ -170,6 +170,7 @@ show servers, messages
 about n1
 stop The band around n1 is its lease. While it lasts, a majority refuses to elect anybody else. Their answers to heartbeats renew it.
 partition n1, c1 | rest, c2
+call c1 get x
 
 show servers, clients, messages
 about n1, c1 | rest
@@ -181,7 +182,6 @@ question n1 and c1 are cut off from the rest. Right after that, c1 asks n1 for x
     if open of c1 = 1
     because n1 can’t ask the others any more. But as long as its lease runs, it doesn’t have to.
 }
-call c1 get x
 wait 40
 reveal
 await leader n2, n3, n4, n5
@@ -213,6 +213,7 @@ partition $old, c1 | rest, c2
 await leader.currentTerm > $t
 call c2 put x 3 via leader
 await answered c2
+call c1 get x via $old
 
 show servers, clients, messages
 about $old, c1 | leader
@@ -227,7 +228,6 @@ question This leader was cut off, too. The others elected a new one, with x = 3.
     if open of c1 = 1
     because That would be right. But its slow clock says that the lease still runs.
 }
-call c1 get x via $old
 wait 50
 expect violation I31
 reveal

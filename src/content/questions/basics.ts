@@ -249,7 +249,7 @@ export const BASICS: Topic = {
           {
             at: 240,
             show: ['servers', 'terms', 'messages'],
-            about: 'n1, n2, n3 | n3, n4, n5',
+            about: 'n1, n2, n3 as "stored it" | n3, n4, n5 as "asked to vote"',
             line: later`n4 needs another majority. n3 is in both, has x = 1, and refuses n4, which lacks it.`,
             facts: ['n4.role = candidate', 'n3.votedFor = none', 'value x=1 on n3', 'n4.lastIndex = 0'],
           },

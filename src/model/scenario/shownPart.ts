@@ -20,6 +20,7 @@ export const SHOWN_PARTS = [
   ...SHOWN_FIGURES,
   ...SHOWN_VARIABLES,
   'story',
+  'plain',
 ] as const;
 export type ShownPart = (typeof SHOWN_PARTS)[number];
 

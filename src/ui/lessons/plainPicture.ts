@@ -1,18 +1,14 @@
-// The first lesson's readers know none of Raft's words, so its picture prints only those that its texts explain.
+// A plain picture is for readers who know none of Raft's words, such as those of the first lesson.
 import { stopsOf } from '../../model/scenario/director.ts';
 import type { World } from '../../model/world.ts';
-import { FIRST_LESSON } from '../app/firstScenario.ts';
 
-const { script: FIRST_SCRIPT } = FIRST_LESSON.scenario;
-const FIRST_TEXTS = stopsOf(FIRST_SCRIPT).map(({ text }) => text);
+/** Links and homework still open revision lVhZ of the first lesson, which is plain without saying so. Only it has this stop. */
+const STOP_OF_PLAIN_REVISION = 'The leader sends it the snapshot instead. Once again, all five agree: x = 7.';
 
 /**
- * Whether to leave out the names of messages, the cards of votes and of the logs, and the legend. The texts identify the lesson,
- * because a handout or a copy has no id. Once the reader has left the lesson's run, nothing is left out.
+ * Whether to leave out the names of messages, the entries' terms, the cards of votes and of the logs, and the legend. `plain` in
+ * any `show` line asks for that in the whole lesson. Once the reader has left the lesson's run, nothing is left out.
  */
 export const isPlainPicture = ({ script, director }: World): boolean =>
   director.handStep === null &&
-  script.length === FIRST_SCRIPT.length &&
-  stopsOf(script)
-    .map(({ text }) => text)
-    .join() === FIRST_TEXTS.join();
+  stopsOf(script).some(({ show, text }) => show?.includes('plain') || text === STOP_OF_PLAIN_REVISION);

@@ -32,7 +32,7 @@ export function lessonSceneAt(
   const { phase, stop } = lessonState(world, scenes.length);
   const number = stop?.number ?? 0;
   const isWaiting = phase === 'ask' || phase === 'act';
-  const isAtStop = stop?.step === world.step && !isPlaying;
+  const isAtStop = (stop?.step === world.step || phase === 'answered') && !isPlaying;
   const isPast = phase === 'intro' || isSolved || (!isWaiting && (isPlaying || (phase === 'read' && !isAtStop)));
   const planned = (isPast ? scenes[number] : undefined) ?? scenes[number - 1] ?? EVERYTHING;
   // After the reader has changed the run, hide nothing, because the captions may mention anything.

@@ -41,7 +41,8 @@ export default function Learn() {
   );
 }
 
-/** The second click would skip a text, or show an answer. Further clicks count, for a reader who hurries through. */
+/** The second click would skip a text, or show an answer. Taps and further clicks count, for a reader in a hurry. */
 function countDoubleClickOnce(click: MouseEvent): void {
-  if (click.detail === 2) click.stopPropagation();
+  const isTap = click.nativeEvent instanceof PointerEvent && click.nativeEvent.pointerType === 'touch';
+  if (click.detail === 2 && !isTap) click.stopPropagation();
 }

@@ -13,6 +13,7 @@ import {
   ViewSlot,
   WordTable,
 } from '../../LazyViews.tsx';
+import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasServers, type LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { ringGivesWay } from '../../lessons/smallScene.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
@@ -61,7 +62,11 @@ export function ScenePicture({ world, scene, isCramped = false, isInert = false 
   const StageFrame = isCramped ? WithStageNotes : Fragment;
   const isAlone = scene.shown === 'logs';
   const logs = (
-    <div className={isAlone ? 'learn-logs alone' : 'learn-logs'} style={{ '--servers': rows }}>
+    <div
+      className={isAlone ? 'learn-logs alone' : 'learn-logs'}
+      data-plain={isPlainPicture(world) || undefined}
+      style={{ '--servers': rows }}
+    >
       <ErrorBoundary name={t`The logs`}>
         <LogBoard isInert={isInert} world={world} scene={scene} isCramped={isCramped} />
       </ErrorBoundary>

@@ -12,8 +12,8 @@ import type { LogShape } from './logShape.ts';
 export interface ColumnRequest extends AxisRoom {
   /** The most room for the entries without commands, unless the shape needs more. */
   readonly olderRoom: number;
-  /** If set, only the newest entry gets its command, and only if all columns then fit into this width. */
-  readonly newestOnlyWithin?: number | undefined;
+  /** Only the newest entry gets its command. */
+  readonly isNewestOnly?: boolean;
   /** The entries whose commands matter more than the shape, most important first. */
   readonly required?: readonly LogIndex[];
   /** These entries get their own columns, and their commands if the shape leaves room. */
@@ -44,7 +44,7 @@ export function chooseColumns(shape: LogShape, request: ColumnRequest): readonly
 }
 
 function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Column[]): readonly Column[] {
-  const { required = [], wanted = [], newestOnlyWithin } = request;
+  const { required = [], wanted = [], isNewestOnly } = request;
   const { newest, firstConflict, hasPolling } = shape;
   const axis = createAxis(shape, request, held);
   const { columns, cut, unfold, show, widenSnapshot } = axis;
@@ -58,7 +58,7 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
   for (const end of shape.ends) cut(end);
   let end = newest;
   while (end > 0 && cut(end)) end = shape.stretchStart(end) - 1;
-  for (const index of named) if (newestOnlyWithin === undefined || wanted.includes(index)) show(index);
+  for (const index of named) if (!isNewestOnly || wanted.includes(index)) show(index);
 
   const isCrowded = !hasPolling && !showConflicts(shape, request, axis);
   const snapshotWidths = (!isCrowded && request.snapshotWidths) || ([0, 0] as const);
@@ -66,7 +66,7 @@ function addDetails(shape: LogShape, request: ColumnRequest, held: readonly Colu
   else if (columns().every(({ kind }) => kind !== 'mixed'))
     showNewest(shape, { ...request, snapshotWidths }, axis, held);
   widenSnapshot(snapshotWidths[0]);
-  if (!hasPolling) axis.showWithin(newestOnlyWithin ?? request.room, newest);
+  if (!hasPolling) show(newest);
   if (columns().every(({ kind }) => kind === 'full' || kind === 'snapshot')) widenSnapshot(snapshotWidths[1]);
   return columns();
 }
@@ -91,7 +91,7 @@ function showChanges(shape: LogShape, { show }: Axis): void {
 }
 
 function showNewest(shape: LogShape, request: ColumnRequest, axis: Axis, held: readonly Column[]): void {
-  const { room, widthOf, snapshotWidths: [snapshotWidth] = [0], newestOnlyWithin } = request;
+  const { room, widthOf, snapshotWidths: [snapshotWidth] = [0], isNewestOnly } = request;
   const outline = axis.columns();
   const [start] = outline;
   const forSnapshot = start?.kind === 'snapshot' ? Math.max(0, snapshotWidth - start.width) : 0;
@@ -99,7 +99,7 @@ function showNewest(shape: LogShape, request: ColumnRequest, axis: Axis, held: r
 
   let first = shape.newest + 1;
   let commands = 0;
-  while (newestOnlyWithin === undefined && shape.hasEntry(first - 1)) {
+  while (!isNewestOnly && shape.hasEntry(first - 1)) {
     const index = first - 1;
     const width = widthOf('full', { first: index, last: index });
     const { folded, unfolded } = widthsBefore(index, outline, request);

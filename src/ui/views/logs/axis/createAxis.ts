@@ -28,7 +28,6 @@ export interface Axis {
   readonly unfold: (first: LogIndex, last?: LogIndex, limit?: number) => boolean;
   /** Gives this index a full column. */
   readonly show: (index: LogIndex) => boolean;
-  readonly showWithin: (limit: number, index: LogIndex) => boolean;
   readonly widenSnapshot: (width: number) => void;
 }
 
@@ -60,20 +59,19 @@ export function createAxis(shape: LogShape, { room, widthOf }: AxisRoom, held: r
     columns = next;
     return true;
   }
-  function showWithin(limit: number, index: LogIndex): boolean {
+  function show(index: LogIndex): boolean {
     // The column under the pointer may grow, because its left edge stays.
     if (!shape.hasEntry(index) || index < heldEnd) return true;
     const inFull = (one: Column): Column =>
       one.first === index && one.kind === 'small' ? columnOf(index, index, 'full') : one;
-    return accept(withSingles(index, index).map(inFull), limit);
+    return accept(withSingles(index, index).map(inFull));
   }
   return {
     columns: () => columns,
     heldEnd,
     cut: (end) => accept(withCut(columns, end)),
     unfold: (first, last = first, limit = room) => !shape.hasEntry(last) || accept(withSingles(first, last), limit),
-    show: (index) => showWithin(room, index),
-    showWithin,
+    show,
     widenSnapshot(width): void {
       const [first] = columns;
       if (heldEnd === 0 && first?.kind === 'snapshot' && first.width < width)

@@ -30,7 +30,7 @@ import { RowMarks } from '../RowMarks.tsx';
 import { serverFaults } from '../serverFaults.ts';
 import { EntryCell, FoldCell, ServerHead, SnapshotCell } from './BoardCells.tsx';
 import { isSplitAbove, recentDeletions, replicaCountText, roleText, sortByPartitionSide } from './boardFacts.ts';
-import { boardTable } from './boardTable.ts';
+import { boardTable, hasTermsInLogs } from './boardTable.ts';
 import { laneMargins, PACKED_MARGIN, tableWidth } from './layoutBoard.ts';
 import { columnHeading } from './variableTexts.ts';
 import './board.css';
@@ -83,7 +83,7 @@ function Board({ world, scene, group, size, isCramped = false, isInert, isUnfold
   const pointed = about?.kind === 'entry' ? about : null;
   const isAlone = scene.shown === 'logs';
   const servers = isAlone ? sortByPartitionSide(world, group.servers) : group.servers;
-  const hasTerms = !scene.hides.includes('terms');
+  const hasTerms = hasTermsInLogs(scene, world);
   const isPlain = isPlainPicture(world);
   const keepsSessions = usePage(selectKeepsSessions);
   const replaced = usePage(selectReplacedEntries);

@@ -9,6 +9,7 @@ import { truncate } from '../../../../wording/text/op.ts';
 import type { ReplacedEntry } from '../../../figures/EntryFigure.tsx';
 import type { Size } from '../../../figures/geometry.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from '../../../figures/valueTexts.ts';
+import { isPlainPicture } from '../../../lessons/plainPicture.ts';
 import type { LessonSceneSpec } from '../../../lessons/sceneSpec.ts';
 import type { ReplacedEntries } from '../../../store/replacedEntries.ts';
 import type { SkippedEntries } from '../../../store/skippedEntries.ts';
@@ -66,6 +67,10 @@ interface BoardSource {
   /** The window is so small that the table scrolls, rather than lose what a lesson needs. */
   readonly isCramped?: boolean;
 }
+
+/** Whether the table prints terms. In a plain picture, only the ring does, and an entry has just its term's colour. */
+export const hasTermsInLogs = ({ hides }: LessonSceneSpec, world: World): boolean =>
+  !hides.includes('terms') && !isPlainPicture(world);
 
 const MAX_SNAPSHOT_LETTERS = 32;
 /** Of each log. The table draws all its cells, also those that are scrolled out of sight. */
@@ -206,7 +211,7 @@ function fittedTable(source: BoardSource, size: Size, pointedLetters: number = I
     snapshotEnds: servers.map(({ raft }) => raft.log.base).filter((base) => base > 0),
     coveredEnds: whole.flatMap(({ snapshot }) => snapshot?.index ?? []),
     snapshotLetters: Math.max(...contents.map((pairs) => lettersOf(pairs.join(' '.repeat(PAIR_GAP))))),
-    hasTerms: !scene.hides.includes('terms'),
+    hasTerms: hasTermsInLogs(scene, world),
     isAlone,
     overflow: allowedOverflow(source, size),
   };

@@ -156,7 +156,8 @@ it('every part of `show` is drawn, or else warned about', () => {
     if (part === 'messages') return isShown && hasView;
     return part === 'terms' ? isShown && (hasView || has('roles') || has('timeline')) : has(part);
   };
-  const line = fc.shuffledSubarray([...SHOWN_PARTS], { minLength: 1, maxLength: 4 });
+  const drawable = SHOWN_PARTS.filter((part) => part !== 'plain');
+  const line = fc.shuffledSubarray(drawable, { minLength: 1, maxLength: 4 });
   const property = fc.property(fc.array(line, { minLength: 1, maxLength: 2 }), (lines) => {
     const { scene, warning } = sceneOf(lines);
     const leftOut = /(?:not for|can’t draw) [^.]*/.exec(warning)?.[0] ?? '';

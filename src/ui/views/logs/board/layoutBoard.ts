@@ -223,7 +223,8 @@ export function layoutBoard({ width, height }: Size, content: BoardContent): Boa
       ? one
       : { ...one, width: Math.max(one.width, Math.min(roomy, one.width + more)) },
   );
-  const toCome = isAlone && !isNarrow ? (PREFERRED.columns - columns.length) * roomy : 0;
+  // A narrow table keeps the room of two columns, which a verdict's card needs.
+  const toCome = isAlone ? ((isNarrow ? 2 : PREFERRED.columns) - columns.length) * roomy : 0;
   // A small font gets low rows.
   const lower = Math.min(pitch, Math.max(PITCH.tall + 6, Math.round(font * 3.6)));
   return { ...tight, pitch: lower, columns, spare: Math.max(0, Math.min(toCome, leftOver({ ...tight, columns }))) };

@@ -1,5 +1,6 @@
 // The logs' shape on a phone, as thin rows below the ring. The whole strip is one button, which opens Details.
 import { type ReactNode, useState } from 'react';
+import { groupStores } from '../../../../model/kv/stores.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { EntryFigure } from '../../../figures/EntryFigure.tsx';
@@ -33,7 +34,8 @@ function Strip({ world }: { readonly world: World }): ReactNode {
   const replaced = useThrottled('tab', selectReplacedEntries);
   const skipped = useThrottled('tab', selectSkippedEntries);
   const servers = serversOf(world);
-  const content = { world, servers, stores: null, markedKey: null, keepsSessions, replaced, skipped, isThin: true };
+  const stores = groupStores(world, servers[0]?.group ?? 0);
+  const content = { world, servers, stores, markedKey: null, keepsSessions, replaced, skipped, isThin: true };
   const layout = layoutTable(content, width / rootFontScale());
   return (
     <button

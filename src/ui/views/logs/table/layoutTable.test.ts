@@ -138,13 +138,26 @@ it('a phone’s Details shows all that its thin rows do', () => {
   for (const world of worldsOf(script).filter((_, i) => i % 11 === 0)) {
     const width = 320 + (world.step % 110);
     const details = layoutTable(contentOf(world), width).columns;
-    for (const thin of layoutTable({ ...contentOf(world), stores: null, isThin: true }, width).columns) {
+    for (const thin of layoutTable({ ...contentOf(world), isThin: true }, width).columns) {
       const own = details.find(({ last }) => last === thin.last);
       expect(OPENNESS[own?.kind ?? 'mixed'], `step ${world.step}`).toBeGreaterThanOrEqual(OPENNESS[thin.kind]);
       shown.add(thin.kind);
     }
   }
   expect([...shown]).toEqual(expect.arrayContaining(['full', 'small', 'fold']));
+});
+
+it.each([
+  [2, ['x = 7', 'x = 8']],
+  [3, ['', '', 'x = 9']],
+])('a phone’s thin rows print the commands that fit, %i writes after a snapshot', (writes, commands) => {
+  const calls = indexesIn({ first: 1, last: 6 + writes }).map((value) => `call c1 put x ${value}`);
+  const world = worldsOf(`snapshot-every 6  noop off; await leader; ${calls.join('; ')}; await answered; wait 200`).at(
+    -1,
+  );
+  const content = { ...contentOf(world as World), isThin: true };
+  const { cells } = tableRow(content.servers[0] as ServerNode, content, layoutTable(content, 390));
+  expect(cells.map(({ command }) => command)).toEqual(commands);
 });
 
 it('a controller’s polling is one column between its changes, and a group’s entry says what it freezes', () => {

@@ -24,7 +24,7 @@ export interface TableContent extends Pick<ColumnRequest, 'required' | 'wanted' 
   readonly keepsSessions?: boolean;
   readonly replaced?: ReplacedEntries;
   readonly skipped?: SkippedEntries;
-  /** The table is a phone's thin rows, which have the logs' shape and at most the newest command. */
+  /** The table is a phone's thin rows, which draw no store, but have the same commands as Details. */
   readonly isThin?: boolean;
 }
 
@@ -63,8 +63,6 @@ const SNAPSHOT_WIDTHS = { name: 72, contents: 184, severalKeys: 300 };
 const MIN_ROOM_FOR_CONTENTS = 480;
 /** The share of a wide axis for the entries without commands. On a narrow one, they come before all commands. */
 const OLDER_SHARE = 0.3;
-/** The thin rows show a command only if Details has room for it too, beside a store of this width. */
-const THIN_STORE_WIDTH = 104;
 
 export function layoutTable(content: TableContent, width: number): TableLayout {
   const { world, servers, stores, markedKey, isThin } = content;
@@ -89,8 +87,8 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
       room,
       widthOf,
       olderRoom: isNarrow ? room : isTight ? 0 : OLDER_SHARE * room,
-      newestOnlyWithin: isThin ? room - THIN_STORE_WIDTH : isTight ? room : undefined,
-      snapshotBesideConflicts: isNarrow || isTight || isThin ? undefined : SNAPSHOT_WIDTHS.name,
+      isNewestOnly: isTight,
+      snapshotBesideConflicts: isNarrow || isTight ? undefined : SNAPSHOT_WIDTHS.name,
       snapshotWidths: [
         hasContents ? SNAPSHOT_WIDTHS.contents : SNAPSHOT_WIDTHS.name,
         hasContents && snapshotKeys > 1 ? SNAPSHOT_WIDTHS.severalKeys : 0,
@@ -105,7 +103,7 @@ export function layoutTable(content: TableContent, width: number): TableLayout {
   const marked = stores.keys.filter((key) => key === markedKey);
   const ranked = keysByImportance(world, servers, stores, marked);
   const roomy = layoutWith(layoutStore(stores, ranked, width, isNarrow));
-  // Further keys give way to the shape. On a phone the whole store gives way to any fold, which the thin rows may not need.
+  // Further keys give way to the shape. On a phone the whole store gives way to any fold.
   const dropsStore = isNarrow && marked.length === 0;
   if (!roomy.columns.some(({ kind }) => kind === 'mixed' || (dropsStore && kind === 'fold'))) return roomy;
   return layoutWith(dropsStore ? null : layoutStore(stores, ranked, 0, isNarrow), true);

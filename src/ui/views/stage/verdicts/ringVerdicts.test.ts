@@ -7,6 +7,7 @@ import { move, movesOf, played, puzzleOf, send } from '../../../../engine/tests/
 import { advanceRun } from '../../../../engine/timeline/advance.ts';
 import { MARKING_STEPPER, simulatedSource } from '../../../../engine/timeline/source.ts';
 import { runTrial } from '../../../../engine/trial.ts';
+import { LINKED_TEXTS } from '../../../../links/linkedTexts.ts';
 import type { Event } from '../../../../model/event.ts';
 import { JOB_BUG_IDS } from '../../../../model/jobs/mapreduce.ts';
 import type { Command } from '../../../../model/scenario/command.ts';
@@ -257,8 +258,10 @@ it('keeps the counts on the small stage of a projector', () => {
 });
 
 it('hides a client’s earlier read only at the question about its next one', () => {
+  // This released text sends the request only after its question.
+  const moments = momentsOf(LINKED_TEXTS['safe-reads']?.find(({ revision }) => revision === 'dl_W')?.text ?? '');
   const isHidden = (stop: number) => {
-    const { world } = atStop('safe-reads', stop);
+    const { world } = moments.find((moment) => moment.world.director.stop?.number === stop) as Moment;
     return looksLikeAnswer(lastOperations(world.operations, ['c1', 'c2']).c1, world);
   };
   expect([7, 8, 9, 10].filter(isHidden)).toEqual([9]);
