@@ -3,15 +3,18 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { TOOLS } from './tools.js';
+import { TOOLS, TOOLS_BY_PURPOSE } from './tools.js';
 
 const COMMAND = process.env.npm_command === 'exec' ? 'npx raft-playground' : 'raft-playground';
 
+/** @type {(tool: [name: string, about: string]) => string} */
+const toolLine = ([name, about]) => `  ${name.padEnd(10)}${about}`;
+
 const USAGE = `${COMMAND} TOOL [ARGUMENTS]
 
-${Object.entries(TOOLS)
-  .map(([name, about]) => `  ${name.padEnd(10)}${about}`)
-  .join('\n')}
+${Object.entries(TOOLS_BY_PURPOSE)
+  .map(([purpose, tools]) => [`${purpose}:`, ...Object.entries(tools).map(toolLine)].join('\n'))
+  .join('\n\n')}
 
 "${COMMAND} TOOL --help" explains a tool, and "${COMMAND} --version" prints the version.`;
 
