@@ -42,9 +42,9 @@ test('every area', async ({ playground }) => {
     .setInputFiles({ name: 'raft.go', mimeType: 'text/plain', buffer: Buffer.from(GO_SOURCE) });
   await expect(page.locator('.listing')).toContainText(SEND_LINE);
   await test.step('a problem with its code', async () => expect(await axeViolations(playground)).toEqual([]));
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
-  await test.step('Find bugs', async () => expect(await axeViolations(playground)).toEqual([]));
+  await test.step('MIT’s lab tests', async () => expect(await axeViolations(playground)).toEqual([]));
 });
 
 test('every dialog', { tag: '@phone' }, async ({ playground }) => {

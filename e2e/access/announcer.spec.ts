@@ -273,7 +273,7 @@ test('the title names what is open, in the reader’s language', async ({ playgr
   await playground.command('Draw logs');
   await isNamedBy('.drawn-head h2');
   await page.goto('./?area=test&lang=zh');
-  await expect(page).toHaveTitle(`${zh('Find bugs')} · Raft Playground`);
+  await expect(page).toHaveTitle(`${zh('MIT’s lab tests')} · Raft Playground`);
   await page.goto('./?lang=zh#v=1&p=first-election');
   await expect(page).toHaveTitle(/\p{Script=Han}.* · Raft Playground/u);
 });

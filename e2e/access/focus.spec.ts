@@ -99,7 +99,7 @@ test('an embedded lesson leaves the focus to the page around it', async ({ page 
 
 test('a saved setting turns off every shortcut of one character, and its hint', async ({ playground, page }) => {
   await playground.open(ELECTED.link);
-  await playground.menu('Turn off single-key shortcuts');
+  await playground.command('Turn single-key shortcuts off or on');
   await page.reload();
   await playground.atStep(ELECTED.step);
   await playground.node('n2').click();

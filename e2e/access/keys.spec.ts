@@ -22,8 +22,8 @@ const OPEN: Readonly<Record<string, (playground: Playground) => Promise<void>>> 
     await page.keyboard.press('n');
     await expect(page.getByRole('textbox', { name: 'Condition' })).toBeFocused();
   },
-  'the settings': async ({ page, menu }) => {
-    await menu(/^Set up the cluster/);
+  'the settings': async ({ page, openSettings }) => {
+    await openSettings();
     await expect(page.getByRole('dialog', { name: 'Set up the cluster' })).toBeVisible();
   },
   'the palette': async ({ page }) => {
@@ -145,7 +145,7 @@ test('keys do nothing to a run that another area hides', async ({ playground }) 
   const { page } = playground;
   await playground.open('#v=1&p=first-election&at=60.452');
   await playground.command('crash n3');
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await page.keyboard.press('u');
   await page.keyboard.press('Shift+R');

@@ -57,7 +57,7 @@ async function run(page: Page, label: string): Promise<void> {
 }
 
 async function openArea(page: Page, id: string): Promise<void> {
-  if (id === 'test') return run(page, zh('Go to Find bugs'));
+  if (id === 'test') return run(page, zh('Show MIT’s lab tests'));
   const name = inChinese(() => t(PAGE_AREAS.find((area) => area.id === id)?.label ?? PAGE_AREAS[0].label));
   await page.locator('.topbar-area').click();
   await page

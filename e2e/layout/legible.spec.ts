@@ -26,9 +26,9 @@ test('no text is tiny or cut off at its foot, on a laptop or a monitor', async (
     await expect(playground.view(name)).not.toBeEmpty();
     await look(name);
   }
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
-  await look('Find bugs');
+  await look('MIT’s lab tests');
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog').locator('.sign').first()).toBeVisible();
   await look('Help');

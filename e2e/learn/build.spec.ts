@@ -74,6 +74,6 @@ test('a rule of the running cluster is changed, tested and shared; a reader of t
 test('Build leads to the labs’ tests', async ({ playground }) => {
   const { page } = playground;
   await playground.openArea('build');
-  await page.getByRole('button', { name: 'Show MIT’s lab tests' }).click();
+  await page.getByRole('tab', { name: 'MIT’s lab tests' }).click();
   await expect(page.getByRole('tab', { name: 'MIT’s lab tests' })).toHaveAttribute('aria-selected', 'true');
 });

@@ -35,7 +35,7 @@ test('a new student answers MIT’s question on Figure 7 with four clicks, and w
   const { page } = playground;
   await playground.open('');
   await button(page, 'Lessons').click();
-  await page.getByRole('menuitem', { name: 'Draw logs, or open Figure 7' }).click();
+  await page.getByRole('menuitem', { name: 'Draw logs' }).click();
   await button(page, 'Figure 7').click();
   await expect(row(page, '(c)')).toContainText('can win 6 votes: all but (d)');
   await button(page, 'Mark (leader) as down').click();

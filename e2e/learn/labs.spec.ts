@@ -1,10 +1,10 @@
-// The area Find bugs: a lab is run on some seeds in the background, with the paper's rules and with a broken one, and watched.
+// Build: a lab is run on some seeds in the background, with the paper's rules and with a broken one, and watched.
 import { expect, test } from '../support/fixtures.ts';
 
 test('runs a lab on two seeds, and both pass', { tag: '@quick' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open();
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');
   await page.getByRole('button', { name: 'Run InitialElection' }).click();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toContainText('2 passed');
@@ -37,7 +37,7 @@ test('a bug is shown by its shortest run, and by a test that finds it', async ({
     page.getByText('n1 became the leader of term 1 with the votes of 2 of 4 servers.').first(),
   ).toBeVisible();
 
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await page.getByRole('button', { name: 'Show where it fails' }).first().click();
   await expect(page.getByText(/^Broken guarantee: Elected by a Majority/).first()).toBeVisible();
 });

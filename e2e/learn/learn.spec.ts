@@ -315,7 +315,7 @@ test('each area keeps its run', async ({ playground }) => {
   const drawn = await playground.drawn();
   await playground.area('Learn');
   await expect(textOf(page)).toHaveText(said);
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await playground.area('Play');
   await expect(playground.node('n4')).toHaveAttribute('data-role', 'crashed');
   expect(await playground.drawn()).toEqual(drawn);

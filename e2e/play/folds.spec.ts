@@ -22,6 +22,7 @@ test('any of 300 commands is a click and a scroll away, and the list keeps its p
   expect(await axeViolations(playground, '.inspector')).toEqual([]);
   const box = (await list.boundingBox())!;
   const start = (await list.getByRole('option').first().boundingBox())!;
+  await expect(list.getByRole('option').nth(4)).toBeInViewport({ ratio: 0.9 });
   const firstIndex = Number(await list.locator('.fold-index').first().textContent());
   const distance = (137 - firstIndex - 1) * start.height;
   if (hasTouch) await list.evaluate((element, by) => element.scrollBy(0, by), distance);

@@ -36,9 +36,11 @@ test('a user crashes a server and cuts a link by pointing, and repairs both @pho
   await pointAt(playground.node('n2').locator('.hit'), 'Crash');
   await press('Restart');
   await expect(playground.node('n2')).toHaveAttribute('data-role', 'crashed');
+  if (isMobile) await expect(page.locator('.log-strip')).toBeVisible();
   await pointAt(link.locator('.link-hit'), 'Cut');
   await press('Restore');
   await expect(link).toHaveClass(/\bcut\b/);
+  await expect(page.locator('.link.selected')).toHaveAttribute('data-link', 'n3>n4');
   await pointAt(playground.node('n2').locator('.hit'), 'Restart');
   await press('Crash');
   await pointAt(link.locator('.link-hit'), 'Restore');

@@ -162,7 +162,7 @@ test('the job outlives its coordinator, where Raft replicates it', async ({ play
   });
 });
 
-test('its labs run in the area Find bugs', async ({ playground }) => {
+test('its labs run in Build', async ({ playground }) => {
   const { page } = playground;
   await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('2');

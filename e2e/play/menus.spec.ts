@@ -42,7 +42,7 @@ test('what a phone’s bar has no room for is in a menu', { tag: '@phone-only' }
   await item('Redo').tap();
   await playground.hasByHand('crash n3');
   for (const [name, dialog] of [
-    ['Set up the cluster', 'Set up the cluster'],
+    ['Save or load your work', 'Save or load your work'],
     ['Show help', 'Help'],
   ] as const) {
     await open();

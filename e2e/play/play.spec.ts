@@ -7,7 +7,7 @@ test('starts calm, says its sentence once, and marks indexes on request', async 
   const { page } = playground;
   await playground.open('');
   await playground.area('Play');
-  await expect(playground.scenarioButton).toHaveText('Your cluster');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('until now >= 3000');
   await playground.pastTick(3000);
   await expect(playground.inRole('leader')).toHaveAccessibleName(/term 1, .*index 1,/); // nothing has happened by itself
@@ -62,7 +62,7 @@ test('Space plays at once after entering Play, by mouse and by keyboard', async 
   for (const enter of [() => play.click(), () => play.press('Enter')]) {
     await enter();
     await page.keyboard.press('Space');
-    await expect(playground.scenarioButton).toHaveText('Your cluster');
+    await expect(playground.scenarioButton).toContainText('Your cluster');
     await playground.pause();
     await playground.area('Learn');
     await expect(page.locator('.lesson-title')).toHaveText('Raft in ten minutes');
@@ -113,7 +113,7 @@ test('the menu has ten scenarios, and the search finds the others', async ({ pla
   await expect(page.getByRole('searchbox', { name: 'Search scenarios' })).toBeFocused();
   await page.keyboard.type('joint');
   await page.keyboard.press('Enter');
-  await expect(playground.scenarioButton).toHaveText(findPresetOrLesson('joint-consensus')!.title);
+  await expect(playground.scenarioButton).toContainText(findPresetOrLesson('joint-consensus')!.title);
 });
 
 test('“why?” covers the panels, each panel can be large, and the keyboard finds its way back', async ({

@@ -1,4 +1,4 @@
-// The area Find bugs: the search for bugs finds a run, and the page opens it where it goes wrong.
+// Build: the search for bugs finds a run, and the page opens it where it goes wrong.
 import { expect, test } from '../support/fixtures.ts';
 
 test('finds a bug, and opens a short run at the moment at which a rule breaks', async ({ playground }) => {
@@ -38,7 +38,7 @@ test('searches the cluster as it is now, without being told to', async ({ playgr
   const { page } = playground;
   await playground.open('raft 1\nnodes 3\nawait leader\n');
   await playground.command('bug on vote-twice');
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await page.getByRole('tab', { name: 'Search for bugs' }).click();
   const start = page.getByRole('combobox', { name: 'Start with' });
   await expect(start.locator(':checked')).toHaveText('the cluster in Play, with its bugs');

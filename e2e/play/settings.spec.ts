@@ -7,8 +7,9 @@ const SCRIPT = 'raft 1\nseed 7\ntimeout n1\nawait leader\ncrash n5\n';
 const ELECTED = momentAfter(SCRIPT, 'leader');
 
 /** Opens the settings by the menu. */
-async function openSettings({ page, menu }: Playground) {
-  await menu(/^Set up the cluster/);
+async function openSettings(playground: Playground) {
+  const { page } = playground;
+  await playground.openSettings();
   const dialog = page.getByRole('dialog', { name: 'Set up the cluster' });
   await expect(dialog).toBeVisible();
   return {
@@ -68,6 +69,8 @@ test('the settings refuse what makes no sense, and apply the rest to the run', a
 
   await test.step('each figure of network, disk and rules is a command that can be taken back', async () => {
     const { dialog, field, change } = await openSettings(playground);
+    await dialog.getByRole('button', { name: 'Discard' }).click();
+    await expect(field('Servers')).toHaveValue('5');
     await expect(change).toHaveAttribute('aria-disabled', 'true');
     await field('Loss').fill('12.5');
     await dialog.getByRole('button', { name: 'Add a bug…' }).click();
@@ -97,10 +100,10 @@ test('the settings refuse what makes no sense, and apply the rest to the run', a
 test('colours, speed and the sizes of panels are kept between visits', async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
-  await playground.menu('Light colours');
+  await playground.menu('Switch between light and dark');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   await page.keyboard.press('-');
-  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps: 1/50×');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps 1/50×');
   const stage = page.locator('[data-panel][id=stage]');
   const heightOf = async () => (await stage.boundingBox())?.height ?? 0;
   const before = await heightOf();
@@ -111,6 +114,6 @@ test('colours, speed and the sizes of panels are kept between visits', async ({ 
 
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
-  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps: 1/50×');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('Speed and jumps 1/50×');
   await expect.poll(heightOf).toBeCloseTo(after, 0);
 });

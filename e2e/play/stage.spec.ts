@@ -9,7 +9,7 @@ test('servers show their own data, and the sides of a partition stand apart @pho
   const text = `${WRITTEN}partition n4, n5 | rest\ncall c1 put x 2\nwait 100\n`;
   await playground.open(momentUntil(text, 'value x=2 on n1, n2, n3').link);
   await expect(page.locator('.stage [data-value]')).toHaveText(['x = 2', 'x = 2', 'x = 2', 'x = 1', 'x = 1']);
-  await expect(page.locator('.key-note')).toHaveText(/ x$/);
+  await expect(page.locator('.key-note')).toHaveCount(0);
   await expect(playground.node('n4')).toHaveAccessibleName(/x = 1$/);
   await expect(page.locator('.side-heading')).toHaveText(['2 of 5: no majority', '3 of 5: a majority']);
   const middle = async (selector: string) => {
@@ -38,4 +38,9 @@ test('servers glide apart while time runs, and end where they stand when it is p
   await playground.standsStill();
   expect(await server.getAttribute('transform')).toBe(arrived);
   expect(await seen.evaluate((places) => places.size)).toBeGreaterThan(2);
+});
+
+test('a note names the key of servers that show only its value', async ({ playground, page }) => {
+  await playground.open(momentUntil(`${WRITTEN}call c1 put x red\n`, 'value x=red on servers').link);
+  await expect(page.locator('.key-note')).toHaveText(/ x$/);
 });

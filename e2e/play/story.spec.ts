@@ -139,7 +139,7 @@ test('the stage tells the action whenever Story isn’t shown', async ({ playgro
   });
 
   await test.step('on a large stage', async () => {
-    await page.getByRole('button', { name: 'Make the cluster large' }).click();
+    await page.getByRole('button', { name: 'Make the picture large' }).click();
     await expect(deletion).toBeInViewport(WHOLE);
     await page.keyboard.press('Escape');
     await expect(deletion).toHaveCount(0);

@@ -38,7 +38,7 @@ test('the buttons step on and back exactly, jump, play and set the speed', { tag
 
     const speed = page.getByRole('button', { name: /^Speed/ });
     for (let i = 0; i < 9; i++) await page.keyboard.press('+');
-    await expect(speed).toHaveText('Speed and jumps: 1×');
+    await expect(speed).toHaveText('Speed and jumps 1×');
     await playground.play();
     await playground.pastTick(paused + 400);
     await playground.pause();
@@ -47,7 +47,7 @@ test('the buttons step on and back exactly, jump, play and set the speed', { tag
     await speed.click();
     await page.getByRole('slider', { name: /^One real second is/ }).press('Home');
     await page.keyboard.press('Escape');
-    await expect(speed).toHaveText('Speed and jumps: 1/1000×');
+    await expect(speed).toHaveText('Speed and jumps 1/1000×');
     await playground.play();
     // A frame counts as 50 ms at most, and a long wait passes up to 10 times faster: 2.5 virtual ms, also on a busy machine.
     await playground.frames(5);

@@ -28,7 +28,7 @@ test('typed lines outlast a click, another tab, a setting, another scenario and 
   await page.keyboard.type(' # why');
   await expect(verdict).toHaveText('✗ Line 6 fails');
   await playground.show('Events');
-  await playground.menu(/^Set up the cluster/);
+  await playground.openSettings();
   await page.getByRole('button', { name: 'Start new run' }).click();
   await playground.show('Script');
   const restarted = [...START, 'by hand', `${CHECK} # why`];

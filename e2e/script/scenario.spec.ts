@@ -166,7 +166,7 @@ test('a run started in the settings plays', async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await playground.menu(/^Set up the cluster/);
+  await playground.openSettings();
   await page.getByRole('button', { name: 'Start new run' }).click();
   await expect(playground.transport('Pause')).toBeVisible();
 });

@@ -104,7 +104,7 @@ async function newUser(playground: Playground) {
     learn: () => area('Learn'),
     build: () => area('Build'),
     debug: () => area('Debug my Raft'),
-    newCluster: () => choose('Start a quiet cluster', NEW_CLUSTER),
+    newCluster: () => choose('New cluster', NEW_CLUSTER),
     preset: () => choose('The leader in the minority', { title: 'The leader in the minority', words: [] }),
     pasteLesson: () => paste(`#v=1&p=choose-a-leader&stop=2&n=${++names}`, 'Learn'),
     pasteRun() {

@@ -188,7 +188,7 @@ test('back and forward lead to the runs and areas from before, as they were left
   await title.click();
   await page.getByRole('menuitemradio', { name: /^The leader crashes/ }).click();
   await expect(title).toContainText('The leader crashes');
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await page.goBack();
   await expect(title).toContainText('The leader crashes');
@@ -214,7 +214,7 @@ test('a recording that was opened before stands in nobody’s way: back and a re
   const { page } = playground;
   await openExample(playground);
   await expect(page.locator('[data-node]').first()).toBeVisible();
-  await playground.area('Find bugs');
+  await playground.openLabTests();
   await page.reload();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await playground.area('Play');

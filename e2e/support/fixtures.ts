@@ -60,7 +60,9 @@ export interface Playground {
   drawn(): Promise<readonly string[]>;
   /** Enters a line into the palette, by keyboard alone: a command as in a scenario, or the label of an action. */
   command(line: string): Promise<void>;
-  /** Goes to an area of the page by its name, `Build`: by the top bar, or on a phone by the menu. The map leads to Find bugs. */
+  openLabTests(): Promise<void>;
+  openSettings(): Promise<void>;
+  /** Goes to an area of the page by its name, `Build`: by the top bar, or on a phone by the menu. */
   area(name: string): Promise<void>;
   /** Picks a line of the menu at the end of the top bar. */
   menu(item: string | RegExp): Promise<void>;
@@ -246,14 +248,18 @@ export function playgroundOn(page: Page): Playground {
       await expect(palette).toBeHidden();
     },
     async area(name) {
-      if (name === 'Find bugs') {
-        await page.getByRole('button', { name: 'Ask or search' }).click();
-        return page.getByRole('option', { name: 'Watch the tests of MIT’s labs' }).click();
-      }
       const areas = page.getByRole('navigation', { name: 'Areas' });
       if (await areas.isVisible()) return areas.getByRole('button', { name, exact: true }).click();
       await page.getByRole('button', { name: /^Area: / }).click();
       await page.getByRole('menuitemradio', { name }).click();
+    },
+    async openLabTests() {
+      await this.area('Build');
+      await page.getByRole('tab', { name: 'MIT’s lab tests' }).click();
+    },
+    async openSettings() {
+      await page.locator('.scenario-button').click();
+      await page.getByRole('menuitem', { name: 'Set up the cluster' }).click();
     },
     async menu(item) {
       await page.getByRole('button', { name: 'Menu', exact: true }).click();

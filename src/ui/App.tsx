@@ -44,8 +44,7 @@ declare module 'react' {
 const WidePanels = lazyView(() => import('./WidePanels.tsx'));
 const PhonePanels = lazyView(() => import('./PhonePanels.tsx'));
 const Write = lazyView(() => import('./views/write/LessonEditor.tsx'));
-const Build = lazyView(() => import('./views/build/Build.tsx'));
-const TestArea = lazyView(() => import('./TestArea.tsx'));
+const BuildArea = lazyView(() => import('./BuildArea.tsx'));
 const DrawnLogsScreen = lazyView(() => import('./views/draw/DrawnLogsScreen.tsx'));
 const Answer = lazyView(() => import('./views/learn/AnswerPage.tsx'));
 const Presenting = lazyView(() => import('./views/learn/PresentationMode.tsx'));
@@ -150,9 +149,8 @@ function OpenScreen({ phone }: { readonly phone: boolean }): ReactElement {
     case 'debugStart':
       return <ViewSlot name={t`The Debug start screen`} view={DEBUG_PARTS.Start} />;
     case 'test':
-      return <ViewSlot name={t`The tests`} view={TestArea} />;
     case 'build':
-      return <ViewSlot name={t`The exercises`} view={Build} />;
+      return <ViewSlot name={t`The exercises`} view={BuildArea} />;
     case 'play':
     case 'recording':
       return <Panels phone={phone} />;

@@ -43,6 +43,9 @@ function ThinLogs(): ReactNode {
 const selectIsSendersSelection = ({ selection, shared }: PageState): boolean =>
   selection !== null && encodeSelection(selection) === shared?.selection;
 
+const selectHasFoldList = ({ tab, selection }: PageState): boolean =>
+  tab === 'inspector' && (selection?.kind === 'fold' || (selection?.kind === 'entry' && selection.fold !== undefined));
+
 export default function PhonePanels({ timeline }: { readonly timeline: ReactNode }): ReactNode {
   const enlarged = usePage(selectEnlargedPanel);
   const hasProblem = usePage(selectHasProblem);
@@ -55,7 +58,8 @@ export default function PhonePanels({ timeline }: { readonly timeline: ReactNode
   const isSendersSelection = usePage(selectIsSendersSelection);
   const tab = useTabs(true).open?.id;
   // A job opens with its view, so that view must leave the workers in sight.
-  const needsHeight = viewHeight(tab, usePage(selectScenario).setup) !== 'usual' && tab !== 'mapreduce';
+  const isTallView = viewHeight(tab, usePage(selectScenario).setup) !== 'usual' && tab !== 'mapreduce';
+  const needsHeight = usePage(selectHasFoldList) || isTallView;
   const sharedTaller = tab === 'inspector' && isSendersSelection ? 'selection' : 'stage';
   const taller = needsHeight && large === null && !hasProblem ? 'view' : isShared ? sharedTaller : undefined;
   return (

@@ -3,7 +3,7 @@
 import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { countStops } from '../../model/scenario/director.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
-import { openArea } from '../app/areas.ts';
+import { openArea, openTests } from '../app/areas.ts';
 import { loadPreset } from '../app/loadPreset.ts';
 import { notify } from '../session/notices.ts';
 import { PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
@@ -58,10 +58,7 @@ const TEST_ACTIONS = TEST_TABS.map(
     id: `test-${id}`,
     group: 'page',
     label: command,
-    run: () => {
-      pageStore.setState({ testTab: id });
-      void openArea('test');
-    },
+    run: () => void openTests(id),
   }),
 );
 
@@ -78,13 +75,13 @@ function enlargeAction(panel: PanelId, label: Untranslated): Action {
 }
 
 export const ENLARGE_ACTIONS: Readonly<Record<PanelId, Action>> = {
-  stage: enlargeAction('stage', later`Make the cluster large`),
+  stage: enlargeAction('stage', later`Make the picture large`),
   view: enlargeAction('view', later`Make the view large`),
   side: enlargeAction('side', later`Make the side column large`),
 };
 
 /** Whether the page is dark, by the user's choice or by the system's setting. */
-export function isDarkTheme({ theme }: Pick<PageState, 'theme'>): boolean {
+function isDarkTheme({ theme }: Pick<PageState, 'theme'>): boolean {
   return theme === 'dark' || (theme === 'system' && matchesMedia('(prefers-color-scheme: dark)'));
 }
 
@@ -265,7 +262,7 @@ export const TOGGLE_THEME_ACTION: Action = {
   run: (_, state) => pageStore.setState({ theme: (isDarkTheme(state) ? 'light' : 'dark') satisfies Theme }),
 };
 
-export const CHARACTER_KEYS_ACTION: Action = {
+const CHARACTER_KEYS_ACTION: Action = {
   id: 'character-keys',
   group: 'page',
   label: later`Turn single-key shortcuts off or on`,

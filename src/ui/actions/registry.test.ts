@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { later } from '../../translations/translate.ts';
 import { server, worldOf } from '../sampleWorld.fixture.ts';
 import type { Session } from '../session/session.ts';
-import { PAGE_AREAS } from '../store/areas.ts';
+import { AREA_IDS } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import type { Action } from './action.ts';
 import { ACTIONS, actionsInArea, keyBindings, shortcutOf } from './registry.ts';
@@ -11,7 +11,7 @@ describe('the registry', () => {
   it('names every action once, and gives no key to two of them in the same areas', () => {
     const ids = ACTIONS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
-    for (const { id: area } of PAGE_AREAS) {
+    for (const area of AREA_IDS) {
       const inArea = actionsInArea(area);
       for (const same of [inArea.filter(({ areas }) => areas), inArea.filter(({ areas }) => !areas)]) {
         const keys = same.flatMap((action) => action.keys ?? []).map((key) => key.toLowerCase()); // as tinykeys compares them

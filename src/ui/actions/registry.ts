@@ -13,6 +13,7 @@ import { ADD_SERVER_ACTIONS, FORCE_RECOVERY_ACTION } from './memberActions.ts';
 import { MESSAGE_MENU } from './networkActions.ts';
 import { SERVER_MENU } from './nodeActions.ts';
 import { PAGE_ACTIONS } from './pageActions.ts';
+import { SCENARIO_ACTIONS } from './scenarioActions.ts';
 import { contextMenuFor, findAction, type MenuTarget, type TargetActionId } from './targets.ts';
 import { TIME_ACTIONS } from './timeActions.ts';
 
@@ -42,6 +43,7 @@ export const ACTIONS: readonly Action[] = [
   ...ADD_SERVER_ACTIONS,
   FORCE_RECOVERY_ACTION,
   ...CLIENT_ACTIONS,
+  ...SCENARIO_ACTIONS,
   ...PAGE_ACTIONS,
 ];
 

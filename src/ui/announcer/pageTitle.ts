@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
-import { PAGE_AREAS } from '../store/areas.ts';
+import { listedArea, TEST_TABS } from '../store/areas.ts';
 import { selectArea, selectIsRunVisible, selectIsSheetOpen } from '../store/selectors.ts';
 import { type PageState, usePage } from '../store/store.ts';
 import { useAnnouncement } from './announce.ts';
@@ -13,7 +13,8 @@ function selectScreenName(state: PageState): string | null {
   if (selectIsSheetOpen(state) || screen.kind === 'build') return null;
   if (screen.kind === 'editor') return t`The lesson editor`;
   if (screen.kind === 'clusterLogs') return t`The cluster’s logs`;
-  const area = t((PAGE_AREAS.find(({ id }) => id === selectArea(state)) ?? PAGE_AREAS[0]).label);
+  const tab = screen.kind === 'test' ? TEST_TABS.find(({ id }) => id === state.testTab) : undefined;
+  const area = t((tab ?? listedArea(selectArea(state))).label);
   return selectIsRunVisible(state) ? world && (scenarioText(scenario.title) || area) : area;
 }
 

@@ -4,8 +4,10 @@ import { builtInScenario } from '../../content/builtInScenario.ts';
 import { type Recipe, recipeText } from '../../content/measureRecipes.ts';
 import { findMeasurement } from '../../content/presets/measurements.ts';
 import type { StepIndex } from '../../model/base/ids.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
 import { runningSetup } from '../../model/scenario/runningSetup.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { Setup } from '../../model/scenario/setup.ts';
 import { parse } from '../../scenario/parse.ts';
 import { reparse } from '../../scenario/sourceText.ts';
 import { t } from '../../translations/translate.ts';
@@ -17,7 +19,7 @@ import { selectOpenSheet, withUserCommands } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { openSheet, playReplay } from './openSheet.ts';
 
-export const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
+const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
 
 export function openMeasurement(id: string): void {
   const known = findMeasurement(id);
@@ -32,15 +34,32 @@ export function openChartOfRun(): void {
   else openChart(withUserCommands(state));
 }
 
-export function openRecipe(recipe: Recipe): void {
-  const read = parse(recipeText(recipe));
-  if (read.ok) openChart(read.scenario);
+/** The chart that "Measure this" has led to, with the user's changes, and the setup that it began with. */
+let lastMeasured: { readonly setup: Setup; readonly scenario: Scenario } | null = null;
+
+/** Replaces the open chart with the user's change of it. */
+export function changeChart(scenario: Scenario): void {
+  const sheet = selectOpenSheet(pageStore.getState());
+  if (sheet?.kind === 'chart' && sheet.scenario === lastMeasured?.scenario)
+    lastMeasured = { ...lastMeasured, scenario };
+  openChart(scenario);
 }
 
-/** Measures the cluster with the settings that it has now. */
+export function openRecipe(recipe: Recipe): void {
+  const read = parse(recipeText(recipe));
+  if (read.ok) changeChart(read.scenario);
+}
+
+/** Measures the cluster with the settings that it has now. The same settings bring back the chart that was closed. */
 export function measureThis(): void {
   const { world } = pageStore.getState();
-  if (world) openRecipe({ setup: runningSetup(world), subject: 'downtime', setting: 'election' });
+  if (!world) return;
+  const setup = runningSetup(world);
+  if (!isEqual(lastMeasured?.setup, setup)) {
+    const read = parse(recipeText({ setup, subject: 'downtime', setting: 'election' }));
+    lastMeasured = read.ok ? { setup, scenario: read.scenario } : null;
+  }
+  if (lastMeasured) openChart(lastMeasured.scenario);
 }
 
 /**

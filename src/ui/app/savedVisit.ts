@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { StepIndex } from '../../model/base/ids.ts';
 import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import type { BranchState } from '../session/restore.ts';
-import { type AreaId, PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
+import { AREA_IDS, type AreaId, TEST_TABS } from '../store/areas.ts';
 import { readSaved } from '../store/saved.ts';
 import { objectOrEmpty, SAVED_VERSION } from '../store/savedFormat.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
@@ -68,7 +68,7 @@ const toSaved = (futures: BranchState): object => ({
 /** Only `link` must be valid. Every other field falls back to a default. */
 const SavedVisit = v.object({
   link: v.nullable(v.string()),
-  area: v.fallback(v.picklist(PAGE_AREAS.map(({ id }) => id)), 'play'),
+  area: v.fallback(v.picklist(AREA_IDS), 'play'),
   testTab: v.fallback(v.picklist(TEST_TABS.map(({ id }) => id)), TEST_TABS[0].id),
   isPreview: v.fallback(v.boolean(), false),
   question: v.fallback(v.optional(v.string()), undefined),

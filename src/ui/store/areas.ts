@@ -9,8 +9,6 @@ interface Area {
   readonly about: Untranslated;
   /** False if the area shows no run. The previous area's run then stays loaded. */
   readonly hasRun?: false;
-  /** The top bar names the area only while it's open. The search and Build lead to it. */
-  readonly isUnlisted?: true;
 }
 
 /** The areas in top bar order. `about` describes an area in tooltips. */
@@ -31,7 +29,7 @@ export const PAGE_AREAS = [
     id: 'build',
     label: later`Build [as area]`,
     command: later`Go to Build`,
-    about: later`Write Raft yourself, rule by rule`,
+    about: later`Write Raft rule by rule, run MIT’s lab tests, or search for bugs`,
     hasRun: false,
   },
   {
@@ -40,29 +38,25 @@ export const PAGE_AREAS = [
     command: later`Go to Debug my Raft`,
     about: later`Open a recording of your own Raft`,
   },
-  {
-    id: 'test',
-    label: later`Find bugs`,
-    command: later`Go to Find bugs`,
-    about: later`Run MIT’s lab tests, or search for a run that goes wrong`,
-    hasRun: false,
-    isUnlisted: true,
-  },
 ] as const satisfies readonly Area[];
 
-/** The name of an area in the page's state, in links and in the browser's memory. */
-export type AreaId = (typeof PAGE_AREAS)[number]['id'];
+type ListedArea = (typeof PAGE_AREAS)[number];
 
-/** The areas that the top bar names while `open` is open. */
-export const listedAreas = (open: AreaId): readonly (typeof PAGE_AREAS)[number][] =>
-  PAGE_AREAS.filter((one) => one.id === open || !('isUnlisted' in one));
+/** The name of an area in the page's state, in links and in the browser's memory. `test` is the part of Build with `TEST_TABS`. */
+export type AreaId = ListedArea['id'] | 'test';
 
-export const areaHasRun = (area: AreaId): boolean => !PAGE_AREAS.some((one) => one.id === area && 'hasRun' in one);
+export const AREA_IDS: readonly AreaId[] = [...PAGE_AREAS.map(({ id }) => id), 'test'];
+
+/** Returns the area that the top bar marks while `open` is open. */
+export const listedArea = (open: AreaId): ListedArea =>
+  PAGE_AREAS.find(({ id }) => id === (open === 'test' ? 'build' : open)) ?? PAGE_AREAS[0];
+
+export const areaHasRun = (area: AreaId): boolean => !('hasRun' in listedArea(area));
 
 /** Whether an untrusted value, such as a word from a link, is an area's id. */
-export const isArea = (word: unknown): word is AreaId => PAGE_AREAS.some(({ id }) => id === word);
+export const isArea = (word: unknown): word is AreaId => AREA_IDS.some((id) => id === word);
 
-/** The tabs of the Find bugs area. `command` is the tab's entry in the command palette. */
+/** Build's tabs beside the exercises. `command` is the tab's entry in the command palette. */
 export const TEST_TABS = [
   { id: 'labs', label: later`MIT’s lab tests`, command: later`Show MIT’s lab tests` },
   { id: 'search', label: later`Search for bugs`, command: later`Search for bugs` },

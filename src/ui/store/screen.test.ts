@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { PAGE_AREAS } from './areas.ts';
+import { AREA_IDS } from './areas.ts';
 import { selectArea, selectIsPresenting } from './selectors.ts';
 import { pageStore } from './store.ts';
 import { openTab, setPresenting, setSheet, showArea } from './view.ts';
 
 const MOVES: readonly (() => void)[] = [
-  ...PAGE_AREAS.map((area) => () => showArea(area.id)),
+  ...AREA_IDS.map((area) => () => showArea(area)),
   () => setPresenting(true),
   () => setPresenting(false),
   () => setSheet({ kind: 'practice', seed: 1 }),
@@ -19,7 +19,7 @@ it('reaches every area from any screen, and returns from a presentation', () => 
   const reset = (): void => pageStore.setState(pageStore.getInitialState());
   onTestFinished(reset);
   fc.assert(
-    fc.property(fc.array(fc.constantFrom(...MOVES)), fc.constantFrom(...PAGE_AREAS), (moves, { id }) => {
+    fc.property(fc.array(fc.constantFrom(...MOVES)), fc.constantFrom(...AREA_IDS), (moves, id) => {
       reset();
       for (const move of moves) move();
       const goesOn = selectIsPresenting(pageStore.getState()) && (id === 'learn' || id === 'play');

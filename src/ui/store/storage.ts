@@ -1,6 +1,6 @@
 // The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/formats.md lists the keys. A
 // released key never changes.
-import { type AreaId, PAGE_AREAS } from './areas.ts';
+import { AREA_IDS, type AreaId } from './areas.ts';
 
 /** A key in localStorage or sessionStorage. */
 export interface StorageKey {
@@ -71,7 +71,7 @@ export function storedVisitKeys(): StorageKey[] {
   try {
     const keys = Array.from({ length: sessionStorage.length }, (_, index) => sessionStorage.key(index) ?? '');
     const entries = keys.flatMap((key) => /^raft-playground\.visit\.(\d+)$/.exec(key)?.[1] ?? []).map(Number);
-    const areas = PAGE_AREAS.map(({ id }) => STORAGE_KEYS.left(id)).filter(({ key }) => keys.includes(key));
+    const areas = AREA_IDS.map((id) => STORAGE_KEYS.left(id)).filter(({ key }) => keys.includes(key));
     return [...entries.toSorted((a, b) => a - b).map(STORAGE_KEYS.visit), ...areas];
   } catch {
     return [];
@@ -167,6 +167,6 @@ export function saveStartArea(area: AreaId): void {
 
 /** Returns the area in which this browser tab's presentation began, or null if there is no presentation. */
 export const readPresentedArea = (): AreaId | null =>
-  PAGE_AREAS.find(({ id }) => id === readStorage(STORAGE_KEYS.presented))?.id ?? null;
+  AREA_IDS.find((id) => id === readStorage(STORAGE_KEYS.presented)) ?? null;
 
 export const savePresentedArea = (area: AreaId | null): void => writeStorage(STORAGE_KEYS.presented, area);

@@ -200,7 +200,7 @@ export interface PageState extends RunStory {
   readonly wantsDetails: boolean;
   /** The maximized panel, or null. */
   readonly large: PanelId | null;
-  /** The open tab of the Find bugs area. */
+  /** Build's open tab while the screen is `test`. */
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */

@@ -7,7 +7,6 @@ import { ownRaftDemo } from '../../../content/exercises/ownRules.ts';
 import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
-import { openTests } from '../../app/areas.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
@@ -34,11 +33,11 @@ export default function Build() {
   const open = useExerciseWork((work) => work.open);
   const exercise = EXERCISES.find(({ rule }) => rule === open) ?? EXERCISES[0];
   return (
-    <main className="page-main build">
+    <div className="build">
       <Exercises />
       {exercise && <Task key={exercise.rule} exercise={exercise} />}
       {exercise && <ExerciseCluster exercise={exercise} />}
-    </main>
+    </div>
   );
 }
 
@@ -57,9 +56,6 @@ function Exercises() {
         {finished === 0
           ? t`Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.`
           : t`${finished} of ${EXERCISES.length} finished`}
-      </p>
-      <p>
-        <TextButton onClick={() => void openTests('labs')}>{t`Show MIT’s lab tests`}</TextButton>
       </p>
       <ol>
         {EXERCISES.map(({ rule }) => (

@@ -1,6 +1,6 @@
 // A dialog in which the user replaces a Raft rule of the running cluster with their own code.
 
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
 import { USER_RULE_IDS, type UserRuleId } from '../../../model/raft/userRule.ts';
 import { serversOf } from '../../../model/world.ts';
@@ -13,6 +13,7 @@ import { usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
+import { useKeptState } from '../../widgets/useKeptState.ts';
 import { ExerciseOutcome } from './ExerciseOutcome.tsx';
 import { RuleEditor } from './RuleEditor.tsx';
 import { checkSyntax, stopTests, testRule, useExerciseWork } from './work.ts';
@@ -21,8 +22,9 @@ import './build.css';
 export default function EditRule() {
   const world = usePage(selectWorld);
   const inUse = (world && serversOf(world)[0]?.ownRules) ?? {};
-  const [rule, setRule] = useState<UserRuleId>('grantVote');
-  const [written, setWritten] = useState<string | null>(null);
+  const [chosen, setRule] = useKeptState<UserRuleId>('rule');
+  const rule = chosen ?? 'grantVote';
+  const [written, setWritten] = useKeptState<string>(`rule:${rule}`);
   const exercise = paperRule(rule);
   const code = written ?? inUse[rule] ?? exercise?.solution ?? '';
   const verdict = useExerciseWork((work) => work.verdict);
@@ -33,6 +35,7 @@ export default function EditRule() {
   useEffect(stopTests, []); // Clears the test result of earlier code.
   const apply = async (changed: string | null) => {
     if (changed !== null && exercise && (await checkSyntax(exercise, changed))) return;
+    setWritten(null);
     close();
     if (changed !== null) allowCode(changed);
     void session.perform({ type: 'rule', rule, code: changed });
@@ -61,7 +64,6 @@ export default function EditRule() {
         value={rule}
         onChange={({ target }) => {
           setRule(target.value as UserRuleId);
-          setWritten(null);
         }}
       >
         {USER_RULE_IDS.map((id) => (

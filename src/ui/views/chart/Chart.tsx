@@ -23,6 +23,7 @@ import { replaceUrlFragment } from '../../store/storage.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog, setSheet } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
+import { CloseSheet } from '../../widgets/CloseSheet.tsx';
 import { ChartFigure } from './ChartFigure.tsx';
 import { ChartText } from './ChartText.tsx';
 import { type ChartMeasure, chartInfo, chartMeasures, measureLabel, shownMeasure } from './chartInfo.ts';
@@ -80,6 +81,7 @@ export function OpenChart({ sheet, answer }: { readonly sheet: ChartSheet; reado
             )}
             {recipe?.subject === 'terms' && isAllZero && <NoElections recipe={recipe} />}
             {measures.length > 1 && <MeasureChoice measures={measures} sheet={sheet} />}
+            <CloseSheet />
           </header>
           <ChartFigure {...{ sheet, rows, measure, picked }} onPick={pick} />
         </div>

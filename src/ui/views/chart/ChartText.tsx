@@ -1,38 +1,32 @@
 // The text of a measurement, in an editor.
-import { useState } from 'react';
 import { hasChart } from '../../../model/measure/measurement.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { parse } from '../../../scenario/parse.ts';
 import { scenarioSourceText } from '../../../scenario/sourceText.ts';
 import { t } from '../../../translations/translate.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
-import { openChart } from '../../app/openChart.ts';
+import { changeChart } from '../../app/openChart.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { lazyView } from '../../widgets/lazyView.ts';
+import { useKeptState } from '../../widgets/useKeptState.ts';
 
 const CodeEditor = lazyView(() => import('../../widgets/editor/CodeEditor.tsx'));
 
-/** Edits that haven't been measured, by the text that they began with. So closing the dialog loses nothing. */
-const drafts = new Map<string, string>();
-
 export function ChartText({ scenario, onClose }: { readonly scenario: Scenario; readonly onClose: () => void }) {
   const original = scenarioSourceText(scenario);
-  const [text, setText] = useState(drafts.get(original) ?? original);
+  const [edited, change] = useKeptState<string>(`chart:${original}`);
+  const text = edited ?? original;
   const read = parse(text);
   const problems = read.ok ? [] : read.errors.map((error) => ({ ...error, message: syntaxErrorText(error) }));
   const isReady = read.ok && hasChart(read.scenario);
-  const change = (edited: string) => {
-    drafts.set(original, edited);
-    setText(edited);
-  };
   const measure = () => {
     if (!isReady) return;
-    drafts.delete(original);
+    change(null);
     allowCodeOf(read.scenario);
     onClose();
-    if (text !== original) openChart(read.scenario);
+    if (text !== original) changeChart(read.scenario);
   };
   const [problem] = problems;
   return (

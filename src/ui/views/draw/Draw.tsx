@@ -12,6 +12,7 @@ import { readingNotes } from '../../../wording/drawing/drawingError.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { setSheet } from '../../store/view.ts';
+import { useKeptState } from '../../widgets/useKeptState.ts';
 import { Answers, CandidacyRemark } from './Answers.tsx';
 import { Board, BoardLegend } from './Board.tsx';
 import { useCellInputs } from './CellInputs.tsx';
@@ -40,7 +41,7 @@ export function Draw({ drawing: latest }: { readonly drawing: Drawing }) {
   /** The open dialog. `server` is the row that its text was pasted into. */
   const [dialog, setDialog] = useState<{ text: string; server?: number | undefined } | null>(null);
   /** A text that the reader hasn't drawn yet, perhaps because of an error. The dialog shows it again, until the drawing changes. */
-  const [unfinishedText, setUnfinishedText] = useState<string | null>(null);
+  const [unfinishedText, setUnfinishedText] = useKeptState<string>('drawing');
   const [replay, showReplay] = useReplay(drawing, { backLabel: t`Back to the drawing`, canPlayOn: true });
   const world = usePage(selectRun);
   const group = usePage(selectGroupInFocus);

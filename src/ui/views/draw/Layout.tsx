@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { LessonMenu } from '../../LazyViews.tsx';
+import { CloseSheet } from '../../widgets/CloseSheet.tsx';
 import { LazyMenu } from '../../widgets/LazyMenu.tsx';
 
 interface Props {
@@ -28,6 +29,7 @@ export function Layout({ title, tools, foot, board, buttons, isInLearn, isHidden
       <header className="drawn-head">
         <h2>{title}</h2>
         {tools}
+        {!isHidden && <CloseSheet />}
         {isInLearn && (
           <LazyMenu
             menu={LessonMenu}

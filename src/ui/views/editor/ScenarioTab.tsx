@@ -21,9 +21,7 @@ export default function ScenarioTab(): ReactNode {
     return (
       <p className="empty">
         <span>{t`This lesson’s text isn’t shown, because it has the answers.`}</span>{' '}
-        <TextButton
-          onClick={() => void openDefaultRun('play').then(writeScript)}
-        >{t`Start a quiet cluster`}</TextButton>
+        <TextButton onClick={() => void openDefaultRun('play').then(writeScript)}>{t`New cluster`}</TextButton>
       </p>
     );
   return isLoaded && <PlayScript />;

@@ -13,6 +13,7 @@ import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { downloadFile } from '../../widgets/downloadFile.ts';
+import { useKeptState } from '../../widgets/useKeptState.ts';
 import './homework.css';
 
 /** What the file will have, and the sentence that says so. */
@@ -51,7 +52,8 @@ export default function HandInDialog() {
     const state = pageStore.getState();
     return selectArea(state) === 'build' ? exerciseWork() : lessonWork(state);
   });
-  const [name, setName] = useState('');
+  const [typedName, setName] = useKeptState<string>('student');
+  const name = typedName ?? '';
   const [confirmation, setConfirmation] = useState<string | null>(null);
   const form = useId();
   const field = useRef<HTMLInputElement>(null);

@@ -1,7 +1,7 @@
 // The menu of all lessons, grouped by path and chapter, with the finished lessons ticked.
 
 import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
-import { Check, PenLine } from 'lucide-react';
+import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { DRAW_LESSON_ID } from '../../../content/drawings.ts';
 import type { Chapter, LearningPath } from '../../../content/lessons/lesson.ts';
@@ -10,15 +10,9 @@ import { chapterMinutes } from '../../../content/lessons/minutes.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { runAction } from '../../actions/action.ts';
-import {
-  DRAW_LESSON_ACTION,
-  DRAW_LOGS_ACTION,
-  PRACTICE_ACTION,
-  WRITE_LESSON_ACTION,
-} from '../../actions/pageActions.ts';
+import { DRAW_LESSON_ACTION, DRAW_LOGS_ACTION, PRACTICE_ACTION } from '../../actions/pageActions.ts';
 import { openLesson } from '../../lessons/openLesson.ts';
 import { currentLessonId } from '../../lessons/route.ts';
-import { isEmbedded } from '../../store/embedded.ts';
 import { readLessonProgress } from '../../store/progress.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
@@ -60,16 +54,6 @@ export default function LessonMenu(props: { readonly className: string; readonly
             )),
           )}
           <DrawnLogsGroup finished={finished} />
-          {!isEmbedded && (
-            <MenuItem
-              className="menu-item lesson-write"
-              title={t`Your own stops, questions and goals, as a link for students.`}
-              onClick={() => void runAction(WRITE_LESSON_ACTION)}
-            >
-              {t(WRITE_LESSON_ACTION.label)}
-              <PenLine aria-hidden />
-            </MenuItem>
-          )}
         </div>
       </ButtonMenu>
     </MenuProvider>
@@ -82,7 +66,7 @@ function DrawnLogsGroup({ finished }: { readonly finished: readonly string[] }) 
       <MenuGroupLabel className="lesson-path">{t`Exam questions about logs`}</MenuGroupLabel>
       {[DRAW_LESSON_ACTION, PRACTICE_ACTION, DRAW_LOGS_ACTION].map((action) => (
         <MenuItem key={action.id} className="menu-item" onClick={() => void runAction(action)}>
-          {action === DRAW_LOGS_ACTION ? t`Draw logs, or open Figure 7` : t(action.label)}
+          {t(action.label)}
           {action === DRAW_LESSON_ACTION && finished.includes(DRAW_LESSON_ID) && (
             <Check aria-label={t`Finished [as a lesson]`} />
           )}

@@ -78,10 +78,20 @@ describe('the search', () => {
     ['until leader', 'Run until leader'],
     ['n3.commitIndex >= 2', 'Run until n3.commitIndex >= 2'],
     ['add a b', 'Add a bug'],
+    ['start over', 'New cluster'],
+    ['Start a quiet cluster', 'New cluster'],
+    ['Set up a cluster', 'Set up the cluster'],
+    ['Dark colours', 'Switch between light and dark'],
+    ['Turn off single-key shortcuts', 'Turn single-key shortcuts off or on'],
+    ['Go to Find bugs', 'Search for bugs'],
     ['puzzles', 'Warm-up: be the network'],
     ['puzzle', 'Warm-up: be the network'],
     ['Can followers serve linearizable reads?', 'Can followers serve linearizable reads?'],
   ])('answers "%s" first with "%s"', (typed, first) => expect(labels(typed)[0]).toBe(first));
+
+  it('offers a new cluster for "reset", beside the questions about resetting', () => {
+    expect(labels('reset').slice(0, 3)).toContain('New cluster');
+  });
 
   it('has wordings for every action and setting, and for nothing else', () => {
     const listed = [...english.entries, ...ACTIONS.filter(({ isHidden }) => !isHidden)].map(({ id }) => id);

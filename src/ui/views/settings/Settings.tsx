@@ -11,8 +11,9 @@ import { session } from '../../session/pageSession.ts';
 import { selectAnnotations, selectScenario, selectUserCommands, selectWorld } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
-import { Button } from '../../widgets/Button.tsx';
+import { Button, TextButton } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
+import { useKeptState } from '../../widgets/useKeptState.ts';
 import { ActiveBugs, BugPicker } from './Bugs.tsx';
 import { changesNeedingNewRun, scenarioWithSetup, setupChangeCommands, withoutScriptChanges } from './changes.ts';
 import { parseSettingsDraft, type SettingsDraft, settingsDraftOf, withBug, withSettingsChange } from './draft.ts';
@@ -25,7 +26,9 @@ import './settings.css';
 export default function Settings() {
   const world = usePage(selectWorld);
   const [running] = useState<Setup>(() => (world ? runningSetup(world) : DEFAULT_SETUP));
-  const [draft, setDraft] = useState<SettingsDraft>(() => settingsDraftOf(running));
+  const [edited, setDraft] = useKeptState<SettingsDraft>(`settings:${JSON.stringify(running)}`);
+  const [isResumed] = useState(edited !== null);
+  const draft = edited ?? settingsDraftOf(running);
   const [withScript, setWithScript] = useState(true);
   const sought = useSoughtField();
   const read = parseSettingsDraft(draft);
@@ -33,7 +36,7 @@ export default function Settings() {
   const form = {
     draft,
     errors: read.ok ? {} : read.errors,
-    set: (change: Partial<SettingsDraft>) => setDraft((old) => withSettingsChange(old, change)),
+    set: (change: Partial<SettingsDraft>) => setDraft(withSettingsChange(draft, change)),
   };
   return (
     <Dialog
@@ -46,11 +49,20 @@ export default function Settings() {
           next={read.ok ? read.setup : null}
           withScript={withScript}
           setWithScript={setWithScript}
-          close={close}
+          close={() => {
+            setDraft(null);
+            close();
+          }}
         />
       }
     >
       <SettingsFormContext value={form}>
+        {isResumed && edited && (
+          <p className="muted">
+            <span>{t`These changes aren’t applied yet.`}</span>{' '}
+            <TextButton onClick={() => setDraft(null)}>{t`Discard`}</TextButton>
+          </p>
+        )}
         <SettingsFields fields={COMMON_FIELDS} />
         <Bugs setup={read.ok ? read.setup : running} />
         <MoreFields isInUse={usesRareFields(running) || (sought !== null && !COMMON_FIELDS.includes(sought))} />

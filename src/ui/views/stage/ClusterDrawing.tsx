@@ -49,7 +49,7 @@ import { ProcessHighlights } from './servers/ProcessHighlights.tsx';
 import { RingOutlines } from './servers/RingOutlines.tsx';
 import { ServerMark } from './servers/ServerMark.tsx';
 import { ServerNames } from './servers/ServerNames.tsx';
-import { showsAppend } from './servers/serverData.ts';
+import { needsKeyNote, showsAppend } from './servers/serverData.ts';
 import { membershipByServer, oldLeaders, termBadgeText } from './servers/serverTexts.ts';
 import { MIN_RADIUS_FOR_NAME } from './shards/layoutGroups.ts';
 import { useStable } from './useStable.ts';
@@ -98,6 +98,7 @@ export function ClusterDrawing({
   const checkedKey = usePage(selectCheckedKey);
   const problemNodes = usePage(selectProblemNodes);
   const isLesson = usePage(selectIsLesson);
+  const [linkOfHandle, setLinkOfHandle] = useState('');
   const hasHandle = usePage(({ screen }) => mode === 'play' && screen.kind === 'play');
   const about = usePage((state) => (mode === 'lesson' ? selectLessonFocus(state) : null));
   const isBusy = usePage(selectIsWorkloadPlaying);
@@ -131,8 +132,10 @@ export function ClusterDrawing({
     ids.groups.map(({ group }) => [group, ids.groups.length > 1 ? null : shownKey(world, group, named)]),
   );
   // A lesson's servers have room for the key. A ring of many servers names it in its middle.
-  const notedKey =
+  const mainKey =
     mode === 'play' && !layout.dense && !missing.includes('applied') ? (keys.get(MAIN_GROUP) ?? null) : null;
+  const notedKey =
+    mainKey !== null && needsKeyNote(serversOf(world), mainKey, layout.servers[0]?.radius ?? 0) ? mainKey : null;
   const keyNote = useMemo(() => (notedKey === null ? null : layoutKeyNote(layout, notedKey)), [layout, notedKey]);
   const areas = areasOf(world, layout, sides, about);
   const noteBoxes = keyNote ? [keyNote.box] : [];
@@ -191,7 +194,7 @@ export function ClusterDrawing({
           layout={layout}
           sides={sides}
           wires={job?.wires}
-          selected={selection?.kind === 'link' ? `${selection.from}>${selection.to}` : ''}
+          selected={linkOfHandle || (selection?.kind === 'link' ? `${selection.from}>${selection.to}` : '')}
           pointed={highlightedLinks(about)}
         />
         {labels.map((label) => (
@@ -278,7 +281,7 @@ export function ClusterDrawing({
             onPlaced={setVerdictBoxes}
           />
         )}
-        {hasHandle && <Handle world={world} layout={layout} unit={unit} texts={texts} />}
+        {hasHandle && <Handle world={world} layout={layout} unit={unit} texts={texts} onLink={setLinkOfHandle} />}
         <MessagesInFlight
           about={about}
           bus={bus}

@@ -33,10 +33,14 @@ export function SpeedAndJumps() {
   const id = useId();
   return (
     <>
-      <Button className="bare speed" popoverTarget={id} title={t`Speed and jumps`}>
-        <span className="unseen">{t`Speed and jumps:`} </span>
-        {speedText(speed)}
-        <ChevronDown aria-hidden />
+      <Button className="bare speed" popoverTarget={id}>
+        <span className="named-value">
+          <small>{t`Speed and jumps`}</small>{' '}
+          <span>
+            {speedText(speed)}
+            <ChevronDown aria-hidden />
+          </span>
+        </span>
       </Button>
       <div id={id} popover="auto" className="menu speed-menu">
         {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the clicks are those of its buttons */}

@@ -1,20 +1,18 @@
-// The scenario menu: a few featured scenarios, a search of all scenarios, and ways to create your own.
+// The scenario menu: a new cluster, a few featured scenarios, a search of all scenarios, and ways to create your own.
 
-import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
-import { Search } from 'lucide-react';
+import { MenuButton, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
 import { type ReactNode, useRef } from 'react';
 import { PRESETS } from '../../../content/presets/presets.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
-import { runAction } from '../../actions/action.ts';
 import { ADD_SERVER_ACTION } from '../../actions/memberActions.ts';
-import { DRAW_LOGS_ACTION } from '../../actions/pageActions.ts';
+import { DRAW_LOGS_ACTION, SETTINGS_ACTION, START_JOB_ACTION } from '../../actions/pageActions.ts';
+import { ALL_SCENARIOS_ACTION, NEW_CLUSTER_ACTION, WRITE_SCENARIO_ACTION } from '../../actions/scenarioActions.ts';
 import { loadPreset } from '../../app/loadPreset.ts';
-import { openDefaultRun } from '../../app/openDefaultRun.ts';
 import { selectIsPresenting, selectPreset } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
-import { openDialog, writeScript } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
+import { ActionItem } from './ActionItem.tsx';
 
 /** One or two scenarios of each main subject, simplest first. */
 const FEATURED = [
@@ -34,7 +32,6 @@ const FEATURED = [
 export default function ScenarioMenu(props: { readonly className: string; readonly children: ReactNode }) {
   const preset = usePage(selectPreset);
   const isPresenting = usePage(selectIsPresenting);
-  const whyNoServer = usePage((state) => ADD_SERVER_ACTION.unavailable?.(state) ?? null);
   const open = useRef<HTMLDivElement>(null);
   return (
     <MenuProvider defaultOpen defaultValues={{ preset: preset ?? '' }} values={{ preset: preset ?? '' }}>
@@ -44,6 +41,14 @@ export default function ScenarioMenu(props: { readonly className: string; readon
         aria-label={t`Scenarios`}
         {...(FEATURED.some(({ id }) => id === preset) && { initialFocus: open })}
       >
+        {!isPresenting && (
+          <>
+            <ActionItem action={NEW_CLUSTER_ACTION} />
+            <ActionItem action={SETTINGS_ACTION} />
+            <ActionItem action={ADD_SERVER_ACTION} />
+            <MenuSeparator className="menu-line" />
+          </>
+        )}
         {FEATURED.map(({ id, title, summary }) => (
           <MenuItemRadio
             key={id}
@@ -58,32 +63,15 @@ export default function ScenarioMenu(props: { readonly className: string; readon
             {scenarioText(title)}
           </MenuItemRadio>
         ))}
-        <MenuItem className="menu-item" onClick={() => openDialog('scenarios')}>
-          {t`Search all ${PRESETS.length} scenarios…`}
-          <Search aria-hidden />
-        </MenuItem>
-        {isPresenting ? null : (
+        <ActionItem action={ALL_SCENARIOS_ACTION}>
+          <span className="muted scenario-count">{PRESETS.length}</span>
+        </ActionItem>
+        {!isPresenting && (
           <>
             <MenuSeparator className="menu-line" />
-            <MenuItem
-              className="menu-item"
-              disabled={whyNoServer !== null}
-              accessibleWhenDisabled
-              title={whyNoServer ?? undefined}
-              onClick={() => void runAction(ADD_SERVER_ACTION)}
-            >
-              {t(ADD_SERVER_ACTION.label)}
-            </MenuItem>
-            <MenuItem className="menu-item" onClick={() => void runAction(DRAW_LOGS_ACTION)}>
-              {t(DRAW_LOGS_ACTION.label)}
-            </MenuItem>
-            <MenuItem
-              className="menu-item"
-              onClick={() => void openDefaultRun('play')}
-            >{t`Start a quiet cluster`}</MenuItem>
-            <MenuItem className="menu-item" onClick={() => openDialog('settings')}>{t`Set up a cluster…`}</MenuItem>
-            <MenuItem className="menu-item" onClick={() => openDialog('job')}>{t`Start a MapReduce job…`}</MenuItem>
-            <MenuItem className="menu-item" onClick={writeScript}>{t`Write or open a scenario…`}</MenuItem>
+            <ActionItem action={WRITE_SCENARIO_ACTION} />
+            <ActionItem action={DRAW_LOGS_ACTION} />
+            <ActionItem action={START_JOB_ACTION} />
           </>
         )}
       </ButtonMenu>

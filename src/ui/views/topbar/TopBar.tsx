@@ -9,7 +9,7 @@ import { shortcutText } from '../../actions/shortcutText.ts';
 import { UNDO_ACTION } from '../../actions/timeActions.ts';
 import { openArea } from '../../app/areas.ts';
 import { ScenarioMenu } from '../../LazyViews.tsx';
-import { type AreaId, listedAreas, PAGE_AREAS } from '../../store/areas.ts';
+import { type AreaId, listedArea, PAGE_AREAS } from '../../store/areas.ts';
 import {
   selectArea,
   selectCanUndo,
@@ -33,7 +33,7 @@ const selectHasUndo = (state: PageState) => selectIsRunVisible(state) && selectC
 
 /** On a phone, the navigation is a menu, which leaves room for the scenario's name. */
 export function TopBar({ phone }: { readonly phone: boolean }) {
-  const area = usePage(selectArea);
+  const area = listedArea(usePage(selectArea)).id;
   const hasUndo = usePage(selectHasUndo);
   const isSheetOpen = usePage(selectIsSheetOpen);
   return (
@@ -48,7 +48,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         <AreaButton area={area} />
       ) : (
         <nav className="areas" aria-label={t`Areas`}>
-          {listedAreas(area).map(({ id, label, about }) => (
+          {PAGE_AREAS.map(({ id, label, about }) => (
             <button
               key={id}
               type="button"
@@ -96,11 +96,10 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
 
 /** Shows the current page's name and opens the navigation menu. */
 function AreaButton({ area }: { readonly area: AreaId }) {
-  const open = PAGE_AREAS.find(({ id }) => id === area);
   const buttonContent = (
     <>
       <span className="unseen">{t`Area:`} </span>
-      {open && t(open.label)}
+      {t(listedArea(area).label)}
       <ChevronDown aria-hidden />
     </>
   );
@@ -111,10 +110,12 @@ function AreaButton({ area }: { readonly area: AreaId }) {
 export function ScenarioButton() {
   const { title } = usePage(selectScenario);
   const isLoaded = usePage(selectIsLoaded);
-  const name = title !== '' ? scenarioText(title) : isLoaded ? t`Untitled` : t`Scenario`;
+  const name = title !== '' ? scenarioText(title) : isLoaded ? t`Untitled` : '…';
   const buttonContent = (
     <>
-      <span>{name}</span>
+      <span className="named-value">
+        <small>{t`Scenarios`}</small> <span>{name}</span>
+      </span>
       <ChevronDown aria-hidden />
     </>
   );

@@ -259,7 +259,7 @@ export function LogTable({
           )}
           led={isMarked && leader !== undefined}
           isImplied={isImplied}
-          hasTerms={!isNarrow && columns.length > 0}
+          hasTerms={!isNarrow && columns.some(({ kind }) => kind === 'small' || kind === 'fold')}
           hasConflicts={layout.shape.firstConflict !== undefined}
           isBehind={storeColumns !== null && rows.some((row) => row?.store?.status === 'behind')}
         />

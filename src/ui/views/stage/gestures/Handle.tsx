@@ -1,13 +1,16 @@
 // The button beside the server or link that the user points at. It's a part of the drawing, below the messages, so a stroke
 // can begin on it. The keyboard and screen readers have the same actions in the menus.
 import { Link2, RotateCw, Scissors, Zap } from 'lucide-react';
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import type { Command } from '../../../../model/scenario/command.ts';
 import type { World } from '../../../../model/world.ts';
 import { later, t } from '../../../../translations/translate.ts';
+import { inspectSelection } from '../../../actions/inspect.ts';
 import { round } from '../../../figures/geometry.ts';
 import { textWidth } from '../../../figures/textWidth.ts';
 import { session } from '../../../session/pageSession.ts';
 import { usePage } from '../../../store/store.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../../../widgets/useMedia.ts';
 import { messageSpace } from '../messages/messageSpace.ts';
 import { handleAction, placeHandle } from './handleLayout.ts';
 import { anchorOf, type Pointed, type PointedStage, usePointing } from './usePointing.ts';
@@ -34,7 +37,19 @@ const HEIGHT = { mouse: 26, touch: 30 };
 
 const contentWidth = (label: string): number => ICON + GAP + textWidth(label, FONT_SIZE, { weight: 600 });
 
-export default function Handle({ world, ...stage }: PointedStage & { readonly world: World }): ReactNode {
+interface Props extends PointedStage {
+  readonly world: World;
+  /** Gets the link whose handle is shown, as `n1>n2`, or else an empty text. */
+  readonly onLink: (link: string) => void;
+}
+
+/** On a phone, the tap that showed the handle has also opened the inspector, which would cover the result. */
+function perform(command: Command): void {
+  if (matchesMedia(ONE_PANEL_QUERY)) inspectSelection(null);
+  void session.perform(command);
+}
+
+export default function Handle({ world, onLink, ...stage }: Props): ReactNode {
   const { layout } = stage;
   const layer = useRef<SVGGElement>(null);
   const [pointed, setPointed] = useState<Pointed | null>(null);
@@ -54,6 +69,11 @@ export default function Handle({ world, ...stage }: PointedStage & { readonly wo
 
   const action = pointed && handleAction(world, pointed.target);
   const look = pointed && LOOKS[pointed.target.kind].find(({ id }) => id === action?.id);
+  const link = look && placed?.target.kind === 'link' ? `${placed.target.from}>${placed.target.to}` : '';
+  useEffect(() => {
+    onLink(link);
+    return () => onLink('');
+  }, [link, onLink]);
   if (!placed || !action || !look) return <g ref={layer} />;
   const { x, y, width, height } = placed.box;
   const left = round((width - contentWidth(t(look.label))) / 2);
@@ -64,7 +84,7 @@ export default function Handle({ world, ...stage }: PointedStage & { readonly wo
         aria-hidden
         transform={`translate(${round(x)} ${round(y)})`}
         // The second half of a double click would undo the first.
-        onClick={({ detail }) => detail <= 1 && void session.perform(action.command)}
+        onClick={({ detail }) => detail <= 1 && perform(action.command)}
       >
         <rect width={round(width)} height={height} rx={height / 2}>
           <title>{action.fullLabel}</title>

@@ -97,6 +97,15 @@ const shortValue = (text: string, width: number, keepsEnd: boolean): string =>
 /** Alone above the term's badge, a small number would be taken for the term. */
 export const looksLikeTerm = (value: string | null): boolean => /^\d\d?$/.test(value ?? '');
 
+/** In stage units. A smaller server has no room for "x=10". */
+const MIN_RADIUS_FOR_KEY = 18;
+
+/** Servers that read "x = 1" name their key themselves. A longer key or value needs their whole width. */
+export const needsKeyNote = (servers: readonly ServerNode[], key: string, radius: number): boolean =>
+  radius < MIN_RADIUS_FOR_KEY ||
+  key.length > 2 ||
+  servers.map(({ machine }) => valueIn(machine, key)).some((value) => value !== null && !looksLikeTerm(value));
+
 function condensed(text: string, width: number, fontSize: number): FittedDataText {
   const isTooWide = widthOf(text, SPACE_EM) * fontSize > width;
   return { lines: [text], space: SPACE_EM, fontSize, ...(isTooWide && { length: width }) };
