@@ -162,6 +162,7 @@ export const SCREENSHOTS: readonly Screenshot[] = [
   { file: 'public/social.png', ...PLAY, size: { width: 1372, height: 720 }, scale: 1, colorScheme: 'dark' },
   { file: 'docs/images/parts.webp', ...PLAY, link: BEHIND_LINK, prepare: (page) => addNumbers(page, PARTS_OF_PLAY) },
   { file: 'docs/images/script.webp', link: '?area=play', prepare: typeTheGuidesScenario },
+  { file: 'docs/images/step.webp', link: '#v=1&p=figure-8&at=145.660&open=step' },
   { file: 'docs/images/puzzle.webp', link: '#v=1&p=puzzle-no-dedup&stop=2' },
   { file: 'docs/images/shards.webp', link: `${momentOfNote(MOVING_SHARD)}&sel=shard0` },
   { file: 'docs/images/job.webp', link: `${momentOfNote(WORD_COUNT)}&tab=mapreduce` },
