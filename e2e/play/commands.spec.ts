@@ -35,11 +35,13 @@ for (const way of ['Escape', 'its button'])
       ['Measure this', page.getByRole('combobox', { name: /^Vary/ }), 'servers'],
       ['Draw logs', page.getByLabel('Last term'), '7'],
       ['Set up the cluster', dialog.getByRole('textbox').first(), '7'],
+      ['Breakpoints', dialog.getByRole('textbox'), 'n2.term > 4'],
       ['Change a rule in JavaScript', dialog.locator('.cm-content'), 'return false;'],
     ] as const;
     for (const [command, field, value] of covers) {
       const isCode = command.includes('JavaScript');
       await playground.command(command);
+      if (isCode) for (const key of ['ControlOrMeta+a', 'Delete']) await field.press(key);
       await (command === 'Measure this' ? field.selectOption(value) : field.fill(value));
       if (isCode) await dialog.getByRole('combobox').focus(); // the editor takes the first Escape
       if (way === 'Escape') await page.keyboard.press('Escape');
@@ -60,4 +62,18 @@ test('links to the lab tests open within Build, whose tabs work by keyboard', as
   await expect(page.locator('.area[aria-current]')).toHaveText('Build');
   await page.getByRole('tab', { name: 'MIT’s lab tests', selected: true }).press('ArrowLeft');
   await expect(page.getByRole('tab', { name: 'Exercises', selected: true })).toBeFocused();
+});
+
+test('Debug leads to the lab tests, and a search for the run’s command leads back to the run', async ({
+  playground,
+  page,
+}) => {
+  await playground.open(ELECTED.link);
+  await playground.area('Debug my Raft');
+  await page.getByRole('button', { name: 'Run MIT’s lab tests' }).click();
+  await page.getByRole('button', { name: 'Run InitialElection' }).click();
+  await expect(page.locator('.lab-suite', { hasText: 'Raft 2A' })).toContainText('1 of 3 tests run');
+  await playground.command('One step forward');
+  await expect(page.locator('.area[aria-current]')).toHaveText('Play');
+  await playground.atStep(ELECTED.step + 1);
 });

@@ -138,7 +138,7 @@ async function typeTheGuidesScenario(page: Page): Promise<void> {
 }
 
 async function openExampleRecording(page: Page): Promise<void> {
-  await page.locator('.debug-column > p .text-button').first().click();
+  await page.locator('.debug-column > p.muted .text-button').first().click();
   await page.locator('.listing code:not(:empty)').first().waitFor();
 }
 

@@ -4,6 +4,7 @@ import { ArrowLeft, FileUp } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import recorder from '../../../recorder/raft-trace.go?url';
 import { t, verbatim } from '../../translations/translate.ts';
+import { openTests } from '../../ui/app/areas.ts';
 import { showDebugStart } from '../../ui/app/debugArea.ts';
 import { selectFileProgress } from '../../ui/store/selectors.ts';
 import { usePage } from '../../ui/store/store.ts';
@@ -34,7 +35,12 @@ export default function Debug() {
           </Button>
         )}
         <h2>{t`Watch your own Raft, and find the rule it breaks`}</h2>
-        <p className="debug-lead">{t`Record a test of your MIT lab. You don’t have to change your code, and nothing leaves your device.`}</p>
+        <p className="debug-lead">
+          <span>{t`Record a test of your MIT lab. You don’t have to change your code, and nothing leaves your device.`}</span>{' '}
+          {richWith({
+            link: (words) => <TextButton onClick={() => void openTests('labs')}>{words}</TextButton>,
+          })`No Raft yet? <link>Run MIT’s lab tests</link> on ours.`}
+        </p>
         <ol className="debug-steps">
           <li>
             <p>

@@ -30,7 +30,7 @@ export function RequestTable({ world }: { readonly world: World }) {
       !world.ghost.services && clerks.length > 0 && !clerks.some((clerk) => hasActiveWorkload(clerk, world.now));
     return (
       <p className="empty">
-        {sentences(t`No requests yet.`, canSend && t`Type one below the clients, or start a load.`)}
+        {sentences(t`No requests yet.`, canSend && t`Type one into the request field, or start a load.`)}
       </p>
     );
   }

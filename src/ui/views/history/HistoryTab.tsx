@@ -68,7 +68,7 @@ function HistoryChart({ world }: { readonly world: World }) {
     return (
       <p className="empty">
         {hasClients
-          ? sentences(t`No requests yet.`, !world.ghost.services && t`Type one below the clients.`)
+          ? sentences(t`No requests yet.`, !world.ghost.services && t`Type one into the request field.`)
           : t`There’s no client in this run.`}
       </p>
     );

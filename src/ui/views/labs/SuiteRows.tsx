@@ -41,7 +41,8 @@ export function SuiteRows({ suite, labs, isFiltered }: SuiteRowsProps) {
   const bug = useLabs((state) => state.bug);
   const finding = labs.filter((lab) => labFindsBug(bug, lab)).length;
   const title = suiteHeading(suite);
-  const tests = count(labs.length, 'test');
+  const [tried, all] = [labs.filter(({ id }) => results[id]?.passed || results[id]?.failed).length, labs.length];
+  const tests = tried > 0 && tried < all ? t`${tried} of ${all} tests run` : count(all, 'test');
   const [runLabel, stopLabel] = isFiltered ? [t`Run these`, t`Stop these`] : [t`Run suite`, t`Stop suite`];
   const name = (
     <span className="lab-name">

@@ -5,11 +5,13 @@ import { SETUP_FIELDS } from '../../../model/scenario/setup.ts';
 import { LANGUAGES, languageName } from '../../../translations/languages.ts';
 import { currentLanguage, inEnglish, t } from '../../../translations/translate.ts';
 import { SETUP_OPTION_TEXTS, type SetupOptionText } from '../../../wording/scenario/setupOptions.ts';
-import { runAction } from '../../actions/action.ts';
+import { type Action, runAction } from '../../actions/action.ts';
 import { ACTION_GROUP_TITLES, actionsInArea, shortcutOf } from '../../actions/registry.ts';
 import { contextMenuFor, type MenuTarget, targetName } from '../../actions/targets.ts';
+import { openArea } from '../../app/areas.ts';
 import { chooseLanguage } from '../../app/language.ts';
 import { session } from '../../session/pageSession.ts';
+import { areaHasRun } from '../../store/areas.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { type Result, resultOfEntry } from './result.ts';
@@ -69,6 +71,13 @@ function targetResults(state: PageState): Result[] {
   return results.filter(({ label }, i) => labels.indexOf(label) === i);
 }
 
+/** Build hides the loaded run, so an action on that run first returns to it. */
+async function runInSight(action: Action): Promise<void> {
+  const state = pageStore.getState();
+  if (action.group !== 'page' && !areaHasRun(selectArea(state))) await openArea(state.runArea);
+  runAction(action);
+}
+
 function pageResults(state: PageState): ActionResult[] {
   return actionsInArea(selectArea(state))
     .filter(({ isHidden }) => !isHidden)
@@ -78,7 +87,7 @@ function pageResults(state: PageState): ActionResult[] {
       label: t(action.label),
       key: shortcutOf(action, selectArea(state), state.hasCharacterKeys),
       unavailable: action.unavailable?.(state) ?? null,
-      run: () => void runAction(action),
+      run: () => void runInSight(action),
     }));
 }
 

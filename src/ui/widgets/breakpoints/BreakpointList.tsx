@@ -16,6 +16,7 @@ import { Button } from '../Button.tsx';
 import { ConditionExamples, ConditionField, selectErrorRange } from '../condition/ConditionField.tsx';
 import { breakpointExamplesFor } from '../condition/examples.ts';
 import { releaseFocus } from '../keepFocus.ts';
+import { useKeptState } from '../useKeptState.ts';
 import './breakpoints.css';
 
 /** `onRun` closes the dialog when the run starts. */
@@ -23,7 +24,8 @@ export function BreakpointList({ onRun }: { readonly onRun: () => void }) {
   const scenario = usePage(selectScenario);
   const breakpoints = usePage(selectBreakpoints);
   const examples = breakpointExamplesFor(scenario.setup);
-  const [text, setText] = useState('');
+  const [kept, setText] = useKeptState<string>('breakpoint');
+  const text = kept ?? '';
   const [advice, setAdvice] = useState<TriggerAdvice | null>(null);
   const field = useRef<HTMLInputElement>(null);
 
