@@ -366,7 +366,7 @@ test('the results of a suite leave room for what it has', { tag: '@phone-only' }
   await page.getByRole('button', { name: 'Run InitialElection' }).tap();
   const suite = page.getByRole('row', { name: /^Raft 2A/ });
   const result = await suite.getByText(/^1 (passed|failed)/).boundingBox();
-  const tests = await suite.getByText(/^3 tests, 1 recommended for this bug$/).boundingBox();
+  const tests = await suite.getByText(/^1 of 3 tests run, 1 recommended for this bug$/).boundingBox();
   if (!result || !tests) throw new Error('no results');
   expect(tests.x + tests.width).toBeLessThanOrEqual(result.x);
 });

@@ -131,6 +131,10 @@ test('"Measure this" takes the present settings, and its text can be edited', as
   await rewrite(editor, TEXT);
   await button(page, 'Measure').click();
   await isDone(page, '400');
+  await button(page, 'Close').click();
+  await expect(playground.node('n1')).toBeVisible();
+  await page.goBack();
+  await isDone(page, '400');
 });
 
 test('marks unfinished and unsafe runs, and stops when asked', async ({ playground }) => {

@@ -133,7 +133,7 @@ test('“why?” covers the panels, each panel can be large, and the keyboard fi
   await expect(events.getByRole('option').nth(1)).toBeFocused();
 
   const panels = {
-    'the cluster': page.getByRole('region', { name: 'The cluster' }),
+    'the picture': page.getByRole('region', { name: 'The cluster' }),
     'the view': playground.view(),
     'the side column': events,
   };

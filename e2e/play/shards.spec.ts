@@ -75,7 +75,7 @@ test('a preset of a sharded store opens with its shards in sight', { tag: '@phon
   const { page } = playground;
   await playground.open('#v=1&p=group-dies');
   await expect(page.locator('[data-owners]').first()).toBeInViewport();
-  await expect(page.getByRole('button', { name: /^A group crashes/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Scenarios A group crashes/ })).toBeVisible();
 });
 
 test('three groups, a shard that is picked and what is in it are in sight together on a laptop', async ({

@@ -188,7 +188,7 @@ test('back and forward lead to the runs and areas from before, as they were left
   await title.click();
   await page.getByRole('menuitemradio', { name: /^The leader crashes/ }).click();
   await expect(title).toContainText('The leader crashes');
-  await playground.openLabTests();
+  await playground.command('Show MIT’s lab tests');
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toBeVisible();
   await page.goBack();
   await expect(title).toContainText('The leader crashes');

@@ -16,6 +16,7 @@ const CodeEditor = lazyView(() => import('../../widgets/editor/CodeEditor.tsx'))
 
 export function ChartText({ scenario, onClose }: { readonly scenario: Scenario; readonly onClose: () => void }) {
   const original = scenarioSourceText(scenario);
+  // An edit stays with the chart that it began with, also once it's measured, because the new chart can be closed.
   const [edited, change] = useKeptState<string>(`chart:${original}`);
   const text = edited ?? original;
   const read = parse(text);
@@ -23,7 +24,6 @@ export function ChartText({ scenario, onClose }: { readonly scenario: Scenario; 
   const isReady = read.ok && hasChart(read.scenario);
   const measure = () => {
     if (!isReady) return;
-    change(null);
     allowCodeOf(read.scenario);
     onClose();
     if (text !== original) changeChart(read.scenario);

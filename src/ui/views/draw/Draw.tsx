@@ -12,6 +12,7 @@ import { readingNotes } from '../../../wording/drawing/drawingError.ts';
 import { selectGroupInFocus } from '../../store/groupInFocus.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { setSheet } from '../../store/view.ts';
+import { CloseSheet } from '../../widgets/CloseSheet.tsx';
 import { useKeptState } from '../../widgets/useKeptState.ts';
 import { Answers, CandidacyRemark } from './Answers.tsx';
 import { Board, BoardLegend } from './Board.tsx';
@@ -155,6 +156,7 @@ export function Draw({ drawing: latest }: { readonly drawing: Drawing }) {
             >
               <Undo2 aria-hidden />
             </button>
+            {!replay && <CloseSheet />}
           </>
         }
         board={

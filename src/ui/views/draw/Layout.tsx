@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { LessonMenu } from '../../LazyViews.tsx';
-import { CloseSheet } from '../../widgets/CloseSheet.tsx';
 import { LazyMenu } from '../../widgets/LazyMenu.tsx';
 
 interface Props {
@@ -29,7 +28,6 @@ export function Layout({ title, tools, foot, board, buttons, isInLearn, isHidden
       <header className="drawn-head">
         <h2>{title}</h2>
         {tools}
-        {!isHidden && <CloseSheet />}
         {isInLearn && (
           <LazyMenu
             menu={LessonMenu}
@@ -46,7 +44,8 @@ export function Layout({ title, tools, foot, board, buttons, isInLearn, isHidden
         {board}
         {foot && <div className="drawn-foot">{foot}</div>}
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the same */}
       <section className="drawn-text more-below" aria-label={t`About these logs`} tabIndex={0}>
         {children}
       </section>
