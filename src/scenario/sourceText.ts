@@ -16,11 +16,20 @@ interface Edit {
   readonly text: string;
 }
 
+/** Each text costs a parse, and a chart asks for it once for each row and each drawing. */
+const sourceTexts = new WeakMap<Scenario, string>();
+
 /**
  * Returns the scenario's source text, edited in place for a changed setup, changed lines by hand or a removed script. If there is
  * no source, or the script or title has changed, prints the whole scenario instead.
  */
 export function scenarioSourceText(scenario: Scenario): string {
+  const text = sourceTexts.get(scenario) ?? updatedSource(scenario);
+  sourceTexts.set(scenario, text);
+  return text;
+}
+
+function updatedSource(scenario: Scenario): string {
   const { source } = scenario;
   const read = source === undefined ? null : parseWithParts(source);
   if (source === undefined || !read?.ok) return print(scenario);
