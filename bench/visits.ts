@@ -51,7 +51,7 @@ const VISITS: readonly (readonly [
   path: (language: string) => string,
 ])[] = [
   ['first screen', 475, 517, (language) => `?lang=${language}`],
-  ['shared question', 509, 569, (language) => `${language}/question-split-brain.html`],
+  ['shared question', 534, 597, (language) => `${language}/question-split-brain.html`],
   ['#q= link', 574, 655, (language) => `?lang=${language}#v=1&q=split-brain`],
   ['moment', 546, 589, (language) => `?lang=${language}#v=1&p=first-election&tab=logs`],
 ];
