@@ -231,3 +231,18 @@ test('an open tab offers a reload for a chart that it doesn’t know, and keeps 
   await Promise.all([page.waitForEvent('load'), button(page, 'Reload the page').click()]);
   await expect(page.getByRole('alert')).toContainText('chart=measure-later');
 });
+
+test('"Measure this" returns to its form after an edited text, and keeps that text', async ({ playground, page }) => {
+  await playground.open('raft 1\nnodes 3\n');
+  await playground.menu('Measure this');
+  await button(page, 'Edit the text').click();
+  const editor = page.getByRole('textbox', { name: 'Scenario text' });
+  await rewrite(editor, TEXT);
+  await button(page, 'Measure').click();
+  await isDone(page, '400');
+  await button(page, 'Close').click();
+  await playground.menu('Measure this');
+  await expect(page.getByRole('combobox', { name: 'Vary' })).toBeVisible();
+  await button(page, 'Edit the text').click();
+  await expect(editor).toContainText('600..900');
+});

@@ -19,7 +19,7 @@ import { selectOpenSheet, withUserCommands } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { openSheet, playReplay } from './openSheet.ts';
 
-const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
+export const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
 
 export function openMeasurement(id: string): void {
   const known = findMeasurement(id);
@@ -34,20 +34,16 @@ export function openChartOfRun(): void {
   else openChart(withUserCommands(state));
 }
 
-/** The chart that "Measure this" has led to, with the user's changes, and the setup that it began with. */
+/** The chart that "Measure this" has led to, with the choices in its form, and the setup that it began with. */
 let lastMeasured: { readonly setup: Setup; readonly scenario: Scenario } | null = null;
-
-/** Replaces the open chart with the user's change of it. */
-export function changeChart(scenario: Scenario): void {
-  const sheet = selectOpenSheet(pageStore.getState());
-  if (sheet?.kind === 'chart' && sheet.scenario === lastMeasured?.scenario)
-    lastMeasured = { ...lastMeasured, scenario };
-  openChart(scenario);
-}
 
 export function openRecipe(recipe: Recipe): void {
   const read = parse(recipeText(recipe));
-  if (read.ok) changeChart(read.scenario);
+  if (!read.ok) return;
+  const sheet = selectOpenSheet(pageStore.getState());
+  if (sheet?.kind === 'chart' && sheet.scenario === lastMeasured?.scenario)
+    lastMeasured = { ...lastMeasured, scenario: read.scenario };
+  openChart(read.scenario);
 }
 
 /** Measures the cluster with the settings that it has now. The same settings bring back the chart that was closed. */

@@ -5,7 +5,7 @@ import { parse } from '../../../scenario/parse.ts';
 import { scenarioSourceText } from '../../../scenario/sourceText.ts';
 import { t } from '../../../translations/translate.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
-import { changeChart } from '../../app/openChart.ts';
+import { openChart } from '../../app/openChart.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
@@ -26,7 +26,7 @@ export function ChartText({ scenario, onClose }: { readonly scenario: Scenario; 
     if (!isReady) return;
     allowCodeOf(read.scenario);
     onClose();
-    if (text !== original) changeChart(read.scenario);
+    if (text !== original) openChart(read.scenario);
   };
   const [problem] = problems;
   return (
