@@ -14,7 +14,7 @@ import { selectHasGivenUpGoal } from './lessonHelp.ts';
 import { canMean, type ServerStatus } from './oneClick.ts';
 
 /** In election timeouts. If the goal is still open this long after the move, it's the reader's turn again. */
-const PATIENCE = 10;
+const MAX_WAIT_TIMEOUTS = 10;
 
 /** Whether this stop, counted from 1, is a goal of one move before a plain stop. A puzzle or a reward has its own screen. */
 export function isOneMoveGoal(script: readonly Statement[], number: number): boolean {
@@ -58,7 +58,7 @@ export function selectIsGoalSolved(state: PageState): boolean {
   if (!last || !isOneMoveGoal(world.script, stop.number) || selectHasGivenUpGoal(state)) return false;
   const solution = actionCommands(stop.action);
   const planned = commandsFromStop(state, stop).slice(0, solution.length);
-  const deadline = (planned.at(-1) ?? last).tick + PATIENCE * world.setup.election[1];
+  const deadline = (planned.at(-1) ?? last).tick + MAX_WAIT_TIMEOUTS * world.setup.election[1];
   if (moves.length > solution.length || (!stop.isReached && world.now > deadline)) return false;
   const commands = planned.map(({ command }) => command);
   if (isEqual(commands, solution)) return true;
