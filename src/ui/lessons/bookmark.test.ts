@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { LESSONS, MAIN_PATH, PATHS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import { revisionOf } from '../../links/link.ts';
 import { LINKED_TEXTS } from '../../links/linkedTexts.ts';
+import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../scenario/forStudents.ts';
 import { read } from '../session/page.fixture.ts';
 import { readLessonProgress } from '../store/progress.ts';
 import { SECOND_RELEASE } from '../store/releases.fixture.ts';
@@ -50,15 +52,25 @@ describe('a saved place', () => {
     }
   });
 
-  it('of today is taken as it is, and one of an unknown text is the lesson’s beginning', async () => {
+  it('of today is taken as it is, and one of an unknown text keeps its number', async () => {
     saveLessonBookmark({ preset: 'majorities-overlap', scenario: read(textOf('majorities-overlap')) }, 8, true);
     expect(await migrateLessonBookmark(readLessonProgress())).toEqual({ lesson: 'majorities-overlap', stop: 8 });
     expect(readLessonProgress().finished).toEqual(['majorities-overlap']);
     expect(await migrateLessonBookmark({ lesson: 'terms', stop: 3, revision: '????' })).toEqual({
       lesson: 'terms',
-      stop: 0,
+      stop: 3,
     });
   });
+
+  it.each(['by hand\n@400 crash n1', FOR_STUDENTS_LINE, FOR_LECTURE_LINE])(
+    'names the lesson’s own text, also if the run ends with %j',
+    (added) => {
+      for (const { id, text } of LESSONS.slice(0, 3)) {
+        saveLessonBookmark({ preset: id, scenario: read(`${text}\n${added}`) }, 3, false);
+        expect(readLessonProgress()).toMatchObject({ lesson: id, stop: 3, revision: revisionOf(text) });
+      }
+    },
+  );
 });
 
 describe('a test', () => {

@@ -4,7 +4,6 @@ import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { DEFAULT_LINK_VIEW, revisionOf } from '../../links/link.ts';
 import { isCurrentLink, upgradeLink } from '../../links/linkTarget.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
-import { FOR_LECTURE_LINE } from '../../scenario/forStudents.ts';
 import { type LessonBookmark, saveLessonProgress } from '../store/progress.ts';
 import type { PageState } from '../store/store.ts';
 import { isQuizPassed, questionResults } from './firstTries.ts';
@@ -17,12 +16,13 @@ const ENGINE_WITHOUT_REVISION = 6;
 export function saveLessonBookmark(open: Pick<PageState, 'preset' | 'scenario'>, stop: number, isOver: boolean): void {
   const lesson = currentLessonId(open);
   if (lesson === null) return;
-  const source = open.scenario.source?.replace(`\n${FOR_LECTURE_LINE}`, '') ?? '';
+  // The open scenario's own text won't do, because it can include the reader's moves, or a mark for students.
+  const text = LESSONS.find(({ id }) => id === lesson)?.text ?? '';
   const isFinished = isOver && (!chapterOfQuiz(lesson) || isQuizPassed(questionResults({ ...open, isPreview: false })));
-  saveLessonProgress({ finished: isFinished ? [lesson] : [], lesson, stop, revision: revisionOf(source) });
+  saveLessonProgress({ finished: isFinished ? [lesson] : [], lesson, stop, revision: revisionOf(text) });
 }
 
-/** Maps a saved position to the current lesson text. Falls back to the lesson's beginning. */
+/** Maps a saved position to the current lesson text. In a text that isn't known, the stop keeps its number. */
 export async function migrateLessonBookmark({
   lesson,
   stop,
@@ -44,6 +44,7 @@ export async function migrateLessonBookmark({
   // The reader goes on in the same lesson, even if the stop has moved to another one.
   const own = LESSONS.filter(({ id }) => id === lesson);
   const target = linked && upgradeLink(link, linked.LINKED_TEXTS, own.length > 0 ? own : LESSONS);
-  if (!target?.ok || target.link.preset === null) return beginning;
+  if (!target?.ok) return { lesson, stop };
+  if (target.link.preset === null) return beginning;
   return { lesson: target.link.preset, stop: target.link.stop ?? 0 };
 }
