@@ -1,4 +1,5 @@
 // Chooses what a screen reader hears of the run shown, by comparing the page with what the reader knows already.
+
 import { countStops, currentPuzzle, isGoalOpen } from '../../model/scenario/director.ts';
 import type { World } from '../../model/world.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
@@ -7,8 +8,9 @@ import { scriptCaption } from '../../wording/captions/scriptCaption.ts';
 import { commandText } from '../../wording/scenario/commandText.ts';
 import type { ActionContext } from '../../wording/story/commandSentences.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
+import { leadsOnWithoutPause } from '../lessons/goalPause.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
-import { isOneMoveGoal, movesSinceStop, selectIsGoalSolved } from '../lessons/solvedGoal.ts';
+import { movesSinceStop, selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { selectArea, selectIsRunVisible, selectUserCommands } from '../store/selectors.ts';
 import { notesAtMoment, selectCommandsJson } from '../store/shared.ts';
@@ -167,11 +169,11 @@ function newShownTexts(told: RunState, state: RunState): string[] {
   return hasPassedGoal(told, state) ? [t`Done!`, ...texts] : texts;
 }
 
-/** After a goal of one move, the lesson goes on by itself. */
+/** After a goal without a pause, the lesson goes on by itself. */
 const hasPassedGoal = (before: RunState, state: RunState): boolean =>
   isInLesson(state) &&
   isGoalOpen(before.world.director) &&
-  isOneMoveGoal(before.world.script, stopNumber(before)) &&
+  leadsOnWithoutPause(before.world.script, stopNumber(before)) &&
   (selectIsGoalSolved(before) || movesSinceStop(before).length === 0) &&
   stopNumber(state) === stopNumber(before) + 1;
 

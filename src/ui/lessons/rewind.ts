@@ -6,8 +6,8 @@ import type { World } from '../../model/world.ts';
 import type { Session } from '../session/session.ts';
 import { selectIsLesson } from '../store/selectors.ts';
 import { type PageState, usePage } from '../store/store.ts';
+import { leadsOnWithoutPause } from './goalPause.ts';
 import { LESSON_WAIT_KINDS } from './lesson.ts';
-import { isOneMoveGoal } from './solvedGoal.ts';
 
 type Moment = Pick<Milestone, 'step' | 'at'>;
 
@@ -24,9 +24,9 @@ function spanEndingAt(milestones: readonly Milestone[], { step, script, director
   if (!to || to.at === 0) return null;
   // Stops in the same millisecond speak of the same motion.
   const from = waits.findLast(({ at }) => at < to.at) ?? { step: 0, at: 0 };
-  // After a goal of one move, the motion has begun with that move.
+  // After a goal without a pause, the motion has begun with the reader's move.
   const goal =
-    isOneMoveGoal(script, (director.stop?.number ?? 0) - 1) &&
+    leadsOnWithoutPause(script, (director.stop?.number ?? 0) - 1) &&
     waits.findLast((wait) => wait.kind === 'goal' && wait.step < step);
   const move = goal && milestones.find((milestone) => milestone.by === 'hand' && milestone.step > goal.step);
   return { from: move && move.at < to.at ? move : from, to };

@@ -6,9 +6,10 @@ import { actionCommands } from '../../model/scenario/walkScript.ts';
 import { serversOf } from '../../model/world.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { countDone, watchFirstTries } from './firstTries.ts';
+import { leadsOnWithoutPause } from './goalPause.ts';
 import { draggableSpan } from './rewind.ts';
 import { runToLessonStop } from './runToStop.ts';
-import { isOneMoveGoal, selectIsGoalSolved } from './solvedGoal.ts';
+import { selectIsGoalSolved } from './solvedGoal.ts';
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -45,6 +46,19 @@ it.each([
   expect(selectIsGoalSolved(state())).toBe(isSolved);
 });
 
+it.each([
+  ['restart down\nstop Next.', false],
+  ['repeat 2 {\nclock n2 25%\n}\nstop Next.', false],
+  ['show logs\nstop Next.', false],
+  ['about log of n2\nstop The log is the same.', false],
+  ['call c1 put x 1\ncrash n2\nstop Next.', false],
+  ['call c1 put x 1\nshow logs\nstop Next.', true],
+  ['show servers\nstop Next.\ncrash n2', true],
+])('before %j, the solving move brings the next text: %s', async (next, isSolved) => {
+  const { state } = await afterMoves('solve crash n1', 'crash n1', next);
+  expect(selectIsGoalSolved(state())).toBe(isSolved);
+});
+
 it('a goal before a question keeps its verdict', async () => {
   const { state } = await afterMoves(
     'solve crash n1',
@@ -76,7 +90,9 @@ it(
   async () => {
     for (const { id: lesson, text } of LESSONS) {
       const scenario = read(text);
-      for (const { stop } of lessonTasks(scenario.script).filter((task) => isOneMoveGoal(scenario.script, task.stop))) {
+      for (const { stop } of lessonTasks(scenario.script).filter((task) =>
+        leadsOnWithoutPause(scenario.script, task.stop),
+      )) {
         const { session, state } = testSession();
         await session.load(scenario);
         await runToLessonStop(session, stop);

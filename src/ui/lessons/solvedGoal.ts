@@ -1,28 +1,22 @@
 // Decides whether one move has solved a lesson's goal. The lesson then shows its next text, and plays on to that stop.
 // This follows from the run alone, so it also holds after a reload.
+
 import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Command } from '../../model/scenario/command.ts';
-import { isGoalOpen, type LessonStop, openPuzzle, stopsOf } from '../../model/scenario/director.ts';
-import type { Statement, UserCommand } from '../../model/scenario/scenario.ts';
+import { isGoalOpen, type LessonStop, openPuzzle } from '../../model/scenario/director.ts';
+import type { UserCommand } from '../../model/scenario/scenario.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { Milestone } from '../../model/timeline.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
+import { leadsOnWithoutPause } from './goalPause.ts';
 import { selectHasGivenUpGoal } from './lessonHelp.ts';
 import { canMean, type ServerStatus } from './oneClick.ts';
 
 /** In election timeouts. If the goal is still open this long after the move, it's the reader's turn again. */
 const MAX_WAIT_TIMEOUTS = 10;
-
-/** Whether this stop, counted from 1, is a goal of one move before a plain stop. A puzzle or a reward has its own screen. */
-export function isOneMoveGoal(script: readonly Statement[], number: number): boolean {
-  const stops = stopsOf(script);
-  const goal = stops[number - 1];
-  if (goal?.do !== 'goal' || goal.puzzle || stops[number]?.do !== 'stop') return false;
-  return (Boolean(goal.button) || goal.solution.length === 1) && !goal.reach.some(({ kind }) => kind === 'violation');
-}
 
 /** Returns the branch's commands from this stop on, including those that lie ahead. */
 function commandsFromStop(state: PageState, stop: LessonStop): readonly UserCommand[] {
@@ -48,14 +42,14 @@ export function selectAwaitsResult(state: PageState): boolean {
   return director !== undefined && isGoalOpen(director) && !openPuzzle(director) && movesSinceStop(state).length > 0;
 }
 
-/** True from the move that solves a goal of one move until the next stop. */
+/** True from the move that solves a goal without a pause until the next stop. */
 export function selectIsGoalSolved(state: PageState): boolean {
   const { world } = state;
   const stop = world?.director.stop;
   if (!world || stop?.action.do !== 'goal' || world.director.handStep !== null) return false;
   const moves = movesSinceStop(state);
   const last = moves.at(-1);
-  if (!last || !isOneMoveGoal(world.script, stop.number) || selectHasGivenUpGoal(state)) return false;
+  if (!last || !leadsOnWithoutPause(world.script, stop.number) || selectHasGivenUpGoal(state)) return false;
   const solution = actionCommands(stop.action);
   const planned = commandsFromStop(state, stop).slice(0, solution.length);
   const deadline = (planned.at(-1) ?? last).tick + MAX_WAIT_TIMEOUTS * world.setup.election[1];
