@@ -46,7 +46,7 @@ const SUFFIXES = [
   '你看看n1',
   '。3个节点',
   '?utm_source=x',
-  '?s=20&t=abc&stop=3',
+  '?s=20&t=abc&at=1000l3&nonstop=3',
   ').Look',
   '👍',
   '，https://example.org/#v=1&p=terms&at=1.1',
@@ -85,6 +85,30 @@ it.each([
   `${LOGS}|1`,
   `${PLAIN}heal`,
 ])('refuses %s, where the rest may belong to the link', (link) => expect(opened(link)).toBeNull());
+
+it.each(['?', '#', ';', ',', '/?', '&?', '？', encodeURI('＆'), '?s=20&t=abc&'])('opens a moment after %s', (typo) => {
+  for (const moment of [
+    'stop=3',
+    'at=9.202',
+    'at=9.202&tab=logs',
+    'at=9.202&t=by+hand%0A@5+crash+n1',
+    'stop=3，你看看',
+  ])
+    for (const link of ['v=1&p=terms', 'v=1&p=terms&speed=0.05']) {
+      expect(opened(`${link}&${moment}`)).not.toBeNull();
+      expect(opened(link + typo + moment), link + moment).toEqual(opened(`${link}&${moment}`));
+    }
+});
+
+it('opens a moment after a text, but takes none from within it, and keeps a link’s own fields', () => {
+  for (const link of [PLAIN, 'v=1&t=raft+1%0Aheal'])
+    expect(opened(`${link}?at=9.202`)).toEqual(opened(`${link}&at=9.202`));
+  for (const note of ['Look+at=1.2', 'https://example.org/?at=1.2'])
+    expect(opened(`v=1&t=raft+1%0Anote+${note}`)).toMatchObject({ link: { cursor: null } });
+  expect(opened(`${PACKED}?stop=3`)).toEqual(opened(PACKED));
+  expect(opened('v=1&p=terms?stop=3&p=leases')).toEqual(opened('v=1&p=terms&stop=3'));
+  expect(opened('v=1&p=terms?at=9')).toBeNull();
+});
 
 it('finds a stop before a word', () => {
   expect(opened('v=1&p=terms&stop=2look')).toMatchObject({ link: { stop: 2 } });

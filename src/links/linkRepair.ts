@@ -14,6 +14,13 @@ const MAX_TRAILING_CHARS = 6;
 /** Matches the start of fields that aren't the link's own: a query such as `?utm_source=`, or a second link. */
 const FOREIGN_FIELDS = /[?#]\w+=/;
 
+/** Matches the start of a moment, after any separator. A tracker's `at=1000l3` isn't one. */
+const MOMENT = /(?<=^|\W|%\w\w)(at=\d+\b|stop=\d)/;
+const SECOND_LINK = /https?:|#v=/;
+
+/** Matches a typed text from its first URL or query on. Before that, `at=3` is just a part of the text. */
+const AFTER_TYPED_TEXT = /(https?:|[?#]\w+=).*/;
+
 /** Matches a query or a Chinese clause at the end of a typed text. The clause names no server and no number. */
 const TYPED_TEXT_SUFFIX = /(\?\w+=\S{0,200}|[，。；！？）][^\w\s]{0,200})$/;
 
@@ -50,19 +57,44 @@ export function rawLinkFields(text: string): Field[] {
     if (decoded === null) break;
     fragment = decoded;
   }
-  const fields = fragment.split('&').flatMap((part): Field[] => {
+  const fields = splitFields(fragment);
+  const own = ownFields(fields);
+  return own.some(([name]) => name === 'at' || name === 'stop') ? own : (repairMoment(fields) ?? own);
+}
+
+function splitFields(fragment: string): Field[] {
+  return fragment.split('&').flatMap((part): Field[] => {
     const equals = part.indexOf('=');
     const name = withoutBreaks(part.slice(0, equals)).replace(/^(amp(;|%3B)|#38;)+/i, '');
     return equals > 0 ? [[name, part.slice(equals + 1)]] : [];
   });
-  return ownFields(fields).map((field, i, own) => (i === own.length - 1 ? withoutSuffix(field) : field));
 }
 
-/** Drops the fields after the link's end, which could replace its own. A typed scenario may itself quote a URL. */
+/**
+ * Returns the fields of a link whose moment follows a wrong separator, as in `p=terms?stop=3`, or null if it has none.
+ * The moment of a second link doesn't count.
+ */
+function repairMoment(fields: readonly Field[]): Field[] | null {
+  for (const [i, [name, value]] of fields.entries()) {
+    const text = TEXT_FIELDS.includes(name) ? (AFTER_TYPED_TEXT.exec(value)?.[0] ?? '') : `${name}=${value}`;
+    const [beforeLink = ''] = text.split(SECOND_LINK);
+    const start = beforeLink.search(MOMENT);
+    if (start >= 0) {
+      const own = ownFields(fields.slice(0, i + 1));
+      const rest = ownFields([...splitFields(text.slice(start)), ...fields.slice(i + 1)]);
+      return [...own, ...rest.filter(([added]) => !own.some(([taken]) => taken === added))];
+    }
+    if (beforeLink !== text) break;
+  }
+  return null;
+}
+
+/** Drops all after the link's end, which could replace its own fields. A typed scenario may itself quote a URL. */
 function ownFields(fields: Field[]): Field[] {
   const hasChecksum = fields.some(([name]) => name === 'k');
   const last = fields.findIndex(([name, value]) => (name !== 't' || hasChecksum) && FOREIGN_FIELDS.test(value));
-  return last < 0 ? fields : fields.slice(0, last + 1);
+  const own = last < 0 ? fields : fields.slice(0, last + 1);
+  return own.map((field, i) => (i === own.length - 1 ? withoutSuffix(field) : field));
 }
 
 /** Ends a value at the first character that its field can't have. */
