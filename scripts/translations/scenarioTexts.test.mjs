@@ -2,11 +2,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { QUIZ_CHAPTERS } from '../../src/content/lessons/lessons.ts';
 import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
+import { LINKED_TEXTS } from '../../src/links/linkedTexts.ts';
 import { indexCatalogues } from '../../src/translations/catalogue.ts';
 import { choiceKey, choiceText, scenarioText } from '../../src/translations/scenarioText.ts';
 import { withTranslation } from '../../src/translations/translate.ts';
 import { LONG } from '../suites.ts';
 import { readSource } from '../tidy/source.ts';
+import { readCatalogues } from './files.ts';
 import { readerTextsOf, scenarioTexts } from './scenarioTexts.ts';
 import { englishOf, markedTexts } from './texts.ts';
 
@@ -25,6 +27,13 @@ describe('the texts of our scenarios', () => {
     // A choice such as `abb` is a value of x.
     const readerTexts = [...new Set(quizzes.flatMap(readerTextsOf))].filter((text) => !/^[a-z]+$/.test(text));
     expect(translated(texts, () => readerTexts.filter((text) => scenarioText(text) !== 'known'))).toEqual([]);
+  });
+
+  it('include those of the first lesson of 1.0.0, which keep their Chinese', () => {
+    const released = readerTextsOf(LINKED_TEXTS['crash-the-leader'].find(({ revision }) => revision === 'lVhZ').text);
+    const chinese = Object.assign({}, ...Object.values(readCatalogues('zh-Hans').scenarios));
+    expect(released.filter((text) => !chinese[text])).toEqual([]);
+    expect(scenarioTexts().map(englishOf)).toEqual(expect.arrayContaining(released));
   });
 
   it('have a choice in the words that fit its question, if there are any', () => {

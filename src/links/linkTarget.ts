@@ -10,6 +10,8 @@ import { type Link, revisionOf } from './link.ts';
 /** A current or earlier version of a preset's or lesson's text. */
 export interface LinkedText {
   readonly revision: string;
+  /** It was replaced before 1.0.0, so its translations aren't kept. */
+  readonly isEarly?: boolean;
   /** Links from this engine version have no revision, and refer to this text. */
   readonly engine?: number;
   /**
