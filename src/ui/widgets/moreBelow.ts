@@ -4,6 +4,10 @@
 /** The largest distance from the arrow's tip at which a click counts. */
 const CLICK_RADIUS_EM = 1.25;
 
+/** Returns the height in px that the arrow and its shade cover at a box's lower edge. */
+export const scrollHintHeight = (box: Element): number =>
+  Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || 0;
+
 /** Installs the click handler. Call it once. */
 export function watchScrollHintClicks(): void {
   addEventListener('click', scrollIfOnArrow, true);

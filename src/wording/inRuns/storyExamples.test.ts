@@ -54,7 +54,10 @@ it('keeps the retry of a deleted write in a long story, also when that has shrun
 
 it('lets nobody catch up who has missed only the old leader’s entries, and keeps the fault named', () => {
   const script = `${SPLIT}\n@300 call c1 put x 1`;
-  expect(blockTexts(stageBlock(sourceAt(`${LED}\n${script}`, 900), false))).toMatchInlineSnapshot(`
+  const block = stageBlock(sourceAt(`${LED}\n${script}`, 900));
+  expect(
+    blockTexts({ ...block, rows: block.rows.filter(({ key }) => block.major.includes(key)) }),
+  ).toMatchInlineSnapshot(`
     [
       "You cut c1, n1 and n2 off from the other servers.",
       "c1 sent “put x 1”.",
@@ -345,14 +348,6 @@ it('calls no vote split if no request has arrived', () => {
     '- n1 lost term 1: it reached no other voter.',
     '- n2 lost term 1: it reached no other voter.',
   ]);
-});
-
-it('lets older lines give way to a note on the stage', () => {
-  const script = `${THREE}; delay next AppendEntries n1 > n2 1s; call c1 put x 1; await answered
-    timeout n3; await leader n3; timeout n1`;
-  const rows = (notes: string[]) => stageBlock(sourceAt(script, 1300), false, notes).rows.map(({ text }) => text);
-  expect(rows([]).length).toBeGreaterThan(1);
-  expect(rows(['Look at this. '.repeat(9)])).toEqual([expect.stringContaining('arrived 1000 ms late')]);
 });
 
 it('names the request whose steps stand below another action', () => {

@@ -226,34 +226,23 @@ function fullBlock(episode: Episode, source: StorySource): StoryBlock {
   return { step: story.step, actions, rows, isOpen: null, skips: 0 };
 }
 
-/** A laptop's stage has room for so many lines of text below an action, each of about 40 letters. */
-const STAGE_LINES = 7;
-const LETTERS_PER_LINE = 40;
-const LINES_OF_STUCK = 3;
 const MAX_STAGE_ACTIONS = 2;
 
-const countLines = (texts: readonly string[]): number =>
-  texts.reduce((sum, text) => sum + Math.ceil(text.length / LETTERS_PER_LINE), 0);
+export interface StageBlock extends StoryBlock {
+  /** The keys of the rows that matter most. The others give way first if the stage is short of room. */
+  readonly major: readonly string[];
+}
 
-/**
- * Shortens the current block for the stage, below the notes or the author's caption in `above`. Minor lines give way
- * first, and then older ones. A fault stays named there while requests follow it during its election.
- */
-export function stageBlock(source: StorySource, isStuck: boolean, above: readonly string[] = []): StoryBlock {
-  const { world } = source;
+/** Returns the current block for the stage. A fault stays named there while requests follow it during its election. */
+export function stageBlock(source: StorySource): StageBlock {
   const story = arrangeAlone(source.story);
   const block = fullBlock(story, { ...source, notes: [] });
   const needsFault = hasOnlyRequests(story) && story.outcomes.some(isOfElection);
   const fault = needsFault ? earlierEpisodes(source).findLast((one) => !hasOnlyRequests(one)) : undefined;
   const actions = [...(fault ? actionRows(fault, source).slice(-1) : []), ...block.actions].slice(-MAX_STAGE_ACTIONS);
-  const linesLeft = (rows: readonly StoryRow[]): number =>
-    STAGE_LINES - countLines([...above, ...rows.map(({ text }) => text)]);
-  if (linesLeft(block.rows) >= (isStuck ? LINES_OF_STUCK : 0)) return { ...block, actions };
-  const major = new Set(outcomeRows(story, world, 'brief').map(({ key }) => key));
-  const hasLines = block.rows.some(({ kind }) => kind === 'line');
-  if (!hasLines) return { ...block, actions };
-  const rows = block.rows.filter(({ key, isNext }) => isNext || major.has(key));
-  return { ...block, actions, rows: rows.filter((_, i) => i === rows.length - 1 || linesLeft(rows.slice(i)) >= 0) };
+  const lines = outcomeRows(story, source.world, 'brief');
+  const latestStep = block.rows.find(({ isNext }) => isNext) ?? block.rows.findLast(({ kind }) => kind === 'step');
+  return { ...block, actions, major: [...lines, ...(latestStep ? [latestStep] : [])].map(({ key }) => key) };
 }
 
 /** Returns the first `limit` actions and notes after `step`, as far as the run has been played. `notes` must begin there. */

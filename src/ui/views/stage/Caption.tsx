@@ -62,7 +62,7 @@ function CaptionOf({ world, verdictListRef }: Props & { readonly world: World })
         {detail && <p className={title ? 'reason' : 'lead'}>{noBreakBeforeUnits(detail)}</p>}
         <RuleChanges processes={world.nodes.filter((node) => 'bugs' in node)} />
         <CaptionsEnded director={world.director} className="replaced-rule" />
-        {tellsStory && <StoryView isStuck={stuck !== ''} isOpen={isOpen} onOpen={setOpen} />}
+        {tellsStory && <StoryView isOpen={isOpen} onOpen={setOpen} />}
         {stuck && tellsStory && <p className="stuck">{noBreakBeforeUnits(stuck)}</p>}
         {/* Screen readers get these texts from the drawing. */}
         <ul className="verdict-list" ref={verdictListRef} aria-hidden />

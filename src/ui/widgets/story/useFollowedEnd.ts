@@ -1,5 +1,7 @@
 // Keeps the current action of a scrolling story in sight, unless the reader has scrolled away from it.
+
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
+import { scrollHintHeight } from '../moreBelow.ts';
 
 interface FollowedEnd {
   readonly list: RefObject<HTMLElement | null>;
@@ -18,7 +20,8 @@ const SLACK_PX = 2;
 
 function scrollToEnd(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
   const lowest = offsetTop + offsetHeight - list.clientHeight;
-  list.scrollTop = Math.max(lowest, Math.min(offsetTop, lowest + LATER_SHARE * list.clientHeight));
+  const aboveHint = lowest + scrollHintHeight(list);
+  list.scrollTop = Math.max(aboveHint, Math.min(offsetTop, lowest + LATER_SHARE * list.clientHeight));
 }
 
 function isEndInSight(list: HTMLElement, end: HTMLElement): boolean {
