@@ -38,8 +38,8 @@ export interface Action {
 }
 
 /**
- * Why a voter didn't vote for a candidate. `lost`: the request never arrived. `awaits-leader`: it knows no leader, but
- * one may still hold a lease, as after the voter's restart.
+ * Why a voter didn't vote for a candidate. `lost`: the request never arrived, or waits at a paused voter.
+ * `awaits-leader`: it knows no leader, but one may still hold a lease, as after the voter's restart.
  */
 export type Refusal = Exclude<EventOf<'VoteRefused'>['reason'], 'leading'> | 'lost' | 'awaits-leader';
 
@@ -123,7 +123,7 @@ export type OutcomeBody =
   | { readonly kind: 'joint' }
   /** `voters` is their new number, or null if that hasn't changed. */
   | { readonly kind: 'member'; readonly becomes: MemberKind; readonly voters: number | null }
-  /** The first thing that has held up a request. */
+  /** The first lasting obstacle of a request, or else its first failed attempt. */
   | { readonly kind: 'waited'; readonly op: Op; readonly obstacle: Obstacle }
   /** `inherited`: the leader of a later term has committed a write's entry. `entryLost`: nobody can any more. */
   | { readonly kind: 'inherited' | 'entryLost'; readonly entry: OpenEntry }
@@ -207,8 +207,8 @@ export interface OpenRequest {
   /** The last copy that was skipped, or 0. */
   readonly skipped: LogIndex;
   readonly isCommitted: boolean;
-  /** The story has said why it waits, or what has become of its entry. */
-  readonly hasWaited: boolean;
+  /** What the story has said of its wait. `reason` is a lasting obstacle, or what has become of its entry. */
+  readonly told: 'nothing' | 'attempt' | 'reason';
   /** `resent`: the client has sent it again after a timeout, or after a leader had appended it. A redirect doesn't count. */
   readonly stage: 'sent' | 'appended' | 'resent';
 }
@@ -255,8 +255,9 @@ export type Standing =
       readonly extent: 'paused' | 'all' | 'majority' | 'minority';
     }
   | { readonly of: 'nobody' }
-  /** How many groups have a leader with a majority, or how many workers run. */
-  | { readonly of: 'groups' | 'workers'; readonly working: number; readonly all: number };
+  /** How many groups have a leader with a majority. The shard controller isn't one of them. */
+  | { readonly of: 'groups'; readonly working: number; readonly all: number; readonly isControllerLed: boolean }
+  | { readonly of: 'workers'; readonly working: number; readonly all: number };
 
 export interface Episode {
   /** The step and the time of the first action, or of the run's start. */
@@ -267,6 +268,8 @@ export interface Episode {
   readonly standing: Standing | null;
   /** The servers whose election was due before the first action: they heard no leader, and reached a majority. */
   readonly dueCandidates: readonly NodeId[];
+  /** Those of them whose chances the actions can't have lessened. */
+  readonly unhindered: readonly NodeId[];
   /** In the order in which they happened. */
   readonly outcomes: readonly Outcome[];
   readonly tallies: Readonly<Partial<Record<OutcomeKind, Tally>>>;

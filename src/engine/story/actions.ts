@@ -11,7 +11,7 @@ import { NEMESIS_LINE, USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { Action, Episode, OutcomeKind, RequestProgress, Story } from '../../model/story.ts';
 import { clerksOf, hasActiveWorkload, isCut, nodeOf, serversOf, type World } from '../../model/world.ts';
 import { settledCommand } from '../world/settledCommand.ts';
-import { findDueCandidates, recordFault } from './faults.ts';
+import { findDueCandidates, mayHinder, recordFault } from './faults.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 import { followRequest, MAX_REQUESTS, recordWaits } from './requests.ts';
 import { recordStanding } from './standing.ts';
@@ -39,6 +39,7 @@ function addAction(last: Story, action: Action, step: Step): Story {
   return {
     ...followRequest(story, action.op),
     actions: [...story.actions, action],
+    unhindered: story.unhindered.filter((id) => !mayHinder(action, id, step)),
     request: action.op === null ? story.request : isFollowed ? firstProgress(action.op) : null,
   };
 }
@@ -56,25 +57,28 @@ function continuesSeries({ actions, outcomes }: Story, next: Action): boolean {
 
 function beginEpisode(last: Story, { ref, at }: Action, { before }: Step): Story {
   const requests = last.requests.filter(({ op }) => isAwaited(before, op));
-  return { ...last, ...emptyEpisode(ref.step, at), dueCandidates: findDueCandidates(before), requests };
+  const dueCandidates = findDueCandidates(before);
+  return { ...last, ...emptyEpisode(ref.step, at), dueCandidates, unhindered: dueCandidates, requests };
 }
 
 export function emptyEpisode(step: StepIndex, at: Tick): Episode {
-  return { step, at, actions: [], standing: null, dueCandidates: [], outcomes: [], tallies: {}, request: null };
+  return {
+    step,
+    at,
+    actions: [],
+    standing: null,
+    dueCandidates: [],
+    unhindered: [],
+    outcomes: [],
+    tallies: {},
+    request: null,
+  };
 }
 
 /** Returns the current episode, without what is under way. */
-export function currentEpisode({
-  step,
-  at,
-  actions,
-  standing,
-  dueCandidates,
-  outcomes,
-  tallies,
-  request,
-}: Story): Episode {
-  return { step, at, actions, standing, dueCandidates, outcomes, tallies, request };
+export function currentEpisode(story: Story): Episode {
+  const { step, at, actions, standing, dueCandidates, unhindered, outcomes, tallies, request } = story;
+  return { step, at, actions, standing, dueCandidates, unhindered, outcomes, tallies, request };
 }
 
 /** Tells that a command had no effect. Nobody chose a random fault, so one that isn't possible is no news. */

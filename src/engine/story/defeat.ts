@@ -37,6 +37,9 @@ export function explainDefeat(candidate: Candidate): Explanation {
   const shortList = findShortList(candidate, hasGranted);
   const hasReachedEnough = findShortList(candidate, wasReached) < 0;
   if (shortList >= 0 && hasReachedEnough && ended !== 'crashed') return explainShortfall(candidate, shortList, true);
+  // More time wouldn't have helped if the requests that were still on their way couldn't have made a majority.
+  const silentList = findShortList(candidate, (voter) => !ballotBy(voter)?.refusal);
+  if (silentList >= 0 && ended && ended !== 'crashed') return explainShortfall(candidate, silentList, true);
   if (ended) return { defeat: { reason: ended }, cause: ended === 'yielded' ? lastWith('old-term') : undefined };
   if (shortList < 0) return { defeat: { reason: 'unanswered' }, cause: lastWith(null) };
   const reached = ballots

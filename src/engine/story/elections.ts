@@ -91,7 +91,7 @@ function refusalOf(event: Decision): Refusal | null {
   return event.leader === null ? 'awaits-leader' : 'has-leader';
 }
 
-/** Notes a request for a vote that was lost, or that etcd's rules have ignored for its old term. */
+/** Notes a request for a vote that was lost or is held, or that etcd's rules have ignored for its old term. */
 export function afterUnanswered(
   story: Story,
   event: EventRef,

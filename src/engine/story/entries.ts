@@ -56,7 +56,7 @@ export function settleEntries(story: Story, event: EventOf<'CommitAdvanced' | 'N
       .map((entry) => outcomeAt(world, event, [entry.leader], { kind: 'entryLost', entry })),
   );
   for (const { op } of committed) next = updateRequest(next, op, { isCommitted: true });
-  for (const { op } of [...inherited, ...lost]) next = updateRequest(next, op, { hasWaited: true });
+  for (const { op } of [...inherited, ...lost]) next = updateRequest(next, op, { told: 'reason' });
   return next;
 }
 

@@ -28,7 +28,7 @@ export function followRequest(story: Story, op: Op | null): Story {
     failure: null,
     skipped: 0,
     isCommitted: false,
-    hasWaited: false,
+    told: 'nothing',
     stage: 'sent',
   };
   return { ...story, requests: [...story.requests, request].slice(-MAX_REQUESTS) };
@@ -52,7 +52,7 @@ export function recordWaits(story: Story, world: World): Story {
   const ref = outcomes.at(-1)?.ref ?? { step: story.step, n: 0 };
   const latest = Object.values(request?.done ?? {}).reduce((a, b) => (b.step > a.step ? b : a), ref);
   const own = requests.filter(
-    ({ op, hasWaited, episode }) => episode === story.step && !hasWaited && isAwaited(world, op),
+    ({ op, told, episode }) => episode === story.step && told !== 'reason' && isAwaited(world, op),
   );
   const isOpenEntry = request?.clerk === null && story.entries.some(({ op }) => op === request.op);
   const ops = [...own.map(({ op }) => op), ...(isOpenEntry ? [request.op] : [])];
@@ -83,10 +83,11 @@ export function afterRetry(story: Story, event: EventOf<'OperationRetried'>, { b
   const hasTimedOut = reason === 'no-answer' || reason === 'call-failed';
   const request = story.requests.find(({ op }) => op.clientId === clerk && op.requestId === requestId);
   if (!request) return story;
-  const { op, stage, hasWaited, failure } = request;
+  const { op, stage, told, failure } = request;
   const isResent = stage !== 'resent' && (hasTimedOut || (stage === 'appended' && reason === 'not-leader'));
   const next = isResent ? updateRequest(story, op, { stage: 'resent' }) : story;
-  return hasWaited ? next : recordWait(next, op, before, event, hasTimedOut ? failure : null);
+  if (told === 'reason') return next;
+  return recordWait(next, op, before, event, hasTimedOut && told === 'nothing' ? failure : null);
 }
 
 /** Tells the obstacle that is in a request's way in `world`, or else the `failure` of its attempt. */
@@ -96,8 +97,12 @@ function recordWait(story: Story, op: Op, world: World, event: EventRef, failure
   // The action's own sentence tells of a queue.
   if (!obstacle || obstacle.kind === 'queued') return story;
   const nodes = 'clientId' in op ? [op.clientId] : [];
+  // A lasting obstacle replaces the line about a failed attempt. A tally may have counted that line already.
+  const outcomes = story.outcomes.filter((outcome) => outcome.kind !== 'waited' || outcome.op !== op);
+  const hasAttempt = story.requests.some((request) => request.op === op && request.told === 'attempt');
+  if (hasAttempt && story.tallies.waited) return story;
   return withOutcomes(
-    updateRequest(story, op, { hasWaited: true }),
+    updateRequest({ ...story, outcomes }, op, { told: isLasting(obstacle) ? 'reason' : 'attempt' }),
     outcomeAt(world, event, nodes, { kind: 'waited', op, obstacle }),
   );
 }
@@ -114,7 +119,7 @@ export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, {
   const server = arrival && 'envelope' in arrival ? arrival.envelope.from : (pending?.server ?? '');
   const isEarlier = request.episode !== story.step;
   // An answer that nothing has held up owes nothing to the actions since its request.
-  const home = isEarlier && kind === 'answered' && !request.hasWaited && { home: request.episode };
+  const home = isEarlier && kind === 'answered' && request.told === 'nothing' && { home: request.episode };
   const skipsLog = isKvRead(op) && request.stage === 'sent';
   const group = isKvOp(op) ? groupOfProcess(world.processes, server) : null;
   const body = { kind, op, result, server, isEarlier, skipsLog } as const;

@@ -2,6 +2,7 @@
 
 import type { GroupId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
+import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { actingLeaders, reachedVoters, reachesMajority, unheardVoters } from '../../model/raft/group.ts';
 import { allVoters } from '../../model/raft/members.ts';
 import { isLogNewer } from '../../model/raft/raft.ts';
@@ -22,13 +23,16 @@ function findStanding(world: World, groups: readonly GroupId[]): Standing {
     return { of: 'workers', working: workers.filter(({ health }) => health === 'up').length, all: workers.length };
   }
   const leaders = groups.flatMap((group) => actingLeaders(world, group)[0] ?? []);
-  const working = leaders.filter((leader) => leader.health === 'up' && reachesMajority(world, leader)).length;
-  if (groups.length > 1) return { of: 'groups', working, all: groups.length };
+  const working = leaders.filter((leader) => leader.health === 'up' && reachesMajority(world, leader));
+  if (groups.length > 1) {
+    const isControllerLed = working.some(({ group }) => group === CONTROLLER_GROUP);
+    return { of: 'groups', working: working.length - Number(isControllerLed), all: groups.length - 1, isControllerLed };
+  }
   const [leader] = leaders;
   if (!leader) return { of: 'nobody' };
   const voters = reachedBy(world, leader);
   const isWhole = voters.length === allVoters(leader.raft.members).length;
-  const extent = leader.health === 'paused' ? 'paused' : isWhole ? 'all' : working > 0 ? 'majority' : 'minority';
+  const extent = leader.health === 'paused' ? 'paused' : isWhole ? 'all' : working.length > 0 ? 'majority' : 'minority';
   const reached = voters.map(({ id }) => id).filter((id) => id !== leader.id);
   const isOneWay = unheardVoters(world, leader).length > 0;
   return { of: 'leader', leader: leader.id, reached, isOneWay, extent };

@@ -129,13 +129,12 @@ function afterEvent(story: Story, event: Event, step: Step): Story {
       return afterCopying(story, event, step);
     case 'MessageDelivered':
       return afterArrival(story, event, world);
-    case 'MessageLost': {
+    case 'MessageLost':
+    case 'MessageHeld': {
       const { envelope } = event;
-      const next = afterUndelivered(withoutCopy(story, envelope), event, world);
+      const next = afterUndelivered(event.type === 'MessageLost' ? withoutCopy(story, envelope) : story, event, world);
       return afterLoss(afterUnanswered(next, event, envelope, 'lost'), envelope, world);
     }
-    case 'MessageHeld':
-      return afterLoss(afterUndelivered(story, event, world), event.envelope, world);
     case 'AppendRefused':
       return event.reason === 'old-term' ? story : markAsBehind(afterHearing(story, event, world), event.node);
     case 'AppendAccepted':

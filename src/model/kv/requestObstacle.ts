@@ -1,6 +1,6 @@
 // Works out why a request waits. Every text that says so phrases this value.
 
-import type { GroupId, LogIndex, NodeId, Term } from '../base/ids.ts';
+import type { GroupId, LogIndex, NodeId, ShardId, Term } from '../base/ids.ts';
 import { at, last } from '../base/list.ts';
 import { committedAt } from '../ghost.ts';
 import type { ClerkReply } from '../network/message.ts';
@@ -15,10 +15,12 @@ import {
 } from '../raft/group.ts';
 import { votingLists } from '../raft/members.ts';
 import { type ClerkNode, nodeOf, type PendingOp, type ServerNode, type World } from '../world.ts';
+import { isBetweenOwners } from './groupShards.ts';
 import { findHeldReads } from './heldRead.ts';
 import { type ClientOp, isKvOp, type Op } from './kv.ts';
 import { isKvRead } from './opTraits.ts';
 import { holdersOf, isSameRequest } from './requestTrail.ts';
+import { shardOf } from './shard.ts';
 
 /** `holders` have the entry. Null if they are a majority. */
 type Uncommitted = { readonly leader: NodeId; readonly holders: readonly NodeId[] | null };
@@ -45,6 +47,7 @@ export type LastingObstacle =
   | { readonly kind: 'leader-paused'; readonly leader: NodeId }
   /** `answers-cut`: the client's requests get through. */
   | { readonly kind: 'cut-off' | 'answers-cut'; readonly client: NodeId; readonly leader: NodeId }
+  | { readonly kind: 'moving-shard'; readonly shard: ShardId }
   | { readonly kind: 'only-for'; readonly server: NodeId };
 
 /** What is wrong with the client's latest attempt. A client that looks for the leader asks another server every few ms. */
@@ -85,7 +88,8 @@ export function requestObstacle(world: World, op: Op, entry: RequestEntry | null
   const own = entry ?? uncommittedEntry(world, pending.group, op);
   const lasting =
     (own ? proposerObstacle(world, own) : readObstacle(world, pending)) ??
-    leaderObstacle(world, client, pending, own !== null);
+    leaderObstacle(world, client, pending, own !== null) ??
+    shardObstacle(world, op);
   const why = replies.length === 0 ? attemptFailure(world, client, pending) : null;
   if (!why) return lasting;
   const attempt: FailedAttempt = { kind: 'attempt', why, client, server: pending.server, isOnly: pending.via !== null };
@@ -180,6 +184,12 @@ function leaderObstacle(world: World, client: NodeId, pending: PendingOp, hasEnt
   if (via !== null && via !== leader.id) return hasEntry ? null : { kind: 'only-for', server: via };
   if (canExchange(world, client, leader.id)) return null;
   return { kind: canReach(world, client, leader.id) ? 'answers-cut' : 'cut-off', client, leader: leader.id };
+}
+
+function shardObstacle(world: World, op: Op): LastingObstacle | null {
+  if (world.setup.shards === 0 || !isKvOp(op)) return null;
+  const shard = shardOf(op.key, world.setup.shards);
+  return isBetweenOwners(world, shard) ? { kind: 'moving-shard', shard } : null;
 }
 
 function attemptFailure(world: World, client: NodeId, pending: PendingOp): FailedAttempt['why'] | null {

@@ -38,7 +38,21 @@ const USUAL = ['no-leader', 'attempt'];
 
 for (const [first, last, kinds] of [
   [2, 7, USUAL],
-  [8, 150, [...USUAL, 'minority', 'leader-gone', 'leader-paused', 'cut-off', 'only-for', 'queued', 'unconfirmed']],
+  [
+    8,
+    150,
+    [
+      ...USUAL,
+      'minority',
+      'leader-gone',
+      'leader-paused',
+      'cut-off',
+      'only-for',
+      'queued',
+      'unconfirmed',
+      'moving-shard',
+    ],
+  ],
 ] as const)
   it(`each obstacle is true (seeds ${first} to ${last})`, { ...longUnless(first === 2), timeout: 120_000 }, () => {
     const seen = new Set<string>();

@@ -219,10 +219,10 @@ it('tells each bug in terms of a shard', () => {
       Configuration 2 is active. Group 100 owns shard 0. Group 101 owns shard 1.
     stand-still
       Group 100 refused put k0 1 (term 1), although it owned shard 0 and had its data. So the shard lacks this write.
-      Shard 1 is due to move to group 101. Group 100 refuses shard 0 until its other shards have moved. The link between the leaders n1 and n2 is cut. Configuration 2 takes it from group 100. It’s unavailable until the new owner has installed it. Shard 0 can’t be read or written.
+      Shard 1 is due to move to group 101. Group 100 refuses shard 0 until its other shards have moved. The link between the leaders n1 and n2 is cut. Configuration 2 takes shard 1 from group 100. It’s unavailable until the new owner has installed it. Shard 0 can’t be read or written.
     owner-on-arrival
       Group 100 ran put k1 1 (term 1) on its frozen copy of shard 1. The new owner may never get this write.
-      Shard 1 is due to move to group 101. Group 100 still serves shard 1, although it has frozen the data. The link between the leaders n1 and n2 is cut. Configuration 2 takes it from group 100. All other shards still work.
+      Shard 1 is due to move to group 101. Group 100 still serves shard 1, although it has frozen the data. The link between the leaders n1 and n2 is cut. Configuration 2 takes shard 1 from group 100. All other shards still work.
     skip-configs
       Group 101 went straight from configuration 0 to 2. So it doesn’t take over the data of shard 1.
       Configuration 2 is active. Group 100 owns shard 0. Group 101 owns shard 1.
@@ -237,7 +237,7 @@ it('tells each bug in terms of a shard', () => {
       Group 101 has a leader that can’t exchange messages with a majority. Shard 1 can’t be read or written. Shard 0 still works.
     delete-on-send
       Group 101 was waiting for shard 1 (configuration 2), but group 100 no longer had it.
-      Shard 1 is due to move to group 101. Configuration 2 takes it from group 100. Shard 1 has been deleted everywhere, so it will never arrive. All other shards still work.
+      Shard 1 is due to move to group 101. Configuration 2 takes shard 1 from group 100. Shard 1 has been deleted everywhere, so it will never arrive. All other shards still work.
     no-announcement
       Groups 101 and 102 served shard 1 at the same time.
       Configuration 2 is active. Group 102 serves shard 1 without being the owner. Group 100 owns shard 0. Group 101 owns shard 1.
@@ -252,7 +252,7 @@ it('tells each bug in terms of a shard', () => {
       Configuration 2 is active. Group 100 keeps shard 1 frozen, although no client is moving the data. Group 100 owns shard 0. Group 101 owns shard 1.
     served-empty
       Group 101 ran put k1 1 (term 1) on shard 1 before its data had arrived. That data lacks this write, and replaces it.
-      Shard 1 is due to move to group 101. Group 101 serves shard 1 without having the data. The link between the leaders n1 and n2 is cut. Configuration 2 takes it from group 100. All other shards still work.
+      Shard 1 is due to move to group 101. Group 101 serves shard 1 without having the data. The link between the leaders n1 and n2 is cut. Configuration 2 takes shard 1 from group 100. All other shards still work.
     installed-twice
       Group 101 installed a copy of shard 1 from configuration 2 that it wasn’t waiting for. So the shard lacks the newest writes to k1.
       Configuration 2 is active. Group 101 has no data in shard 1, despite writes by c2. Group 100 owns shard 0. Group 101 owns shard 1.

@@ -75,6 +75,16 @@ const RUNS = {
       seed,
       300,
     ),
+  'faults that take a majority': (seed: number) => {
+    const gap = 60 + ((seed * 37) % 240);
+    const faults = [
+      `crash n3, n4, n5; wait ${gap}; call c1 put x 1; wait 1s; crash n1; wait 100; restart n3, n4`,
+      `crash n1; wait ${gap}; crash n2; wait 60; crash n3`,
+      `pause n1; wait ${gap}; pause n2, n3`,
+      `cut rest > n3; wait ${3 * gap}; call c1 put x 1`,
+    ];
+    return play(`raft 1\nnodes 5  seed ${seed}\ntimeout n1\nwait 300\n${faults[seed % faults.length]}`, seed, 500);
+  },
 };
 
 for (const [name, first, last, isQuick, kinds] of [
@@ -82,6 +92,7 @@ for (const [name, first, last, isQuick, kinds] of [
   ['faults during writes and elections', 1, 2, true, [...ALL_HAZARDS, ...USUAL]],
   ['faults during writes and elections', 3, 84, false, [...ALL_HAZARDS, ...OF_FAULTS]],
   ['a crash 5 to 65 ms after a write', 1, 100, false, ['inherited', 'wentTo', 'retried']],
+  ['faults that take a majority', 1, 80, false, ['inherited', 'retried', 'waited', 'failedByVotes', 'deposed']],
 ] as const)
   it(`each line is true, and none is missing: ${name} (seeds ${first} to ${last})`, {
     ...longUnless(isQuick),

@@ -1,5 +1,6 @@
 // For tests: reads the English of a run's story as the page shows it, and finds what is false, missing or told twice.
 // It never looks at a story's outcomes.
+
 import { isEqual } from '../../model/base/isEqual.ts';
 import { toArray } from '../../model/base/list.ts';
 import { memberKindOf } from '../../model/raft/members.ts';
@@ -13,6 +14,7 @@ import { ARRIVAL_LINE, areArrivalsTold, dueArrivals } from './storyArrivals.fixt
 import { defeatProblems, findCandidacies } from './storyElections.fixture.ts';
 import { dueFates, type Fate, findFates } from './storyEntries.fixture.ts';
 import { factsOf, isAnswerTrue, leads, serverAt, type ToldStep } from './storyFacts.fixture.ts';
+import { placeProblems } from './storyPlaces.fixture.ts';
 import { begins, judgeLine, type Run, subjectsIn, type Verdict } from './storySentences.fixture.ts';
 
 function observe(steps: readonly ToldStep[]): Run {
@@ -78,6 +80,12 @@ export function storyProblems(steps: readonly ToldStep[], seen: Set<string>): st
         run.candidacies,
         now,
       ),
+      ...[shrunk, opened].flatMap((all) =>
+        placeProblems(
+          steps,
+          all.flatMap((block) => block.rows),
+        ),
+      ),
       ...fateProblems(run, verdicts, now),
       ...shrunk.flatMap((block, i) => shrinkingProblems(block, opened[i]!)),
       ...[shrunk, opened].flatMap((all) => actionProblems(all, steps.slice(0, now + 1), seen)),
@@ -106,6 +114,7 @@ export function storyProblems(steps: readonly ToldStep[], seen: Set<string>): st
         : ['wrong arrivals']),
       ...lineProblems(rows, from, step),
       ...orderProblems(last, rows, run.facts.filter(isRecent)),
+      ...placeProblems(steps, rows),
       ...requestProblems(steps, step, seen),
       ...(isWhole ? wholeProblems(step, block) : []),
     ];

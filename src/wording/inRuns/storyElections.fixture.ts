@@ -131,6 +131,19 @@ export function explainsDefeat(
   const reached = asked.map(({ voter }) => voter.id);
   if (reason.startsWith('it reached')) return names(reason, reached) && !isQuorum(server, [server.id, ...reached]);
   if (reason.startsWith('too few of its votes')) return isQuorum(server, given) && !isQuorum(server, votes);
+  // Time is no reason if too many voters were paused.
+  const during = steps.slice(candidacy.start, end + 1).flatMap(({ events }) => events);
+  const held = during
+    .filter((event) => event.type === 'MessageHeld' && event.step < end)
+    .flatMap((event) => ('envelope' in event ? event.envelope : []))
+    .filter(
+      ({ from, message }) => from === server.id && message.type === 'RequestVote' && message.term === candidacy.term,
+    )
+    .map(({ to }) => to);
+  const awake = voterLists(server)
+    .flat()
+    .filter((id) => reached.includes(id) || !held.includes(id));
+  if (ending !== 'crashed' && !isQuorum(server, awake)) return false;
   return end <= now && reason.startsWith(`it ${ending} `);
 }
 

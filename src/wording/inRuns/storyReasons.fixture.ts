@@ -1,8 +1,10 @@
 // For tests: judges the English of a story's reasons by a run's worlds and raw events.
+
 import { isEqual } from '../../model/base/isEqual.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import type { Op } from '../../model/kv/kv.ts';
+import { shardOf } from '../../model/kv/shard.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { clerksOf, nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { idsIn, leads, names, type ToldStep, voterLists } from './storyFacts.fixture.ts';
@@ -19,7 +21,14 @@ export function isStandingTrue(world: World, text: string): boolean {
   const isFollowed = (server: ServerNode) => wouldBeFollowed(world, server);
   if (text.includes(' groups ')) {
     const able = leaders.filter((server) => server.health === 'up' && getsQuorum(world, server) && isFollowed(server));
-    return new Set(able.map(({ group }) => group)).size === working;
+    const countStores = (servers: readonly ServerNode[]) =>
+      new Set(servers.filter(({ machine }) => machine.kind === 'shardKv').map(({ group }) => group)).size;
+    const hasController = able.some(({ machine }) => machine.kind !== 'shardKv');
+    return (
+      countStores(able) === working &&
+      countStores(serversOf(world)) === all &&
+      hasController !== text.endsWith('had none.')
+    );
   }
   if (text === 'No server led.') return !leaders.some(isFollowed);
   const leader = leaders.find(({ id }) => id === idsIn(text)[0]);
@@ -89,6 +98,18 @@ export function isWaitTrue(world: World, op: Op, sentence: string): boolean {
     const isLeader = server.raft.role.kind === 'leader' && server.raft.currentTerm === Math.max(...terms);
     if (text.endsWith('no longer led.')) return !isLeader;
     return isLeader && isMinorityTrue(world, server, text);
+  }
+  if (text.includes('for shard')) {
+    const shard = Number(/shard (\d+)/.exec(text)?.[1]);
+    const phases = Object.values(world.ghost.store.furthest).map(
+      ({ machine }) => machine.kind === 'shardKv' && machine.shards[shard]?.phase,
+    );
+    return (
+      'key' in op &&
+      shardOf(op.key, world.setup.shards) === shard &&
+      phases.some(Boolean) &&
+      !phases.includes('serving')
+    );
   }
   if (text.startsWith('No log had')) return copies.length === 0;
   if (text.startsWith('Another entry')) {

@@ -1,6 +1,7 @@
 // The caption of a sharded store in which shards move between groups.
 
 import type { ShardId } from '../../model/base/ids.ts';
+import { serves } from '../../model/kv/groupShards.ts';
 import { NO_OWNER } from '../../model/kv/shard.ts';
 import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import type { World } from '../../model/world.ts';
@@ -15,7 +16,6 @@ import {
   isShardLost,
   isShardServed,
   type ShardMove,
-  serves,
   shardsAtOldOwners,
   usableShards,
 } from './shardSummary.ts';
@@ -144,24 +144,14 @@ export function unusableText(shards: readonly ShardId[]): string {
 /** Says where the shards come from, with one sentence per configuration: `Configuration 2 takes shard 4 from group 100.` */
 function moveSourcesText(moves: readonly ShardMove[]): string {
   const nums = [...new Set(moves.map(({ num }) => num))].sort((a, b) => a - b);
-  return sentences(...nums.map((num) => configSourcesText(num, moves, nums.length > 1)));
+  return sentences(...nums.map((num) => configSourcesText(num, moves)));
 }
 
-function configSourcesText(num: number, all: readonly ShardMove[], isPart: boolean): string {
+function configSourcesText(num: number, all: readonly ShardMove[]): string {
   const moves = all.filter((move) => move.num === num);
   const sources = [...new Set(moves.map(({ from }) => from))];
   if (sources.length > MAX_NAMED_GROUPS) {
-    return isPart
-      ? t`Configuration ${num} takes ${shardsText(moves.map(({ shard }) => shard))} from ${sources.length} groups.`
-      : t`Configuration ${num} takes them from ${sources.length} groups.`;
-  }
-  const [source, ...others] = sources;
-  if (!isPart && source !== undefined && others.length === 0) {
-    return plural(
-      moves.length,
-      t`Configuration ${num} takes it from group ${source}.`,
-      t`Configuration ${num} takes them from group ${source}.`,
-    );
+    return t`Configuration ${num} takes ${shardsText(moves.map(({ shard }) => shard))} from ${sources.length} groups.`;
   }
   const parts = sources.map((gid) => {
     const shards = moves.filter(({ from }) => from === gid).map(({ shard }) => shard);

@@ -114,7 +114,7 @@ describe('the caption of a sharded store', () => {
 
   it('names all shards on their way, and where from', () => {
     expect(captionLine(storeUntil(isMoving))).toBe(
-      'Shards 2 and 3 are moving to group 101. Configuration 2 takes them from group 100. They’re unavailable until the new owner has installed them. All other shards still work.',
+      'Shards 2 and 3 are moving to group 101. Configuration 2 takes shards 2 and 3 from group 100. They’re unavailable until the new owner has installed them. All other shards still work.',
     );
   });
 
@@ -144,7 +144,7 @@ wait 200
       'cut s1, s2, s3 > group 100\n',
     );
     expect(captionLine(deaf)).toBe(
-      'Shards 2 and 3 are due to move to group 101. The link between the leaders s3 and n3 is cut. Configuration 2 takes them from group 100. Group 100 hasn’t switched to the new configuration yet and still serves the shards. All other shards still work.',
+      'Shards 2 and 3 are due to move to group 101. The link between the leaders s3 and n3 is cut. Configuration 2 takes shards 2 and 3 from group 100. Group 100 hasn’t switched to the new configuration yet and still serves the shards. All other shards still work.',
     );
   });
 

@@ -3,22 +3,14 @@
 
 import type { GroupId, NodeId, ShardId } from '../../model/base/ids.ts';
 import { at } from '../../model/base/list.ts';
+import { type ShardWorld, serves, shardStateOf } from '../../model/kv/groupShards.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
-import { servesShardWith } from '../../model/kv/servesShard.ts';
-import {
-  CONTROLLER_GROUP,
-  gidsOf,
-  NO_OWNER,
-  type ShardKvState,
-  type ShardPhase,
-  shardOf,
-} from '../../model/kv/shard.ts';
+import { CONTROLLER_GROUP, gidsOf, NO_OWNER, type ShardPhase, shardOf } from '../../model/kv/shard.ts';
 import type { ShardConfig } from '../../model/kv/shardConfig.ts';
 import { announcedConfig, groupConfig, shardConfigsOf } from '../../model/kv/worldShardConfigs.ts';
 import type { Network } from '../../model/network/reach.ts';
 import {
   actingLeaders,
-  groupMachine,
   hasRunningMajority,
   leaderOf,
   reachesMajority,
@@ -36,22 +28,7 @@ export interface StoredShard {
   readonly isServed: boolean;
 }
 
-type ShardWorld = Pick<World, 'processes' | 'nodes' | 'ghost' | 'setup'>;
 export type LinkedWorld = ShardWorld & Network;
-
-/** With a bug on only some servers, their states differ. The leader's decides, unless it lags. */
-function shardStateOf(world: ShardWorld, gid: GroupId): ShardKvState | undefined {
-  const [leader, furthest] = [leaderOf(world, gid), world.ghost.store.furthest[gid]];
-  const machine = leader && leader.raft.lastApplied === furthest?.index ? leader.machine : groupMachine(world, gid);
-  return machine?.kind === 'shardKv' ? machine : undefined;
-}
-
-/** Whether a group would run a request for the shard once it's committed. The leader answers, so its bugs count. */
-export function serves(world: ShardWorld, gid: GroupId, shard: ShardId): boolean {
-  const machine = shardStateOf(world, gid);
-  const { bugs = [] } = leaderOf(world, gid) ?? serversInGroup(world, gid)[0] ?? {};
-  return machine !== undefined && servesShardWith(bugs)(machine.shards[shard], machine);
-}
 
 /** Whether a group has the shard's data, and hasn't frozen it. */
 function holds(world: ShardWorld, gid: GroupId, shard: ShardId): boolean {

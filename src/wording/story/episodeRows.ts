@@ -3,7 +3,7 @@
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
-import type { Episode, Outcome, RequestProgress } from '../../model/story.ts';
+import { type Episode, isDefeat, type Outcome, type RequestProgress } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { opTextInQuotes } from '../text/op.ts';
@@ -71,11 +71,12 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
   return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }];
 }
 
-/** Whether the outcome belongs to an election that the episode's actions haven't caused. A request causes none. */
+/** Whether this is an election's outcome that the episode's actions haven't caused. A request causes none. */
 function isAside(outcome: Outcome, episode: Episode, { setup }: World): boolean {
   if (!isOfElection(outcome)) return false;
   const isForced = 'isForced' in outcome && outcome.isForced;
-  const wasDue = !isForced && outcome.nodes.every((id) => episode.dueCandidates.includes(id));
+  const due = isDefeat(outcome) ? episode.unhindered : episode.dueCandidates;
+  const wasDue = !isForced && outcome.nodes.every((id) => due.includes(id));
   return wasDue || (hasOnlyRequests(episode) && setup.shards === 0);
 }
 

@@ -2,7 +2,7 @@
 
 import type { EventRef } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { countOutcomes, type Defeat, type Episode, isDefeat, type Outcome } from '../../model/story.ts';
+import { countOutcomes, type Defeat, type Episode, isDefeat, type Outcome, type OutcomeOf } from '../../model/story.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { capitalGroupName } from '../shards/groupNames.ts';
@@ -85,15 +85,26 @@ export const isOfElection = ({ kind }: Outcome): boolean =>
 function placeOf(first: Outcome, { outcomes, tallies }: Pick<Episode, 'outcomes' | 'tallies'>): number {
   // The step of a defeat that counts on keeps changing, and its line must stand still.
   if (first.home !== undefined && isDefeat(first)) return Number.MAX_SAFE_INTEGER;
-  // A retry is told with its answer, which comes after the copy that it has caused.
-  const copy =
-    first.kind === 'retried' && outcomes.find((other) => other.kind === 'skipped' && isEqual(other.op, first.op));
-  if (copy && copy.ref.step < first.ref.step) return copy.ref.step - 0.5;
+  if (first.kind === 'retried') return placeOfRetry(first, outcomes);
   const earlier = first.kind === 'steppedDown' ? outcomes.slice(0, outcomes.indexOf(first)) : [];
   const repair = earlier
     .slice(earlier.findLastIndex(isOfElection) + 1)
     .find(({ kind, group }) => group === first.group && ['deleted', 'installed', 'caughtUp'].includes(kind));
   return tallies[first.kind]?.ref.step ?? (repair ? repair.ref.step - 0.5 : first.ref.step);
+}
+
+/**
+ * A retry is told with its answer, and stands above the skipped copy that it has caused. It passes no other news on its
+ * way there, such as the commit that the answer had to wait for.
+ */
+function placeOfRetry({ op, ref }: OutcomeOf<'answered' | 'retried'>, outcomes: readonly Outcome[]): number {
+  const earlier = outcomes.filter((other) => other.ref.step < ref.step);
+  const copy = earlier.find((other) => other.kind === 'skipped' && isEqual(other.op, op));
+  if (!copy) return ref.step;
+  const isNews = ({ kind, home }: Outcome): boolean =>
+    weightOf(kind) === 'major' && home === undefined && kind !== 'skipped' && kind !== 'retried';
+  const passesNews = earlier.some((other) => other.ref.step >= copy.ref.step && isNews(other));
+  return passesNews ? ref.step : copy.ref.step - 0.5;
 }
 
 /** A server catches up after its deletion, so it joins no line that stands above that. */

@@ -41,6 +41,8 @@ export function obstacleText(obstacle: Obstacle): string {
       const { client, leader: server } = obstacle;
       return t`Answers from ${server} don’t get through to ${client}.`;
     }
+    case 'moving-shard':
+      return t`The request waits for shard ${obstacle.shard}, which hasn’t finished moving.`;
     case 'only-for':
       return t`The request is only for ${obstacle.server}.`;
     case 'attempt':
@@ -119,6 +121,8 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
       return t`“${request}” waited, because ${obstacle.client} was cut off from ${obstacle.leader}.`;
     case 'answers-cut':
       return t`“${request}” waited, because ${obstacle.leader}’s answers couldn’t reach ${obstacle.client}.`;
+    case 'moving-shard':
+      return t`“${request}” waited for shard ${obstacle.shard}, which hadn’t finished moving.`;
     case 'only-for':
       return t`“${request}” waited, because it was only for ${obstacle.server}, and another server led.`;
   }

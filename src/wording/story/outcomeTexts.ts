@@ -175,7 +175,7 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   waited: {
     topic: 'commands',
     weight: 'major',
-    likeness: ({ op }) => op,
+    likeness: ({ op, obstacle }) => [op, obstacle.kind],
     alike: ({ op, obstacle }) => waitedText(op, obstacle),
     mixed: (_, times, all) =>
       sentences(

@@ -117,9 +117,10 @@ export function standingText(standing: Standing): string {
   if (standing.of === 'nobody') return t`No server led.`;
   if (standing.of !== 'leader') {
     const { working, all } = standing;
-    return standing.of === 'groups'
+    if (standing.of === 'workers') return t`${working} of ${all} workers ran.`;
+    return standing.isControllerLed
       ? t`${working} of ${all} groups had a leader with a majority.`
-      : t`${working} of ${all} workers ran.`;
+      : t`${working} of ${all} groups had a leader with a majority, and the shard controller had none.`;
   }
   const { leader, extent } = standing;
   const { who: reached, size } = subjectOf(standing.reached);
