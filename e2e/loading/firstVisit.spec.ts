@@ -203,7 +203,7 @@ test('a browser that lacks a function is told which browsers work', async ({ pag
   await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
   for (const address of ['./', './offline.html']) {
     await page.goto(address, { waitUntil: 'load' });
-    await expect(page.getByRole('alert')).toContainText('Firefox 121');
+    await expect(page.getByRole('alert')).toContainText('iOS 17, Chrome or Edge 117, or Firefox 125');
   }
 });
 
