@@ -61,3 +61,24 @@ test('a user crashes a server and cuts a link by pointing, and repairs both @pho
   await expect(page.getByRole('menuitem', { name: 'Cut both ways' })).toBeEnabled();
   await expect(handle).toHaveCount(0);
 });
+
+test('a handle is never under the finger that has opened it', { tag: '@phone-only' }, async ({ playground, page }) => {
+  await playground.open('#v=1&p=figure-8&at=151.680');
+  for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+    await expect(page.locator('.log-strip')).toBeVisible();
+    await playground.frames(10);
+    const server = (await playground.node(id).locator('.hit').boundingBox())!;
+    const x = server.x + server.width / 2;
+    const y = server.y + server.height / 2;
+    await page.touchscreen.tap(x, y);
+    await expect(page.locator('.log-strip')).toBeHidden();
+    await playground.frames(10);
+    const box = (await page.locator('.stage-handle').boundingBox())!;
+    const gap = Math.hypot(
+      Math.max(0, box.x - x, x - box.x - box.width),
+      Math.max(0, box.y - y, y - box.y - box.height),
+    );
+    expect(gap, id).toBeGreaterThan(10);
+    await page.locator('.details-toggle').click();
+  }
+});

@@ -13,7 +13,7 @@ import { usePage } from '../../../store/store.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../../../widgets/useMedia.ts';
 import { messageSpace } from '../messages/messageSpace.ts';
 import { handleAction, placeHandle } from './handleLayout.ts';
-import { anchorOf, type Pointed, type PointedStage, usePointing } from './usePointing.ts';
+import { anchorOf, type Pointed, type PointedStage, useFingerSpace, usePointing } from './usePointing.ts';
 import './handle.css';
 
 /** The two looks of a handle have the same size, so that it stays under the pointer after a click. */
@@ -56,15 +56,16 @@ export default function Handle({ world, onLink, ...stage }: Props): ReactNode {
   // While the run plays, the handle stays still, and messages pass above it.
   const pausedAt = usePage(({ playing, shownAt }) => (playing || !pointed ? null : shownAt));
   const pausedWorld = pausedAt === null ? null : world;
+  const finger = useFingerSpace(layer, stage, pointed);
   const placed = useMemo(() => {
     const anchor = pointed && anchorOf(layout, pointed);
     if (!anchor) return null;
     const width = 2 * PADDING + Math.max(...LOOKS[pointed.target.kind].map(({ label }) => contentWidth(t(label))));
     const size = { width, height: HEIGHT[pointed.isTouch ? 'touch' : 'mouse'] };
     const messages = pausedWorld && pausedAt !== null ? messageSpace(pausedWorld, layout, pausedAt) : [];
-    const box = placeHandle(layout, anchor, size, messages, pointed.texts);
+    const box = placeHandle(layout, anchor, size, finger ? [...messages, finger] : messages, pointed.texts);
     return box && { target: pointed.target, anchor, box };
-  }, [pointed, layout, pausedWorld, pausedAt]);
+  }, [pointed, layout, pausedWorld, pausedAt, finger]);
   usePointing(layer, stage, placed, setPointed);
 
   const action = pointed && handleAction(world, pointed.target);

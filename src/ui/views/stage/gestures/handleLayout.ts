@@ -40,14 +40,14 @@ const DETOUR = { name: 10, text: 30, route: 20 };
 
 /**
  * Returns the best place for a handle around `anchor`, or null if there is no room. It's never on the anchor, where the second
- * half of a double click lands, nor on a process or one of `messages`. A server's handle is nearer to it than to any
+ * half of a double click lands, nor on a process or a `taken` place. A server's handle is nearer to it than to any
  * other. If it can, it also avoids routes, labels and `texts`.
  */
 export function placeHandle(
   layout: StageLayout,
   anchor: Disc,
   size: Size,
-  messages: readonly Disc[],
+  taken: readonly Disc[],
   texts: readonly Box[],
 ): Box | null {
   const processes = [
@@ -58,7 +58,7 @@ export function placeHandle(
   const isNearerToOther = (box: Box): boolean =>
     isOfServer && layout.servers.some(({ centre }) => distanceToBox(centre, box) < distanceToBox(anchor, box));
   const isFree = (box: Box): boolean =>
-    isWithin(box, layout.size) && !touches(box, messages) && !overlaps(box, processes) && !isNearerToOther(box);
+    isWithin(box, layout.size) && !touches(box, taken) && !overlaps(box, processes) && !isNearerToOther(box);
   const names = serverLabelBoxes(layout);
   const labels = [...cardObstacles(layout, {}), ...texts];
   // A dense stage has thousands of routes, and they leave no gaps.

@@ -1,5 +1,5 @@
 // Follows the server or link on which the mouse rests, or which a finger has tapped.
-import { type RefObject, useEffect, useEffectEvent, useRef } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { type Box, direction, distance, offsetPoint, type Point } from '../../../figures/geometry.ts';
 import { outlineRadius } from '../layout/footprint.ts';
 import { processCentre, serverPlace } from '../layout/layoutStage.ts';
@@ -14,6 +14,8 @@ export interface Pointed {
   readonly along: number;
   readonly aside: number;
   readonly isTouch: boolean;
+  /** Where in the window, in CSS px. */
+  readonly client: Point;
   /** The stage's texts at that moment. Later ones don't move the handle away from the pointer. */
   readonly texts: readonly Box[];
 }
@@ -31,7 +33,7 @@ function endsOf(layout: StageLayout, target: HandleTarget): readonly [Point, Poi
 }
 
 /** Returns what the handle goes beside, or null if that is no longer drawn. */
-export function anchorOf(layout: StageLayout, { target, along, aside, isTouch }: Pointed): Disc | null {
+export function anchorOf(layout: StageLayout, { target, along, aside, isTouch }: Omit<Pointed, 'client'>): Disc | null {
   const server = target.kind === 'node' ? serverPlace(layout, target.id) : undefined;
   if (server) return { ...server.centre, radius: outlineRadius(server.radius) + 4 };
   const ends = endsOf(layout, target);
@@ -50,6 +52,28 @@ export interface PointedStage {
   /** CSS px per stage unit. */
   readonly unit: number;
   readonly texts: readonly Box[];
+}
+
+function toStageUnits(svg: SVGSVGElement, unit: number, { x, y }: Point): Point {
+  const { left, top } = svg.getBoundingClientRect();
+  return { x: (x - left) / unit, y: (y - top) / unit };
+}
+
+/** Returns the room that a second tap needs. The first can change the layout, and move its server away from the finger. */
+export function useFingerSpace(
+  layer: RefObject<SVGGElement | null>,
+  { layout, unit }: PointedStage,
+  pointed: Pointed | null,
+): Disc | null {
+  const [space, setSpace] = useState<Disc | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the drawing can move in the window when its layout changes
+  useLayoutEffect(() => {
+    const svg = layer.current?.ownerSVGElement;
+    setSpace(
+      svg && pointed?.isTouch ? { ...toStageUnits(svg, unit, pointed.client), radius: POINTER_RADIUS.touch } : null,
+    );
+  }, [layer, layout, unit, pointed]);
+  return space;
 }
 
 /** `layer` is in the stage's SVG element. `shown` is the current handle. */
@@ -73,13 +97,13 @@ export function usePointing(
     if (event.type === 'pointerleave') return isTouch ? undefined : setPointed(null);
     if (!(event.target instanceof Node && svg.contains(event.target))) return setPointed(null);
 
-    const frame = svg.getBoundingClientRect();
-    const at = { x: (event.clientX - frame.left) / unit, y: (event.clientY - frame.top) / unit };
+    const client = { x: event.clientX, y: event.clientY };
+    const at = toStageUnits(svg, unit, client);
     const target = selectionFromElement(event.target);
     const show = (): void => {
       if (target?.kind !== 'node' && target?.kind !== 'link') return;
       const ends = endsOf(layout, target);
-      setPointed({ target, isTouch, texts, ...(ends ? placeOnLink(at, ends) : { along: 0, aside: 0 }) });
+      setPointed({ target, isTouch, client, texts, ...(ends ? placeOnLink(at, ends) : { along: 0, aside: 0 }) });
     };
     if (isTouch) {
       if (event.type === 'pointerdown') {
