@@ -14,7 +14,7 @@ import { printCommand } from '../../scenario/printCommand.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { withUserCommands } from '../store/selectors.ts';
-import { expandShortForm, parseRequest, retryOnMissingKey } from './typedRequest.ts';
+import { expandShortForm, looksLikeRequest, parseRequest, retryOnMissingKey } from './typedRequest.ts';
 
 const request = (typed: string): ReturnType<typeof parseRequest> =>
   parseRequest(expandShortForm(typed), 'c1', DEFAULT_SETUP);
@@ -48,6 +48,13 @@ it.each([
 ])('reads %s', (typed, line) => {
   const command = request(typed);
   expect(typeof command === 'string' ? command : printCommand(command)).toBe(`call ${line}`);
+});
+
+it('takes read for get, and write for put, but only from a client', () => {
+  expect(['read x', 'c2 Write x 1', 'read = 5'].map((typed) => request(typed))).toEqual(
+    ['get x', 'c2 put x 1', 'put read 5'].map((typed) => request(typed)),
+  );
+  expect(looksLikeRequest('read me')).toBe(false);
 });
 
 it.each(['x!=5', 'x==5', 'x＝＝5', 'x！＝5', 'x-=1', 'incr age', 'settle x 1'])(

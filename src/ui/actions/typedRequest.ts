@@ -52,23 +52,30 @@ const ASSIGNMENT = /^\s*(c\d+\s+)?("(?:\\.|[^"\\])*"|[^\s="]*[\p{L}\p{N}_])\s*(\
 const FULL_WIDTH_ASSIGNMENT =
   /^\s*([cｃ][\d０-９]+\s+)?("(?:\\.|[^"\\])*"|[“„＂][^"“”＂]*[“”＂]|[^\s=＝"]*[\p{L}\p{N}_])\s*([+＋]?)[=＝](?![=＝])/iu;
 const OPERATION_FIRST = new RegExp(String.raw`^\s*(c\d+\s+)?(${KV_OP_TYPES.join('|')}|del)\s`, 'i');
-const SET_FIRST = /^(\s*(?:(?:call\s+)?c\d+\s+)?)set(?=\s|$)/i;
+const asFirstWord = (word: string): RegExp =>
+  new RegExp(String.raw`^(\s*(?:(?:call\s+)?c\d+\s+)?)${word}(?=\s|$)`, 'i');
 
 /**
  * Rewrites `set x 5` and `x=5` to `put x 5`, and `x += a` to `append x a`. Other text stays as it is. The search doesn't take these
  * forms, because `set election timeout` is no request.
  */
-export function expandShortForm(typed: string, assignments = [ASSIGNMENT, FULL_WIDTH_ASSIGNMENT]): string {
+function expandWrite(typed: string, assignments: readonly RegExp[]): string {
   if (OPERATION_FIRST.test(typed)) return typed;
   const assignment = assignments.find((one) => one.test(typed));
   return assignment
     ? typed.replace(assignment, (_, client = '', key, plus) => `${client}${plus ? 'append' : 'put'} ${key} `)
-    : typed.replace(SET_FIRST, '$1put');
+    : typed.replace(asFirstWord('set'), '$1put');
 }
+
+/** A client's field also takes `read` and `write`. A cluster without clients keeps `read me` as a plain value. */
+export const expandShortForm = (typed: string): string =>
+  expandWrite(typed, [ASSIGNMENT, FULL_WIDTH_ASSIGNMENT])
+    .replace(asFirstWord('read'), '$1get')
+    .replace(asFirstWord('write'), '$1put');
 
 /** Whether the text begins as a request to a store does, with an operation and something after it. `x＝5` doesn't count. */
 export const looksLikeRequest = (typed: string): boolean =>
-  OPERATION_FIRST.test(expandShortForm(typed.replace(/^\s*call\s+(?=c\d)/i, ''), [ASSIGNMENT]));
+  OPERATION_FIRST.test(expandWrite(typed.replace(/^\s*call\s+(?=c\d)/i, ''), [ASSIGNMENT]));
 
 type Request = Extract<Command, { type: 'call' }>;
 
