@@ -261,3 +261,14 @@ test('a condition to run until is read whole, and so is its name', { tag: '@phon
   });
   expect(cut).toEqual([]);
 });
+
+test('on a tablet, the search box keeps its label to itself', async ({ playground, page }) => {
+  await playground.open('#v=1&p=figure-8&at=151.680');
+  await playground.tool('Write').click();
+  await expect(page.locator('.topbar-end').getByRole('button', { name: /Undo/ })).toBeVisible();
+  for (const width of [768, 820, 900]) {
+    await page.setViewportSize({ width, height: 1100 });
+    await playground.frames(5);
+    expect(await page.locator('.topbar-search').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  }
+});
