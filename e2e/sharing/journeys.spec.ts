@@ -162,3 +162,41 @@ test('a rewound run keeps its later actions, through a reload and another area',
   await page.keyboard.press('End');
   await playground.atStep(150);
 });
+
+test('a run that a lesson replaces is kept, and one that is only left isn’t', async ({ playground, page }) => {
+  await playground.open('#v=1&p=crash-the-leader&stop=24');
+  await playground.area('Play');
+  await playground.command('call c1 put x early');
+  await playground.area('Learn');
+  await playground.area('Play');
+  await expect(playground.story).toContainText('put x early');
+  await playground.command('call c2 put x mine');
+  await page.goBack();
+  await page
+    .locator('.learn')
+    .getByRole('button', { name: /^(Continue|Finish|Next)/ })
+    .click();
+  await page.getByRole('button', { name: 'Go on in Play' }).click();
+  await expect(page.getByText('Your earlier run is kept')).toBeVisible();
+  await playground.menu('Save or load your work');
+  const versions = page.getByRole('region', { name: 'Other versions' });
+  await versions.getByText('Your cluster', { exact: true }).click();
+  await versions.getByRole('button', { name: 'Open this run' }).click();
+  await expect(playground.story).toContainText('c1 and c2 sent 2 writes');
+});
+
+test('the next visit opens at the reader’s stop, after a look at Play', async ({ playground, page, context }) => {
+  await playground.open('');
+  await playground.node('n1').click();
+  const stop = (number: number) => `.lesson-dots li:nth-child(${number}) [aria-current]`;
+  await expect(page.locator(stop(2))).toBeAttached();
+  await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
+  await playground.area('Learn');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"stop":3');
+  const next = await context.newPage();
+  await next.goto('./');
+  await expect(next.locator(stop(3))).toBeAttached();
+  await next.close();
+});

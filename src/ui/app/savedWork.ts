@@ -2,7 +2,6 @@
 
 import { createStore } from 'zustand/vanilla';
 import { createDecoder, decodeText } from '../../files/decodeText.ts';
-import { encodeLink } from '../../links/link.ts';
 import { USER_RULE_IDS, type UserRuleId } from '../../model/raft/userRule.ts';
 import { t } from '../../translations/translate.ts';
 import { encodingProblemText } from '../../wording/problems/encoding.ts';
@@ -14,15 +13,12 @@ import { readExercises, saveExercises } from '../store/exercises.ts';
 import { LESSON_DRAFT_KEY, replaceLessonDraft } from '../store/lessonDraft.ts';
 import { saveLessonProgress } from '../store/progress.ts';
 import { unfinishedQuestions, writeQuestionDrafts } from '../store/questionDrafts.ts';
-import { addBackups, type Backup, deleteBackup } from '../store/saved.ts';
-import { screenOfArea } from '../store/screen.ts';
+import { addBackups, type Backup, deleteBackup, RUN_KEY } from '../store/saved.ts';
 import { selectArea } from '../store/selectors.ts';
-import { STORAGE_KEYS } from '../store/storage.ts';
-import { type PageState, pageStore } from '../store/store.ts';
+import { pageStore } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
 import {
   codeBackup,
-  RUN_KEY,
   readSavedWork,
   readWorkFile,
   type SavedWork,
@@ -31,20 +27,13 @@ import {
   workToImport,
 } from '../store/workFile.ts';
 import { downloadFile } from '../widgets/downloadFile.ts';
-import { currentLink } from './permalink.ts';
-import { readVisit } from './savedVisit.ts';
+import { linkToPlayRun } from './playRun.ts';
 
 /** Browsers store about 5 million characters per site, and a character takes up to three bytes. */
 const MAX_FILE_BYTES = 16_000_000;
 
 /** The message about the last imported file; null if no file was imported. */
 export const workImportStore = createStore<{ readonly text: string; readonly isRefused: boolean } | null>()(() => null);
-
-/** Returns the link to the run that Play shows, or showed last in this tab. Null if there is none. */
-export function linkToPlayRun(state: PageState): string | null {
-  if (state.world === null || state.runArea !== 'play') return readVisit(STORAGE_KEYS.left('play'))?.link ?? null;
-  return encodeLink(currentLink({ ...state, screen: screenOfArea(state, 'play') }));
-}
 
 export function saveWorkToFile(): void {
   const text = workFileText(linkToPlayRun(pageStore.getState()));

@@ -28,6 +28,7 @@ import { toFile } from './keptLogs.ts';
 import { applyLanguageFromUrl } from './language.ts';
 import { pendingNavigation, queueNavigation } from './navigationQueue.ts';
 import { openFromUrl, servedFileToken } from './openFromUrl.ts';
+import { watchReplacedRuns } from './playRun.ts';
 import { restoreSavedVisit, restoreVisit, warnIfOld } from './restoreVisit.ts';
 import { firstReleaseVisit, readVisit, type Visit } from './savedVisit.ts';
 import { storeVisit } from './storeVisit.ts';
@@ -209,4 +210,5 @@ export function watchVisits(): void {
     entry += 1;
     markNewEntry('pushState');
   });
+  watchReplacedRuns();
 }

@@ -21,12 +21,18 @@ import {
 /** A saved text that was replaced by another text. */
 export interface Backup {
   /**
-   * What the text was: `draft`, `lesson-draft`, `question`, `question-draft`, `run`, `code.<rule id>`, or the storage
-   * key of an unreadable value.
+   * What the text was: `draft`, `lesson-draft`, `question`, `question-draft`, `run`, `replaced-run`,
+   * `code.<rule id>`, or the storage key of an unreadable value.
    */
   readonly of: string;
   readonly text: string;
 }
+
+/** The `of` value of a backup whose text is the link to a run. */
+export const RUN_KEY = 'run';
+
+/** The same for a run of Play that another area has replaced. */
+export const REPLACED_RUN_KEY = 'replaced-run';
 
 const EMPTY: SavedFields = { version: SAVED_VERSION };
 

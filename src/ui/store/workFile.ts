@@ -6,7 +6,7 @@ import { type CodeByRule, parseSavedExercises, type SavedExercises } from './exe
 import { LESSON_DRAFT_KEY } from './lessonDraft.ts';
 import { type LessonProgress, parseLessonProgress } from './progress.ts';
 import { parseQuestionDrafts, type QuestionDraft, questionsToImport } from './questionDrafts.ts';
-import { type Backup, isSameBackup, parseBackups, readSaved } from './saved.ts';
+import { type Backup, isSameBackup, parseBackups, RUN_KEY, readSaved } from './saved.ts';
 import {
   arrayOrEmpty,
   migrateSaved,
@@ -19,9 +19,6 @@ import { readStorage, STORAGE_KEYS } from './storage.ts';
 
 /** The value of the file's first field, `format`, which identifies the file. */
 export const WORK_FILE_FORMAT = 'raft-playground-work';
-
-/** The `of` value of a backup whose text is the link to a run. */
-export const RUN_KEY = 'run';
 
 export interface SavedWork {
   readonly progress: LessonProgress;

@@ -7,14 +7,8 @@ import { USER_RULE_IDS } from '../../../model/raft/userRule.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
-import {
-  linkToPlayRun,
-  loadWorkFile,
-  restoreBackup,
-  ruleOfBackup,
-  saveWorkToFile,
-  workImportStore,
-} from '../../app/savedWork.ts';
+import { linkToPlayRun } from '../../app/playRun.ts';
+import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
 import { storageFailedText } from '../../app/unsavedWork.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/lessonDraft.ts';
 import {
@@ -24,11 +18,11 @@ import {
   questionText,
   unfinishedQuestions,
 } from '../../store/questionDrafts.ts';
-import { type Backup, makeRoom } from '../../store/saved.ts';
+import { type Backup, makeRoom, REPLACED_RUN_KEY, RUN_KEY } from '../../store/saved.ts';
 import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/storage.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
-import { RUN_KEY, readSavedWork } from '../../store/workFile.ts';
+import { readSavedWork } from '../../store/workFile.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { useFilePicker } from '../../widgets/useFilePicker.ts';
@@ -170,9 +164,10 @@ function OtherVersion({ copy }: { readonly copy: Backup }): ReactElement {
   const onDelete = (): void => makeRoom([copy]);
   if (of === QUESTION_DRAFT_KEY)
     return <Item name={firstLine(text)} about={t`A draft of a question`} text={text} onDelete={onDelete} />;
-  if (of === RUN_KEY) {
+  if (of === RUN_KEY || of === REPLACED_RUN_KEY) {
+    const about = of === RUN_KEY ? t`A run from a file` : t`An earlier run of Play`;
     return (
-      <Item {...describeRun(text)} about={t`A run from a file`} onDelete={onDelete}>
+      <Item {...describeRun(text)} about={about} onDelete={onDelete}>
         <Button className="small" onClick={() => openRun(text)}>{t`Open this run`}</Button>
       </Item>
     );

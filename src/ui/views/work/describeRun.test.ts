@@ -7,3 +7,10 @@ it('shows a run’s text, but none of a link for students or a damaged link', ()
   for (const link of [QUESTION_LINKS_1_0.question, 'v=1&s=?'])
     expect(describeRun(link)).toEqual({ name: null, text: '' });
 });
+
+it.each([
+  ['title Your cluster', 'Your cluster'],
+  ['nodes 3', 'Untitled'],
+])('names a run with %j as Play does', (setup, name) => {
+  expect(describeRun(`v=1&t=${encodeURIComponent(`raft 1\n${setup}\n@0 timeout n1`)}`).name).toBe(name);
+});
