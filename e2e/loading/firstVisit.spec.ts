@@ -183,8 +183,8 @@ test('a clip waits under a pressed poster, and a release without a click ends th
 });
 
 for (const [why, address, script, text] of [
-  ['doesn’t arrive', './en/question-split-brain.html', null, /hasn’t started.*Safari or iOS 16\.4/],
-  ['can’t be parsed', './?lang=zh#v=1&p=figure-8', '(?', /没有启动.*16\.4/],
+  ['doesn’t arrive', './en/question-split-brain.html', null, /hasn’t started.*Safari or iOS 17/],
+  ['can’t be parsed', './?lang=zh#v=1&p=figure-8', '(?', /没有启动.*iOS 17/],
 ] as const) {
   test(`if the script ${why}, the page says so and offers a reload`, async ({ page }) => {
     await page.route('**/assets/index-*.js', (route) =>

@@ -22,9 +22,9 @@ export function placeProblems(steps: readonly ToldStep[], rows: readonly StoryRo
     if (loser && faults.some(({ ref }) => canWin(ref.step - 1) && !canWin(ref.step)))
       return `“${text}” is the action’s doing`;
 
-    const [, candidate, term] = /(\w+) lost term (\d+)/.exec(text) ?? [];
+    const [, candidate] = /(\w+) lost (?:term )?\d+/.exec(text) ?? [];
     const isDeposing = (below: (typeof lines)[number]) =>
-      below.episode > episode && below.text.includes(`heard of term ${term} from ${candidate}, and stepped down`);
-    return passed.some(isDeposing) ? `“${text}” stands above the step-down that its election has caused` : [];
+      below.episode > episode && below.text.includes(`from ${candidate}, and stepped down`);
+    return passed.some(isDeposing) ? `“${text}” stands above an earlier step-down that its server has caused` : [];
   });
 }
