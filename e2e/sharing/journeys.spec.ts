@@ -170,7 +170,7 @@ test('a run that a lesson replaces is kept, and one that is only left isn’t', 
   await playground.area('Learn');
   await playground.area('Play');
   await expect(playground.story).toContainText('put x early');
-  await playground.command('call c2 put x mine');
+  await playground.command('crash n2');
   await page.goBack();
   await page
     .locator('.learn')
@@ -182,7 +182,7 @@ test('a run that a lesson replaces is kept, and one that is only left isn’t', 
   const versions = page.getByRole('region', { name: 'Other versions' });
   await versions.getByText('Your cluster', { exact: true }).click();
   await versions.getByRole('button', { name: 'Open this run' }).click();
-  await expect(playground.story).toContainText('c1 and c2 sent 2 writes');
+  await expect(playground.story).toContainText('You crashed n2');
 });
 
 test('the next visit opens at the reader’s stop, after a look at Play', async ({ playground, page, context }) => {
@@ -192,7 +192,7 @@ test('the next visit opens at the reader’s stop, after a look at Play', async 
   await expect(page.locator(stop(2))).toBeAttached();
   await playground.area('Play');
   await expect(playground.scenarioButton).toContainText('Your cluster');
-  await playground.area('Learn');
+  await page.goBack();
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"stop":3');
   const next = await context.newPage();

@@ -48,6 +48,8 @@ export function findUnseen(page: Page): Promise<string[]> {
         // A narrow stage shows a button with the newest line in place of the story, and a wide one has no such button.
         const hasButton = caption.querySelector('.story-newest[aria-expanded=false]')?.checkVisibility();
         if (element.closest(hasButton ? '.story > :not(.story-newest)' : '.story-newest')) continue;
+        // The stage leaves out the rows for which it has no room. layout/newestLine.spec.ts checks which stay.
+        if (element.closest('.story.short li[hidden]')) continue;
         // Whatever cuts a text takes its first or its last letter.
         for (const { index, 0: letter } of text.matchAll(/(?<=^\s*)\S|\S(?=\s*$)/gu)) {
           const range = new Range();

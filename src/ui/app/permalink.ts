@@ -36,6 +36,7 @@ import type { Session } from '../session/session.ts';
 import type { AreaId } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { selectHasDetails } from '../store/phoneDetails.ts';
+import { REPLACED_RUN_KEY, readBackups } from '../store/saved.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import {
   selectAnnotations,
@@ -203,7 +204,8 @@ export async function openLink(
   }
   if (shown.scenario.script !== read.scenario.script) return null; // the user has opened something else
   showView(store, { ...link, preset: shown.preset });
-  store.setState((state) => ({ shared: visit ? (visit.shared ?? null) : sharedMoment(state) }));
+  const isOwn = visit !== null || readBackups().some(({ of, text }) => of === REPLACED_RUN_KEY && `#${text}` === hash);
+  store.setState((state) => ({ shared: isOwn ? (visit?.shared ?? null) : sharedMoment(state) }));
   if (!visit && store.getState().shared) showSharedViewOnPhone(store);
   else if (hidesSelection(store.getState())) store.setState({ tab: 'inspector' });
   if (target.isStopGone) notify(store, { tone: 'warning', ...goneStopTexts(), action: null });

@@ -17,6 +17,7 @@ import {
   replaceUrlFragment,
   STORAGE_KEYS,
   type StorageKey,
+  saveStartArea,
   writeStorage,
 } from '../store/storage.ts';
 import { type PageState, pageStore } from '../store/store.ts';
@@ -142,6 +143,8 @@ export async function handlePopState(state: unknown): Promise<void> {
 /** Returns false if the entry has no visit that can be opened. */
 async function returnToEntry(slot: StorageKey): Promise<boolean> {
   const visit = readVisit(slot);
+  // A reader who has gone back to their lesson expects it at the next visit, as after a click on Learn.
+  if (visit?.area === 'learn' && !isEmbedded) saveStartArea('learn');
   const isDebugStart = visit?.area === 'debug' && visit.link !== null;
   if (visit === null || (areaHasRun(visit.area) && !isDebugStart)) return restoreSavedVisit(slot);
   // This screen shows no run. The one that was loaded behind it must not replace a later one.

@@ -6,6 +6,7 @@ it.each([
   ['minor minor major future future', 4, 4, [0, 1, 2, 3]],
   ['minor minor minor minor major', 3, 3, [2, 3, 4]],
   ['major minor major', 3, 1, [0, 2]],
+  ['minor major minor', 3, 1, [1, 2]],
   ['chosen major major', 2, 2, [0, 2]],
   ['major major', 0, 0, [1]],
 ])('of the rows “%s”, with room for %i major or %i minor ones, keeps %j', (ranks, major, minor, kept) => {

@@ -19,12 +19,15 @@ export function fittingRows<Row extends MeasuredRow>(rows: readonly Row[], room:
   let height = 0;
   function keepWhileFitting(candidates: readonly Row[], limit: number): void {
     for (const row of candidates) {
+      if (kept.includes(row)) continue;
       if (kept.length > 0 && height + row.height > limit) return;
       kept.push(row);
       height += row.height;
     }
   }
   keepWhileFitting([...ranked('chosen'), ...ranked('major').reverse()], room.major);
+  // The newest row doesn't give way to the texts below it, even if it's a minor one.
+  keepWhileFitting(rows.filter(({ rank }) => rank !== 'future').slice(-1), room.major);
   keepWhileFitting([...ranked('minor').reverse(), ...ranked('future')], room.minor);
   return rows.filter((row) => kept.includes(row));
 }
