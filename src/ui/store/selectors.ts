@@ -75,6 +75,9 @@ export const selectIsSheetOpen = (state: PageState) => selectOpenSheet(state) !=
 export const selectTab = (state: PageState) => state.tab;
 /** Whether a wide page shows the panel of the step. A link opens it by its tab. */
 export const selectIsStepOpen = ({ isStepOpen, tab }: PageState): boolean => isStepOpen || tab === 'step';
+/** Whether the user steps, and the run rests at a step's own instant, not between two steps. */
+export const selectIsStepMarked = (state: PageState): boolean =>
+  selectIsResting(state) && selectIsStepOpen(state) && state.shownAt === state.world?.now;
 export const selectEnlargedPanel = (state: PageState) => state.large;
 export const selectNotices = (state: PageState) => state.notices;
 export const selectFatalError = (state: PageState) => state.fault;

@@ -1,4 +1,5 @@
 // Draws the servers, clerks and messages at the time shown, and handles the gestures on them.
+
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useState } from 'react';
 import type { GroupId, NodeId } from '../../../model/base/ids.ts';
 import { messageId } from '../../../model/network/message.ts';
@@ -20,7 +21,13 @@ import { arrowSteps } from '../../lessons/sideArrows.ts';
 import { selectCheckedKey } from '../../store/checkedKey.ts';
 import { selectIsWorkloadPlaying } from '../../store/freePlay.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
-import { selectIsLesson, selectLessonFocus, selectMissingData, selectSelection } from '../../store/selectors.ts';
+import {
+  selectIsLesson,
+  selectIsStepMarked,
+  selectLessonFocus,
+  selectMissingData,
+  selectSelection,
+} from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { groupBorderColor } from '../../theme/groupColor.ts';
 import { lazyView } from '../../widgets/lazyView.ts';
@@ -52,6 +59,8 @@ import { ServerNames } from './servers/ServerNames.tsx';
 import { needsKeyNote, showsAppend } from './servers/serverData.ts';
 import { membershipByServer, oldLeaders, termBadgeText } from './servers/serverTexts.ts';
 import { MIN_RADIUS_FOR_NAME } from './shards/layoutGroups.ts';
+import { StepBand } from './step/StepBand.tsx';
+import { findStepMarks } from './step/stepMarks.ts';
 import { useStable } from './useStable.ts';
 import './stage.css';
 
@@ -101,6 +110,8 @@ export function ClusterDrawing({
   const [linkOfHandle, setLinkOfHandle] = useState('');
   const hasHandle = usePage(({ screen }) => mode === 'play' && screen.kind === 'play');
   const about = usePage((state) => (mode === 'lesson' ? selectLessonFocus(state) : null));
+  const stepEvents = usePage((state) => (mode === 'play' && selectIsStepMarked(state) ? state.events : null));
+  const marks = stepEvents && findStepMarks(stepEvents, world.step);
   const isBusy = usePage(selectIsWorkloadPlaying);
   const missing = usePage(selectMissingData);
   const { clerks: someClerks, groups: someGroups, withoutRaft } = world.ghost.services ?? {};
@@ -188,7 +199,10 @@ export function ClusterDrawing({
         </g>
         {layout.dense && layout.rings.length === 1 && <RingOutlines layout={layout} keys={keys} />}
         {keyNote && <KeyNote {...keyNote} />}
-        <ProcessHighlights layout={layout} pointed={highlightedProcesses(about, world).join(' ')} />
+        <ProcessHighlights layout={layout} pointed={marks?.actor ?? highlightedProcesses(about, world).join(' ')} />
+        {marks?.paths.map((path) => (
+          <StepBand key={`${path.from}>${path.to}`} layout={layout} path={path} />
+        ))}
         <LinkLines
           wiring={wiring}
           layout={layout}
@@ -289,6 +303,7 @@ export function ClusterDrawing({
           layout={layout}
           focused={focus.message}
           taken={texts}
+          markedStep={marks?.step ?? null}
         />
         <GestureLines gesture={gesture} layout={layout} wiring={wiring} />
       </svg>

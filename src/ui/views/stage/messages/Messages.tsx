@@ -1,9 +1,9 @@
 // Draws the messages in flight in SVG. This is the only layer of the stage that is laid out in every frame. Of the messages
 // that the canvas paints (canvasShare.ts), only selected, hovered and focused ones are drawn here.
 
-import { memo, useMemo } from 'react';
+import { memo, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { linkId, type MessageId } from '../../../../model/base/ids.ts';
+import { linkId, type MessageId, type StepIndex } from '../../../../model/base/ids.ts';
 import { type Envelope, messageId } from '../../../../model/network/message.ts';
 import { isLostAtCut } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
@@ -50,6 +50,7 @@ const MAX_LABELS_PAUSED = 14;
 const MAX_LABELS_PLAYING = 8;
 /** The gap between a message and its highlight ring. */
 const HIGHLIGHT_GAP = 4.5;
+const FADED_OPACITY = 0.35;
 
 interface Props {
   readonly bus: readonly Envelope[];
@@ -60,9 +61,12 @@ interface Props {
   /** The boxes of the verdicts, which no label may cover. */
   readonly taken: readonly Box[];
   readonly about: StageFocus | null;
+  /** The step that the picture marks. The messages of earlier steps fade, and have no labels. */
+  readonly markedStep: StepIndex | null;
 }
 
-export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }: Props) {
+export function MessagesInFlight({ bus, wiring, layout, focused, taken, about, markedStep }: Props) {
+  const [hasFocus, setHasFocus] = useState(false);
   const playing = usePage(selectPlaying);
   const selection = usePage(selectSelection);
   const hover = usePage(selectHover);
@@ -113,11 +117,14 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
     const isChosen = mine(selection, id) || isHovered(hover, { kind: 'message', id });
     // The message has reached the cut in its link.
     const isLost = isCut && flightProgress(envelope, shownAt) >= route.stopAt;
+    const isOlder = markedStep !== null && envelope.cause.step !== markedStep;
+    const isFaded = isOlder && !isChosen && !isNamed(envelope) && !(hasFocus && id === focused);
     return [
       {
         envelope,
         id,
-        placed,
+        placed: isFaded ? { ...placed, opacity: Math.min(placed.opacity, FADED_OPACITY) } : placed,
+        isFaded,
         isCut,
         isChosen,
         text: isLost && !isChosen ? t`lost [as label of a message]` : messageLabel(envelope),
@@ -126,8 +133,8 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
   });
   const candidates = shown
     .filter(
-      ({ id, envelope, isChosen }) =>
-        isChosen || (hasLabels && labelKeys.has(id) && (about?.kind !== 'messages' || isNamed(envelope))),
+      ({ id, envelope, isChosen, isFaded }) =>
+        isChosen || (hasLabels && !isFaded && labelKeys.has(id) && (about?.kind !== 'messages' || isNamed(envelope))),
     )
     .map(({ envelope, id, placed, isChosen, text }): LabelCandidate & { readonly rank: number } => {
       const { radius, light } = messageAppearance(envelope.message);
@@ -152,7 +159,14 @@ export function MessagesInFlight({ bus, wiring, layout, focused, taken, about }:
   // Messages that come and go would flood a screen reader. One that the keyboard is on must stay until it arrives.
   const isUnspoken = shown.length === 0 || (playing && !shown.some(({ id }) => id === focused));
   return (
-    <g className="messages" {...ARROW_KEY_GROUP} aria-label={t`Messages in flight`} aria-hidden={isUnspoken}>
+    <g
+      className="messages"
+      {...ARROW_KEY_GROUP}
+      aria-label={t`Messages in flight`}
+      aria-hidden={isUnspoken}
+      onFocus={() => setHasFocus(true)}
+      onBlur={() => setHasFocus(false)}
+    >
       {shown.map(({ envelope, id, placed, isCut, text }) => (
         <MessageMark
           key={id}

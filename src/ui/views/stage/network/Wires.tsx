@@ -168,7 +168,7 @@ function kindOf(wiring: NetworkState, a: NodeId, b: NodeId): LinkShape['kind'] {
 }
 
 /** The gap between a server and the end of its link. */
-const LINK_GAP = 5;
+export const LINK_GAP = 5;
 
 function linkShape(
   wiring: NetworkState,

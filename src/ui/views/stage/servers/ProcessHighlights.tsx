@@ -1,4 +1,4 @@
-// Draws corner marks around the processes that a lesson highlights, and a background behind the hovered process.
+// Draws corner marks around the processes that a lesson or a step highlights, and a background behind the hovered one.
 import { memo } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { type Box, expandBox, round, translateBox } from '../../../figures/geometry.ts';

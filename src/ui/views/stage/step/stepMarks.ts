@@ -1,0 +1,35 @@
+// Decides what the picture marks of a step: the process that acts, and the message that has come or was lost.
+import type { NodeId, StepIndex } from '../../../../model/base/ids.ts';
+import type { Event } from '../../../../model/event.ts';
+import { eventsOfStep, findActor } from '../../../../model/stepEvents.ts';
+
+export interface MarkedPath {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The message was lost on its way. One for a crashed process gets as far as that. */
+  readonly endsEarly: boolean;
+}
+
+export interface StepMarks {
+  readonly step: StepIndex;
+  readonly actor: NodeId | null;
+  readonly paths: readonly MarkedPath[];
+}
+
+/** Returns null for a step with neither, such as a caption's. `recent` may include the events of other steps. */
+export function findStepMarks(recent: readonly Event[], step: StepIndex): StepMarks | null {
+  const events = eventsOfStep(recent, step);
+  const actor = findActor(events);
+  const paths = events
+    .filter((event) => 'envelope' in event)
+    // If a process acts, a loss only follows from that, and its band would look like an arrival.
+    .filter(({ type }) => type === 'MessageDelivered' || type === 'MessageHeld' || (type === 'MessageLost' && !actor))
+    .map((event) => ({
+      from: event.envelope.from,
+      to: event.envelope.to,
+      endsEarly: event.type === 'MessageLost' && event.reason !== 'down',
+    }))
+    // One command can drop several messages of a link.
+    .filter((path, i, all) => all.findIndex(({ from, to }) => from === path.from && to === path.to) === i);
+  return actor === null && paths.length === 0 ? null : { step, actor, paths };
+}
