@@ -2,14 +2,13 @@
 
 import type { LogIndex, NodeId } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { at, slice, toArray } from '../../model/base/list.ts';
+import { at, slice } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
-import { committedAt } from '../../model/ghost.ts';
 import type { Op } from '../../model/kv/kv.ts';
 import type { Envelope } from '../../model/network/message.ts';
+import { deletedBySnapshot, isCommitted } from '../../model/raft/deletedEntries.ts';
 import { actingLeaders } from '../../model/raft/group.ts';
 import type { Entry } from '../../model/raft/raft.ts';
-import { sameEntry } from '../../model/raft/sameEntry.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
 import type { OutcomeOf, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
@@ -70,20 +69,11 @@ export function afterDeleting(story: Story, event: EventOf<'EntriesTruncated'>, 
 
 /** Tells of an installed snapshot. It also deletes the entries from the first one that differs from what is committed. */
 export function afterInstalling(story: Story, event: EventOf<'SnapshotInstalled'>, { before, world }: Step): Story {
-  const { node, leader, lastIncludedIndex: index, kept } = event;
-  const server = nodeOf(before, node);
-  const own = server?.kind === 'server' && kept === 0 ? toArray(server.raft.log.entries) : [];
-  const first = own.findIndex((entry) => entry.index > index || !isCommitted(before, node, entry));
+  const { node, leader, lastIncludedIndex: index } = event;
   return withOutcomes(
-    recordDeletion(markAsBehind(story, node), before, event, first < 0 ? [] : own.slice(first), leader),
+    recordDeletion(markAsBehind(story, node), before, event, deletedBySnapshot(before, event), leader),
     outcomeAt(world, event, [node], { kind: 'installed', leader, index }),
   );
-}
-
-/** Asks the checks' own record. The server's commitIndex can be behind, and a bug can delete anything. */
-function isCommitted({ ghost, processes }: World, node: NodeId, entry: Entry): boolean {
-  const known = committedAt(ghost, groupOfProcess(processes, node) ?? 0, entry.index);
-  return known !== undefined && sameEntry(known.entry, entry);
 }
 
 /** How many deleted operations are named. More would fill the line. */

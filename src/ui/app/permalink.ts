@@ -45,12 +45,13 @@ import {
   selectUserCommands,
   withUserCommands,
 } from '../store/selectors.ts';
-import { countCommandsDone, isNote, selectCommandsJson } from '../store/shared.ts';
+import { countCommandsDone, isNote, notesAtMoment, selectCommandsJson } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
 import { playgroundUrl } from '../store/storage.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
 import { setSheet, showArea, withTab } from '../store/view.ts';
+import { upToWidth } from '../theme/sizes.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import { decodeSelection, encodeSelection } from './linkSelection.ts';
 import { unpackTexts } from './savedTexts.ts';
@@ -96,7 +97,8 @@ function currentStop(state: PageState): number | null {
 
 /** Returns the link's `tab` value: the tab in Play, null in Learn, or a keyword for another area. */
 function tabWord({ screen, tab, isStepOpen }: PageState): string | null {
-  const play = isStepOpen && tab === 'logs' ? 'step' : tab;
+  // On a phone, `step` would open the card in place of the logs.
+  const play = isStepOpen && tab === 'logs' && !matchesMedia(ONE_PANEL_QUERY) ? 'step' : tab;
   return { learn: null, play, build: 'build', debug: 'debug', test: 'labs' }[areaOfScreen(screen)];
 }
 
@@ -278,8 +280,13 @@ function showSharedViewOnPhone(store: PageStore): void {
   const isInLogs = kind !== undefined && !['node', 'message', 'link', 'event', 'shard', 'group', 'fold'].includes(kind);
   // `step` is also the word for a wide page that has the step beside the logs.
   const hasUsualView = tab === 'logs' || tab === 'step';
+  const hasNote = notesAtMoment(store.getState()).length > 0;
+  if (tab === 'step') store.setState({ isStepOpen: true });
   if (hasUsualView && kind !== undefined && kind !== 'event' && !isInLogs) store.setState({ tab: 'inspector' });
-  else if (isInLogs || tab === 'step') store.setState({ tab: 'logs', wantsDetails: true });
+  else if (isInLogs) store.setState({ tab: 'logs', wantsDetails: true });
+  // The card would cut the note short.
+  else if (tab === 'step' && hasNote && matchesMedia(upToWidth('phone')))
+    store.setState({ tab: 'logs', wantsDetails: false });
 }
 
 /** A wide page has the inspector beside the cluster. A phone needs its tab, unless the link has opened another view. */

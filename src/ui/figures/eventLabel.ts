@@ -4,7 +4,6 @@ import type { Event, EventOf } from '../../model/event.ts';
 import { taskName } from '../../model/jobs/mapreduce.ts';
 import { effectOfApplied } from '../../model/kv/entryEffect.ts';
 import { type Entry, isLogOlder } from '../../model/raft/raft.ts';
-import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { mistakeLabel } from '../../wording/events/mistakeLabel.ts';
 import { describeEvent } from '../../wording/events/sentence.ts';
@@ -14,6 +13,7 @@ import { messageText } from '../../wording/text/message.ts';
 import { truncate, truncatedOpText } from '../../wording/text/op.ts';
 import { fullResultText } from '../../wording/text/opResult.ts';
 import { toPlainText } from '../../wording/text/richText.ts';
+import { splitOutsideValues } from '../../wording/text/valueSentences.ts';
 import { muted, newerLogWord, orderSign, voteReasonWords } from './decisionTexts.ts';
 import type { EntryState } from './EntryFigure.tsx';
 import type { Word } from './shapes.ts';
@@ -210,7 +210,7 @@ export function labelOf(
 
 /** Key events have no sentences beside their marks, so a rare event gets its first one as its label. */
 const sentenceLabel = (event: Event): MarkLabel => ({
-  verb: splitSentences(toPlainText(describeEvent(event)))[0] ?? '',
+  verb: splitOutsideValues(toPlainText(describeEvent(event)), event)[0] ?? '',
 });
 
 function carrierLabel(event: Event): MarkLabel | null {

@@ -74,6 +74,7 @@ for (const [presets, suite] of bySuite(HEADED, ({ id }) => id === 'figure-8'))
       await session.seek({ step: row.step! });
       expect(state().world).toEqual(played.state().world);
       expect((await told()).current[0]).toBe(`# ${played.state().world!.director.caption}`);
+      expect((await told()).later.map(({ key }) => key)).not.toContain(row.key);
     }
   });
 

@@ -1,8 +1,6 @@
-// Shows notices (short messages in a corner of the page), and defines the notices of a session.
-import { countText } from '../../translations/formats.ts';
 import { later, t } from '../../translations/translate.ts';
 import { scriptEndedEarlyText } from '../../wording/problems/scriptProblem.ts';
-import { secondsText, sentences } from '../../wording/text/richText.ts';
+import { sentences } from '../../wording/text/richText.ts';
 import type { FatalError, Notice, PageState, PageStore } from '../store/store.ts';
 import { selectExpectationsMet, selectTestPassed } from './passed.ts';
 
@@ -96,10 +94,9 @@ export const recordingEndNotice = (): NewNotice => ({
 
 /** Says which breakpoint the run has stopped at, in place of the notice about the last one. */
 export function notifyBreakpointHit(store: PageStore, text: string, action: Notice['action']): void {
-  const { step, shownAt } = store.getState();
   dismissInfoNotices(store);
-  const detail = t`Stopped at step ${countText(step)}, at ${secondsText(shownAt)} s.`;
-  notify(store, { tone: 'info', title: t`Breakpoint: ${text}`, detail, action });
+  // The step's card and the timeline say where the run has stopped, and the card needs the room.
+  notify(store, { tone: 'info', title: t`Breakpoint: ${text}`, detail: '', action });
 }
 
 export const noFittingBreakpointNotice = (): NewNotice => ({

@@ -5,8 +5,9 @@ import { pageStore } from '../store/store.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 
 /**
- * Opens the step's card, as a debugger does when it stops. A selected message gives way to the card once it's no longer
- * on its way. A phone has room for only one view, so there the card replaces nothing but an empty inspector.
+ * Marks the step and opens its card, as a debugger does when it stops. A selected message gives way to the card once
+ * it's no longer on its way. A phone has room for only one view, so there the card replaces nothing but an empty
+ * inspector.
  */
 export function revealStep(): void {
   const state = pageStore.getState();
@@ -14,6 +15,7 @@ export function revealStep(): void {
   if (selectArea(state) === 'learn') return;
   const isOver = selection?.kind === 'message' && !world?.bus.some((envelope) => messageId(envelope) === selection.id);
   if (isOver) pageStore.setState({ selection: null });
-  if (!matchesMedia(ONE_PANEL_QUERY)) pageStore.setState({ isStepOpen: true });
-  else if (tab === 'inspector' && (isOver || !selection)) pageStore.setState({ tab: 'step' });
+  pageStore.setState({ isStepOpen: true });
+  if (matchesMedia(ONE_PANEL_QUERY) && tab === 'inspector' && (isOver || !selection))
+    pageStore.setState({ tab: 'step' });
 }

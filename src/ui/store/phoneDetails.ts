@@ -1,4 +1,5 @@
 // An upright phone shows only the cluster, until the user asks for details: the open view, and the buttons that step.
+import { selectIsStepMarked, selectIsStepOpen } from './selectors.ts';
 import { type PageState, pageStore } from './store.ts';
 import type { TabId } from './tabs.ts';
 
@@ -8,15 +9,24 @@ const FOLDED_TABS: readonly TabId[] = ['logs'];
 export const selectHasDetails = ({ tab, wantsDetails, large }: PageState): boolean =>
   wantsDetails || large === 'view' || !FOLDED_TABS.includes(tab);
 
-export function showDetails(): void {
+export function unfold(): void {
   pageStore.setState({ wantsDetails: true, large: null });
 }
 
+/** Opens the card of the step that the user or a link's sender has gone to, or else the logs. */
+export function showDetails(): void {
+  const state = pageStore.getState();
+  const isAtSharedStep = state.isStepOpen && state.step === state.shared?.step;
+  if (selectIsStepMarked(state) || isAtSharedStep) pageStore.setState({ tab: 'step' });
+  unfold();
+}
+
 export function hideDetails(): void {
-  pageStore.setState(({ tab }) => ({
+  pageStore.setState((state) => ({
     wantsDetails: false,
     large: null,
     selection: null,
-    tab: FOLDED_TABS.includes(tab) ? tab : 'logs',
+    isStepOpen: selectIsStepOpen(state),
+    tab: FOLDED_TABS.includes(state.tab) ? state.tab : 'logs',
   }));
 }

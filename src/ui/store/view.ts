@@ -79,8 +79,8 @@ export function withTab(state: PageState, tab: TabId): Partial<PageState> {
   const isAtSide = hasColumn && isSideTab(tab);
   const panel = isAtSide ? 'side' : 'view';
   return {
-    // A step that was opened by its tab stays open beside the next view.
-    ...(hasColumn && state.tab === 'step' && { isStepOpen: true, tab: 'logs' }),
+    // A step that was opened by its tab stays open beside the next view, or at least marked.
+    ...(state.tab === 'step' && { isStepOpen: true, tab: 'logs' }),
     ...(!isAtSide && { tab }),
     ...(isSideTab(tab) && { sideTab: tab }),
     // The script needs the height of the column.

@@ -4,11 +4,11 @@ import type { NodeId, Tick } from '../../model/base/ids.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import type { MachinePart, WrongDecision } from '../../model/wrongDecision.ts';
-import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { commandRefusalText } from '../problems/commandRefusal.ts';
 import { messageText } from '../text/message.ts';
 import { secondsText, sentences, toPlainText } from '../text/richText.ts';
+import { splitOutsideValues } from '../text/valueSentences.ts';
 import { describeEvent } from './sentence.ts';
 
 type WrongValue = Extract<WrongDecision<Event>, { readonly kind: 'value' }>;
@@ -51,7 +51,7 @@ export function describeCorrectDecision(event: Event, wrong: WrongDecision<Event
 }
 
 const sentencesOf = (event: Event): readonly string[] =>
-  splitSentences(toPlainText(describeEvent(event))).map((one) => one.trim());
+  splitOutsideValues(toPlainText(describeEvent(event)), event).map((one) => one.trim());
 
 /** The first sentence about these events says only what happens. Another one has the reason, or what the server waits for. */
 const WITH_REASON: readonly Event['type'][] = [

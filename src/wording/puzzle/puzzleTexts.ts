@@ -6,7 +6,6 @@ import type { ClerkReply, Message } from '../../model/network/message.ts';
 import type { Harm } from '../../model/scenario/harm.ts';
 import type { ServerMoveType } from '../../model/scenario/puzzle.ts';
 import type { CorrectReplay, StaleReadCause } from '../../model/scenario/puzzleReview.ts';
-import { splitSentences } from '../../translations/spacing.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { describeEvent } from '../events/sentence.ts';
 import { describeCorrectDecision } from '../events/wrongDecision.ts';
@@ -15,6 +14,7 @@ import { messageText } from '../text/message.ts';
 import { keyOrValueText, truncate, truncatedOpText } from '../text/op.ts';
 import { configInResult } from '../text/opResult.ts';
 import { andList, capitalize, plural, sentences, toPlainText } from '../text/richText.ts';
+import { splitOutsideValues } from '../text/valueSentences.ts';
 
 export const MOVE_LABELS: Readonly<Record<ServerMoveType | 'deliver' | 'drop' | 'duplicate', Untranslated>> = {
   deliver: later`Deliver`,
@@ -104,7 +104,9 @@ function decisionsIn(events: readonly Event[]): readonly Event[] {
 /** Says what the receiver or the server has decided in a move. Empty if the move needed no decision. */
 export function decisionText(events: readonly Event[]): string {
   const told = decisionsIn(events).map((event) =>
-    event.wrong || event.type === 'CommitWithheld' ? fullText(event) : splitSentences(fullText(event))[0]?.trim(),
+    event.wrong || event.type === 'CommitWithheld'
+      ? fullText(event)
+      : splitOutsideValues(fullText(event), event)[0]?.trim(),
   );
   const delivered = events.find((event) => event.type === 'MessageDelivered');
   if (told.length > 0 || delivered?.type !== 'MessageDelivered') return sentences(...told);

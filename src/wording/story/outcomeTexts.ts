@@ -3,7 +3,6 @@
 import { taskName } from '../../model/jobs/mapreduce.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { type Outcome, type OutcomeKind, type OutcomeOf, type Tally, totalTimes } from '../../model/story.ts';
-import { splitSentences } from '../../translations/spacing.ts';
 import { t } from '../../translations/translate.ts';
 import { reactionSentence } from '../events/arrival.ts';
 import { describeEvent } from '../events/sentence.ts';
@@ -12,6 +11,7 @@ import { commandText } from '../scenario/commandText.ts';
 import { shardsText } from '../shards/groupNames.ts';
 import { truncatedOpText } from '../text/op.ts';
 import { plural, sentences, toPlainText } from '../text/richText.ts';
+import { splitOutsideValues } from '../text/valueSentences.ts';
 import { isLateAnswer } from './arrange.ts';
 import { sentMessageText } from './commandSentences.ts';
 import { waitedText } from './obstacleText.ts';
@@ -398,7 +398,7 @@ function preVoteText({ defeat, nodes }: OutcomeOf<'failedPreVote'>): string {
 function arrivedText({ envelope, reaction }: OutcomeOf<'arrived'>): string {
   const { copy, delayedBy = 0 } = envelope;
   const message = sentMessageText(envelope);
-  const [made = ''] = splitSentences(toPlainText(reactionSentence(envelope, reaction, describeEvent)));
+  const [made = ''] = splitOutsideValues(toPlainText(reactionSentence(envelope, reaction, describeEvent)), envelope);
   return sentences(
     copy > 0 ? t`A copy of ${message} arrived.` : t`${message} arrived ${delayedBy} ms late.`,
     made.trimEnd(),

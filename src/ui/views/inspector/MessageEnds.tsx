@@ -26,12 +26,18 @@ export function MessageEnds({ envelope }: { readonly envelope: Envelope }): Reac
   if (!usePage(selectOffersEnds)) return null;
   return (
     <div className="action-row">
-      <Button className="small" title={t`Go to the step that sent it`} onClick={() => void goToSending(envelope)}>
+      <Button
+        className="small"
+        data-message-end="sending"
+        title={t`Go to the step that sent it`}
+        onClick={() => void goToSending(envelope)}
+      >
         <ArrowLeftToLine aria-hidden />
         {t`To sending`}
       </Button>
       <Button
         className="small"
+        data-message-end="arrival"
         title={t`Go to the step in which it arrives or is lost`}
         onClick={() => void goToEnd(envelope)}
       >
@@ -63,7 +69,34 @@ function notFoundText(end: Exclude<MessageEnd, { kind: 'step' }>, receiver: stri
     : t`The search ended at ${time} s, with this message still in flight.`;
 }
 
-const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+/** Waits for a panel that may have to load and render first. */
+async function waitForViews(): Promise<void> {
+  do await new Promise(requestAnimationFrame);
+  while (pendingViews.size > 0);
+}
+
+export type MessageEndName = 'sending' | 'arrival';
+
+/**
+ * Focuses the button for one end of the message that has just been selected, or else the one that closes its details.
+ * Anywhere else, Enter would deliver the message by hand, so one that comes too early is kept for the button.
+ */
+export async function focusMessageEnd(end: MessageEndName): Promise<void> {
+  let isPressed = false;
+  function keepEnter(press: KeyboardEvent): void {
+    if (press.key !== 'Enter') return;
+    isPressed = true;
+    press.preventDefault();
+  }
+  addEventListener('keydown', keepEnter, true);
+  await waitForViews();
+  removeEventListener('keydown', keepEnter, true);
+  const button =
+    document.querySelector<HTMLElement>(`[data-message-end=${end}]`) ??
+    document.querySelector<HTMLElement>('.inspector-head > button');
+  button?.focus();
+  if (isPressed) button?.click();
+}
 
 /** Shows the step in place of the message, and gives it the focus, so that Tab leads on to the step's messages. */
 async function showStep(): Promise<void> {
@@ -71,8 +104,6 @@ async function showStep(): Promise<void> {
   // On a phone, and beside a recording's findings, the step is one of the views.
   if (matchesMedia(ONE_PANEL_QUERY) || selectHasProblem(pageStore.getState())) chooseTab('step');
   else revealStep();
-  // The step's panel may have to load and render first.
-  do await nextFrame();
-  while (pendingViews.size > 0);
+  await waitForViews();
   restFocusOn(document.querySelector<HTMLElement>('.step-panel'));
 }

@@ -1,6 +1,8 @@
 // The inspector panel for a message: its route, its times, and its fields as named in the Raft paper.
 
+import { toArray } from '../../../model/base/list.ts';
 import { type JobMessage, taskName } from '../../../model/jobs/mapreduce.ts';
+import type { Op } from '../../../model/kv/kv.ts';
 import type { OpResult } from '../../../model/kv/kvState.ts';
 import { type Envelope, type Message, messageId } from '../../../model/network/message.ts';
 import { isHeartbeat, isReply } from '../../../model/network/messageTraits.ts';
@@ -11,7 +13,7 @@ import { fileListText } from '../../../wording/jobs/jobMessage.ts';
 import { countdownText, durationText, exactSizeText } from '../../../wording/text/amounts.ts';
 import { messageTypeName } from '../../../wording/text/message.ts';
 import { keyOrValueText, opText, shardConfigText } from '../../../wording/text/op.ts';
-import { configInResult } from '../../../wording/text/opResult.ts';
+import { configInResult, opOutcomeText } from '../../../wording/text/opResult.ts';
 import { count, joinWithCommas, secondsText } from '../../../wording/text/richText.ts';
 import { findMessageInFlight } from '../../actions/networkActions.ts';
 import { messageBreakpoint } from '../../store/breakpoints.ts';
@@ -21,6 +23,7 @@ import { BreakpointDot } from '../../widgets/breakpoints/BreakpointDot.tsx';
 import { MentionButton } from '../../widgets/MentionButton.tsx';
 import { rich } from '../../widgets/Rich.tsx';
 import { TermBadge } from '../../widgets/TermBadge.tsx';
+import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, PanelHeader, PanelSection } from './Facts.tsx';
 import { MessageEnds } from './MessageEnds.tsx';
@@ -30,6 +33,8 @@ import { configWriteFacts, shardDataFacts } from './shardFacts.ts';
 
 export function MessagePanel({ id, world }: { readonly id: string; readonly world: World }) {
   const events = useThrottled('inspector', selectEvents);
+  // A phone has only a few rows in sight, so there the fields come before the buttons.
+  const isPhone = useMedia(ONE_PANEL_QUERY);
   const flying = findMessageInFlight(world, id);
   const ended = flying ? null : events.findLast((e) => 'envelope' in e && messageId(e.envelope) === id);
   const envelope = flying ?? (ended && 'envelope' in ended ? ended.envelope : null);
@@ -45,7 +50,8 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
   const kind = messageTypeName(message);
   const term = messageTerm(message);
   const entries = messageEntries(message);
-  const facts = messageFacts(message);
+  const facts = messageFacts(message, findRefusedOp(world, envelope));
+  const fields = <FactList facts={message.type === 'InstallSnapshot' ? facts.filter(isOfSnapshot) : facts} />;
   const route = (
     <MessageRoute world={world} envelope={envelope} ended={ended ? { type: ended.type, at: ended.at } : null} />
   );
@@ -58,11 +64,12 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
           isHeartbeat(message) ? (isReply(message) ? t`reply to a heartbeat` : t`a heartbeat [as kind of message]`) : ''
         }
       />
+      {isPhone && <div className="wrapped-facts">{fields}</div>}
       <MessageEnds envelope={envelope} />
       <ActionRow target={{ kind: 'message', id }} ids={['deliver', 'delay', 'duplicate', 'drop']} />
       {message.type === 'InstallSnapshot' ? (
         <div className="long-names">
-          <FactList facts={facts.filter(isOfSnapshot)} />
+          {!isPhone && fields}
           <SnapshotContents snapshot={message.snapshot} world={world} />
           <PanelSection title={t`The message`}>
             <div>
@@ -74,7 +81,7 @@ export function MessagePanel({ id, world }: { readonly id: string; readonly worl
       ) : (
         <>
           {route}
-          <FactList facts={facts} />
+          {!isPhone && fields}
         </>
       )}
       {message.type !== 'ForeignMessage' && (
@@ -166,7 +173,7 @@ const SHARD_VERDICTS = {
 } as const;
 
 /** Returns a message's fields in the order of the paper's Figures 2 and 13, without its log entries. */
-export function messageFacts(message: Message): Fact[] {
+export function messageFacts(message: Message, refused?: Op): Fact[] {
   switch (message.type) {
     case 'RequestVote':
     case 'PreVote':
@@ -274,7 +281,7 @@ export function messageFacts(message: Message): Fact[] {
     case 'ClerkReply':
       return [
         fact('requestId', message.requestId),
-        fact(t`result`, message.result ? resultOf(message.result) : t`refused: it isn’t the leader`),
+        fact(t`result`, message.result ? resultOf(message.result, refused) : t`refused: it isn’t the leader`),
         fact('leaderId', message.leaderId ?? t`unknown`, t`The leader, as far as the server knows`),
       ];
     case 'InstallShard':
@@ -303,11 +310,18 @@ export function messageFacts(message: Message): Fact[] {
   }
 }
 
-function resultOf(result: OpResult): string {
+/** Returns the operation that a reply refuses. The reply alone doesn't say whether its value is a key's, or an error. */
+export function findRefusedOp({ operations }: World, { to, message }: Envelope): Op | undefined {
+  if (message.type !== 'ClerkReply' || message.result?.ok !== false) return undefined;
+  return toArray(operations).findLast(({ clerk, op }) => clerk === to && op.requestId === message.requestId)?.op;
+}
+
+function resultOf(result: OpResult, refused: Op | undefined): string {
   const { ok, value, refusal } = result;
   if (refusal) return t`refused: its group doesn’t serve the shard`;
   const config = configInResult(result);
   if (config) return t`configuration ${shardConfigText(config)}`;
+  if (refused && value !== null) return opOutcomeText(refused, result);
   return value === null ? (ok ? 'ok' : t`no such key`) : keyOrValueText(value);
 }
 

@@ -2,11 +2,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Event, EventBody } from '../../../model/event.ts';
 import { eventProcess } from '../../../model/eventTraits.ts';
 import type { Message } from '../../../model/network/message.ts';
+import { eventsOfStep } from '../../../model/stepEvents.ts';
 import { SAMPLE_EVENTS, wordSampleFinding } from '../../../wording/events/sampleEvents.fixture.ts';
 import { whyQuestion } from '../../../wording/events/whyQuestion.ts';
 import { MESSAGE_FIXTURES } from '../../../wording/text/sampleMessages.fixture.ts';
 import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../sampleWorld.fixture.ts';
-import { eventsOfStep } from '../../widgets/figure2/stepFacts.ts';
 import { eventToExplain } from './why.ts';
 
 beforeAll(wordSampleFinding);

@@ -4,11 +4,11 @@ import type { Event, EventOf } from '../../../model/event.ts';
 import type { Command } from '../../../model/scenario/command.ts';
 import { withTargets } from '../../../model/scenario/commandTargets.ts';
 import { countText } from '../../../translations/formats.ts';
-import { splitSentences } from '../../../translations/spacing.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { describeEvent } from '../../../wording/events/sentence.ts';
 import { commandEventText } from '../../../wording/scenario/commandText.ts';
 import { toPlainText } from '../../../wording/text/richText.ts';
+import { splitOutsideValues } from '../../../wording/text/valueSentences.ts';
 import { widthInLetters } from '../../figures/textWidth.ts';
 import {
   MAX_NEXT_EVENT_LETTERS,
@@ -90,7 +90,7 @@ function wordsFor(event: Event): NextEventText {
     case 'FileRenamed':
       return t`${event.node} finishes a request`;
     default: {
-      const [sentence = ''] = splitSentences(toPlainText(describeEvent(event)));
+      const [sentence = ''] = splitOutsideValues(toPlainText(describeEvent(event)), event);
       return { text: sentence.trim().replace(/[.。]$/, ''), brief: t`step ${countText(event.step)}` };
     }
   }

@@ -1,7 +1,9 @@
 // Shows Figure 2 of the Raft paper in plain words. The line that applied last is marked. A click on a line seeks to the next
 // moment at which the line applies.
+
 import { useEffect, useRef } from 'react';
 import type { Event } from '../../../model/event.ts';
+import { eventsOfStep } from '../../../model/stepEvents.ts';
 import { t } from '../../../translations/translate.ts';
 import { glossaryDefinition } from '../../../wording/glossary.ts';
 import { FIGURE2_SECTIONS, FIGURE2_STATE } from '../../../wording/rules/figure2.ts';
@@ -12,7 +14,7 @@ import { session } from '../../session/pageSession.ts';
 import { selectArea, selectEvents } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { eventsOfStep, mainEventOfStep, ruleOfStep, type StepRule } from './stepFacts.ts';
+import { mainEventOfStep, ruleOfStep, type StepRule } from './stepFacts.ts';
 import './figure2.css';
 
 /** How many recent events are searched for a Figure 2 line. Heartbeats cause many events that match no line. */

@@ -1,4 +1,4 @@
-// Chooses what a step's card is named after: its main event, and its line of Figure 2.
+// Chooses the events that a step's card tells, and their line of Figure 2.
 import type { Event, EventType } from '../../../model/event.ts';
 import { isSentBeforeSaving } from '../../../wording/events/wrongDecision.ts';
 import {
@@ -7,15 +7,6 @@ import {
   figure2LineById,
   figure2LineOfEvent,
 } from '../../../wording/rules/figure2.ts';
-
-/** Returns the events of one step. `events` must be sorted by step. */
-export function eventsOfStep(events: readonly Event[], step: number): readonly Event[] {
-  let end = events.length;
-  while (end > 0 && (events[end - 1]?.step ?? 0) > step) end--;
-  let start = end;
-  while (start > 0 && events[start - 1]?.step === step) start--;
-  return events.slice(start, end);
-}
 
 /** The decisions that a step is named after, the most important first. */
 const MAIN_EVENTS: readonly EventType[] = [
@@ -49,17 +40,38 @@ const MINOR_EVENTS: readonly EventType[] = [
   'InvariantViolated',
 ];
 
+const isWrong = ({ wrong, type }: Event): boolean => Boolean(wrong) || type === 'MistakeFound';
+
 /** Returns the event that says best what a step did. A caption never does. */
 export function mainEventOfStep(events: readonly Event[]): Event | undefined {
   const firstOf = (types: readonly EventType[]) =>
     types.flatMap((type) => events.filter((one) => one.type === type))[0];
   return (
-    events.find(({ wrong, type }) => wrong || type === 'MistakeFound') ??
+    events.find(isWrong) ??
     firstOf(MAIN_EVENTS) ??
     events.find(({ type }) => type !== 'NoteShown' && !MINOR_EVENTS.includes(type)) ??
     events.find((event) => 'gap' in event) ??
     firstOf(MINOR_EVENTS)
   );
+}
+
+const isSkip = (event: Event): boolean => event.type === 'EntryApplied' && event.repeated;
+
+/** What a server can do with what it got, the most important first. */
+const REACTIONS: readonly ((event: Event) => boolean)[] = [
+  isSkip,
+  ({ type }) => type === 'EntriesTruncated',
+  (event) => event.type === 'AppendAccepted' && event.added > 0,
+  ({ type }) => type === 'VoteGranted' || type === 'VoteRefused',
+];
+
+/** Returns the main event and the first reaction of another kind, in their order. A wrong decision stays alone. */
+export function toldEventsOfStep(events: readonly Event[]): Event[] {
+  const main = mainEventOfStep(events);
+  if (!main) return [];
+  if (isWrong(main)) return [main];
+  const [reaction] = REACTIONS.filter((matches) => !matches(main)).flatMap((matches) => events.filter(matches));
+  return events.filter((event) => event === main || event === reaction);
 }
 
 export interface StepRule {
@@ -68,16 +80,28 @@ export interface StepRule {
   readonly isBroken: boolean;
 }
 
-/** Returns the line of Figure 2 behind a step's main event. A step with a wrong decision never quotes a line as followed. */
+/** Returns the line of Figure 2 behind a told event, if any. A step with a wrong decision never quotes a line as followed. */
 export function ruleOfStep(events: readonly Event[]): StepRule | null {
   const main = mainEventOfStep(events);
   if (!main) return null;
-  if (main.wrong || main.type === 'MistakeFound') {
+  if (isWrong(main)) {
     const line = main.wrong ? missedLine(main, events) : figure2LineOfEvent(main);
     return line && { line, isBroken: true };
   }
-  const line = [main, ...events].map(figure2LineOfEvent).find(Boolean);
+  const told = toldEventsOfStep(events);
+  const ranked = [...REACTIONS.flatMap((matches) => told.filter(matches)), main];
+  const line = ranked.map((event) => followedLine(event, events)).find(Boolean);
   return line ? { line, isBroken: false } : null;
+}
+
+/** Returns the line behind an event's sentence. Two sentences also stand for another event of their step. */
+function followedLine(event: Event, events: readonly Event[]): Figure2Line | null {
+  // Figure 2 says nothing of duplicates.
+  if (isSkip(event)) return null;
+  if (event.type === 'BecameFollower' && event.reason === 'higher-term') return figure2LineById('adopt-term');
+  if (event.type === 'TimerFired' && event.timer === 'heartbeat')
+    return events.map(figure2LineOfEvent).find(Boolean) ?? null;
+  return figure2LineOfEvent(event);
 }
 
 /** These lines don't say how, or how often. A server that executes a request twice still applies every entry in order. */

@@ -55,7 +55,11 @@ function Row(props: RowControls & { readonly as: 'p' | 'li'; readonly row: Story
     </>
   );
   return (
-    <Tag className={`story-${kind}${isLater ? ' later' : ''}`} aria-current={isNext ? 'step' : undefined}>
+    <Tag
+      className={`story-${kind}${isLater ? ' later' : ''}`}
+      aria-current={isNext ? 'step' : undefined}
+      {...(kind === 'caption' && { role: 'heading', 'aria-level': 2 })}
+    >
       {kind === 'step' && <span aria-hidden="true">{step === null ? number : <Check />}</span>}
       {step === null ? (
         <div>{words}</div>

@@ -1,4 +1,5 @@
 // The whole story: how the run was set up, its earlier actions, the current one in full, and dimmed those that come later.
+
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { StepIndex } from '../../../model/base/ids.ts';
@@ -8,6 +9,7 @@ import { actionsBlock, type StoryBlock, type StorySource } from '../../../wordin
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { currentSection, earlierSections, type Headings, NO_HEADINGS } from '../../../wording/story/headings.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
+import { restFocusOn } from '../keepFocus.ts';
 import { BlockView, type RowControls } from './BlockView.tsx';
 import { moveBetweenRows } from './rowKeys.ts';
 import { useFollowedEnd } from './useFollowedEnd.ts';
@@ -86,7 +88,7 @@ export function StoryList(props: Props): ReactNode {
     (row: StoryRow): void => {
       if (row.kind === 'caption') {
         // The caption becomes the current block, and its button is made anew there.
-        list.current?.focus({ preventScroll: true });
+        restFocusOn(list.current);
         startFollowing();
       }
       jumpTo(row);

@@ -1,15 +1,13 @@
 // The card of the step shown: a sentence on what happened, and then the rows "got", "changed", "sent" and "rule".
+
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import type { Event } from '../../../../model/event.ts';
 import { sortBySeverity } from '../../../../model/raft/invariants.ts';
 import { countText } from '../../../../translations/formats.ts';
-import { splitSentences } from '../../../../translations/spacing.ts';
 import { t } from '../../../../translations/translate.ts';
-import { describeEvent } from '../../../../wording/events/sentence.ts';
 import { correctDecisionText } from '../../../../wording/events/wrongDecision.ts';
 import { invariantName } from '../../../../wording/rules/invariants.ts';
-import { toPlainText } from '../../../../wording/text/richText.ts';
 import { ActionButton } from '../../../actions/ActionButton.tsx';
 import { BREAKPOINTS_ACTION, serverStepAction, serverStepLabel } from '../../../actions/breakpointActions.ts';
 import { explainEvent } from '../../../actions/inspect.ts';
@@ -17,9 +15,11 @@ import { selectIsRecording, selectPlaying } from '../../../store/selectors.ts';
 import { usePage } from '../../../store/store.ts';
 import { setStepOpen } from '../../../store/view.ts';
 import { mainEventOfStep, ruleOfStep } from '../../../widgets/figure2/stepFacts.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../../widgets/useMedia.ts';
 import { useLastStep } from '../useLastStep.ts';
 import { StepRows } from './StepRows.tsx';
 import { buildStepCard, type StepCard } from './stepCard.ts';
+import { stepHeadline } from './stepHeadline.ts';
 import '../inspector.css';
 import './step.css';
 
@@ -33,31 +33,37 @@ export default function StepPanel(): ReactNode {
   useEffect(() => {
     panel.current?.scrollTo(0, 0);
   }, [step]);
+  // A phone has only a few rows in sight, so there the facts come before the buttons.
+  const isPhone = useMedia(ONE_PANEL_QUERY);
+  const head = (
+    <header className="step-head">
+      <h2>{step ? t`Step ${countText(step.world.step)}` : t`This step`}</h2>
+      {card?.actor && (
+        <ActionButton
+          action={serverStepAction(card.actor, true)}
+          className="button small bare"
+          label={serverStepLabel(card.actor, true)}
+        />
+      )}
+      <ActionButton action={BREAKPOINTS_ACTION} className="button small bare" label={t`Breakpoints`} />
+      <button
+        type="button"
+        className="button small bare icon step-close"
+        aria-label={t`Hide this step`}
+        title={t`Hide this step`}
+        onClick={() => setStepOpen(false)}
+      >
+        <X aria-hidden />
+      </button>
+    </header>
+  );
   return (
     <section className="step-panel more-below" ref={panel} aria-label={t`This step`}>
-      <header className="step-head">
-        <h2>{step ? t`Step ${countText(step.world.step)}` : t`This step`}</h2>
-        {card?.actor && (
-          <ActionButton
-            action={serverStepAction(card.actor, true)}
-            className="button small bare"
-            label={serverStepLabel(card.actor, true)}
-          />
-        )}
-        <ActionButton action={BREAKPOINTS_ACTION} className="button small bare" label={t`Breakpoints`} />
-        <button
-          type="button"
-          className="button small bare icon step-close"
-          aria-label={t`Hide this step`}
-          title={t`Hide this step`}
-          onClick={() => setStepOpen(false)}
-        >
-          <X aria-hidden />
-        </button>
-      </header>
+      {!isPhone && head}
       {isPlaying && <p className="secondary">{t`Pause to see it`}</p>}
       {step?.world.step === 0 && <p className="step-event">{t`The run starts here.`}</p>}
       {card && <StepDetails card={card} />}
+      {isPhone && head}
     </section>
   );
 }
@@ -72,7 +78,7 @@ function StepDetails({ card }: { readonly card: StepCard }): ReactNode {
   return (
     <>
       <div className={main?.wrong || worst ? 'step-event step-wrong' : 'step-event'}>
-        {main && <EventLine event={main} />}
+        {main && <Headline text={stepHeadline(events)} main={main} />}
         {!main && card.occasion && (
           <p className="step-headline">{isCaption ? t`The script changes the caption.` : t`The script runs a line.`}</p>
         )}
@@ -84,16 +90,12 @@ function StepDetails({ card }: { readonly card: StepCard }): ReactNode {
   );
 }
 
-/** The first sentence about these events doesn't give the reason. */
-const PROBLEMS: readonly Event['type'][] = ['CommandIgnored', 'RuleFailed', 'ExpectationFailed', 'MessageLost'];
-
-/** Says what happened. The values, the rule and "Why?" have the rest. */
-function EventLine({ event }: { readonly event: Event }): ReactNode {
-  const { step, n, cause, type } = event;
-  const text = toPlainText(describeEvent(event));
+/** "Why?" explains the step's main event. */
+function Headline({ text, main }: { readonly text: string; readonly main: Event }): ReactNode {
+  const { step, n, cause } = main;
   return (
     <p className="step-headline">
-      {PROBLEMS.includes(type) ? text : splitSentences(text)[0]}{' '}
+      <span>{text}</span>{' '}
       {cause !== null && (
         <button type="button" className="mention ask" onClick={() => explainEvent({ step, n })}>{t`Why?`}</button>
       )}

@@ -1,4 +1,5 @@
 // The rows of a step's card: got, changed, sent and rule. An empty row is left out.
+
 import { Fragment, type ReactNode, useState } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { type Envelope, messageId } from '../../../../model/network/message.ts';
@@ -12,6 +13,7 @@ import type { StepRule } from '../../../widgets/figure2/stepFacts.ts';
 import { rich } from '../../../widgets/Rich.tsx';
 import { translateAttribute } from '../../../widgets/translateAttribute.ts';
 import { type Fact, PartValue } from '../Facts.tsx';
+import { focusMessageEnd, type MessageEndName } from '../MessageEnds.tsx';
 import type { StepCard } from './stepCard.ts';
 import { isProgress } from './stepChanges.ts';
 import type { MessageGroup } from './stepMessages.ts';
@@ -22,7 +24,12 @@ export function StepRows({ card, rule }: { readonly card: StepCard; readonly rul
     card[row].length > 0 && (
       <Row id={row} label={label}>
         {card[row].map((group) => (
-          <MessageLine key={`${group.from} ${group.name}`} group={group} actor={actor} />
+          <MessageLine
+            key={`${group.from} ${group.name}`}
+            group={group}
+            actor={actor}
+            otherEnd={row === 'sent' || row === 'held' ? 'arrival' : 'sending'}
+          />
         ))}
       </Row>
     );
@@ -92,12 +99,25 @@ function Field({ fact }: { readonly fact: Fact }): ReactNode {
   );
 }
 
+interface LinkProps {
+  /** The end of the message that isn't this step. */
+  readonly otherEnd: MessageEndName;
+}
+
 /** The name of a single message opens its details. Of several messages, each receiver does. */
-function MessageLine({ group, actor }: { readonly group: MessageGroup; readonly actor: NodeId | null }): ReactNode {
+function MessageLine({
+  group,
+  actor,
+  otherEnd,
+}: LinkProps & { readonly group: MessageGroup; readonly actor: NodeId | null }): ReactNode {
   const { name, from, envelopes, fields } = group;
   const only = envelopes.length === 1 ? envelopes[0] : undefined;
-  const kind = only ? <MessageLink envelope={only} text={name} /> : <span translate="no">{name}</span>;
-  const to = only?.to ?? <Receivers key={envelopes[0]?.seq} envelopes={envelopes} />;
+  const kind = only ? (
+    <MessageLink envelope={only} text={name} otherEnd={otherEnd} />
+  ) : (
+    <span translate="no">{name}</span>
+  );
+  const to = only?.to ?? <Receivers key={envelopes[0]?.seq} envelopes={envelopes} otherEnd={otherEnd} />;
   const route = (): ReactNode => {
     if (from === actor) return rich`${kind} to ${to} [as message]`;
     return to === actor ? rich`${kind} from ${from} [as message]` : rich`${kind} from ${from} to ${to} [as message]`;
@@ -118,7 +138,7 @@ function MessageLine({ group, actor }: { readonly group: MessageGroup; readonly 
 const MAX_RECEIVERS = 8;
 const RECEIVERS_WHEN_CUT = 3;
 
-function Receivers({ envelopes }: { readonly envelopes: readonly Envelope[] }): ReactNode {
+function Receivers({ envelopes, otherEnd }: LinkProps & { readonly envelopes: readonly Envelope[] }): ReactNode {
   const [wantsAll, setWantsAll] = useState(false);
   const listed = wantsAll || envelopes.length <= MAX_RECEIVERS ? envelopes : envelopes.slice(0, RECEIVERS_WHEN_CUT);
   const left = envelopes.length - listed.length;
@@ -126,7 +146,7 @@ function Receivers({ envelopes }: { readonly envelopes: readonly Envelope[] }): 
     <span className="step-receivers">
       {listed.map((envelope) => (
         <Fragment key={envelope.seq}>
-          <MessageLink envelope={envelope} text={envelope.to} />{' '}
+          <MessageLink envelope={envelope} text={envelope.to} otherEnd={otherEnd} />{' '}
         </Fragment>
       ))}
       {left > 0 && (
@@ -138,14 +158,22 @@ function Receivers({ envelopes }: { readonly envelopes: readonly Envelope[] }): 
   );
 }
 
-function MessageLink({ envelope, text }: { readonly envelope: Envelope; readonly text: string }): ReactNode {
+function MessageLink({
+  envelope,
+  text,
+  otherEnd,
+}: LinkProps & { readonly envelope: Envelope; readonly text: string }): ReactNode {
   return (
     <button
       type="button"
       className="mention"
       translate="no"
       title={t`Show this message`}
-      onClick={() => inspectSelection({ kind: 'message', id: messageId(envelope) })}
+      onClick={({ detail: clicks }) => {
+        inspectSelection({ kind: 'message', id: messageId(envelope) });
+        // A key presses a button without a click.
+        if (clicks === 0) void focusMessageEnd(otherEnd);
+      }}
     >
       {text}
     </button>

@@ -1,38 +1,20 @@
 // Compares the card of every step of random runs with the step's transcript, and with the worlds around it.
+
 import { expect, it } from 'vitest';
 import { LONG, longUnless } from '../../../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../../../cli/randomRuns/faultScenario.ts';
 import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
-import { loadJobBook } from '../../../../content/books/books.ts';
 import { PRESETS } from '../../../../content/presets/presets.ts';
 import { lastIndex, termAt } from '../../../../engine/raft/log.ts';
-import { randomCommand, seededRandomInt } from '../../../../engine/tests/randomCommand.fixture.ts';
-import { MARKING_STEPPER, simulatedSource } from '../../../../engine/timeline/source.ts';
 import { isScriptsTurn } from '../../../../engine/world/step.ts';
+import { committedAt } from '../../../../model/ghost.ts';
 import { messageId } from '../../../../model/network/message.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../../../model/world.ts';
 import { eventLine } from '../../../../wording/line.ts';
-import { read } from '../../../session/page.fixture.ts';
 import type { Fact } from '../Facts.tsx';
 import type { LastStep } from '../useLastStep.ts';
 import { buildStepCard, type StepCard } from './stepCard.ts';
-
-const BOOK = await loadJobBook(read('raft 1\njob wordcount').setup);
-
-/** With a seed, a random command by hand comes every 40 steps. */
-function* stepsOf(text: string, count: number, seed?: number) {
-  const source = simulatedSource(read(text), MARKING_STEPPER, BOOK);
-  let before = source.start;
-  for (let round = 1; round <= count; round++) {
-    const isByHand = seed !== undefined && round % 40 === 0;
-    const { world, events } = isByHand
-      ? source.perform(before, randomCommand(before, seededRandomInt(`card ${seed}`, round)), before.now, 0)
-      : source.step(before);
-    if (world.step === before.step) continue;
-    yield { before, world, events, isByHand };
-    before = world;
-  }
-}
+import { presetStep, stepsOf } from './steps.fixture.ts';
 
 const factTexts = (facts: readonly Fact[]) =>
   facts.flatMap(({ label, parts }) =>
@@ -101,7 +83,7 @@ function checkEvents(card: StepCard, lines: readonly string[], world: World) {
   }
 }
 
-function checkServer(changes: readonly string[], old: ServerNode, server: ServerNode) {
+function checkServer(changes: readonly string[], old: ServerNode, server: ServerNode, { ghost }: World) {
   for (const field of ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const) {
     const [was, is] = [old, server].map(({ raft }) => raft[field] ?? 'nobody');
     expect(changes.filter((text) => text.startsWith(field))).toEqual(was === is ? [] : [`${field} ${was} -> ${is}`]);
@@ -117,6 +99,8 @@ function checkServer(changes: readonly string[], old: ServerNode, server: Server
     for (let index = Number(first); index <= Number(last); index++) {
       const isNew = verb === 'added' || verb === 'restored';
       expect(edited[index] === undefined, text).toBe(isNew);
+      if (verb === 'compacted' && ghost.violations.length === 0)
+        expect(edited[index], text).toBe(committedAt(ghost, server.group, index)?.entry.term);
       edited[index] = isNew ? wanted[index] : undefined;
     }
   }
@@ -140,7 +124,7 @@ function checkStep(step: LastStep & { isByHand: boolean }) {
   for (const server of serversOf(world)) {
     const old = nodeOf(before, server.id) as ServerNode;
     if (old !== server && old.health !== 'down' && server.health !== 'down')
-      checkServer(changesOf(card, server.id), old, server);
+      checkServer(changesOf(card, server.id), old, server, world);
   }
 }
 
@@ -187,4 +171,37 @@ it('tells of values that appear or vanish: a new leader’s indexes, a finished 
     'store x = 1 -> 2',
     'store x = 2 -> no such key',
   ]);
+});
+
+const changesIn = (script: string, id: string, label: RegExp) =>
+  cardsOf(script)
+    .flatMap((card) => changesOf(card, id))
+    .filter((text) => label.test(text));
+
+const DIVERGED = `timeout n1; await applied 1 on 3; partition n1 | rest; start n1 a; start n1 b
+timeout n2; await leader = n2; start n2 c; start n2 d; wait 100`;
+
+it.each([
+  ['snapshot n2; wait 50; heal', ['log compacted entry 1', 'log deleted entries 2 to 3']],
+  ['heal', ['log deleted entries 2 to 3', 'log added entries 2 to 4']],
+])('calls lost entries deleted, after “%s”', (repair, changes) => {
+  expect(changesIn(`${DIVERGED}; ${repair}`, 'n1', /^log \w+ed/).slice(-2)).toEqual(changes);
+});
+
+it('tells a pre-vote from a candidacy', () => {
+  expect(changesIn('prevote on\nawait leader', 'n2', /^role/)).toEqual([
+    'role follower -> pre-candidate',
+    'role pre-candidate -> candidate',
+    'role candidate -> leader',
+  ]);
+});
+
+it('doesn’t give a refusal as a value', () => {
+  const fieldsIn = ({ got, sent }: StepCard) => factTexts([...got, ...sent].flatMap(({ fields }) => fields));
+  expect(fieldsIn(buildStepCard(presetStep('failed-command', 53), null))).toContain(
+    'result changes nothing, because the key has a different version',
+  );
+  expect(cardsOf('await leader; call c1 put x version; call c1 cas x a b').flatMap(fieldsIn)).toContain(
+    'result changes nothing, because the value is version',
+  );
 });

@@ -1,14 +1,13 @@
 // Computes the rows of a step's card: what set the step off, what it changed, and what it sent.
 import type { NodeId } from '../../../../model/base/ids.ts';
 import type { Event, EventOf } from '../../../../model/event.ts';
-import { eventProcess } from '../../../../model/eventTraits.ts';
 import { isInHistory, nextStatement } from '../../../../model/scenario/director.ts';
 import type { Statement } from '../../../../model/scenario/scenario.ts';
+import { eventsOfStep, findActor } from '../../../../model/stepEvents.ts';
 import { printAction } from '../../../../scenario/print.ts';
 import { printCommand } from '../../../../scenario/printCommand.ts';
 import { later, t, type Untranslated } from '../../../../translations/translate.ts';
 import { durationText } from '../../../../wording/text/amounts.ts';
-import { eventsOfStep } from '../../../widgets/figure2/stepFacts.ts';
 import type { LastStep } from '../useLastStep.ts';
 import { findChanges, type ProcessChanges, type RecordedData } from './stepChanges.ts';
 import { groupMessages, type MessageGroup } from './stepMessages.ts';
@@ -43,30 +42,14 @@ export function buildStepCard(last: LastStep, recording: RecordedData | null): S
   const changed = findChanges(step, recording);
   return {
     events,
-    actor: findActor(events, changed),
+    actor: findActor(events, isRecording ? changed.map(({ id }) => id) : []),
     occasion: isRecording || last.world.step === 0 ? null : findOccasion(step),
-    got: groupMessages(events, 'MessageDelivered', isRecording),
-    held: groupMessages(events, 'MessageHeld', isRecording),
+    got: groupMessages(step, 'MessageDelivered', isRecording),
+    held: groupMessages(step, 'MessageHeld', isRecording),
     changed,
-    sent: groupMessages(events, 'MessageSent', isRecording),
-    lost: groupMessages(events, 'MessageLost', isRecording),
+    sent: groupMessages(step, 'MessageSent', isRecording),
+    lost: groupMessages(step, 'MessageLost', isRecording),
   };
-}
-
-/** These events name a process that may not have acted. */
-const PASSIVE_EVENTS: readonly Event['type'][] = [
-  'InvariantViolated',
-  'MistakeFound',
-  'CommandPerformed',
-  'MessageLost',
-  'MessageDelayed',
-  'MessageDuplicated',
-];
-
-function findActor(events: readonly Event[], changed: readonly ProcessChanges[]): NodeId | null {
-  const named = events.filter(({ type }) => !PASSIVE_EVENTS.includes(type)).map(eventProcess);
-  const [actor = null, other] = new Set([...named.filter((id) => id !== null), ...changed.map(({ id }) => id)]);
-  return other === undefined ? actor : null;
 }
 
 const TIMERS: Readonly<Record<EventOf<'TimerFired'>['timer'], Untranslated>> = {

@@ -1,10 +1,13 @@
 // Finds what a step has changed, by comparing the inspector's rows of each process before and after it.
+
 import type { LogIndex, NodeId } from '../../../../model/base/ids.ts';
 import { at } from '../../../../model/base/list.ts';
+import { deletedBySnapshot } from '../../../../model/raft/deletedEntries.ts';
 import { type Log, persistedBytes } from '../../../../model/raft/raft.ts';
 import type { RecordedRun } from '../../../../model/recordedRun.ts';
 import { type Node, nodeOf, type ServerNode, type World } from '../../../../model/world.ts';
 import { later, t } from '../../../../translations/translate.ts';
+import { isPreCandidate } from '../../../../wording/captions/clusterSummary.ts';
 import { exactSizeText } from '../../../../wording/text/amounts.ts';
 import { keyOrValueText } from '../../../../wording/text/op.ts';
 import { roleName } from '../../../figures/names.ts';
@@ -41,7 +44,8 @@ const HEALTH = { up: later`up [as status]`, paused: later`paused`, down: later`d
 
 const statusFact = ({ health }: Node): Fact => fact(t`status [as of a process]`, t(HEALTH[health]));
 
-function nodeChanges(node: Node, { before, world }: LastStep): Fact[] {
+function nodeChanges(node: Node, step: LastStep): Fact[] {
+  const { before, world } = step;
   const old = nodeOf(before, node.id);
   if (!old || old === node) return [];
   const facts = nodeFacts(node, world);
@@ -50,7 +54,7 @@ function nodeChanges(node: Node, { before, world }: LastStep): Fact[] {
   const changed = changedFacts([...facts, ...endedFacts(node, old, facts, oldFacts)], oldFacts);
   return [
     ...changed.filter((row) => !isOwnVote(row, node.id)).map(joinEqualProgress),
-    ...logChanges(node, old),
+    ...logChanges(node, old, step),
     ...storeChanges(node, old),
   ];
 }
@@ -63,7 +67,7 @@ function nodeFacts(node: Node, world: World): Fact[] {
   const omitted = ['log', t`unanswered`, t`waiting [as clients]`];
   return [
     statusFact(node),
-    ...(isRunning ? [fact('role', roleName(node))] : []),
+    ...(isRunning ? [fact('role', isPreCandidate(node) ? t`pre-candidate` : roleName(node))] : []),
     ...serverFacts(node, world.setup),
     ...serverProcessFacts(node, world.setup),
     ...(isRunning && node.machine.kind === 'coordinator' ? machineFacts(node) : []),
@@ -112,7 +116,7 @@ const currentLog = ({ health, disk, raft }: ServerNode): Log => (health === 'dow
 const sizeFact = (log: Log): Fact => fact(t`log size`, exactSizeText(persistedBytes(log)));
 
 /** Names the entries that went and came. The log's length alone would hide an entry that replaces another. */
-function logChanges(server: ServerNode, oldServer: ServerNode): Fact[] {
+function logChanges(server: ServerNode, oldServer: ServerNode, step: LastStep): Fact[] {
   const log = currentLog(server);
   const old = currentLog(oldServer);
   if (log === old) return [];
@@ -121,9 +125,11 @@ function logChanges(server: ServerNode, oldServer: ServerNode): Fact[] {
   const commonEnd = Math.min(end(log), end(old));
   let agreed = Math.max(log.base, old.base);
   while (agreed < commonEnd && termAt(log, agreed + 1) === termAt(old, agreed + 1)) agreed++;
+  const goneEnd = Math.min(log.base, end(old));
+  const firstDeleted = Math.min(agreed + 1, firstLostToSnapshot(server.id, step));
   const ranges: [name: string, first: LogIndex, last: LogIndex][] = [
-    [t`compacted [as entries]`, old.base + 1, Math.min(log.base, end(old))],
-    [t`deleted [as change of a log]`, agreed + 1, end(old)],
+    [goneVerb(step.world), old.base + 1, Math.min(goneEnd, firstDeleted - 1)],
+    [t`deleted [as change of a log]`, firstDeleted, end(old)],
     // A crash brings entries back if their snapshot wasn't on the disk yet.
     [t`restored [as entries]`, log.base + 1, Math.min(old.base, end(log))],
     [t`added [as entries]`, agreed + 1, end(log)],
@@ -134,6 +140,17 @@ function logChanges(server: ServerNode, oldServer: ServerNode): Fact[] {
   if (parts.length === 0) return [];
   const entries = multiValueFact('log', parts);
   return log.base > old.base ? [entries, ...changedFacts([sizeFact(log)], [sizeFact(old)])] : [entries];
+}
+
+/** A recording doesn't say which entries a snapshot contains, so its word fits both compacted and lost ones. */
+const goneVerb = ({ setup }: World): string =>
+  setup.isRecorded ? t`discarded [as entries]` : t`compacted [as entries]`;
+
+/** Returns the index of the first entry that a leader's snapshot has replaced without containing it, or else Infinity. */
+function firstLostToSnapshot(id: NodeId, { before, events }: LastStep): LogIndex {
+  const installed = events.find((event) => event.type === 'SnapshotInstalled');
+  if (installed?.node !== id || before.setup.isRecorded) return Infinity;
+  return deletedBySnapshot(before, installed)[0]?.index ?? Infinity;
 }
 
 /** A snapshot or a shard can bring hundreds of keys. */

@@ -1,12 +1,14 @@
 // The messages on a step's card: one line for each kind, with the fields as the inspector words them.
+
 import type { NodeId } from '../../../../model/base/ids.ts';
-import type { Event } from '../../../../model/event.ts';
 import type { Envelope } from '../../../../model/network/message.ts';
 import type { AppendEntries } from '../../../../model/raft/raft.ts';
+import type { World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { messageTypeName } from '../../../../wording/text/message.ts';
 import { type Fact, fact } from '../Facts.tsx';
-import { messageFacts } from '../MessagePanel.tsx';
+import { findRefusedOp, messageFacts } from '../MessagePanel.tsx';
+import type { LastStep } from '../useLastStep.ts';
 
 /** Messages of one kind from one sender. */
 export interface MessageGroup {
@@ -20,7 +22,11 @@ export interface MessageGroup {
 type MessageEventType = 'MessageDelivered' | 'MessageHeld' | 'MessageSent' | 'MessageLost';
 
 /** Groups the messages of all events of one type, in the order of their first appearance. */
-export function groupMessages(events: readonly Event[], type: MessageEventType, isRecording: boolean): MessageGroup[] {
+export function groupMessages(
+  { events, world }: LastStep,
+  type: MessageEventType,
+  isRecording: boolean,
+): MessageGroup[] {
   const groups = new Map<string, MessageGroup>();
   for (const event of events) {
     if (event.type !== type) continue;
@@ -29,17 +35,17 @@ export function groupMessages(events: readonly Event[], type: MessageEventType, 
     const name = messageTypeName(message);
     const key = `${from} ${name}`;
     const earlier = groups.get(key)?.envelopes ?? [];
-    const fields = earlier.length === 0 ? shownFields(envelope, isRecording) : [];
+    const fields = earlier.length === 0 ? shownFields(envelope, world, isRecording) : [];
     groups.set(key, { name, from, envelopes: [...earlier, envelope], fields });
   }
   return [...groups.values()];
 }
 
-function shownFields(envelope: Envelope, isRecording: boolean): Fact[] {
+function shownFields(envelope: Envelope, world: World, isRecording: boolean): Fact[] {
   const { message } = envelope;
   // A replay works these fields of a reply out from its request.
   const omitted = [...redundantFields(envelope), ...(isRecording ? ['matchIndex', 'electionTerm'] : [])];
-  return messageFacts(message)
+  return messageFacts(message, findRefusedOp(world, envelope))
     .filter(({ label }) => !omitted.includes(label))
     .map((field) => (message.type === 'AppendEntries' && field.label === 'entries' ? entriesField(message) : field));
 }

@@ -7,7 +7,7 @@ import { EntryFigure } from '../../../figures/EntryFigure.tsx';
 import { RoleGlyph } from '../../../figures/RoleGlyph.tsx';
 import { textWidth } from '../../../figures/textWidth.ts';
 import { selectKeepsSessions } from '../../../store/keepsSessions.ts';
-import { showDetails } from '../../../store/phoneDetails.ts';
+import { unfold } from '../../../store/phoneDetails.ts';
 import { selectReplacedEntries } from '../../../store/replacedEntries.ts';
 import { selectSkippedEntries } from '../../../store/skippedEntries.ts';
 import { useThrottled } from '../../../store/throttle.ts';
@@ -44,7 +44,7 @@ function Strip({ world }: { readonly world: World }): ReactNode {
       ref={button}
       aria-label={t`Open the logs`}
       style={{ '--log-server': rem(layout.names) }}
-      onClick={showDetails}
+      onClick={unfold}
     >
       <span className="strip-row" aria-hidden="true">
         <span className="strip-name">{t`Logs`}</span>
