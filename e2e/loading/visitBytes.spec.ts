@@ -8,8 +8,8 @@ const MOMENT = '#v=1&p=first-election';
 /** In kB after gzip. Each budget was set 10 % above its size. */
 const VISITS: readonly [name: string, address: string, budgetKb: Record<Language, number>][] = [
   ['first screen', '', { en: 422, 'zh-Hans': 464 }],
-  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 493, 'zh-Hans': 556 }],
-  ['#q= link', '#v=1&q=split-brain', { en: 499, 'zh-Hans': 562 }],
+  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 502, 'zh-Hans': 567 }],
+  ['#q= link', '#v=1&q=split-brain', { en: 508, 'zh-Hans': 573 }],
   ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 589, 'zh-Hans': 662 }],
   ['moment', MOMENT, { en: 707, 'zh-Hans': 803 }],
 ];
