@@ -103,13 +103,20 @@ export function ToolRow({
   );
 }
 
+interface PaneProps {
+  readonly id: PanelId;
+  readonly foot?: ReactNode;
+  /** The tab above which the step's card is shown. With `:has()` in its place, every new entry would restyle a pane. */
+  readonly stepAbove?: TabId | undefined;
+  readonly children: ReactNode;
+}
+
 /** A panel with a maximize button. `foot` is placed below the content, so that it covers nothing. */
-export function Pane(props: { readonly id: PanelId; readonly foot?: ReactNode; readonly children: ReactNode }) {
-  const { id, foot, children } = props;
+export function Pane({ id, foot, stepAbove, children }: PaneProps) {
   const isLarge = usePage(selectEnlargedPanel) === id;
   const label = isLarge ? t`Show all panels` : t(ENLARGE_ACTIONS[id].label);
   return (
-    <div className={isLarge ? 'pane large' : 'pane'} data-pane={id}>
+    <div className={isLarge ? 'pane large' : 'pane'} data-pane={id} data-step-above={stepAbove}>
       <div className="pane-body">{children}</div>
       <Button
         className="bare small icon pane-size"

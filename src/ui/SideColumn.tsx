@@ -34,7 +34,7 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   }, [hasSelection]);
 
   return (
-    <Pane id="side" foot={foot}>
+    <Pane id="side" foot={foot} stepAbove={isStepOpen && !hasProblem && !hasSelection ? open?.id : undefined}>
       <div className="side-column" data-shared={shared ? '' : undefined} data-tab={hasProblem ? 'findings' : open?.id}>
         {hasSelection && (
           <div className="side-details" ref={details} tabIndex={-1} data-focus-layer>

@@ -95,9 +95,15 @@ export function openPuzzle(director: Director): Puzzle | null {
   return isGoalOpen(director) ? currentPuzzle(director) : null;
 }
 
+/** The page asks several times in every frame, and a script can have thousands of lines. */
+const stopsCache = new WeakMap<readonly Statement[], readonly StopAction[]>();
+
 /** Returns the stops, questions and goals at the top level of a script. */
-export const stopsOf = (script: readonly Statement[]): readonly StopAction[] =>
-  script.map(({ action }) => action).filter(isStopAction);
+export function stopsOf(script: readonly Statement[]): readonly StopAction[] {
+  const stops = stopsCache.get(script) ?? script.map(({ action }) => action).filter(isStopAction);
+  stopsCache.set(script, stops);
+  return stops;
+}
 
 export const countStops = (script: readonly Statement[]): number => stopsOf(script).length;
 
