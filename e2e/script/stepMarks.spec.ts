@@ -85,7 +85,7 @@ test('the card keeps its height at a breakpoint', async ({ playground, page }) =
 
 test('a mark separates a committed index from its count', async ({ playground }) => {
   await playground.open('#v=1&e=9&p=replication&at=92.412');
-  await expect(playground.view('Logs')).toContainText(/Commits entry 2\s*·\s*3 of 5/);
+  await expect(playground.view('Logs')).toContainText(/Commits entry 2:\s*3 of 5/);
 });
 
 test('a phone marks a step without unfolding, and Details has its facts first', { tag: '@phone-only' }, async ({

@@ -53,6 +53,8 @@ function behindAllLogs(row: Span, word: Word, reason: readonly Word[], grid: Log
   const newest = Math.max(1, ...Object.values(rows).map(({ lastIndex }) => lastIndex));
   const left = column(newest).to + ARROW_ROOM_EM * font;
   const name = strong(word.text);
-  const words = [[name, ...reason], [name]].find((one) => left + wordsWidth(one, font) <= rowEnd);
+  // Without a frame, an index would run into a count, as in "entry 2 3 of 5".
+  const lead = /\d$/.test(word.text) && /^\d/.test(reason[0]?.text ?? '') ? strong(`${word.text}:`) : name;
+  const words = [[lead, ...reason], [name]].find((one) => left + wordsWidth(one, font) <= rowEnd);
   return words ? wordsAt(words, left, middle(row), font) : [];
 }

@@ -1,6 +1,6 @@
 // Draws a leader's count of the copies of an entry, and whether it commits the entry.
 import type { Tally } from './decision.ts';
-import { commitTermWords, countWords, muted, namedOutcomeWord, outcomeWord } from './decisionTexts.ts';
+import { commitTermWords, countWords, namedOutcomeWord, outcomeWord } from './decisionTexts.ts';
 import { atRowEnd, hasWords, labelLeft } from './rowLabels.ts';
 import { badge, box, grown, type LogGrid, middle, type Shape, type Word, wordsAt, wordsWidth } from './shapes.ts';
 
@@ -12,9 +12,7 @@ export function tallyShapes(tally: Tally, grid: LogGrid): Shape[] {
   const [count, outcome] = [countWords(tally).slice(0, 1), namedOutcomeWord(tally)];
   const terms = tally.outcome?.entryTerm !== tally.outcome?.leaderTerm ? commitTermWords(tally) : [];
   if (grid.footer === undefined) {
-    // Beside the ring, the outcome has no frame, so its index would run into the count.
-    const counted = grid.isBesideRing && count.length > 0 ? [muted('·'), ...count] : count;
-    const shapes = atRowEnd(tally.leader, outcome, terms.length > 0 ? terms : counted, grid);
+    const shapes = atRowEnd(tally.leader, outcome, terms.length > 0 ? terms : count, grid);
     // A sign alone would seem to speak of the last entry.
     return hasWords(shapes) ? shapes : [];
   }

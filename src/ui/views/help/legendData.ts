@@ -139,7 +139,10 @@ export const LEGEND: readonly LegendGroup[] = [
         sign: { kind: 'server', shape: 'follower', part: 'witness', term: 1 },
         meaning: later`Eight corners: a witness. It votes, but never leads.`,
       },
-      { sign: { kind: 'pointer' }, meaning: later`Corners: this is what the lesson is speaking of.` },
+      {
+        sign: { kind: 'pointer' },
+        meaning: later`Brackets: what a lesson speaks of, or who acts in a step. A grey band leads to the sender of the step’s message, and may circle it.`,
+      },
     ],
   },
   {

@@ -111,7 +111,7 @@ export function ClusterDrawing({
   const hasHandle = usePage(({ screen }) => mode === 'play' && screen.kind === 'play');
   const about = usePage((state) => (mode === 'lesson' ? selectLessonFocus(state) : null));
   const stepEvents = usePage((state) => (mode === 'play' && selectIsStepMarked(state) ? state.events : null));
-  const marks = stepEvents && findStepMarks(stepEvents, world.step);
+  const marks = stepEvents && findStepMarks(stepEvents, world);
   const isBusy = usePage(selectIsWorkloadPlaying);
   const missing = usePage(selectMissingData);
   const { clerks: someClerks, groups: someGroups, withoutRaft } = world.ghost.services ?? {};

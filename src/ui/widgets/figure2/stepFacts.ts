@@ -1,5 +1,7 @@
 // Chooses the events that a step's card tells, and their line of Figure 2.
+
 import type { Event, EventType } from '../../../model/event.ts';
+import type { Op } from '../../../model/kv/kv.ts';
 import { isSentBeforeSaving } from '../../../wording/events/wrongDecision.ts';
 import {
   type Figure2Line,
@@ -94,13 +96,15 @@ export function ruleOfStep(events: readonly Event[]): StepRule | null {
   return line ? { line, isBroken: false } : null;
 }
 
+const isRequested = (op: Op): boolean => 'clientId' in op || op.type === 'value' || op.type === 'config';
+
 /** Returns the line behind an event's sentence. Two sentences also stand for another event of their step. */
 function followedLine(event: Event, events: readonly Event[]): Figure2Line | null {
-  // Figure 2 says nothing of duplicates.
-  if (isSkip(event)) return null;
+  // Figure 2 says nothing of duplicates, or of the entries with which leaders move shards.
+  if (isSkip(event) || (event.type === 'EntryProposed' && !isRequested(event.entry.op))) return null;
   if (event.type === 'BecameFollower' && event.reason === 'higher-term') return figure2LineById('adopt-term');
   if (event.type === 'TimerFired' && event.timer === 'heartbeat')
-    return events.map(figure2LineOfEvent).find(Boolean) ?? null;
+    return events.some(figure2LineOfEvent) ? figure2LineById('heartbeat') : null;
   return figure2LineOfEvent(event);
 }
 

@@ -41,12 +41,19 @@ it.each(['"A. B? C"', 'done.', '好。再见', '"Stop! \\"Now. Go"'])('doesn’t
 });
 
 it.each([
+  [109, null, [{ from: 'n5', to: 'n1', endsEarly: true }]],
   [145, 'n3', [{ from: 'n1', to: 'n3', endsEarly: false }]],
   [146, null, [{ from: 'n1', to: 'n4', endsEarly: true }]],
   [147, null, [{ from: 'n1', to: 'n5', endsEarly: false }]],
   [148, 'n1', [{ from: 'n2', to: 'n1', endsEarly: false }]],
 ])('marks step %i of Figure 8', (step, actor, paths) => {
-  expect(findStepMarks(presetStep('figure-8', step).events, step)).toEqual({ step, actor, paths });
+  const { events, world } = presetStep('figure-8', step);
+  expect(findStepMarks(events, world)).toEqual({ step, actor, paths });
+});
+
+it('quotes no rule about clients for an entry that a leader adds by itself', () => {
+  const { events } = presetStep('join-and-leave', 809);
+  expect([stepHeadline(events), ruleOfStep(events)]).toEqual([expect.stringContaining('shard 2'), null]);
 });
 
 /** What a card must say to quote each rule. */
@@ -60,6 +67,7 @@ const WORDS_OF_RULE: Record<string, RegExp> = {
   heartbeat: /heartbeat/,
   confirmed: /confirm|has|match/,
   persist: /disk/,
+  send: /entr/,
 };
 
 /** Returns what is wrong in a run, and notes its skips, deletions and votes in `seen`. */
@@ -68,7 +76,7 @@ function problemsIn(steps: ReturnType<typeof stepsOf>, seen: Set<string>) {
   for (const step of steps) {
     const { events, world } = step;
     const card = buildStepCard(step, null);
-    const marks = findStepMarks(events, world.step);
+    const marks = findStepMarks(events, world);
     const headline = stepHeadline(events);
     const fail = (what: string) => problems.push(`${what}: ${headline} ${events.map(eventLine).join(' | ')}`);
     const shown = [...card.got, ...card.held, ...(card.actor ? [] : card.lost)];

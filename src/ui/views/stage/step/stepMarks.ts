@@ -1,12 +1,14 @@
 // Decides what the picture marks of a step: the process that acts, and the message that has come or was lost.
+
 import type { NodeId, StepIndex } from '../../../../model/base/ids.ts';
 import type { Event } from '../../../../model/event.ts';
 import { eventsOfStep, findActor } from '../../../../model/stepEvents.ts';
+import { isLostAtCut, type World } from '../../../../model/world.ts';
 
 export interface MarkedPath {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The message was lost on its way. One for a crashed process gets as far as that. */
+  /** The message was lost on its way. One for a crashed process gets as far as that, unless its link is cut. */
   readonly endsEarly: boolean;
 }
 
@@ -17,7 +19,8 @@ export interface StepMarks {
 }
 
 /** Returns null for a step with neither, such as a caption's. `recent` may include the events of other steps. */
-export function findStepMarks(recent: readonly Event[], step: StepIndex): StepMarks | null {
+export function findStepMarks(recent: readonly Event[], world: World): StepMarks | null {
+  const { step } = world;
   const events = eventsOfStep(recent, step);
   const actor = findActor(events);
   const paths = events
@@ -27,7 +30,7 @@ export function findStepMarks(recent: readonly Event[], step: StepIndex): StepMa
     .map((event) => ({
       from: event.envelope.from,
       to: event.envelope.to,
-      endsEarly: event.type === 'MessageLost' && event.reason !== 'down',
+      endsEarly: event.type === 'MessageLost' && (event.reason !== 'down' || isLostAtCut(world, event.envelope)),
     }))
     // One command can drop several messages of a link.
     .filter((path, i, all) => all.findIndex(({ from, to }) => from === path.from && to === path.to) === i);
