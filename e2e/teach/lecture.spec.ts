@@ -27,6 +27,7 @@ const SCREENS = [
   'counts copies only',
   'Crash n1',
   'Click n1',
+  'Done!',
   'Figure 8 (d)',
 ];
 
