@@ -1,5 +1,7 @@
 // Watches the page's state, and announces the news of the run shown.
+
 import { useEffect } from 'react';
+import { loadBugTitles } from '../../wording/bugs/loadBugTitles.ts';
 import { pendingNavigation } from '../app/navigationQueue.ts';
 import { session } from '../session/pageSession.ts';
 import { hasStory } from '../store/freePlay.ts';
@@ -21,8 +23,7 @@ function watchRun(): () => void {
     if (teller && isWatching) lookSoon();
   }
   async function addBugTitles(loaded: StoryTeller): Promise<void> {
-    const source = await import('../widgets/story/useStorySource.ts').catch(() => null);
-    teller = { ...loaded, bugTitle: (await source?.loadBugTitles()) ?? String };
+    teller = { ...loaded, bugTitle: await loadBugTitles() };
     if (isWatching) lookSoon();
   }
   function lookSoon(): void {

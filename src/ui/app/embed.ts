@@ -12,10 +12,11 @@ import { lessonState } from '../lessons/lesson.ts';
 import { goBack, goForward, goOnOrGiveUp } from '../lessons/lessonControl.ts';
 import { selectLessonHelp } from '../lessons/lessonHelp.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
-import { prefersReducedMotion, session } from '../session/pageSession.ts';
+import { session } from '../session/pageSession.ts';
 import { selectArea, selectIsSheetOpen, selectOpenSheet } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
+import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { type DeckEvent, isAtEdge, watchDeckKeys } from './deck.ts';
 import { MAX_LINK_STEPS, openLink } from './permalink.ts';
 

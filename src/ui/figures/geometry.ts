@@ -7,12 +7,6 @@ export interface Point {
   readonly y: number;
 }
 
-/** Width and height, in px. */
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
 /** A cubic Bézier curve from `a` to `d`, with the control points `b` and `c`. */
 export interface CubicCurve {
   readonly a: Point;

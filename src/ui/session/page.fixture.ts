@@ -6,6 +6,7 @@ import { parse } from '../../scenario/parse.ts';
 import type { EngineReply, EngineRequest, FrameReply, WithRequestId } from '../../wire/protocol.ts';
 import { createRunHandler } from '../../worker/run.ts';
 import { createEngineWithTools, type Engine } from '../../worker/tools.ts';
+import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { createPageStore, type PageState } from '../store/store.ts';
 import { createEngineConnection, type EngineWorker } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
@@ -69,7 +70,12 @@ export function testSession(
   }
 
   const store = createPageStore();
-  const session = createSession({ store, remote: createEngineConnection({ start }), ...options });
+  const session = createSession({
+    store,
+    remote: createEngineConnection({ start }),
+    isGoalSolved: selectIsGoalSolved,
+    ...options,
+  });
   return {
     session,
     state: store.getState,

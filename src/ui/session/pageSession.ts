@@ -4,8 +4,10 @@
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { hasKeysForPage } from '../actions/pendingKeys.ts';
 import { loadTextsOfScenario } from '../firstVisit/texts.ts';
+import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { replaceUrlFragment } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
+import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { createBackgroundEngine } from '../workers/background.ts';
 import { createEngineConnection } from '../workers/remote.ts';
 import { revealStep } from './revealStep.ts';
@@ -14,8 +16,6 @@ import { createSession } from './session.ts';
 /** Loads the data for a scenario's MapReduce job; null if there is no job. The module is imported lazily. */
 export const fetchJobData = (scenario: Scenario) =>
   scenario.setup.job === null ? null : import('./jobData.ts').then(({ jobDataFor }) => jobDataFor(scenario));
-
-export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /** Whether a run may start playing by itself now. */
 export const mayAutoplay = (): boolean => !hasKeysForPage() && !prefersReducedMotion();
@@ -27,6 +27,7 @@ export const session = createSession({
   loadTexts: loadTextsOfScenario,
   mayAutoplay,
   prefersReducedMotion,
+  isGoalSolved: selectIsGoalSolved,
   onBreakpoint: revealStep,
   // Clear the URL's fragment. Otherwise, copying or reloading the URL would open the previous run.
   onNewRun: () => replaceUrlFragment(''),

@@ -4,11 +4,10 @@ import { NEVER } from '../../model/base/ids.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
-import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectIsRecording, selectUserCommands } from '../store/selectors.ts';
 import { selectShared } from '../store/shared.ts';
-import type { PageStore } from '../store/store.ts';
+import type { PageState, PageStore } from '../store/store.ts';
 import type { EngineConnection } from '../workers/remote.ts';
 import { createLessonPace, type LessonPace } from './lessonPace.ts';
 import * as notices from './notices.ts';
@@ -43,6 +42,7 @@ export function createPlayback(
   remote: EngineConnection,
   requests: EngineRequests,
   onBreakpoint: () => void,
+  isGoalSolved: (state: PageState) => boolean,
 ): Playback {
   const { getState, setState } = store;
   const { ask } = requests;
@@ -141,7 +141,7 @@ export function createPlayback(
         const stop = firstStopBetween(getState().milestones, stops, from, reply.step);
         const hit = breakpoints[reply.hit ?? -1];
         // The lesson plays on past a solved goal. The run arrives there all the same, so that the goal counts.
-        const playsOn = stop?.kind === 'reached' && selectIsGoalSolved(getState());
+        const playsOn = stop?.kind === 'reached' && isGoalSolved(getState());
         if (playsOn) setState({ hasArrived: true });
         if ((stop && !playsOn) || hit || reply.nextAt === NEVER) pause();
         if (hit) {

@@ -13,7 +13,6 @@ import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
-import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { screenWithoutSheet, underlyingArea } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
 import type { PageState, PageStore } from '../store/store.ts';
@@ -43,6 +42,8 @@ export interface SessionOptions {
   /** Whether a run may start playing by itself now. */
   readonly mayAutoplay?: () => boolean;
   readonly prefersReducedMotion?: () => boolean;
+  /** Whether the reader's move has solved a lesson's goal, so that the run plays on to the next stop. */
+  readonly isGoalSolved?: (state: PageState) => boolean;
   /** Called after loading a run that the page's URL doesn't describe. */
   readonly onNewRun?: () => void;
   /** Called when the run has stopped at a breakpoint, or at a step of one process. */
@@ -92,6 +93,7 @@ export function createSession({
   loadTexts = () => null,
   mayAutoplay = () => true,
   prefersReducedMotion = () => false,
+  isGoalSolved = () => false,
   onNewRun = () => {},
   onBreakpoint = () => {},
 }: SessionOptions) {
@@ -99,7 +101,7 @@ export function createSession({
   const requests = createEngineRequests(store, remote);
   const { ask } = requests;
   const notify = (notice: notices.NewNotice | null) => notices.notify(store, notice);
-  const playback = createPlayback(store, remote, requests, onBreakpoint);
+  const playback = createPlayback(store, remote, requests, onBreakpoint, isGoalSolved);
   const navigation = createNavigation(store, requests, playback, showBug, onBreakpoint);
   const { play, pause } = playback;
   const { seek, switchBranch } = navigation;
@@ -239,7 +241,7 @@ export function createSession({
   function followLesson({ world, scenario }: PageState): void {
     const now = getState().world;
     if (!world || !now || countStops(scenario.script) === 0) return;
-    if (selectIsGoalSolved(getState())) void playSolvedGoal();
+    if (isGoalSolved(getState())) void playSolvedGoal();
     else if (isGoalOpen(world.director) && !isGoalOpen(now.director)) pause();
     else if (getState().nextAt !== NEVER) play();
   }
@@ -251,10 +253,10 @@ export function createSession({
 
   /** If a goal is solved, jumps to the next stop. It passes the moment when the goal is reached, so that the goal counts. */
   async function skipSolvedGoal(): Promise<void> {
-    if (!selectIsGoalSolved(getState())) return;
+    if (!isGoalSolved(getState())) return;
     pause();
     await remote.settled(); // playback or an earlier press may be about to arrive
-    const isSolved = (): boolean => remote.isIdle() && selectIsGoalSolved(getState());
+    const isSolved = (): boolean => remote.isIdle() && isGoalSolved(getState());
     const goal = (): LessonStop | null => getState().world?.director.stop ?? null;
     const isReached = (): boolean => goal()?.isReached === true;
     if (isSolved() && !isReached()) await navigation.jump(['reached'], true);

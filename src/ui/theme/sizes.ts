@@ -28,3 +28,9 @@ export const HEIGHTS_REM = {
 
 /** Returns the media query for windows up to this width. */
 export const upToWidth = (name: keyof typeof WIDTHS_REM): string => `(max-width: ${WIDTHS_REM[name]}rem)`;
+
+/** Width and height, in px. */
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}

@@ -1,7 +1,7 @@
 // The build renders some screens in Node (src/site/Poster.tsx), where nothing can be measured.
 
 import { createContext } from 'react';
-import type { Size } from '../figures/geometry.ts';
+import type { Size } from '../theme/sizes.ts';
 
 export interface Prerender {
   /** The media queries that match. */

@@ -24,6 +24,8 @@ export function matchesMedia(query: string): boolean {
   return typeof matchMedia === 'function' && mediaOf(query).matches;
 }
 
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+
 /** Returns whether the media query matches, and renders again when that changes. */
 export function useMedia(query: string): boolean {
   const prerender = useContext(PrerenderContext);

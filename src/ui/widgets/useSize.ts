@@ -1,7 +1,7 @@
 // Measures an element, and tracks changes of its size.
 
 import { type RefObject, useContext, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
-import type { Size } from '../figures/geometry.ts';
+import type { Size } from '../theme/sizes.ts';
 import { type Prerender, PrerenderContext } from './prerender.ts';
 
 const NONE: Size = { width: 0, height: 0 };

@@ -3,8 +3,8 @@ import { scaleLinear, scaleLog } from 'd3-scale';
 import type { Dot } from '../../../model/measure/measurement.ts';
 import { countText } from '../../../translations/formats.ts';
 import { durationText } from '../../../wording/text/amounts.ts';
-import type { Size } from '../../figures/geometry.ts';
 import type { AxisMark } from '../../figures/Ruler.tsx';
+import type { Size } from '../../theme/sizes.ts';
 
 export interface ChartAxis {
   readonly from: number;

@@ -1,8 +1,9 @@
 // Places the boxes, arrows and labels of the roles. Arrows towards the leader are above the boxes, and arrows back are below.
 // Lengths are in the figure's units, in which the smallest text is 12 high.
 import { t } from '../../../translations/translate.ts';
-import { type Box, bottomEdge, clamp, type Point, type Size } from '../../figures/geometry.ts';
+import { type Box, bottomEdge, clamp, type Point } from '../../figures/geometry.ts';
 import { textWidth } from '../../figures/textWidth.ts';
+import type { Size } from '../../theme/sizes.ts';
 import { PLACE_NAMES, type RoleArrow } from './roleArrows.ts';
 import type { Place, RoleName } from './roleMoves.ts';
 

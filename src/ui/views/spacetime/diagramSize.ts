@@ -1,7 +1,8 @@
 // The size of the diagram, and the time range that it shows at first.
 import { LABRPC_MAX_REQUEST_MS } from '../../../model/network/labrpc.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
-import { clamp, type Size } from '../../figures/geometry.ts';
+import { clamp } from '../../figures/geometry.ts';
+import type { Size } from '../../theme/sizes.ts';
 
 /** The space for the process names, at the default root font size. */
 const NAMES_PX = 44;

@@ -1,6 +1,7 @@
 // Places the lanes, arrows and labels of a picture. Time runs down, one row for each mark. All lengths are in CSS px.
 
-import { clamp, type Point, type Size } from '../../figures/geometry.ts';
+import { clamp, type Point } from '../../figures/geometry.ts';
+import type { Size } from '../../theme/sizes.ts';
 import type { Arrow, Picture } from './picture.ts';
 
 /** What the page has measured. */

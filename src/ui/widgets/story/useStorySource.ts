@@ -1,9 +1,9 @@
 // Collects what the story is told from: the run's episodes, its notes, and the titles of its bugs.
+
 import { useEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { compareMoments, type PlacedNote } from '../../../model/scenario/moment.ts';
-import type { BugId } from '../../../model/scenario/setup.ts';
-import { t } from '../../../translations/translate.ts';
+import { type BugTitle, loadBugTitles } from '../../../wording/bugs/loadBugTitles.ts';
 import type { StorySource } from '../../../wording/story/blocks.ts';
 import { session } from '../../session/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
@@ -29,13 +29,6 @@ export function usePlacedNotes(): readonly PlacedNote[] {
     };
   }, [annotations, reached]);
   return reached > 0 && placed.annotations === annotations ? placed.notes : NO_NOTES;
-}
-
-type BugTitle = (bug: BugId) => string;
-
-export async function loadBugTitles(): Promise<BugTitle> {
-  const texts = await import('../../../wording/bugs/bugTexts.ts').catch(() => null);
-  return texts ? (bug) => t(texts.BUG_TEXTS[bug].title) : String;
 }
 
 /** The texts of all bugs are large, so they are loaded when a title is first asked for. Until then, a bug has its id. */

@@ -10,10 +10,10 @@ import {
   expandBox,
   type Point,
   rightEdge,
-  type Size,
   translateBox,
 } from '../../../figures/geometry.ts';
 import type { Selection } from '../../../store/store.ts';
+import type { Size } from '../../../theme/sizes.ts';
 import { serverLabelBoxes } from '../layout/curves.ts';
 import { serverFigureBox } from '../layout/footprint.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';

@@ -2,7 +2,8 @@
 // Lengths are in stage units.
 import type { NodeId } from '../../../../model/base/ids.ts';
 import { MAIN_GROUP } from '../../../../model/scenario/setup.ts';
-import { clamp, type Point, pointOnEllipse, type Size } from '../../../figures/geometry.ts';
+import { clamp, type Point, pointOnEllipse } from '../../../figures/geometry.ts';
+import type { Size } from '../../../theme/sizes.ts';
 import { serverExtent } from '../layout/footprint.ts';
 import { isNarrowForPanels } from '../layout/layoutStage.ts';
 import type {

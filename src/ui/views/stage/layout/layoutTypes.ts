@@ -1,6 +1,7 @@
 // The types of the stage's layout, which the layout functions compute.
 import type { GroupId, NodeId } from '../../../../model/base/ids.ts';
-import type { Box, Point, Size } from '../../../figures/geometry.ts';
+import type { Box, Point } from '../../../figures/geometry.ts';
+import type { Size } from '../../../theme/sizes.ts';
 
 /** The side of a server on which its label is drawn. `none`: there is no space for a label. */
 export type LabelSide = 'above' | 'below' | 'left' | 'right' | 'none';

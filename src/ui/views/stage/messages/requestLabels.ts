@@ -5,9 +5,10 @@ import type { Envelope } from '../../../../model/network/message.ts';
 import { isLostAtCut, nodeOf, type World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { opText, truncate } from '../../../../wording/text/op.ts';
-import { type Box, clamp, type Point, type Size } from '../../../figures/geometry.ts';
+import { type Box, clamp, type Point } from '../../../figures/geometry.ts';
 import { messageLabel } from '../../../figures/messageAppearance.ts';
 import { textWidth } from '../../../figures/textWidth.ts';
+import type { Size } from '../../../theme/sizes.ts';
 
 const MAX_LABEL_CHARS = 20;
 

@@ -14,10 +14,10 @@ import {
   type Point,
   pointOnEllipse,
   rightEdge,
-  type Size,
   translateBox,
 } from '../../../figures/geometry.ts';
 import { box, line, type Shape, type Word, wordsAt, wordsWidth } from '../../../figures/shapes.ts';
+import type { Size } from '../../../theme/sizes.ts';
 import { outlineRadius, serverFigureBox, serverTextBoxes } from '../layout/footprint.ts';
 import { serverPlace } from '../layout/layoutStage.ts';
 import type { ServerPlace, StageLayout } from '../layout/layoutTypes.ts';
