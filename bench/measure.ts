@@ -1,7 +1,7 @@
 // What a measurement's short runs cost beside their steps. One long run has none of that cost.
 import { findMeasurement } from '../src/content/presets/measurements.ts';
 import { checkedStep } from '../src/engine/check/checkedStep.ts';
-import { runDot } from '../src/engine/measurement.ts';
+import { runDot } from '../src/engine/trials/measurement.ts';
 import { createWorld } from '../src/engine/world/create.ts';
 import { rowLabels } from '../src/model/measure/measurement.ts';
 import { parse } from '../src/scenario/parse.ts';

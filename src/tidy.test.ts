@@ -148,7 +148,7 @@ describe('the parts of the engine', () => {
         'src/engine/base/a.ts': "import '../raft/a.ts';",
         'src/engine/raft/a.ts': "import '../base/a.ts';\nimport '../sim/a.ts';\nimport './b.ts';",
         'src/engine/world/a.ts': "import '../process/a.ts';\nimport '../check/a.ts';",
-        'src/engine/timeline/a.ts': "import '../check/a.ts';\nimport '../trial.ts';",
+        'src/engine/timeline/a.ts': "import '../check/a.ts';\nimport '../trials/a.ts';",
         'src/engine/odd/a.ts': '',
       }),
     );

@@ -1,7 +1,7 @@
 // The story's newest line can be read, in the side column and on the stage.
 
 import type { Locator } from '@playwright/test';
-import { sourceAt } from '../../src/wording/inRuns/toldStory.fixture.ts';
+import { sourceAt } from '../../src/wording/tests/toldStory.fixture.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 /** Whether a row is drawn whole. The scroll hint ignores the pointer, so only its place shows what it covers. */

@@ -1,6 +1,6 @@
 // While one steps, the picture marks the step, and its card is within reach by keyboard and on a phone.
 import type { Page } from '@playwright/test';
-import { sourceAt } from '../../src/wording/inRuns/toldStory.fixture.ts';
+import { sourceAt } from '../../src/wording/tests/toldStory.fixture.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 const figure8 = (at: string) => `#v=1&e=9&p=figure-8&at=${at}`;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { markChapters } from '../../src/content/books/books.ts';
-import { runTrial } from '../../src/engine/trial.ts';
+import { runTrial } from '../../src/engine/trials/trial.ts';
 import { decodeLink, encodeLink, type Link, scenarioOfLink } from '../../src/links/link.ts';
 import { ENGINE_VERSION } from '../../src/model/base/version.ts';
 import { type JobData, NO_JOB_DATA } from '../../src/model/jobs/mapreduce.ts';

@@ -1,7 +1,7 @@
 // Finds the buttons that solve a puzzle, and starts its replay.
 import type { Locator, Page } from '@playwright/test';
 import { builtInScenario } from '../../src/content/builtInScenario.ts';
-import { runTrial } from '../../src/engine/trial.ts';
+import { runTrial } from '../../src/engine/trials/trial.ts';
 import type { Event } from '../../src/model/event.ts';
 import { MESSAGE_MOVES } from '../../src/model/scenario/puzzle.ts';
 

@@ -4,8 +4,8 @@ import { clipProblems } from '../../src/content/questions/clipProblems.fixture.t
 import type { Clip } from '../../src/content/questions/question.ts';
 import { findQuestion } from '../../src/content/questions/questions.ts';
 import { scenarioOfClip } from '../../src/content/questions/runs.ts';
-import { findClip } from '../../src/engine/findClip.ts';
-import { runTrial } from '../../src/engine/trial.ts';
+import { findClip } from '../../src/engine/trials/findClip.ts';
+import { runTrial } from '../../src/engine/trials/trial.ts';
 import { toArray } from '../../src/model/base/list.ts';
 import type { Event } from '../../src/model/event.ts';
 import type { ClipFrame } from '../../src/model/scenario/clip.ts';

@@ -50,9 +50,8 @@ const ENGINE = [
   ['world'],
   ['check', 'story'],
   ['timeline', 'lines'],
-  ['trial', 'compare', 'replayToStop', 'reviewPuzzle', 'lineAdvice', 'flattenRun'],
-  ['arrivalAdvice'],
-  ['search', 'drawing', 'findMoment', 'findClip', 'measurement', 'lineRun'],
+  ['trials'],
+  ['search', 'drawing'],
 ];
 
 /** `src/debug` is sorted by subject, so its layers are told apart by where a file runs. */

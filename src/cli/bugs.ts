@@ -7,7 +7,7 @@ import type { Lab } from '../content/labs/lab.ts';
 import { LAB_TIMEOUT_MS, labScenario } from '../content/labs/labScenario.ts';
 import { findLab, LABS } from '../content/labs/labs.ts';
 import { decideLinearizability } from '../engine/history/linearizability.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { toArray } from '../model/base/list.ts';
 import { JOB_BUG_IDS } from '../model/jobs/mapreduce.ts';
 import { CLERK_HANDOVER_BUGS, SHARD_BUGS } from '../model/scenario/bugGroups.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runDot } from '../engine/measurement.ts';
+import { runDot } from '../engine/trials/measurement.ts';
 import { rowLabels } from '../model/measure/measurement.ts';
 import { rowScenario } from '../scenario/rows.ts';
 import { builtInScenario } from './builtInScenario.ts';

@@ -2,7 +2,7 @@
 
 import { candidacyOf } from '../engine/drawing/candidacy.ts';
 import { commitFinder } from '../engine/drawing/fate.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import type { Tick } from '../model/base/ids.ts';
 import type { DrawingReplay, ReplayGoal } from '../model/drawing/answers.ts';
 import {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type Counterexample, searchStartWorlds } from '../engine/search/findBugs.ts';
 import type { SearchAction } from '../engine/search/searchAction.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
 import type { World } from '../model/world.ts';
 import { parse } from '../scenario/parse.ts';

@@ -7,7 +7,7 @@ import { EXERCISES } from '../content/exercises/exercises.ts';
 import { LESSONS, QUIZ_CHAPTERS, quizId } from '../content/lessons/lessons.ts';
 import { buildQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS, type QuizEdition } from '../content/lessons/quizParts.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { decodeLink } from '../links/link.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { lessonRevision } from '../links/studentLink.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findQuestion } from '../content/questions/questions.ts';
 import { scenarioOfRun } from '../content/questions/runs.ts';
-import { momentFinder } from '../engine/findMoment.ts';
+import { momentFinder } from '../engine/trials/findMoment.ts';
 import { BUG_IDS } from '../model/scenario/setup.ts';
 import { BUG_TEXTS } from '../wording/bugs/bugTexts.ts';
 import { MAX_FRAGMENT_CHARS } from './link.ts';

@@ -4,7 +4,7 @@ import { fingerprint } from '../engine/base/fingerprint.ts';
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import { drawingOf, expectDrawnState, termsOfLogs } from '../engine/drawing/drawing.fixture.ts';
 import { randomDrawing } from '../engine/drawing/randomDrawing.fixture.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { lastTermOf } from '../model/drawing/drawing.ts';
 import { runningSetup } from '../model/scenario/runningSetup.ts';
 import { reach } from '../planner/reach.ts';

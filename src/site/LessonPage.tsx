@@ -3,7 +3,7 @@
 import { loadJobBook } from '../content/books/books.ts';
 import { builtInScenario } from '../content/builtInScenario.ts';
 import type { Lesson } from '../content/lessons/lesson.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { encodeLink } from '../links/link.ts';
 import { lessonPath } from '../links/staticPages.ts';
 import { firstStopLink } from '../links/studentLink.ts';

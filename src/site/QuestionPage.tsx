@@ -4,7 +4,7 @@ import { Fragment } from 'react';
 import { loadJobBook } from '../content/books/books.ts';
 import type { Question, Topic } from '../content/questions/question.ts';
 import { TOPICS } from '../content/questions/questions.ts';
-import { findClip } from '../engine/findClip.ts';
+import { findClip } from '../engine/trials/findClip.ts';
 import type { Answer } from '../faq/answer.ts';
 import { answerOf } from '../faq/answer.ts';
 import { encodeQuestionLink } from '../links/questionLink.ts';

@@ -4,7 +4,7 @@ import { loadJobBook } from '../content/books/books.ts';
 import type { Lab } from '../content/labs/lab.ts';
 import { labScenario } from '../content/labs/labScenario.ts';
 import { scenarioOfRun } from '../content/questions/runs.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { encodeLink, linkSource } from '../links/link.ts';
 import { ENGINE_VERSION } from '../model/base/version.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { builtInScenario } from '../content/builtInScenario.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { pictureNotes } from './pictureNotes.ts';
 
 it.each([

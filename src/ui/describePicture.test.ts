@@ -5,7 +5,7 @@ import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
 import { chapterQuiz } from '../content/lessons/quiz.ts';
 import { toArray } from '../model/base/list.ts';
 import { linkRule, serversOf, type World } from '../model/world.ts';
-import { randomMoments } from '../wording/inRuns/randomMoments.fixture.ts';
+import { randomMoments } from '../wording/tests/randomMoments.fixture.ts';
 import { describePicture } from './describePicture.ts';
 import { pictureSource } from './figures/pictureSource.ts';
 import { printedStops } from './lessons/printedStops.ts';

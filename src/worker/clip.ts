@@ -1,5 +1,5 @@
 // Runs the clip of an answer. It's apart from the other tools, so that a link to a question doesn't wait for them.
-import { findClip } from '../engine/findClip.ts';
+import { findClip } from '../engine/trials/findClip.ts';
 import type { EngineReply, EngineRequest } from '../wire/protocol.ts';
 import { engineBugReply } from './run.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { bySuite, LONG } from '../../scripts/suites.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { evaluateCondition } from '../engine/world/conditions.ts';
 import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
 import { parse, parseCondition } from '../scenario/parse.ts';

@@ -2,7 +2,7 @@
 
 import { type BugSearchProgress, type Counterexample, findBugs, searchStartWorlds } from '../engine/search/findBugs.ts';
 import { counterexampleToCommands } from '../engine/search/toCommands.ts';
-import { runTrial } from '../engine/trial.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { evaluateCondition } from '../engine/world/conditions.ts';
 import { counterexampleToScenario } from '../export/foundScenario.ts';
 import type { UserRules } from '../model/raft/userRule.ts';

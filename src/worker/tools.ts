@@ -1,20 +1,20 @@
 // Handles the requests that most visits don't need: "why?", trials, exports, comparisons, bug searches and questions about drawn logs.
 
-import { firstRunDifference } from '../engine/compare.ts';
 import { answerDrawing } from '../engine/drawing/answer.ts';
-import { momentFinder } from '../engine/findMoment.ts';
-import { flattenRun, flattenRunUntil } from '../engine/flattenRun.ts';
-import { type LineRun, startLineRun } from '../engine/lineRun.ts';
 import { largestTasks } from '../engine/mapreduce/taskSizes.ts';
-import { dotDetails, runDot } from '../engine/measurement.ts';
-import { replayToStop } from '../engine/replayToStop.ts';
-import { reviewPuzzle } from '../engine/reviewPuzzle.ts';
 import { followKey } from '../engine/timeline/followKey.ts';
 import { jumpToEvent } from '../engine/timeline/jump.ts';
 import { findMessageEnd } from '../engine/timeline/messageEnd.ts';
 import { loseMessage } from '../engine/timeline/whatIf.ts';
 import { explain, originOf } from '../engine/timeline/why.ts';
-import { reportTrial } from '../engine/trial.ts';
+import { firstRunDifference } from '../engine/trials/compare.ts';
+import { momentFinder } from '../engine/trials/findMoment.ts';
+import { flattenRun, flattenRunUntil } from '../engine/trials/flattenRun.ts';
+import { type LineRun, startLineRun } from '../engine/trials/lineRun.ts';
+import { dotDetails, runDot } from '../engine/trials/measurement.ts';
+import { replayToStop } from '../engine/trials/replayToStop.ts';
+import { reviewPuzzle } from '../engine/trials/reviewPuzzle.ts';
+import { reportTrial } from '../engine/trials/trial.ts';
 import { replayDrawing } from '../export/drawingScenario.ts';
 import { exportRun } from '../export/exportRun.ts';
 import { drawingProblem } from '../model/drawing/drawing.ts';

@@ -1,8 +1,8 @@
 // Runs the grader's replays in the shell's own thread. Users' code runs in the sandbox.
 import { setUserRuleRunner } from '../../engine/raft/ownRules.ts';
 import { createUserRuleRunner } from '../../engine/raft/userRuleRunner.ts';
-import { replayToStop } from '../../engine/replayToStop.ts';
-import { reportTrial } from '../../engine/trial.ts';
+import { replayToStop } from '../../engine/trials/replayToStop.ts';
+import { reportTrial } from '../../engine/trials/trial.ts';
 import type { GradingEngine } from '../../homework/marks.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { startRuleSandbox } from '../../userCode/quickjs/startRules.ts';

@@ -2,7 +2,7 @@
 // the status 0, so the shell still runs these.
 import { loadJobBook } from '../../content/books/books.ts';
 import { scenarioOfRun } from '../../content/questions/runs.ts';
-import { momentFinder } from '../../engine/findMoment.ts';
+import { momentFinder } from '../../engine/trials/findMoment.ts';
 import type { Link } from '../../links/link.ts';
 import { momentLink } from '../../links/questionLink.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';

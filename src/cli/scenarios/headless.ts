@@ -3,7 +3,7 @@
 import { decideLinearizability, type LinearizabilityVerdict } from '../../engine/history/linearizability.ts';
 import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
 import { missedFaults } from '../../engine/lines/missedFaults.ts';
-import { runTrial, type TrialOptions, type TrialResult } from '../../engine/trial.ts';
+import { runTrial, type TrialOptions, type TrialResult } from '../../engine/trials/trial.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
 import type { MissedFault } from '../../model/measure/measurement.ts';

@@ -4,7 +4,7 @@ import { loadJobBook } from '../../content/books/books.ts';
 import { QUESTIONS } from '../../content/questions/questions.ts';
 import { scenarioOfClip } from '../../content/questions/runs.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
-import { findClip } from '../../engine/findClip.ts';
+import { findClip } from '../../engine/trials/findClip.ts';
 import { scenarioOfLink } from '../../links/link.ts';
 import { formatServerStates, PINNED_MOMENTS, PINNED_STOPS } from '../../links/pinnedMoments.fixture.ts';
 import { RELEASED_QUESTIONS, RELEASED_WITHOUT_RUN } from '../../links/releasedQuestions.fixture.ts';

@@ -1,8 +1,8 @@
 // Runs some seeds of a scenario, and returns what to print about each. It works in the main thread and in the others.
 
 import { runFaults } from '../../engine/lines/runFaults.ts';
-import { runDot, runMeasured } from '../../engine/measurement.ts';
-import type { TrialOptions } from '../../engine/trial.ts';
+import { runDot, runMeasured } from '../../engine/trials/measurement.ts';
+import type { TrialOptions } from '../../engine/trials/trial.ts';
 import { printableJson } from '../../files/printable.ts';
 import type { Link } from '../../links/link.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';

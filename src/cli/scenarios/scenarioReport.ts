@@ -1,9 +1,9 @@
 // Formats the result of a scenario: as text for people, and as JSON for programs.
 
-import { createArrivalAdviser } from '../../engine/arrivalAdvice.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { createLineFinder } from '../../engine/lines/linesWithoutEffect.ts';
 import type { Counterexample } from '../../engine/search/findBugs.ts';
+import { createArrivalAdviser } from '../../engine/trials/arrivalAdvice.ts';
 import { counterexampleToScenario, failureTitle } from '../../export/foundScenario.ts';
 import { printable, printableLines } from '../../files/printable.ts';
 import { encodeLink, linkSource } from '../../links/link.ts';

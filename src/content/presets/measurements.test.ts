@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
-import { runDot } from '../../engine/measurement.ts';
+import { runDot } from '../../engine/trials/measurement.ts';
 import { rowLabels } from '../../model/measure/measurement.ts';
 import { rowStatistics } from '../../model/measure/statistics.ts';
 import { parse } from '../../scenario/parse.ts';

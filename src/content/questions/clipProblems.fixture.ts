@@ -1,6 +1,6 @@
 // For tests and for authors: what is wrong with the clip of an answer.
-import { findClip } from '../../engine/findClip.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { findClip } from '../../engine/trials/findClip.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { evaluateCondition } from '../../engine/world/conditions.ts';
 import type { ClipFrame } from '../../model/scenario/clip.ts';
 import type { ShownPart } from '../../model/scenario/shownPart.ts';

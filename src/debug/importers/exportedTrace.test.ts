@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { exportRun } from '../../export/exportRun.ts';
 import { parse } from '../../scenario/parse.ts';
 import type { ExportFormat } from '../../wire/protocol.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { stateFingerprint } from './stateFingerprint.ts';
 
 function worldOf(last: string) {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 it('how often a request was sent is still known when it has been answered', () => {
   const parsed = parse(`raft 1

@@ -11,7 +11,7 @@ import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { checkInvariants } from './check.ts';
 
 /** Stops at the first violation that `isLast`. */

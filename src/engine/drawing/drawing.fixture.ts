@@ -9,7 +9,7 @@ import { serversOf, type World } from '../../model/world.ts';
 import { parse } from '../../scenario/parse.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
 import { readDrawing } from '../../scenario/readDrawing.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 export function drawingOf(text: string): Drawing {
   const read = readDrawing(text);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { toArray } from '../../model/base/list.ts';
 import { isKvOp, type KvOp } from '../../model/kv/kv.ts';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 function requestsOf(option: string): readonly KvOp[] {
   const parsed = parse(`raft 1\nclerks 3\nworkload ${option} keys 6 gap 1..5\nwait 3000\nend`);

@@ -9,7 +9,7 @@ import type { World } from '../../model/world.ts';
 import { parse } from '../../scenario/parse.ts';
 import { print } from '../../scenario/print.ts';
 import { checkedStep } from '../check/checkedStep.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { createWorld } from '../world/create.ts';
 import { createFailureTest } from './failure.ts';
 import {

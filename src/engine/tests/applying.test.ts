@@ -11,7 +11,7 @@ import { parse } from '../../scenario/parse.ts';
 import { applyLagText } from '../../wording/captions/waiting.ts';
 import { describeEvent } from '../../wording/events/sentence.ts';
 import { toPlainText } from '../../wording/text/richText.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 
 const ledByN1 = (options: string, script: string): string =>

@@ -6,7 +6,7 @@ import { DEFAULT_JOB } from '../../model/jobs/mapreduce.ts';
 import { BUG_IDS, type BugId } from '../../model/scenario/setup.ts';
 import { parse } from '../../scenario/parse.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 const BOOKS = await loadJobBook({ job: DEFAULT_JOB });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { longUnless } from '../../../scripts/suites.ts';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 
 const CALM = `nodes 3  election 800..1200

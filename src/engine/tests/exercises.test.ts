@@ -16,12 +16,12 @@ import { withoutBugs } from '../../scenario/withoutBugs.ts';
 import { startRuleSandbox } from '../../userCode/quickjs/startRules.ts';
 import { ruleFaultLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { exerciseFailureText } from '../../wording/problems/codeFault.ts';
-import { firstRunDifference } from '../compare.ts';
 import { setUserRuleRunner } from '../raft/ownRules.ts';
 import { createUserRuleRunner } from '../raft/userRuleRunner.ts';
 import { MARKING_STEPPER, simulatedSource } from '../timeline/source.ts';
 import { createTimeline, seek } from '../timeline/timeline.ts';
-import { runTrial } from '../trial.ts';
+import { firstRunDifference } from '../trials/compare.ts';
+import { runTrial } from '../trials/trial.ts';
 
 let call: CallRule;
 

@@ -9,7 +9,7 @@ import { t } from '../../translations/translate.ts';
 import { FIGURE2_SECTIONS, type Figure2LineId, figure2LineOfEvent } from '../../wording/rules/figure2.ts';
 import { createRunHandler } from '../../worker/run.ts';
 import { createEngineWithTools } from '../../worker/tools.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 const LINES = FIGURE2_SECTIONS.flatMap(({ lines }) => lines);
 

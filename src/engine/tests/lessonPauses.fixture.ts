@@ -3,7 +3,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { advanceRun, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 export interface LessonPause {
   /** The script line of the stop or of the `reveal`. */

@@ -18,7 +18,7 @@ import { FIRST_LESSON } from '../../ui/app/firstScenario.ts';
 import { speedOnLoad } from '../../ui/session/speed.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { lessonPausesOf, sendersWithOverlappingMessages } from './lessonPauses.fixture.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);

@@ -8,7 +8,7 @@ import { conditionArbitrary } from '../../scenario/arbitrary.fixture.ts';
 import { parse, parseCondition } from '../../scenario/parse.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { parseTrigger } from '../../scenario/triggers.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { evaluateCondition } from '../world/conditions.ts';
 
 const worldAfter = (script: string): World =>

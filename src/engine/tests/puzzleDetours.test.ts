@@ -16,9 +16,9 @@ import { withSolution } from '../../scenario/solveLines.ts';
 import { progressText } from '../../wording/puzzle/progressText.ts';
 import { briefMessageText, contrastTexts, decisionText, harmText, moveText } from '../../wording/puzzle/puzzleTexts.ts';
 import { entryAt } from '../raft/log.ts';
-import { reviewPuzzle } from '../reviewPuzzle.ts';
 import { advanceRun, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER } from '../timeline/source.ts';
+import { reviewPuzzle } from '../trials/reviewPuzzle.ts';
 import { findsWin } from './puzzleSearch.fixture.ts';
 import {
   after,

@@ -12,7 +12,7 @@ import type { World } from '../../model/world.ts';
 import { parseCommand } from '../../scenario/parse.ts';
 import { rand } from '../base/rand.ts';
 import { checkedPerform, checkedStep } from '../check/checkedStep.ts';
-import { replayToStop } from '../replayToStop.ts';
+import { replayToStop } from '../trials/replayToStop.ts';
 import { createWorld } from '../world/create.ts';
 import type { Transition } from '../world/draft.ts';
 

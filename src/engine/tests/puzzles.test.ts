@@ -13,7 +13,7 @@ import type { World } from '../../model/world.ts';
 import { withoutBugs } from '../../scenario/withoutBugs.ts';
 import { contrastTexts, harmText } from '../../wording/puzzle/puzzleTexts.ts';
 import { rand } from '../base/rand.ts';
-import { reviewPuzzle } from '../reviewPuzzle.ts';
+import { reviewPuzzle } from '../trials/reviewPuzzle.ts';
 import { findHarm } from '../world/harms.ts';
 import { nextStepAt } from '../world/step.ts';
 import {

@@ -6,7 +6,7 @@ import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import { isMessageOfRequest, skipsOfRequest } from '../../model/kv/requestTrail.ts';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { seededRandomInt } from './randomCommand.fixture.ts';
 
 function run(text: string) {

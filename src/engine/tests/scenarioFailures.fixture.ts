@@ -4,7 +4,7 @@ import type { JobData } from '../../model/jobs/mapreduce.ts';
 import { parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 /** Returns a scenario's failed expectations and unexpected violations, as text. */
 export function scenarioFailures(script: string, data?: JobData): string[] {

@@ -7,7 +7,7 @@ import { KV_OP_TYPES } from '../../model/kv/kv.ts';
 import { KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
 import { parse } from '../../scenario/parse.ts';
 import { rand } from '../base/rand.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 import { evaluateCondition } from '../world/conditions.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 

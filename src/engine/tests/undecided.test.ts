@@ -15,7 +15,7 @@ async function loadAnew() {
     ...(await import('../../cli/scenarios/headless.ts')),
     ...(await import('../../cli/batch/labRun.ts')),
     ...(await import('../../cli/scenarios/scenarioReport.ts')),
-    ...(await import('../trial.ts')),
+    ...(await import('../trials/trial.ts')),
     ...(await import('../../content/labs/labScenario.ts')),
     ...(await import('../../content/labs/labs.ts')),
   };

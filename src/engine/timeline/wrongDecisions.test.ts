@@ -16,7 +16,7 @@ import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
 import { describeEvent } from '../../wording/events/sentence.ts';
 import { correctDecisionText } from '../../wording/events/wrongDecision.ts';
 import { toPlainText } from '../../wording/text/richText.ts';
-import { firstRunDifference } from '../compare.ts';
+import { firstRunDifference } from '../trials/compare.ts';
 import { createWorld } from '../world/create.ts';
 import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from './source.ts';
 import { createTimeline, seek } from './timeline.ts';

@@ -5,7 +5,7 @@ import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { completionsAfter, parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { commandRefusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 function run(text: string) {
   const parsed = parse(text.startsWith('raft 1') ? text : `raft 1\n${text}`);

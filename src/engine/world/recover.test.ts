@@ -9,7 +9,7 @@ import { worldCaption } from '../../wording/captions/caption.ts';
 import { describeEvent } from '../../wording/events/sentence.ts';
 import { commandRefusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { toPlainText } from '../../wording/text/richText.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 function run(text: string) {
   const parsed = parse(`raft 1\n${text}`);

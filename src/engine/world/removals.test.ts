@@ -3,7 +3,7 @@ import { longUnless } from '../../../scripts/suites.ts';
 import { leaderOf } from '../../model/raft/group.ts';
 import { serversOf } from '../../model/world.ts';
 import { read } from '../../ui/session/page.fixture.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 function worldAfter(text: string) {
   const { world } = runTrial(read(`raft 1\n${text}\nend`), { until: null });

@@ -1,7 +1,7 @@
 // A majority and a minority are drawn from the voters.
 import { expect, it } from 'vitest';
 import { parse } from '../../scenario/parse.ts';
-import { runTrial } from '../trial.ts';
+import { runTrial } from '../trials/trial.ts';
 
 it.each([
   ['majority', 5, 3],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { read } from '../../ui/session/page.fixture.ts';
 import { serversInGroup } from '../raft/group.ts';
 import { handoverOf } from './handover.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { serversOf } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';
 import { REQUEST_HERE } from './requestActions.ts';

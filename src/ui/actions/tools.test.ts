@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { idSelectors, performNow, runToTick, startSampleRun } from '../../engine/world/sample.fixture.ts';
 import { nodeOf, type World } from '../../model/world.ts';
 import { parse, parseCommand } from '../../scenario/parse.ts';

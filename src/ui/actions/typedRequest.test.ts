@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { decodeText } from '../../files/decodeText.ts';
 import { DEFAULT_LINK_VIEW, decodeLink, encodeLink, linkSource, textOfLink } from '../../links/link.ts';
 import { at } from '../../model/base/list.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { read } from '../session/page.fixture.ts';
 import { type OwnRequest, requestNews, requestsOf } from './requestNews.ts';
 

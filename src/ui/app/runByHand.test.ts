@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
-import { flattenRun } from '../../engine/flattenRun.ts';
+import { flattenRun } from '../../engine/trials/flattenRun.ts';
 import { print } from '../../scenario/print.ts';
 import { ownRunOf } from '../lessons/ownRun.ts';
 import { runToLessonStop } from '../lessons/runToStop.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { LESSONS, QUIZ_CHAPTERS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import type { Event } from '../../model/event.ts';
 import type { World } from '../../model/world.ts';
 import { areVerdictsHidden, isHiddenByTest } from './hiddenVerdicts.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { TEN_MINUTES_LESSON } from '../../content/lessons/firstLesson.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { stopsOf } from '../../model/scenario/director.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';

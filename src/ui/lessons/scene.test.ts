@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { listOf } from '../../model/base/list.ts';
 import type { Statement } from '../../model/scenario/scenario.ts';
 import { parse } from '../../scenario/parse.ts';

@@ -1,6 +1,6 @@
 // Checks a script as the editor does.
 import { builtInScenario } from '../../content/builtInScenario.ts';
-import { startLineRun } from '../../engine/lineRun.ts';
+import { startLineRun } from '../../engine/trials/lineRun.ts';
 import type { FinishedCheck } from './checker.ts';
 import { lineNotes } from './marks.ts';
 

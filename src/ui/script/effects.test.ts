@@ -10,7 +10,7 @@ import { LESSONS } from '../../content/lessons/lessons.ts';
 import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';
 import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { linesWithoutEffect } from '../../engine/lines/linesWithoutEffect.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import type { Event } from '../../model/event.ts';
 import { messageId } from '../../model/network/message.ts';
 import { scriptMessageKind } from '../../model/network/messageTraits.ts';

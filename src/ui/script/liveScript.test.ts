@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { lessonTemplate } from '../../content/lessons/template.ts';
 import { byHandLines, scriptText } from '../../engine/tests/randomScript.fixture.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { read } from '../session/page.fixture.ts';
 import { crash, editorWith, runLines } from './editor.fixture.ts';
 import { lineMarks, lineNotes, verdictOf } from './marks.ts';

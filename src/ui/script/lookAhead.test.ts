@@ -2,7 +2,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
-import { blockTexts, storyOfPage } from '../../wording/inRuns/toldStory.fixture.ts';
 import {
   currentSection,
   earlierSections,
@@ -10,6 +9,7 @@ import {
   hasHeadings,
   laterSections,
 } from '../../wording/story/headings.ts';
+import { blockTexts, storyOfPage } from '../../wording/tests/toldStory.fixture.ts';
 import { createRunHandler } from '../../worker/run.ts';
 import { createEngineWithTools } from '../../worker/tools.ts';
 import { jobDataFor } from '../session/jobData.ts';

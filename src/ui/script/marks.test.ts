@@ -1,7 +1,7 @@
 // What the editor says beside and below the lines of a script that has run.
 import { expect, it } from 'vitest';
 import { builtInScenario } from '../../content/builtInScenario.ts';
-import { startLineRun } from '../../engine/lineRun.ts';
+import { startLineRun } from '../../engine/trials/lineRun.ts';
 import type { FinishedCheck } from './checker.ts';
 import { lineMarks, lineNotes } from './marks.ts';
 import { visitText } from './visitText.ts';

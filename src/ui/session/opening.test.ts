@@ -6,7 +6,7 @@ import { lastTermOf } from '../../model/drawing/drawing.ts';
 import { serversOf } from '../../model/world.ts';
 import { reach } from '../../planner/reach.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
-import { actionTexts, storyOfPage, wholeStory } from '../../wording/inRuns/toldStory.fixture.ts';
+import { actionTexts, storyOfPage, wholeStory } from '../../wording/tests/toldStory.fixture.ts';
 import { createRunHandler } from '../../worker/run.ts';
 import { createEngineWithTools } from '../../worker/tools.ts';
 import { JUMP_TO_START_ACTION } from '../actions/timeActions.ts';

@@ -5,7 +5,7 @@ import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand
 import { encodeLink } from '../../links/link.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { World } from '../../model/world.ts';
-import { actionTexts, storyOfPage, wholeStory } from '../../wording/inRuns/toldStory.fixture.ts';
+import { actionTexts, storyOfPage, wholeStory } from '../../wording/tests/toldStory.fixture.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { notesAtMoment, selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';

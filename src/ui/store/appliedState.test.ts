@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { randomShardScenario } from '../../cli/randomRuns/shardScenario.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
 import { nodeOf } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { MISSING_REDUCE_RESULT } from '../../engine/mapreduce/task.ts';
 import { jobOutputFiles } from '../../engine/process/store.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { evaluateCondition } from '../../engine/world/conditions.ts';
 import { parseRecords } from '../../model/jobs/jobRecords.ts';
 import { DEFAULT_JOB, type JobSetup } from '../../model/jobs/mapreduce.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { builtInScenario } from '../../../content/builtInScenario.ts';
 import { findMeasurement } from '../../../content/presets/measurements.ts';
-import { dotDetails } from '../../../engine/measurement.ts';
+import { dotDetails } from '../../../engine/trials/measurement.ts';
 import { slowestDot } from '../../../model/measure/statistics.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { dotScenario } from '../../../scenario/rows.ts';

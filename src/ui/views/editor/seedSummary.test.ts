@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runDot } from '../../../engine/measurement.ts';
-import { runTrial } from '../../../engine/trial.ts';
+import { runDot } from '../../../engine/trials/measurement.ts';
+import { runTrial } from '../../../engine/trials/trial.ts';
 import { MEASURE_LIMITS } from '../../../model/measure/measurement.ts';
 import { seedFindings } from '../../../wording/measure/seedFindings.ts';
 import { read } from '../../session/page.fixture.ts';

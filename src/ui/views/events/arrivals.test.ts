@@ -1,7 +1,7 @@
 // The arrival of a delayed or duplicated message is listed, and says what its receiver made of it.
 import { expect, it } from 'vitest';
 import { builtInScenario } from '../../../content/builtInScenario.ts';
-import { runTrial } from '../../../engine/trial.ts';
+import { runTrial } from '../../../engine/trials/trial.ts';
 import type { Event } from '../../../model/event.ts';
 import { stepText } from '../../announcer/stepText.ts';
 import { DEFAULT_TOPICS, isListed } from './topics.ts';

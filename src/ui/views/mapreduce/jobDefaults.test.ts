@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { LONG } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
 import { largestTasks } from '../../../engine/mapreduce/taskSizes.ts';
-import { runTrial } from '../../../engine/trial.ts';
+import { runTrial } from '../../../engine/trials/trial.ts';
 import { toArray } from '../../../model/base/list.ts';
 import { JOB_NAMES } from '../../../model/jobs/mapreduce.ts';
 import { print } from '../../../scenario/print.ts';

@@ -4,7 +4,7 @@ import { longUnless } from '../../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../../cli/randomRuns/faultScenario.ts';
 import { builtInScenario } from '../../../content/builtInScenario.ts';
 import { milestonesOf } from '../../../engine/timeline/milestones.ts';
-import { runTrial } from '../../../engine/trial.ts';
+import { runTrial } from '../../../engine/trials/trial.ts';
 import type { Event } from '../../../model/event.ts';
 import { DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
 import { serversOf, type World } from '../../../model/world.ts';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { bySuite } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
-import { firstRunDifference } from '../../../engine/compare.ts';
 import { explainedBug } from '../../../engine/timeline/bugRun.fixture.ts';
+import { firstRunDifference } from '../../../engine/trials/compare.ts';
 import { DEFAULT_JOB } from '../../../model/jobs/mapreduce.ts';
 import { BUG_IDS, type BugId } from '../../../model/scenario/setup.ts';
 import { withoutBugs } from '../../../scenario/withoutBugs.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../../content/lessons/lessons.ts';
 import { lessonSnippets, lessonTemplate } from '../../../content/lessons/template.ts';
-import { reportTrial } from '../../../engine/trial.ts';
+import { reportTrial } from '../../../engine/trials/trial.ts';
 import { decodeLink, encodeLink, scenarioOfLink } from '../../../links/link.ts';
 import { studentLink } from '../../../links/studentLink.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../../content/lessons/lessons.ts';
 import { lessonTemplate } from '../../../content/lessons/template.ts';
-import { reportTrial } from '../../../engine/trial.ts';
+import { reportTrial } from '../../../engine/trials/trial.ts';
 import { stopsOf } from '../../../model/scenario/director.ts';
 import { read } from '../../session/page.fixture.ts';
 import { pictureWarnings } from './pictureWarnings.ts';

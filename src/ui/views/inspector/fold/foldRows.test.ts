@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { listOf, toArray } from '../../../../model/base/list.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
 import { decodeSelection, encodeSelection } from '../../../app/linkSelection.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import type { Event } from '../../../../model/event.ts';
 import { serversOf } from '../../../../model/world.ts';
 import { parse } from '../../../../scenario/parse.ts';

@@ -1,6 +1,6 @@
 // Which key a store shows first, and which part of a long value.
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { groupStores } from '../../../../model/kv/stores.ts';
 import { MAIN_GROUP } from '../../../../model/scenario/setup.ts';
 import { serversOf } from '../../../../model/world.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LONG, longUnless } from '../../../../../scripts/suites.ts';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { groupStores } from '../../../../model/kv/stores.ts';
 import { serversInGroup } from '../../../../model/raft/group.ts';
 import { type ServerNode, serversOf, type World } from '../../../../model/world.ts';

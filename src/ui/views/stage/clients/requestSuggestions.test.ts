@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import type { World } from '../../../../model/world.ts';
 import { parse } from '../../../../scenario/parse.ts';
 import { parseRequest } from '../../../actions/typedRequest.ts';

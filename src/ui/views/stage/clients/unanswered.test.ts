@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { append, emptyList } from '../../../../model/base/list.ts';
 import type { Operation } from '../../../../model/kv/operation.ts';
 import { type ClerkNode, clerksOf } from '../../../../model/world.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { longUnless } from '../../../../../scripts/suites.ts';
 import { clerksOf, isLostAtCut, serversOf } from '../../../../model/world.ts';
-import { randomMoments } from '../../../../wording/inRuns/randomMoments.fixture.ts';
+import { randomMoments } from '../../../../wording/tests/randomMoments.fixture.ts';
 import { distanceToBox } from '../../../figures/geometry.ts';
 import { messageAppearance } from '../../../figures/messageAppearance.ts';
 import { layoutStage, messageScale } from '../layout/layoutStage.ts';

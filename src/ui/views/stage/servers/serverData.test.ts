@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { listOf } from '../../../../model/base/list.ts';
 import type { Op } from '../../../../model/kv/kv.ts';
 import type { Operation } from '../../../../model/kv/operation.ts';

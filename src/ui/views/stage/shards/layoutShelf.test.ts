@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { handoverOf } from '../../../../model/kv/handover.ts';
 import { groupMachine, serversInGroup } from '../../../../model/raft/group.ts';
 import type { World } from '../../../../model/world.ts';

@@ -6,7 +6,7 @@ import { findPresetOrLesson } from '../../../../content/presets/presets.ts';
 import { move, movesOf, played, puzzleOf, send } from '../../../../engine/tests/puzzles.fixture.ts';
 import { advanceRun } from '../../../../engine/timeline/advance.ts';
 import { MARKING_STEPPER, simulatedSource } from '../../../../engine/timeline/source.ts';
-import { runTrial } from '../../../../engine/trial.ts';
+import { runTrial } from '../../../../engine/trials/trial.ts';
 import { LINKED_TEXTS } from '../../../../links/linkedTexts.ts';
 import type { Event } from '../../../../model/event.ts';
 import { JOB_BUG_IDS } from '../../../../model/jobs/mapreduce.ts';

@@ -1,13 +1,13 @@
 // Runs two versions of a scenario side by side, and finds the first event in which they differ.
 
-import type { Tick } from '../model/base/ids.ts';
-import type { Event } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { Scenario, UserCommand } from '../model/scenario/scenario.ts';
-import type { CompareRequest, RunDifference } from '../wire/protocol.ts';
-import { advanceRun, nextStepTick, type StepResult, sortUserCommands } from './timeline/advance.ts';
-import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from './timeline/source.ts';
-import { firstDifferentPair, isSameEvent } from './timeline/wrongDecisions.ts';
+import type { Tick } from '../../model/base/ids.ts';
+import type { Event } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { Scenario, UserCommand } from '../../model/scenario/scenario.ts';
+import type { CompareRequest, RunDifference } from '../../wire/protocol.ts';
+import { advanceRun, nextStepTick, type StepResult, sortUserCommands } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from '../timeline/source.ts';
+import { firstDifferentPair, isSameEvent } from '../timeline/wrongDecisions.ts';
 
 /**
  * Returns the first difference between the events of two runs up to `until`, or null. The scenarios may differ only in their

@@ -1,25 +1,25 @@
 // Runs a scenario from start to end (a trial). This doesn't affect the shown run.
 
-import { NEVER, type StepIndex, type Tick } from '../model/base/ids.ts';
-import { toArray } from '../model/base/list.ts';
-import type { Event } from '../model/event.ts';
-import type { Violation } from '../model/ghost.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import { sortBySeverity } from '../model/raft/invariants.ts';
-import { isGoalOpen, type ScriptFailure } from '../model/scenario/director.ts';
-import type { Annotation, Cursor, Scenario, UserCommand } from '../model/scenario/scenario.ts';
-import { stopContents } from '../model/scenario/stopContents.ts';
-import { actionConditions, allActions } from '../model/scenario/walkScript.ts';
-import type { World } from '../model/world.ts';
-import { DEFAULT_AWAIT_MS, TRIAL_TAIL_MS } from '../scenario/bounds.ts';
-import { printCondition } from '../scenario/printCondition.ts';
-import type { TrialReply } from '../wire/protocol.ts';
-import { decideLinearizability } from './history/linearizability.ts';
-import { type CommandOrigin, type IdleRepair, type NextCommand, watchCommandEffects } from './lines/commandEffects.ts';
-import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from './timeline/advance.ts';
-import { CHECKED_STEPPER, type Stepper, simulatedSource } from './timeline/source.ts';
-import { evaluateCondition } from './world/conditions.ts';
-import { goalSolutionCommands, missedGoalFailure } from './world/stops.ts';
+import { NEVER, type StepIndex, type Tick } from '../../model/base/ids.ts';
+import { toArray } from '../../model/base/list.ts';
+import type { Event } from '../../model/event.ts';
+import type { Violation } from '../../model/ghost.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import { sortBySeverity } from '../../model/raft/invariants.ts';
+import { isGoalOpen, type ScriptFailure } from '../../model/scenario/director.ts';
+import type { Annotation, Cursor, Scenario, UserCommand } from '../../model/scenario/scenario.ts';
+import { stopContents } from '../../model/scenario/stopContents.ts';
+import { actionConditions, allActions } from '../../model/scenario/walkScript.ts';
+import type { World } from '../../model/world.ts';
+import { DEFAULT_AWAIT_MS, TRIAL_TAIL_MS } from '../../scenario/bounds.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
+import type { TrialReply } from '../../wire/protocol.ts';
+import { decideLinearizability } from '../history/linearizability.ts';
+import { type CommandOrigin, type IdleRepair, type NextCommand, watchCommandEffects } from '../lines/commandEffects.ts';
+import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, type Stepper, simulatedSource } from '../timeline/source.ts';
+import { evaluateCondition } from '../world/conditions.ts';
+import { goalSolutionCommands, missedGoalFailure } from '../world/stops.ts';
 
 export interface TrialResult {
   /** The final world. */

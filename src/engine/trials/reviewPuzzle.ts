@@ -1,24 +1,24 @@
 // Replays the winning moves of a puzzle on correct Raft, and finds the decision that prevents the win.
 
-import type { NodeId } from '../model/base/ids.ts';
-import type { Event } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { Envelope } from '../model/network/message.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { isGoalOpen, openPuzzle } from '../model/scenario/director.ts';
-import type { Harm } from '../model/scenario/harm.ts';
-import { envelopeOfMove, offeredMove, withoutMessageId } from '../model/scenario/puzzleMoves.ts';
-import type { CorrectReplay, PuzzleReview, ReplayedMove } from '../model/scenario/puzzleReview.ts';
-import type { Scenario, Statement, UserCommand } from '../model/scenario/scenario.ts';
-import { USER_LINE } from '../model/scenario/scriptEvent.ts';
-import { userRulesIn } from '../model/scenario/walkScript.ts';
-import { serversOf, type World } from '../model/world.ts';
-import { checkedPerform } from './check/checkedStep.ts';
-import { advanceRun, type RunPosition } from './timeline/advance.ts';
-import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from './timeline/source.ts';
-import type { Transition } from './world/draft.ts';
-import { isAboutHarm, staleReadCause } from './world/harmCauses.ts';
-import { goalHarms } from './world/harms.ts';
+import type { NodeId } from '../../model/base/ids.ts';
+import type { Event } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { Envelope } from '../../model/network/message.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { isGoalOpen, openPuzzle } from '../../model/scenario/director.ts';
+import type { Harm } from '../../model/scenario/harm.ts';
+import { envelopeOfMove, offeredMove, withoutMessageId } from '../../model/scenario/puzzleMoves.ts';
+import type { CorrectReplay, PuzzleReview, ReplayedMove } from '../../model/scenario/puzzleReview.ts';
+import type { Scenario, Statement, UserCommand } from '../../model/scenario/scenario.ts';
+import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
+import { userRulesIn } from '../../model/scenario/walkScript.ts';
+import { serversOf, type World } from '../../model/world.ts';
+import { checkedPerform } from '../check/checkedStep.ts';
+import { advanceRun, type RunPosition } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, MARKING_STEPPER, simulatedSource } from '../timeline/source.ts';
+import type { Transition } from '../world/draft.ts';
+import { isAboutHarm, staleReadCause } from '../world/harmCauses.ts';
+import { goalHarms } from '../world/harms.ts';
 
 /** A move of the reader's run. `gist` is that of its message. */
 interface OwnMove {

@@ -1,11 +1,11 @@
 // What each line of a scenario did, and where its trial ends.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { parse } from '../scenario/parse.ts';
-import { MAX_VISITS } from '../wire/lines.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { parse } from '../../scenario/parse.ts';
+import { MAX_VISITS } from '../../wire/lines.ts';
+import { byHandLines, scriptText } from '../tests/randomScript.fixture.ts';
 import { startLineRun } from './lineRun.ts';
-import { byHandLines, scriptText } from './tests/randomScript.fixture.ts';
 import { reportTrial, runTrial } from './trial.ts';
 
 function scenarioOf(...lines: string[]) {

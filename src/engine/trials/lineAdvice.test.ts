@@ -1,13 +1,13 @@
 // Advice to wait is right, and a wait in vain has its obstacle named.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { propertySuites } from '../../scripts/suites.ts';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { isCut, serversOf } from '../model/world.ts';
+import { propertySuites } from '../../../scripts/suites.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { isCut, serversOf } from '../../model/world.ts';
+import { byHandLines, scriptText } from '../tests/randomScript.fixture.ts';
+import { simulatedSource } from '../timeline/source.ts';
+import { createTimeline, seek } from '../timeline/timeline.ts';
 import { startLineRun } from './lineRun.ts';
-import { byHandLines, scriptText } from './tests/randomScript.fixture.ts';
-import { simulatedSource } from './timeline/source.ts';
-import { createTimeline, seek } from './timeline/timeline.ts';
 import { runTrial } from './trial.ts';
 
 /** Runs in slices, as the worker does. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { scenarioOfRun } from '../content/questions/runs.ts';
-import { BUG_IDS } from '../model/scenario/setup.ts';
-import { BUG_TEXTS } from '../wording/bugs/bugTexts.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { scenarioOfRun } from '../../content/questions/runs.ts';
+import { BUG_IDS } from '../../model/scenario/setup.ts';
+import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
 import { momentFinder } from './findMoment.ts';
 import { runTrial } from './trial.ts';
 

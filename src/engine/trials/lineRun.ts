@@ -1,22 +1,22 @@
 // Watches a trial, and records what each line of its scenario does. The verdict is the trial's own.
 
-import type { StepIndex, Tick } from '../model/base/ids.ts';
-import type { Event } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
+import type { StepIndex, Tick } from '../../model/base/ids.ts';
+import type { Event } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
 import {
   type Director,
   isInHistory,
   nextStatement,
   type ScriptFailure,
   waitingLine,
-} from '../model/scenario/director.ts';
-import type { PlacedNote } from '../model/scenario/moment.ts';
-import type { Scenario, ScriptAction, Statement } from '../model/scenario/scenario.ts';
-import { MAIN_GROUP } from '../model/scenario/setup.ts';
-import { statementLines } from '../model/scenario/walkScript.ts';
-import type { World } from '../model/world.ts';
-import { solveLines } from '../scenario/solveLines.ts';
-import { userCommandLines } from '../scenario/sourceText.ts';
+} from '../../model/scenario/director.ts';
+import type { PlacedNote } from '../../model/scenario/moment.ts';
+import type { Scenario, ScriptAction, Statement } from '../../model/scenario/scenario.ts';
+import { MAIN_GROUP } from '../../model/scenario/setup.ts';
+import { statementLines } from '../../model/scenario/walkScript.ts';
+import type { World } from '../../model/world.ts';
+import { solveLines } from '../../scenario/solveLines.ts';
+import { userCommandLines } from '../../scenario/sourceText.ts';
 import {
   type LineBreach,
   type LineHits,
@@ -24,22 +24,22 @@ import {
   type LinesProgress,
   type LineVisit,
   MAX_VISITS,
-} from '../wire/lines.ts';
-import type { LinesReply } from '../wire/protocol.ts';
+} from '../../wire/lines.ts';
+import type { LinesReply } from '../../wire/protocol.ts';
+import { breachIn, runningLine } from '../lines/breaches.ts';
+import { isNextCommand, type NextCommand } from '../lines/commandEffects.ts';
+import { watchLateMessages } from '../lines/lateMessages.ts';
+import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
+import { sendingKey } from '../lines/messageFates.ts';
+import { missedFaults } from '../lines/missedFaults.ts';
+import { lagOf } from '../lines/obstacles.ts';
+import { isRepair } from '../lines/repairs.ts';
+import { createVisitLog } from '../lines/visitLog.ts';
+import type { RunPosition } from '../timeline/advance.ts';
+import { runningLeader } from '../world/conditions.ts';
 import { type ArrivalAdviser, createArrivalAdviser } from './arrivalAdvice.ts';
 import { createAdviser } from './lineAdvice.ts';
-import { breachIn, runningLine } from './lines/breaches.ts';
-import { isNextCommand, type NextCommand } from './lines/commandEffects.ts';
-import { watchLateMessages } from './lines/lateMessages.ts';
-import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
-import { sendingKey } from './lines/messageFates.ts';
-import { missedFaults } from './lines/missedFaults.ts';
-import { lagOf } from './lines/obstacles.ts';
-import { isRepair } from './lines/repairs.ts';
-import { createVisitLog } from './lines/visitLog.ts';
-import type { RunPosition } from './timeline/advance.ts';
 import { startTrial, trialReply } from './trial.ts';
-import { runningLeader } from './world/conditions.ts';
 
 /** Continues the run for as long as `hasTime`, which is asked before each step. */
 export type LineRun = (hasTime?: () => boolean) => LinesReply | LinesProgress;

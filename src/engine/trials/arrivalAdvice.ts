@@ -1,21 +1,21 @@
 // Finds the commands that let the message of a `next` line arrive. A new command can change all that follows it, so
 // advice is given only after the edited script has run without the warning, and without a new one.
 
-import type { StepIndex } from '../model/base/ids.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { Envelope } from '../model/network/message.ts';
-import { scriptMessageKind } from '../model/network/messageTraits.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { nextStatement } from '../model/scenario/director.ts';
-import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { World } from '../model/world.ts';
-import { parse } from '../scenario/parse.ts';
-import { printCommand } from '../scenario/printCommand.ts';
-import { listFaults } from './lines/faults.ts';
-import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
-import { missedFaults } from './lines/missedFaults.ts';
-import { neededRepairs } from './lines/repairs.ts';
+import type { StepIndex } from '../../model/base/ids.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { Envelope } from '../../model/network/message.ts';
+import { scriptMessageKind } from '../../model/network/messageTraits.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { nextStatement } from '../../model/scenario/director.ts';
+import type { ArrivalAdvice, MessageHit } from '../../model/scenario/messageHit.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { World } from '../../model/world.ts';
+import { parse } from '../../scenario/parse.ts';
+import { printCommand } from '../../scenario/printCommand.ts';
+import { listFaults } from '../lines/faults.ts';
+import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
+import { missedFaults } from '../lines/missedFaults.ts';
+import { neededRepairs } from '../lines/repairs.ts';
 import { startTrial, type TrialOptions, type TrialResult } from './trial.ts';
 
 /** The limits of the work for one script. Lines beyond them get their warning without advice. */

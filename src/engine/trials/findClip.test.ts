@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { loadJobBook } from '../content/books/books.ts';
-import { builtInScenario } from '../content/builtInScenario.ts';
-import { LESSONS } from '../content/lessons/lessons.ts';
-import type { Cue } from '../model/scenario/clip.ts';
-import { serversOf } from '../model/world.ts';
-import { withoutStops } from '../scenario/withoutStops.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import type { Cue } from '../../model/scenario/clip.ts';
+import { serversOf } from '../../model/world.ts';
+import { withoutStops } from '../../scenario/withoutStops.ts';
 import { findClip } from './findClip.ts';
 import { runTrial } from './trial.ts';
 

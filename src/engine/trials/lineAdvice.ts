@@ -1,15 +1,15 @@
 // Finds out what would help a line that has failed. Advice to wait is tried first, on a copy of the run.
 
-import type { ScriptFailure } from '../model/scenario/director.ts';
-import type { Condition, ScriptAction, Statement, UserCommand } from '../model/scenario/scenario.ts';
-import { statementLines } from '../model/scenario/walkScript.ts';
-import type { World } from '../model/world.ts';
-import { DEFAULT_AWAIT_MS } from '../scenario/bounds.ts';
-import type { LineAdvice } from '../wire/lines.ts';
-import { failedCheckObstacle } from './lines/obstacles.ts';
-import { advanceRun, nextStepTick, type RunPosition } from './timeline/advance.ts';
-import { CHECKED_STEPPER } from './timeline/source.ts';
-import { evaluateCondition } from './world/conditions.ts';
+import type { ScriptFailure } from '../../model/scenario/director.ts';
+import type { Condition, ScriptAction, Statement, UserCommand } from '../../model/scenario/scenario.ts';
+import { statementLines } from '../../model/scenario/walkScript.ts';
+import type { World } from '../../model/world.ts';
+import { DEFAULT_AWAIT_MS } from '../../scenario/bounds.ts';
+import type { LineAdvice } from '../../wire/lines.ts';
+import { failedCheckObstacle } from '../lines/obstacles.ts';
+import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
+import { CHECKED_STEPPER } from '../timeline/source.ts';
+import { evaluateCondition } from '../world/conditions.ts';
 
 /** For one line, and for all lines of a run. Five idle servers take about 2,000 steps to let an `await` time out. */
 const ADVICE_STEPS = { line: 20_000, run: 60_000 } as const;

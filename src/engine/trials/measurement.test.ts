@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { findPresetOrLesson } from '../content/presets/presets.ts';
-import { parse } from '../scenario/parse.ts';
-import { dotScenario, rowScenario } from '../scenario/rows.ts';
-import { stateFingerprint } from './base/stateFingerprint.ts';
+import { findPresetOrLesson } from '../../content/presets/presets.ts';
+import { parse } from '../../scenario/parse.ts';
+import { dotScenario, rowScenario } from '../../scenario/rows.ts';
+import { stateFingerprint } from '../base/stateFingerprint.ts';
 import { dotDetails, runDot } from './measurement.ts';
 import { runTrial } from './trial.ts';
 

@@ -1,21 +1,21 @@
 // Replays a scenario, and lists the commands of its script, its user and its random faults at their exact places.
-import type { Tick } from '../model/base/ids.ts';
-import { at as itemAt, toArray } from '../model/base/list.ts';
-import type { Event } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import { compareTimes } from '../model/scenario/byHand.ts';
-import type { Command } from '../model/scenario/command.ts';
-import { beginsWithLogs, isInHistory } from '../model/scenario/director.ts';
-import { type FlatLine, type FlatRun, type RunMark, scenarioOfRun } from '../model/scenario/flatRun.ts';
-import type { Moment } from '../model/scenario/moment.ts';
-import type { Annotation, ExactTime, Scenario } from '../model/scenario/scenario.ts';
-import type { Node, World } from '../model/world.ts';
-import { stateFingerprint } from './base/stateFingerprint.ts';
-import { lastIndex } from './raft/log.ts';
-import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from './timeline/advance.ts';
-import { CHECKED_STEPPER, simulatedSource } from './timeline/source.ts';
-import { settledCommand } from './world/settledCommand.ts';
-import { isScriptsTurn, nextStepAt, step } from './world/step.ts';
+import type { Tick } from '../../model/base/ids.ts';
+import { at as itemAt, toArray } from '../../model/base/list.ts';
+import type { Event } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import { compareTimes } from '../../model/scenario/byHand.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { beginsWithLogs, isInHistory } from '../../model/scenario/director.ts';
+import { type FlatLine, type FlatRun, type RunMark, scenarioOfRun } from '../../model/scenario/flatRun.ts';
+import type { Moment } from '../../model/scenario/moment.ts';
+import type { Annotation, ExactTime, Scenario } from '../../model/scenario/scenario.ts';
+import type { Node, World } from '../../model/world.ts';
+import { stateFingerprint } from '../base/stateFingerprint.ts';
+import { lastIndex } from '../raft/log.ts';
+import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
+import { settledCommand } from '../world/settledCommand.ts';
+import { isScriptsTurn, nextStepAt, step } from '../world/step.ts';
 
 /** A run ends this long after the last change, so that nobody watches minutes of heartbeats. */
 const QUIET_END_MS = 300;

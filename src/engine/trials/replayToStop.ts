@@ -1,16 +1,16 @@
 // Replays a student's moves in a lesson, to find the right answer to one question, or whether one goal was reached.
 
-import type { Tick } from '../model/base/ids.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { CommandType } from '../model/scenario/command.ts';
-import { isGoalOpen } from '../model/scenario/director.ts';
-import { MOVE_MS } from '../model/scenario/puzzle.ts';
-import { offeredMove } from '../model/scenario/puzzleMoves.ts';
-import type { Scenario, UserCommand } from '../model/scenario/scenario.ts';
-import type { StopReplay } from '../model/scenario/stopReplay.ts';
-import type { World } from '../model/world.ts';
-import { advanceRun, nextStepTick, type RunPosition } from './timeline/advance.ts';
-import { CHECKED_STEPPER, simulatedSource } from './timeline/source.ts';
+import type { Tick } from '../../model/base/ids.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { CommandType } from '../../model/scenario/command.ts';
+import { isGoalOpen } from '../../model/scenario/director.ts';
+import { MOVE_MS } from '../../model/scenario/puzzle.ts';
+import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
+import type { Scenario, UserCommand } from '../../model/scenario/scenario.ts';
+import type { StopReplay } from '../../model/scenario/stopReplay.ts';
+import type { World } from '../../model/world.ts';
+import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
+import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
 
 /** A goal counts as missed if it's still open this long after its start and the last move. */
 const GOAL_TIMEOUT_MS: Tick = 60_000;

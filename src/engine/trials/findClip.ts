@@ -1,19 +1,19 @@
 // Finds the moments of a clip in a run. This doesn't affect the shown run.
-import type { Tick } from '../model/base/ids.ts';
-import type { Event } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { ClipCues, ClipFrame, Cue, FoundClip } from '../model/scenario/clip.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { World } from '../model/world.ts';
-import { readCondition } from '../scenario/conditions.ts';
-import { createReader, ParseError, peek, type Reader, setupCounts, unexpectedToken } from '../scenario/reader.ts';
-import { readFocus } from '../scenario/stops.ts';
-import { milestonesOf } from './timeline/milestones.ts';
-import { MARKING_STEPPER } from './timeline/source.ts';
+import type { Tick } from '../../model/base/ids.ts';
+import type { Event } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { ClipCues, ClipFrame, Cue, FoundClip } from '../../model/scenario/clip.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { World } from '../../model/world.ts';
+import { readCondition } from '../../scenario/conditions.ts';
+import { createReader, ParseError, peek, type Reader, setupCounts, unexpectedToken } from '../../scenario/reader.ts';
+import { readFocus } from '../../scenario/stops.ts';
+import { milestonesOf } from '../timeline/milestones.ts';
+import { MARKING_STEPPER } from '../timeline/source.ts';
+import { evaluateCondition } from '../world/conditions.ts';
+import { selectorScopeOf } from '../world/measure.ts';
+import { focusIn } from '../world/stops.ts';
 import { runTrial } from './trial.ts';
-import { evaluateCondition } from './world/conditions.ts';
-import { selectorScopeOf } from './world/measure.ts';
-import { focusIn } from './world/stops.ts';
 
 /** Throws if a cue names no moment. Clips ship with the page, so that is a bug of ours. */
 export function findClip(scenario: Scenario, cues: ClipCues, data?: JobData): FoundClip {

@@ -1,6 +1,6 @@
 // Runs one dot of a measurement, with all checks. Only the current world is kept.
-import type { StepIndex } from '../model/base/ids.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
+import type { StepIndex } from '../../model/base/ids.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
 import {
   type Dot,
   type DotDetails,
@@ -9,16 +9,16 @@ import {
   measuresOf,
   type RunMoment,
   valueMeasured,
-} from '../model/measure/measurement.ts';
-import { sortBySeverity } from '../model/raft/invariants.ts';
-import type { Director, ScriptFailure } from '../model/scenario/director.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import { serversOf, type World } from '../model/world.ts';
-import { linesWithoutEffect } from './lines/linesWithoutEffect.ts';
-import { missedFaults } from './lines/missedFaults.ts';
-import { runFaults } from './lines/runFaults.ts';
+} from '../../model/measure/measurement.ts';
+import { sortBySeverity } from '../../model/raft/invariants.ts';
+import type { Director, ScriptFailure } from '../../model/scenario/director.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import { serversOf, type World } from '../../model/world.ts';
+import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
+import { missedFaults } from '../lines/missedFaults.ts';
+import { runFaults } from '../lines/runFaults.ts';
+import { createDirector } from '../world/director.ts';
 import { runTrial, type TrialOptions, type TrialResult } from './trial.ts';
-import { createDirector } from './world/director.ts';
 
 /** Runs the scenario of a row with one seed. Without measures, the lines after a wait in vain still count, so it goes on. */
 export function runDot(scenario: Scenario, seed: number, data?: JobData): Dot {

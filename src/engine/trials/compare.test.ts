@@ -1,10 +1,10 @@
 // The first difference between a run with a bug and the same run without it.
 import { describe, expect, it } from 'vitest';
-import { parse } from '../scenario/parse.ts';
-import { withoutBugs } from '../scenario/withoutBugs.ts';
-import type { RunDifference } from '../wire/protocol.ts';
-import { describeEvent } from '../wording/events/sentence.ts';
-import { toPlainText } from '../wording/text/richText.ts';
+import { parse } from '../../scenario/parse.ts';
+import { withoutBugs } from '../../scenario/withoutBugs.ts';
+import type { RunDifference } from '../../wire/protocol.ts';
+import { describeEvent } from '../../wording/events/sentence.ts';
+import { toPlainText } from '../../wording/text/richText.ts';
 import { firstRunDifference } from './compare.ts';
 
 function differenceIn(text: string): RunDifference | null {

@@ -1,10 +1,10 @@
 // Finds a moment of a run by the words of a stop or a caption. This doesn't affect the shown run.
 
-import type { Event, EventOf } from '../model/event.ts';
-import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { MomentResult } from '../model/scenario/foundMoment.ts';
-import type { Scenario } from '../model/scenario/scenario.ts';
-import type { World } from '../model/world.ts';
+import type { Event, EventOf } from '../../model/event.ts';
+import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { MomentResult } from '../../model/scenario/foundMoment.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { World } from '../../model/world.ts';
 import { runTrial } from './trial.ts';
 
 type MomentEvent = EventOf<'StopReached' | 'NoteShown' | 'InvariantViolated'>;

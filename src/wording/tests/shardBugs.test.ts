@@ -4,7 +4,7 @@ import { LONG } from '../../../scripts/suites.ts';
 import { SHARD_SCRIPTS } from '../../content/bugs/shards.ts';
 import { applyOp } from '../../engine/machine/machine.ts';
 import { rulesOfServer } from '../../engine/raft/rulesOf.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { slice, toArray } from '../../model/base/list.ts';
 import type { MachineState, Op } from '../../model/kv/kv.ts';
 import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
-import { runTrial } from '../../engine/trial.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { canArrive, canReach } from '../../model/network/reach.ts';
 import { clerksOf } from '../../model/world.ts';

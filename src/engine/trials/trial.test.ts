@@ -1,14 +1,14 @@
 // What the page's second thread answers.
 import { describe, expect, it } from 'vitest';
-import { findPresetOrLesson } from '../content/presets/presets.ts';
-import type { Operation } from '../model/kv/operation.ts';
-import { parse } from '../scenario/parse.ts';
-import { worldCaption } from '../wording/captions/caption.ts';
-import { createRunHandler } from '../worker/run.ts';
-import { createEngineWithTools } from '../worker/tools.ts';
-import { linearizabilityReport } from './history/report.ts';
+import { findPresetOrLesson } from '../../content/presets/presets.ts';
+import type { Operation } from '../../model/kv/operation.ts';
+import { parse } from '../../scenario/parse.ts';
+import { worldCaption } from '../../wording/captions/caption.ts';
+import { createRunHandler } from '../../worker/run.ts';
+import { createEngineWithTools } from '../../worker/tools.ts';
+import { linearizabilityReport } from '../history/report.ts';
+import { evaluateCondition } from '../world/conditions.ts';
 import { reportTrial, runTrial } from './trial.ts';
-import { evaluateCondition } from './world/conditions.ts';
 
 function scenarioOf(text: string) {
   const parsed = parse(text);
